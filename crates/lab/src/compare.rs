@@ -1,4 +1,7 @@
 //! Comparison of two runs of one diagram: their differences and the point where they diverge.
+//!
+//! A *link* is a diagram's id with its settings, and determines a run. A run's *trace* lists all
+//! its events in order. Each array of two has the first run's element, and then the second's.
 
 mod rows;
 
@@ -59,9 +62,9 @@ impl Comparison {
     pub fn new(links: [&str; 2]) -> Result<(Self, Vec<Warning>), Error> {
         let [(left, mut warnings), (right, right_warnings)] =
             [open::link(links[0])?, open::link(links[1])?];
-        let ids = [&left, &right].map(|run| run.entry().id);
-        if ids[0] != ids[1] {
-            return Err(Error::DifferentDiagrams(ids[0], ids[1]));
+        let [left_id, right_id] = [&left, &right].map(|run| run.entry().id);
+        if left_id != right_id {
+            return Err(Error::DifferentDiagrams(left_id, right_id));
         }
         warnings.extend(right_warnings);
         Ok((Self { runs: [left, right] }, warnings))
@@ -70,6 +73,7 @@ impl Comparison {
     /// Computes one more slice. Returns false once both runs are computed and checked, with their
     /// playheads at the end.
     pub fn work(&mut self) -> bool {
+        // `any` stops at the first unfinished run, so the runs are computed one after the other.
         let working = self.runs.iter_mut().any(|run| run.work(image::SLICE));
         if !working {
             self.runs.iter_mut().for_each(|run| run.seek(run.end()));
@@ -88,47 +92,52 @@ impl Comparison {
     /// difference only if the traces differ in nothing else.
     #[must_use]
     pub fn divergence(&self) -> Option<Divergence> {
-        let first = self
+        let index = self
             .first_difference(unnumbered_text)
             .or_else(|| self.first_difference(|event| event.text.clone()))?;
-        let events = self.runs.each_ref().map(|run| event(run.as_ref(), first));
+        let events = self.runs.each_ref().map(|run| event_at(run.as_ref(), index));
         let at = events.iter().flatten().map(|event| event.at).min()?;
         let lines = |describe: fn(&TraceEvent) -> String| {
             let line =
                 |event: &TraceEvent| format!("{}: {}", self.format_time(event.at), describe(event));
             events.each_ref().map(|event| event.as_ref().map(line).unwrap_or_default())
         };
-        // The sentence for an event omits details that its line in the trace has.
+        // The sentence for an event omits details. If only those differ, the lines of the traces
+        // are shown instead.
         let sentences = Some(lines(why::describe)).filter(|[left, right]| left != right);
-        let events = sentences.unwrap_or_else(|| lines(|event| event.text.clone()));
-        Some(Divergence { at: at.as_us(), events })
+        let descriptions = sentences.unwrap_or_else(|| lines(|event| event.text.clone()));
+        Some(Divergence { at: at.as_us(), events: descriptions })
     }
 
     /// Returns the index of the first event whose time or `text` differs between the traces.
     fn first_difference(&self, text: fn(&TraceEvent) -> String) -> Option<usize> {
         let [left, right] = &self.runs;
+        // A trace arrives through a callback, so the two cannot be read in step. The left trace is
+        // stored as one hash per event, and equal hashes count as equal events.
         let hash = |event: &TraceEvent| stable_hash(&(event.at, text(event)));
-        let mut hashes = Vec::new();
-        left.trace(&mut |event| hashes.push(hash(event)));
-        let (mut count, mut first) = (0, None);
+        let mut left_hashes = Vec::new();
+        left.trace(&mut |event| left_hashes.push(hash(event)));
+        let (mut right_count, mut first) = (0, None);
         right.trace(&mut |event| {
-            if first.is_none() && hashes.get(count) != Some(&hash(event)) {
-                first = Some(count);
+            if first.is_none() && left_hashes.get(right_count) != Some(&hash(event)) {
+                first = Some(right_count);
             }
-            count += 1;
+            right_count += 1;
         });
-        first.or((count < hashes.len()).then_some(count))
+        let has_right_ended_early = right_count < left_hashes.len();
+        first.or(has_right_ended_early.then_some(right_count))
     }
 
     /// Formats a time in the diagram's unit, which is steps or seconds.
     fn format_time(&self, at: Time) -> String {
         match self.runs[0].entry().clock {
+            // Such a diagram counts each step as one second.
             Clock::Steps(name) => format!("{name} {}", at.as_us() / 1_000_000),
             Clock::Time | Clock::Static => format!("{at} s"),
         }
     }
 
-    fn verdict(&self, verdict: &Verdict) -> Field {
+    fn verdict_field(&self, verdict: &Verdict) -> Field {
         let since =
             verdict.since.map(|at| format!(" since {}", self.format_time(at))).unwrap_or_default();
         let text = format!("{} {}{since}", crate::verdict_glyph(verdict), verdict.label);
@@ -149,13 +158,18 @@ impl Comparison {
             return None;
         }
         let ends = |spec: &Spec| {
-            self.runs
-                .each_ref()
-                .map(|run| spec.parse(&run.param_value(spec.id).unwrap_or_default(), 0).0)
+            self.runs.each_ref().map(|run| {
+                let (value, _warning) =
+                    spec.parse(&run.param_value(spec.id).unwrap_or_default(), 0);
+                value
+            })
         };
         let specs = self.runs[0].entry().specs.iter().map(|spec| (spec, ends(spec)));
-        let mut differing = specs.filter(|(_, ends)| ends[0] != ends[1]);
-        let (spec, ends) = differing.next().filter(|_| differing.next().is_none())?;
+        let mut differing = specs.filter(|(_, [from, to])| from != to);
+        let (spec, ends) = differing.next()?;
+        if differing.next().is_some() {
+            return None;
+        }
         let values = interpolate(spec, ends)
             .into_iter()
             .map(|value| (spec.text(value), spec.display(value)));
@@ -170,7 +184,7 @@ impl Comparison {
         let groups = [
             runs.map(rows::settings),
             reports.each_ref().map(|report| {
-                report.verdicts.iter().map(|verdict| self.verdict(verdict)).collect()
+                report.verdicts.iter().map(|verdict| self.verdict_field(verdict)).collect()
             }),
             reports.each_ref().map(|report| report.metrics.iter().map(rows::metric).collect()),
         ];
@@ -184,11 +198,12 @@ impl Comparison {
 /// its step.
 fn interpolate(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
     let (a, b) = (from as f64, to as f64);
-    let inner = (1..INTERPOLATION_STEPS).map(|step| {
-        let fraction = f64::from(step) / f64::from(INTERPOLATION_STEPS);
+    let inner = (1..INTERPOLATION_STEPS).map(|index| {
+        let fraction = f64::from(index) / f64::from(INTERPOLATION_STEPS);
         let is_log = spec.scale == Scale::Log && from.min(to) > 0;
         let value = if is_log { a * libm::pow(b / a, fraction) } else { a + (b - a) * fraction };
-        ((value / spec.step as f64).round() as u64 * spec.step).clamp(from.min(to), from.max(to))
+        let rounded = (value / spec.step as f64).round() as u64 * spec.step;
+        rounded.clamp(from.min(to), from.max(to))
     });
     let mut values: Vec<u64> = [from].into_iter().chain(inner).chain([to]).collect();
     values.dedup();
@@ -196,7 +211,7 @@ fn interpolate(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
 }
 
 /// Returns the event at `index` in the trace of a run.
-fn event(run: &dyn Figure, index: usize) -> Option<TraceEvent> {
+fn event_at(run: &dyn Figure, index: usize) -> Option<TraceEvent> {
     let (mut position, mut found) = (0, None);
     run.trace(&mut |event| {
         if position == index {

@@ -1,4 +1,8 @@
 //! Draws a run that the model checker found as a space-time diagram, with one lane per process.
+//!
+//! The run is a [`Witness`]. Each of its `lines` describes one column: first the initial state, and
+//! then one step, or one whole round of a synchronous protocol. Each of its `events` comes with the
+//! index of its column.
 
 use explore::{EventKind, MessageInfo};
 use machine::NodeId;
@@ -44,14 +48,16 @@ pub fn render_svg(run: &Witness) -> String {
 #[must_use]
 pub fn scene(run: &Witness) -> Scene {
     let columns = run.lines.len();
-    let in_rounds = run.events.windows(2).any(|pair| pair[0].0 == pair[1].0);
+    // Only a round puts several events into one column.
+    let in_rounds = run.events.windows(2).any(|pair| matches!(pair, [(a, _), (b, _)] if a == b));
     let messages = run.events.iter().filter_map(|(_, event)| message(&event.kind));
-    let widest = messages.map(|message| metrics::text_width(&message.payload, LABEL.font));
-    let column_width =
-        (widest.fold(0.0, f32::max) + LABEL_GAP).clamp(COLUMN_WIDTH_MIN, COLUMN_WIDTH_MAX);
-    let column_width = if in_rounds { ROUND_WIDTH } else { column_width };
+    let label_widths = messages.map(|message| metrics::text_width(&message.payload, LABEL.font));
+    let step_width =
+        (label_widths.fold(0.0, f32::max) + LABEL_GAP).clamp(COLUMN_WIDTH_MIN, COLUMN_WIDTH_MAX);
+    let column_width = if in_rounds { ROUND_WIDTH } else { step_width };
     let count = run.names.len();
     let rect = Rect::new(LEFT, TOP, column_width * columns as f32, LANE_HEIGHT * count as f32);
+    // The lanes' time axis counts columns here, not microseconds.
     let lanes = Lanes { rect, count, from_us: 0, to_us: columns as u64 };
     let mut scene = Scene::default();
     scene.clear(rect.right(), rect.bottom());
@@ -79,14 +85,21 @@ fn message(kind: &EventKind) -> Option<&MessageInfo> {
     }
 }
 
+/// The space for one label, above or below a lane in one column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct LabelSlot {
+    column: usize,
+    node: NodeId,
+    is_below: bool,
+}
+
 struct Drawing<'a> {
     run: &'a Witness,
     lanes: Lanes,
     column_width: f32,
     /// True if a column is a round with many events, and false if it is a single step.
     in_rounds: bool,
-    /// The column and lane of each label so far, with true if the label is below the lane.
-    used_slots: Vec<(usize, NodeId, bool)>,
+    used_slots: Vec<LabelSlot>,
 }
 
 impl Drawing<'_> {
@@ -99,8 +112,8 @@ impl Drawing<'_> {
     /// Draws the shading of a cycle that repeats forever, the column headings and the lanes.
     fn draw_background(&self, scene: &mut Scene) {
         let rect = self.lanes.rect;
-        if let Some(cycle) = self.run.cycle {
-            let left = self.lanes.x(cycle as u64);
+        if let Some(cycle_start) = self.run.cycle {
+            let left = self.lanes.x(cycle_start as u64);
             let top = TOP - 16.0;
             let cycle_area = Rect::new(left, top, rect.right() - left, rect.bottom() - top);
             scene.rect(cycle_area, 4.0, Style::fill(Token::Line).alpha(110));
@@ -119,6 +132,7 @@ impl Drawing<'_> {
             let y = self.lanes.y(node.index());
             let at = Point::new(6.0, y);
             scene.text_middle(at, name, TextStyle::new(13.0).bold());
+            // `inputs` is a string with one character for each process.
             if let Some(input) = self.run.inputs.get(node.index()..=node.index()) {
                 let after_name =
                     at.offset(metrics::text_width(name, TextStyle::new(13.0).bold().font), 0.0);
@@ -132,7 +146,8 @@ impl Drawing<'_> {
     fn draw_lane(&self, scene: &mut Scene, node: NodeId) {
         let (rect, y) = (self.lanes.rect, self.lanes.y(node.index()));
         let (mut from, mut up) = (rect.x, true);
-        let mut draw = |to: f32, up: bool| {
+        // Draws the lane from the end of the previous segment.
+        let mut draw_until = |to: f32, up: bool| {
             let style = Style::stroke(if up { Token::Line } else { Token::Gray }, 1.5);
             let style = if up { style } else { style.dotted() };
             scene.line(Point::new(from, y), Point::new(to, y), style);
@@ -141,13 +156,14 @@ impl Drawing<'_> {
         for (column, event) in self.run.events.iter().filter(|(_, event)| event.node == node) {
             let x = self.position(node, *column).x;
             match event.kind {
-                EventKind::Absence => draw(rect.x, up),
-                EventKind::Crash | EventKind::Recovery => draw(x, up),
+                // An absent process is down from the start.
+                EventKind::Absence => draw_until(rect.x, up),
+                EventKind::Crash | EventKind::Recovery => draw_until(x, up),
                 _ => continue,
             }
             up = matches!(event.kind, EventKind::Recovery);
         }
-        draw(rect.right(), up);
+        draw_until(rect.right(), up);
     }
 
     /// Returns true if a message gets a label and a thick line. A round has too many messages, so
@@ -157,7 +173,7 @@ impl Drawing<'_> {
     }
 
     /// Returns the colour of a message's arrow.
-    fn token(&self, message: &MessageInfo) -> Token {
+    fn arrow_colour(&self, message: &MessageInfo) -> Token {
         match self.run.faulty.contains(message.from) {
             true => Token::Red,
             false if self.in_rounds => Token::Gray,
@@ -174,7 +190,8 @@ impl Drawing<'_> {
         let (prominent, others): (Vec<_>, Vec<_>) =
             messages.partition(|(message, ..)| self.is_prominent(message));
         for (message, to, lost) in others.into_iter().chain(prominent) {
-            let (from, token) = (self.position(message.from, message.sent), self.token(message));
+            let from = self.position(message.from, message.sent);
+            let token = self.arrow_colour(message);
             let end = if lost { from.lerp(to, 0.5) } else { to };
             let width = if self.is_prominent(message) { 1.5 } else { 1.0 };
             scene.line(from, end, Style::stroke(token, width));
@@ -191,17 +208,20 @@ impl Drawing<'_> {
         let run = self.run;
         for (column, event) in &run.events {
             let (node, at) = (event.node, self.position(event.node, *column));
+            let above = LabelSlot { column: *column, node, is_below: false };
+            let below = LabelSlot { is_below: true, ..above };
             match &event.kind {
                 EventKind::Arrival(message, _) | EventKind::Loss(message)
                     if self.is_prominent(message) =>
                 {
-                    let below = message.from < node;
-                    let style = LABEL.token(self.token(message));
-                    self.draw_label(scene, (*column, node, below), &message.payload, style);
+                    // The label goes on the side of the lane that the arrow does not come from.
+                    let slot = if message.from < node { below } else { above };
+                    let style = LABEL.token(self.arrow_colour(message));
+                    self.draw_label(scene, slot, &message.payload, style);
                 }
                 EventKind::Timeout(_, action) => {
                     scene.mark(at, Shape::Diamond, 5.0, Style::fill(Token::Ink));
-                    self.draw_label(scene, (*column, node, false), action, LABEL);
+                    self.draw_label(scene, above, action, LABEL);
                 }
                 EventKind::Crash => {
                     scene.mark(at, Shape::Cross, 6.0, Style::stroke(Token::Red, 2.25));
@@ -215,24 +235,26 @@ impl Drawing<'_> {
             if let Some(result) = &event.result {
                 let style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
                 scene.mark(at, Shape::Circle, 5.0, style);
-                self.draw_label(scene, (*column, node, true), result, LABEL.bold());
+                self.draw_label(scene, below, result, LABEL.bold());
             }
         }
     }
 
-    /// Draws a label on the preferred side of a lane, or on the other side if that slot is used.
+    /// Draws a label on the preferred side of a lane, or on the other side if that slot is used. If
+    /// both are used, the label is left out.
     fn draw_label(
         &mut self,
         scene: &mut Scene,
-        (column, node, below): (usize, NodeId, bool),
+        preferred: LabelSlot,
         text: &str,
         style: TextStyle,
     ) {
-        let free = |below: &bool| !self.used_slots.contains(&(column, node, *below));
-        let Some(below) = [below, !below].into_iter().find(free) else { return };
-        self.used_slots.push((column, node, below));
-        let at =
-            self.position(node, column).offset(0.0, if below { LABEL_BELOW } else { LABEL_ABOVE });
+        let opposite = LabelSlot { is_below: !preferred.is_below, ..preferred };
+        let is_free = |slot: &LabelSlot| !self.used_slots.contains(slot);
+        let Some(slot) = [preferred, opposite].into_iter().find(is_free) else { return };
+        self.used_slots.push(slot);
+        let offset_y = if slot.is_below { LABEL_BELOW } else { LABEL_ABOVE };
+        let at = self.position(slot.node, slot.column).offset(0.0, offset_y);
         let text = metrics::ellipsize(text, style.font, self.column_width - 4.0);
         if text.is_empty() {
             return;

@@ -22,7 +22,7 @@ pub const FORMATS: [(&str, HistoryFormat); 3] =
 
 const CSV_COLUMNS: [&str; 6] = ["time_us", "process", "type", "f", "key", "value"];
 
-/// An event in the JSON format.
+/// An event in the JSON format. As in Jepsen, `f` is the operation's function: read or write.
 #[derive(Serialize)]
 struct Line<'a> {
     process: u32,

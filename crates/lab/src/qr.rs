@@ -10,9 +10,11 @@ const QUIET_ZONE: i32 = 4;
 #[must_use]
 pub fn svg(text: &str) -> Option<String> {
     let code = QrCode::encode_text(text, QrCodeEcc::Medium).ok()?;
+    // Each dark module (one cell of the code) is a unit square in an SVG path.
     let dark = |x: i32, y: i32| code.get_module(x, y).then(|| format!("M{x} {y}h1v1h-1z"));
     let modules = (0..code.size()).flat_map(|y| (0..code.size()).filter_map(move |x| dark(x, y)));
-    let (modules, side) = (modules.collect::<String>(), code.size() + 2 * QUIET_ZONE);
+    let modules: String = modules.collect();
+    let side = code.size() + 2 * QUIET_ZONE;
     let view = format!("-{QUIET_ZONE} -{QUIET_ZONE} {side} {side}");
     let background = format!("M-{QUIET_ZONE}-{QUIET_ZONE}h{side}v{side}h-{side}z");
     Some(format!(

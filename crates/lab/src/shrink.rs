@@ -1,7 +1,14 @@
 //! Shrinks a run to a minimal counterexample: fewer fault types, fewer interventions and a shorter
 //! length, with the same verdict still violated.
 //!
-//! Interventions are removed by delta debugging. It removes half of them first and then ever
+//! A *fault type* is a parameter that causes faults, such as the message loss. An *intervention* is
+//! a single timed action. A link lists its interventions as codes in `ev`: `xA@1.2` crashes node A
+//! at 1.2 s, `rA@2` restarts it, and `d7@0.5` drops message 7.
+//!
+//! The search first disables one fault type at a time. That changes the run, so it also tries other
+//! seeds. Each candidate that still violates the verdict is kept, and cut off after its violation.
+//!
+//! Interventions are then removed by delta debugging. It removes half of them first and then ever
 //! smaller groups, until each remaining intervention is necessary (Zeller and Hildebrandt 2002,
 //! "Simplifying and isolating failure-inducing input", sec. 3).
 
@@ -54,7 +61,7 @@ impl ViolatingRun {
     }
 
     fn size(&self) -> Size {
-        let faults = faults(self.figure.as_ref()).len();
+        let faults = enabled_faults(self.figure.as_ref()).len();
         let interventions = self.figure.interventions().len();
         Size { faults, interventions, length: self.figure.end() }
     }
@@ -86,11 +93,12 @@ enum Step {
 /// An incremental search for a minimal counterexample.
 pub struct Shrinker {
     verdict: &'static str,
+    /// The fault types that were enabled at the start of the current pass.
     faults: Vec<&'static Spec>,
     original_size: Size,
     best: ViolatingRun,
     step: Step,
-    tried: u32,
+    runs_tried: u32,
 }
 
 impl Shrinker {
@@ -101,21 +109,22 @@ impl Shrinker {
     /// Fails if the link names no known diagram, or if the verdict is not violated.
     pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Warning>), Error> {
         let (mut figure, mut warnings) = open::link(link)?;
-        let ids: Vec<_> =
+        let violated_ids: Vec<_> =
             violated_verdicts(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
         warnings.extend(figure.replay_warning().cloned());
-        let requested = ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
+        let requested =
+            violated_ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
         let verdict = *requested.ok_or_else(|| match verdict {
-            Some(verdict) if !ids.is_empty() => {
-                Error::NotViolated(verdict.to_owned(), ids.join(", "))
+            Some(verdict) if !violated_ids.is_empty() => {
+                Error::NotViolated(verdict.to_owned(), violated_ids.join(", "))
             }
             _ => Error::NoViolation,
         })?;
-        let faults = faults(figure.as_ref());
+        let faults = enabled_faults(figure.as_ref());
         let best = ViolatingRun::of(figure, verdict).ok_or(Error::NoViolation)?;
-        let (original_size, step) =
-            (best.size(), Step::DisableFault { index: 0, attempt: 0, progressed: false });
-        let mut shrinker = Self { verdict, faults, original_size, best, step, tried: 1 };
+        let original_size = best.size();
+        let step = Step::DisableFault { index: 0, attempt: 0, progressed: false };
+        let mut shrinker = Self { verdict, faults, original_size, best, step, runs_tried: 1 };
         shrinker.shorten();
         Ok((shrinker, warnings))
     }
@@ -143,7 +152,7 @@ impl Shrinker {
     /// Returns the number of runs tried.
     #[must_use]
     pub fn runs_tried(&self) -> u32 {
-        self.tried
+        self.runs_tried
     }
 
     /// Returns the size of the original run and of the smallest counterexample so far.
@@ -169,12 +178,13 @@ impl Shrinker {
         if self.best.figure.entry().clock == Clock::Time {
             text.push_str(&format!("Length: {} s (was {} s). ", after.length, before.length));
         }
-        text + &format!("Runs tried: {}.", self.tried)
+        text + &format!("Runs tried: {}.", self.runs_tried)
     }
 
     fn disable_fault(&mut self, index: usize, attempt: u64, progressed: bool) {
         let Some(&spec) = self.faults.get(index) else {
-            self.faults = faults(self.best.figure.as_ref());
+            // This pass over the fault types is complete.
+            self.faults = enabled_faults(self.best.figure.as_ref());
             let count = self.best.figure.interventions().len().div_ceil(2);
             self.step = match progressed {
                 true => Step::DisableFault { index: 0, attempt: 0, progressed: false },
@@ -185,6 +195,7 @@ impl Shrinker {
         let seed_spec = self.best.figure.entry().seed();
         let mut link = self.link();
         set_param(&mut link, spec, spec.min);
+        // The first attempt keeps the run's own seed.
         if let Some((seed_spec, seed)) = seed_spec.zip(attempt.checked_sub(1)) {
             set_param(&mut link, seed_spec, seed);
         }
@@ -193,22 +204,22 @@ impl Shrinker {
             link.ev = self.with_crashes(link.ev);
         }
         let mut accepted = self.try_candidate(self.open(&link));
-        let is_last = accepted || seed_spec.is_none() || attempt + 1 == SEEDS;
-        if is_last && !accepted && spec.id == "loss" {
+        let is_last_attempt = accepted || seed_spec.is_none() || attempt + 1 == SEEDS;
+        if is_last_attempt && !accepted && spec.id == "loss" {
             accepted = self.replace_random_losses(spec);
         }
-        let (index, attempt) = if is_last { (index + 1, 0) } else { (index, attempt + 1) };
+        let (index, attempt) = if is_last_attempt { (index + 1, 0) } else { (index, attempt + 1) };
         self.step = Step::DisableFault { index, attempt, progressed: progressed || accepted };
     }
 
     /// Tries to replace each random message loss with an intervention that drops the message. The
     /// loss probability stays positive, so that the simulator draws the same random numbers.
     fn replace_random_losses(&mut self, spec: &Spec) -> bool {
-        let (mut sent, mut codes) = (BTreeMap::new(), Vec::new());
+        let (mut send_times, mut codes) = (BTreeMap::new(), Vec::new());
         self.best.figure.trace(&mut |event| match (event.kind, &event.message) {
-            (TraceKind::Sent, Some(message)) => _ = sent.insert(message.id, event.at),
+            (TraceKind::Sent, Some(message)) => _ = send_times.insert(message.id, event.at),
             (TraceKind::Lost, Some(message)) if event.loss_reason == Some(LossReason::Random) => {
-                codes.extend(sent.get(&message.id).map(|at| format!("d{}@{at}", message.id)));
+                codes.extend(send_times.get(&message.id).map(|at| format!("d{}@{at}", message.id)));
             }
             _ => {}
         });
@@ -222,6 +233,7 @@ impl Shrinker {
     fn remove_interventions(&mut self, from: usize, count: usize, progressed: bool) {
         let total = self.best.figure.interventions().len();
         if from >= total {
+            // This pass is complete. The search ends once no single intervention can be removed.
             self.step = match count {
                 0 | 1 if !progressed => Step::Done,
                 _ => Step::RemoveInterventions {
@@ -235,6 +247,7 @@ impl Shrinker {
         let mut figure = self.open(&self.link());
         (from..total.min(from + count)).rev().for_each(|index| figure.remove_intervention(index));
         let accepted = self.try_candidate(figure);
+        // After a removal, the next group has moved up to `from`.
         let from = if accepted { from } else { from + count };
         self.step = Step::RemoveInterventions { from, count, progressed: progressed || accepted };
     }
@@ -245,7 +258,7 @@ impl Shrinker {
 
     /// Computes a candidate run. If it violates the verdict, keeps it as the best and returns true.
     fn try_candidate(&mut self, figure: Box<dyn Figure>) -> bool {
-        self.tried += 1;
+        self.runs_tried += 1;
         let Some(run) = ViolatingRun::of(figure, self.verdict) else { return false };
         self.best = run;
         self.shorten();
@@ -265,7 +278,7 @@ impl Shrinker {
         }
         let mut link = self.link();
         set_param(&mut link, spec, end);
-        self.tried += 1;
+        self.runs_tried += 1;
         if let Some(run) = ViolatingRun::of(self.open(&link), self.verdict) {
             self.best = run;
         }
@@ -298,15 +311,13 @@ fn set_param(link: &mut Link, spec: &Spec, value: u64) {
 }
 
 /// Returns the parameters of the enabled fault types.
-fn faults(figure: &dyn Figure) -> Vec<&'static Spec> {
-    let specs = figure.entry().specs.iter().filter(|spec| spec.fault);
-    specs
-        .filter(|spec| {
-            let off = [Some(spec.min), Some(NEGLIGIBLE_LOSS).filter(|_| spec.id == "loss")];
-            let is_off = |value: String| off.iter().flatten().any(|off| value == spec.text(*off));
-            figure.param_value(spec.id).is_some_and(|value| !is_off(value))
-        })
-        .collect()
+fn enabled_faults(figure: &dyn Figure) -> Vec<&'static Spec> {
+    let is_enabled = |spec: &&Spec| {
+        let Some(value) = figure.param_value(spec.id) else { return false };
+        let is_negligible = spec.id == "loss" && value == spec.text(NEGLIGIBLE_LOSS);
+        value != spec.text(spec.min) && !is_negligible
+    };
+    figure.entry().specs.iter().filter(|spec| spec.fault).filter(is_enabled).collect()
 }
 
 /// Computes the run, and returns the verdicts that are violated at its end.

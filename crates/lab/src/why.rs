@@ -2,6 +2,11 @@
 //!
 //! The past is computed from a run's trace, so this module works for any diagram. As in
 //! [`crate::trace`], a message for a paused process counts from its arrival.
+//!
+//! A *target* is the id of something that a reader can point at, such as a message or a process. A
+//! *step* is an input to a process (an arrival, a timeout, an invocation or a fault) together with
+//! the events that handling it produces. An event's *trigger* is its direct cause: the start of its
+//! step, the sending of its message, or the step that set its timer.
 
 use figure::{Figure, image};
 use figure::{HistoryEventKind, RunTarget, TraceEvent, TraceKind, TraceMessage, Verdict};
@@ -68,11 +73,12 @@ pub fn causal_past(figure: &mut dyn Figure, query: &str) -> Result<CausalPast, E
         None => Error::NoEvent(target.to_string(), time),
     })?;
     let past = graph.past(event);
-    let path = std::iter::successors(Some(event), |index| graph.trigger(*index)).collect();
-    let mut path = graph.describe_path(figure, &path);
+    let triggers = std::iter::successors(Some(event), |index| graph.trigger(*index)).collect();
+    let mut path = graph.describe_path(figure, &triggers);
     if verdict(figure, target).is_some_and(|verdict| verdict.since.is_none()) {
         path[0].words += ". No single event decided this verdict; this is only the latest event";
     }
+    // `past` includes the event itself.
     Ok(CausalPast { events: past.len() - 1, targets: graph.targets(&past), path })
 }
 
@@ -115,11 +121,16 @@ impl Event {
 }
 
 /// The happened-before relation as a graph. Each event comes after its predecessors in the list.
-struct CausalGraph(Vec<Event>);
+struct CausalGraph {
+    events: Vec<Event>,
+}
 
 impl CausalGraph {
+    /// Builds the graph from the events up to `until` that belong to a process.
     fn of(figure: &dyn Figure, until: Time) -> Self {
-        let (mut events, mut last, mut sent) = (Vec::new(), BTreeMap::new(), BTreeMap::new());
+        let mut events = Vec::new();
+        // Both maps hold indices into `events`.
+        let (mut last_by_process, mut send_by_message) = (BTreeMap::new(), BTreeMap::new());
         let mut operations = operations(figure);
         figure.trace(&mut |traced| {
             let &TraceEvent {
@@ -127,6 +138,7 @@ impl CausalGraph {
             } = traced;
             let Some(process) = process.as_ref().filter(|_| at <= until) else { return };
             let message = message.as_ref().map(|message| message.id);
+            // The trace's client events correspond, in order, to the events of the history.
             let operation = if kind == TraceKind::Client { operations.next() } else { None };
             let subject = message.and_then(|id| id.try_into().ok()).map(RunTarget::Message);
             let subject = subject.or(operation.map(|(index, _)| RunTarget::Operation(index)));
@@ -138,13 +150,15 @@ impl CausalGraph {
                 targets: targets.clone(),
                 is_invocation: operation.is_some_and(|(_, kind)| kind == HistoryEventKind::Invoke),
                 timer_set_at,
-                previous: last.insert(process.clone(), events.len()),
-                sent: message.and_then(|id| sent.remove(&id)),
+                previous: last_by_process.insert(process.clone(), events.len()),
+                sent: message.and_then(|id| send_by_message.remove(&id)),
             };
-            sent.extend(message.filter(|_| kind == TraceKind::Sent).map(|id| (id, events.len())));
+            if let (TraceKind::Sent, Some(id)) = (kind, message) {
+                send_by_message.insert(id, events.len());
+            }
             events.push(event);
         });
-        Self(events)
+        Self { events }
     }
 
     /// Returns the index of the last event that concerns a target. For a verdict, this is the last
@@ -156,21 +170,20 @@ impl CausalGraph {
             let is_subject =
                 |event: &Event| event.subject.as_ref() == Some(target) && event.sent.is_none();
             return self
-                .0
+                .events
                 .iter()
                 .rposition(|event| event.process == *target || is_subject(event) || shows(event));
         };
         let decided_at = verdict.since.unwrap_or(figure.now());
         // If no event has the verdict as a target, any event may have decided it.
-        let is_global = !self.0.iter().any(shows);
-        self.0.iter().rposition(|event| {
-            let is_note =
-                !matches!(event.kind, TraceKind::Sent | TraceKind::Arrived | TraceKind::Timeout);
-            (is_global || shows(event))
-                && !event.is_invocation
-                && (event.at < decided_at && is_note
-                    || event.at == decided_at && event.kind != TraceKind::Sent)
-        })
+        let is_global = !self.events.iter().any(shows);
+        let could_decide = |event: &Event| match event.kind {
+            _ if event.is_invocation => false,
+            TraceKind::Sent => false,
+            TraceKind::Arrived | TraceKind::Timeout => event.at == decided_at,
+            _ => event.at <= decided_at,
+        };
+        self.events.iter().rposition(|event| (is_global || shows(event)) && could_decide(event))
     }
 
     /// Returns the indices of an event and of all events that happened before it.
@@ -178,7 +191,8 @@ impl CausalGraph {
         let (mut past, mut stack) = (BTreeSet::new(), vec![event]);
         while let Some(index) = stack.pop() {
             if past.insert(index) {
-                stack.extend(self.0[index].previous.into_iter().chain(self.0[index].sent));
+                stack
+                    .extend(self.events[index].previous.into_iter().chain(self.events[index].sent));
             }
         }
         past
@@ -189,16 +203,12 @@ impl CausalGraph {
     fn targets(&self, past: &BTreeSet<usize>) -> Vec<(u64, String)> {
         let (mut seen, mut targets) = (BTreeSet::new(), Vec::new());
         for index in past {
-            let event = &self.0[*index];
+            let event = &self.events[*index];
             let includes_subject = event.kind != TraceKind::Sent || past.last() == Some(index);
-            let since = self.0[event.sent.unwrap_or(*index)].at.as_us();
-            for target in event
-                .subject
-                .iter()
-                .filter(|_| includes_subject)
-                .chain([&event.process])
-                .chain(&event.targets)
-            {
+            // An arrival counts from the time at which its message was sent.
+            let since = self.events[event.sent.unwrap_or(*index)].at.as_us();
+            let subject = event.subject.iter().filter(|_| includes_subject);
+            for target in subject.chain([&event.process]).chain(&event.targets) {
                 if seen.insert(target) {
                     targets.push((since, target.to_string()));
                 }
@@ -209,23 +219,26 @@ impl CausalGraph {
 
     /// Returns the event that triggered the event at `index`, or `None` for a first cause.
     fn trigger(&self, index: usize) -> Option<usize> {
-        let event = &self.0[index];
+        let event = &self.events[index];
         if !event.begins_step() {
             return self.step_before(index, event.at);
         }
-        // A timeout's trigger is the step that set its timer. Skip the ticks of a periodic timer.
-        let setter = |index: &usize| self.step_before(*index, self.0[*index].timer_set_at?);
+        // An arrival's trigger is the sending, and a timeout's is the step that set its timer. If
+        // that step is itself a timeout, as with a periodic timer, the search goes further back.
+        let setter = |index: &usize| self.step_before(*index, self.events[*index].timer_set_at?);
         let mut setters = std::iter::successors(setter(&index), setter);
-        event.sent.or_else(|| setters.find(|index| self.0[*index].timer_set_at.is_none()))
+        event.sent.or_else(|| setters.find(|index| self.events[*index].timer_set_at.is_none()))
     }
 
     /// Returns the first event of the last step that the process took at `time`, before its event
     /// at `index`.
     fn step_before(&self, index: usize, time: Time) -> Option<usize> {
-        let earlier =
-            std::iter::successors(self.0[index].previous, |index| self.0[*index].previous);
-        let mut since = earlier.take_while(|index| self.0[*index].at >= time);
-        since.find(|index| self.0[*index].at == time && self.0[*index].begins_step())
+        let earlier = std::iter::successors(self.events[index].previous, |index| {
+            self.events[*index].previous
+        });
+        let mut not_before_time = earlier.take_while(|index| self.events[*index].at >= time);
+        not_before_time
+            .find(|index| self.events[*index].at == time && self.events[*index].begins_step())
     }
 
     /// Describes the events of `path`, latest first. It replays the trace, so that the graph need
@@ -233,8 +246,12 @@ impl CausalGraph {
     fn describe_path(&self, figure: &dyn Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
         let (mut index, mut causes) = (0, Vec::new());
         figure.trace(&mut |traced| {
-            if traced.process.is_some() && path.contains(&index) {
-                let event = &self.0[index];
+            // The graph has only the events that belong to a process.
+            if traced.process.is_none() {
+                return;
+            }
+            if path.contains(&index) {
+                let event = &self.events[index];
                 let target = event
                     .targets
                     .first()
@@ -243,7 +260,7 @@ impl CausalGraph {
                     .to_string();
                 causes.push(Cause { at: event.at.as_us(), words: describe(traced), target });
             }
-            index += usize::from(traced.process.is_some());
+            index += 1;
         });
         causes.reverse();
         causes
@@ -252,13 +269,13 @@ impl CausalGraph {
 
 /// Returns the operation index and the kind of each event in the client history.
 fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
-    let (mut count, mut open) = (0, BTreeMap::new());
+    let (mut count, mut open_by_process) = (0, BTreeMap::new());
     figure.history().into_iter().map(move |event| {
         if event.kind == HistoryEventKind::Invoke {
-            open.insert(event.process, count);
+            open_by_process.insert(event.process, count);
             count += 1;
         }
-        (open.get(&event.process).copied().unwrap_or_default(), event.kind)
+        (open_by_process.get(&event.process).copied().unwrap_or_default(), event.kind)
     })
 }
 
@@ -348,7 +365,7 @@ mod tests {
             let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
             let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();
             let graph = CausalGraph::of(figure.as_ref(), figure.end());
-            assert!(clocks.len() == graph.0.len() && clocks.len() > 30, "{link}");
+            assert!(clocks.len() == graph.events.len() && clocks.len() > 30, "{link}");
             for (event, clock) in clocks.iter().enumerate().step_by(7) {
                 let before = |index: &usize| {
                     clocks[*index].iter().all(|(process, count)| Some(count) <= clock.get(process))

@@ -35,7 +35,8 @@ impl Field {
 pub(super) fn settings(run: &dyn Figure) -> Vec<Field> {
     let number = |spec: &Spec| {
         let exact = run.param_value(spec.id)?;
-        let display = spec.display(spec.parse(&exact, 0).0);
+        let (value, _warning) = spec.parse(&exact, 0);
+        let display = spec.display(value);
         Some(Field { exact, ..Field::new(spec.id, spec.label, display) })
     };
     let text = |spec: &TextSpec| {
@@ -68,10 +69,11 @@ pub(super) fn metric(metric: &Metric) -> Field {
 /// Returns a row for each field whose value differs between the runs, in the order of the first
 /// run. A label that several fields share is followed by the field's id.
 pub(super) fn differing(runs: &[Vec<Field>; 2]) -> Vec<Vec<String>> {
-    let mut ids = BTreeSet::new();
-    let fields: Vec<_> = runs.iter().flatten().filter(|field| ids.insert(field.id)).collect();
+    let mut seen_ids = BTreeSet::new();
+    let fields: Vec<_> = runs.iter().flatten().filter(|field| seen_ids.insert(field.id)).collect();
     let row = |field: &&Field| {
         let pair = runs.each_ref().map(|run| run.iter().find(|candidate| candidate.id == field.id));
+        // A run that lacks the field shows a dash.
         let value = |select: fn(&Field) -> &str| pair.map(|field| field.map_or("\u{2013}", select));
         let (exact, display) = (value(|field| &field.exact), value(|field| &field.display));
         if exact[0] == exact[1] {
@@ -95,8 +97,8 @@ pub(super) fn differing(runs: &[Vec<Field>; 2]) -> Vec<Vec<String>> {
 /// Shortens two long texts to the part around their first difference, and escapes line breaks and
 /// other control characters.
 fn excerpts(texts: [&str; 2]) -> [String; 2] {
-    let common = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
-    let start = if common < EXCERPT_LENGTH { 0 } else { common - EXCERPT_CONTEXT };
+    let common_prefix = texts[0].chars().zip(texts[1].chars()).take_while(|(a, b)| a == b).count();
+    let start = if common_prefix < EXCERPT_LENGTH { 0 } else { common_prefix - EXCERPT_CONTEXT };
     texts.map(|text| {
         let mut excerpt = String::from(if start > 0 { "\u{2026}" } else { "" });
         let mut characters = text.chars().skip(start);

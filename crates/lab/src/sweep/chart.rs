@@ -1,4 +1,9 @@
 //! Plots a sweep: a line chart for one varied parameter, or a heat map for two.
+//!
+//! A *sweep* runs each *setting* (a combination of parameter values) under many seeds, and a
+//! [`Row`] summarizes one setting. A plot shows one metric or verdict, or else a [`Chart`] that the
+//! diagram defines. Such a chart compares measured metrics with *closed forms*: the values that a
+//! formula predicts.
 
 mod quantity;
 mod varied_param;
@@ -18,6 +23,9 @@ const LOG_SCALE_NOTE: &str = "log scale";
 
 /// The width that each tick of the x axis needs, in CSS pixels.
 const X_TICK_SPACING: f32 = 64.0;
+/// The largest numbers of ticks on a linear and on a logarithmic y axis.
+const Y_TICKS_MAX: usize = 5;
+const LOG_Y_TICKS_MAX: usize = 6;
 /// The limits of a line chart's height. Within them, the height is half the width.
 const HEIGHT_MIN: f32 = 260.0;
 const HEIGHT_MAX: f32 = 380.0;
@@ -36,26 +44,26 @@ pub struct PlotOptions<'a> {
 ///
 /// # Errors
 /// Fails if the id is unknown, or if the sweep does not vary one or two parameters.
-pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: PlotOptions<'_>) -> Result<Scene, Error> {
+pub fn plot(plan: &Plan, rows: &[Row<'_>], options: PlotOptions<'_>) -> Result<Scene, Error> {
     let (link, _) = Link::parse(&plan.link);
     let entry = open::entry(&link.diagram)?;
-    let chart = entry.charts.iter().find(|chart| chart.id == plot.quantity);
+    let chart = entry.charts.iter().find(|chart| chart.id == options.quantity);
     let curves = match chart {
-        Some(chart) => Line::of_chart(plan, chart)?,
-        None => vec![Line::single(Quantity::of(plan, plot.quantity)?)],
+        Some(chart) => Curve::of_chart(plan, chart)?,
+        None => vec![Curve::single(Quantity::of(plan, options.quantity)?)],
     };
     let mut varied = plan.vary.iter().filter_map(|(key, values)| {
         let spec = entry.specs.iter().find(|spec| spec.id == key)?;
         Some(VariedParam::new(spec, values))
     });
-    let (first, second, more) = (varied.next(), varied.next(), varied.next());
+    let (first, second, third) = (varied.next(), varied.next(), varied.next());
     let mut scene = Scene::default();
-    match (first, second, more) {
+    match (first, second, third) {
         (Some(x), None, _) => {
-            draw_line_chart(&mut scene, &PlotData { curves, chart, x, rows }, plot.width);
+            draw_line_chart(&mut scene, &PlotData { curves, chart, x, rows }, options.width);
         }
         (Some(x), Some(y), None) => {
-            draw_heat_map(&mut scene, &PlotData { curves, chart, x, rows }, &y, plot.width);
+            draw_heat_map(&mut scene, &PlotData { curves, chart, x, rows }, &y, options.width);
         }
         _ => return Err(Error::PlotDimensions(plan.vary.len())),
     }
@@ -65,15 +73,17 @@ pub fn plot(plan: &Plan, rows: &[Row<'_>], plot: PlotOptions<'_>) -> Result<Scen
 /// The curves, the varied parameter and the result rows of a plot.
 struct PlotData<'a> {
     /// The curves, of which there is at least one.
-    curves: Vec<Line<'a>>,
+    curves: Vec<Curve<'a>>,
+    /// The diagram's chart, or `None` if a single metric or verdict is plotted.
     chart: Option<&'static Chart>,
     x: VariedParam<'a>,
     rows: &'a [Row<'a>],
 }
 
 /// A quantity and its drawing style.
-struct Line<'a> {
+struct Curve<'a> {
     quantity: Quantity<'a>,
+    /// The name in the legend. A single curve has none.
     name: &'static str,
     trace: SeriesStyle,
     shape: Shape,
@@ -84,7 +94,7 @@ struct Line<'a> {
 const MARKERS: [(Shape, Token); 3] =
     [(Shape::Circle, Token::Ink), (Shape::Square, Token::Orange), (Shape::Triangle, Token::Purple)];
 
-impl<'a> Line<'a> {
+impl<'a> Curve<'a> {
     fn single(quantity: Quantity<'a>) -> Self {
         let (shape, token) = (Shape::Circle, Token::Blue);
         Self { quantity, name: "", trace: SeriesStyle::Points, shape, token }
@@ -93,26 +103,27 @@ impl<'a> Line<'a> {
     /// Returns the curves of a chart whose metrics the runs have. If each measured curve has its
     /// own closed form, the two share a colour. Otherwise the closed forms are grey.
     fn of_chart(plan: &'a Plan, chart: &'static Chart) -> Result<Vec<Self>, Error> {
-        let [measured, closed] = [false, true].map(|closed| {
-            let curves = chart.curves.iter().filter(move |curve| curve.is_closed_form == closed);
+        let curves_where = |is_closed_form: bool| {
+            let curves = chart.curves.iter().filter(|curve| curve.is_closed_form == is_closed_form);
             curves
                 .filter_map(|curve| Some((curve, Quantity::of(plan, curve.metric).ok()?)))
                 .collect::<Vec<_>>()
-        });
+        };
+        let (measured, closed_forms) = (curves_where(false), curves_where(true));
         if measured.is_empty() {
             let available = plan.columns().into_iter().map(|column| column.id.clone()).collect();
             return Err(Error::UnknownMetric { id: chart.id.to_owned(), available });
         }
-        let is_paired = closed.len() == measured.len();
+        let is_paired = closed_forms.len() == measured.len();
         let markers = MARKERS.into_iter().cycle();
-        let mut out = Vec::new();
+        let mut curves = Vec::new();
         for ((curve, quantity), (shape, token)) in measured.into_iter().zip(markers.clone()) {
             let (name, trace) = (curve.name, SeriesStyle::Points);
-            out.push(Self { quantity, name, trace, shape, token });
+            curves.push(Self { quantity, name, trace, shape, token });
         }
-        for ((curve, quantity), (shape, token)) in closed.into_iter().zip(markers) {
+        for ((curve, quantity), (shape, token)) in closed_forms.into_iter().zip(markers) {
             let token = if is_paired { token } else { Token::Muted };
-            out.push(Self {
+            curves.push(Self {
                 quantity,
                 name: curve.name,
                 trace: SeriesStyle::Expected,
@@ -120,16 +131,20 @@ impl<'a> Line<'a> {
                 token,
             });
         }
-        Ok(out)
+        Ok(curves)
     }
 
     /// Returns a series for each percentile of a metric. A setting with too few runs has no point,
     /// and a series without two adjacent points is omitted.
     fn percentiles(&self, positions: &[f64], rows: &[Row<'_>]) -> Vec<Series> {
-        let to_series = |(name, runs_min, trace, value): Percentile| {
+        let to_series = |Percentile { name, runs_min, trace, select }| {
             let sample = |(x, row): (&f64, &Row<'_>)| {
-                let values = self.quantity.values(row).filter(|(n, _)| *n >= runs_min);
-                Sample { x: *x, y: values.map(|(_, values)| value(&values)), ..Sample::default() }
+                let measured = self.quantity.statistics(row).filter(|(runs, _)| *runs >= runs_min);
+                Sample {
+                    x: *x,
+                    y: measured.map(|(_, statistics)| select(&statistics)),
+                    ..Sample::default()
+                }
             };
             let samples = sorted_by_x(positions.iter().zip(rows).map(sample).collect());
             let Self { shape, token, .. } = *self;
@@ -140,18 +155,21 @@ impl<'a> Line<'a> {
         PERCENTILES.into_iter().filter_map(to_series).collect()
     }
 
+    /// Returns a point for each row. A closed form's points have no confidence band and no link.
     fn series(&self, x: &VariedParam<'_>, positions: &[f64], rows: &[Row<'_>]) -> Series {
         let mut samples: Vec<Sample> = Vec::new();
-        let expected = self.trace == SeriesStyle::Expected;
+        let is_closed_form = self.trace == SeriesStyle::Expected;
         for (index, row) in rows.iter().enumerate() {
             let estimate = self.quantity.estimate(row);
-            let (y, x_at) = (estimate.as_ref().map(|estimate| estimate.value), positions[index]);
-            let target =
-                row.worst.as_ref().filter(|_| !expected).map(|worst| Address(&worst.link).into());
+            let target = row
+                .worst
+                .as_ref()
+                .filter(|_| !is_closed_form)
+                .map(|worst| Address(&worst.link).into());
             samples.push(Sample {
-                x: x_at,
-                y,
-                band: estimate.and_then(|estimate| estimate.band).filter(|_| !expected),
+                x: positions[index],
+                y: estimate.as_ref().map(|estimate| estimate.value),
+                band: estimate.and_then(|estimate| estimate.band).filter(|_| !is_closed_form),
                 label: self.quantity.describe(row, &format!("{} {}", x.spec.label, x.name(index))),
                 target: target.unwrap_or_default(),
             });
@@ -167,13 +185,28 @@ fn sorted_by_x(mut samples: Vec<Sample>) -> Vec<Sample> {
     samples
 }
 
-/// A percentile that is drawn with a metric's mean: its name, the minimum number of runs that it
-/// needs, its style, and the function that reads it.
-type Percentile = (&'static str, usize, SeriesStyle, fn(&SampleStatistics) -> f64);
+/// A percentile that is drawn with a metric's mean.
+struct Percentile {
+    name: &'static str,
+    /// The least number of runs that a point needs.
+    runs_min: usize,
+    trace: SeriesStyle,
+    select: fn(&SampleStatistics) -> f64,
+}
 
 const PERCENTILES: [Percentile; 2] = [
-    ("median", 2, SeriesStyle::Thin, |values| values.p50),
-    ("99th percentile", 100, SeriesStyle::Expected, |values| values.p99),
+    Percentile {
+        name: "median",
+        runs_min: 2,
+        trace: SeriesStyle::Thin,
+        select: |statistics| statistics.p50,
+    },
+    Percentile {
+        name: "99th percentile",
+        runs_min: 100,
+        trace: SeriesStyle::Expected,
+        select: |statistics| statistics.p99,
+    },
 ];
 
 /// Returns the minimum and the maximum. Without values, the minimum exceeds the maximum.
@@ -189,34 +222,39 @@ const NOTE_SHARE: &str = "share of the runs, with its 95 % confidence interval";
 fn draw_line_chart(scene: &mut Scene, data: &PlotData<'_>, width: f32) {
     let PlotData { curves, chart, x, rows } = data;
     let log = chart.is_some_and(|chart| chart.log);
-    let (axis, positions) = x.axis((width / X_TICK_SPACING) as usize, log);
+    let (x_axis, positions) = x.axis((width / X_TICK_SPACING) as usize, log);
     let mut series: Vec<Series> =
-        curves.iter().map(|line| line.series(x, &positions, rows)).collect();
-    if let ([line], Some(_)) = (&curves[..], x.numbers()) {
-        let percentiles = line.percentiles(&positions, rows);
+        curves.iter().map(|curve| curve.series(x, &positions, rows)).collect();
+    // A single curve over a numeric parameter also gets its percentiles.
+    if let ([curve], Some(_)) = (&curves[..], x.numbers()) {
+        let percentiles = curve.percentiles(&positions, rows);
         if !percentiles.is_empty() {
             series[0].name = "mean".to_owned();
             series.extend(percentiles);
         }
     }
+    // The y axis covers each point's confidence band, or the point itself if it has no band.
     let ends = series.iter().flat_map(|series| &series.samples).flat_map(|sample| {
         let (low, high) = sample.band.or(sample.y.zip(sample.y)).unzip();
         [low, high].into_iter().flatten()
     });
     let quantity = &curves[0].quantity;
     let title = quantity.title(chart.map(|chart| chart.label));
-    let y = match min_max(ends) {
-        _ if quantity.is_verdict => Axis::linear(title, (0.0, 100.0), 5),
-        (low, high) if low > high => Axis::linear(title, (0.0, 1.0), 5),
-        range if log && range.0 > 0.0 => Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), range, 6),
+    let y_axis = match min_max(ends) {
+        _ if quantity.is_verdict => Axis::linear(title, (0.0, 100.0), Y_TICKS_MAX),
+        // Nothing was measured.
+        (low, high) if low > high => Axis::linear(title, (0.0, 1.0), Y_TICKS_MAX),
+        (low, high) if log && low > 0.0 => {
+            Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), (low, high), LOG_Y_TICKS_MAX)
+        }
         // If all values are far from zero, the axis omits zero to show their differences.
-        (low, high) if low > high / 2.0 => Axis::linear(title, (low, high), 5),
-        (low, high) => Axis::linear(title, (low.min(0.0), high), 5),
+        (low, high) if low > high / 2.0 => Axis::linear(title, (low, high), Y_TICKS_MAX),
+        (low, high) => Axis::linear(title, (low.min(0.0), high), Y_TICKS_MAX),
     };
     let note = if quantity.is_verdict { NOTE_SHARE } else { NOTE_MEAN };
     scene.clear(width, (width * 0.5).clamp(HEIGHT_MIN, HEIGHT_MAX));
     let bounds = scene.bounds();
-    LineChart { x: &axis, y: &y, note, series: &series, rules: &[] }.draw(scene, bounds);
+    LineChart { x: &x_axis, y: &y_axis, note, series: &series, rules: &[] }.draw(scene, bounds);
 }
 
 /// Draws a heat map whose rows are the first parameter and whose columns are the second.
@@ -227,26 +265,32 @@ fn draw_heat_map(scene: &mut Scene, data: &PlotData<'_>, across: &VariedParam<'_
     const COLUMN_WIDTH_MIN: f32 = 48.0;
     let PlotData { curves, x: down, rows, .. } = data;
     let quantity = &curves[0].quantity;
-    let ((columns, _), (row_axis, _)) = (across.categorical_axis(), down.categorical_axis());
-    let count = across.raw.len();
+    let (column_axis, _) = across.categorical_axis();
+    let (row_axis, _) = down.categorical_axis();
+    let column_count = across.raw.len();
     let mut cells = Vec::new();
-    for (index, row) in rows.iter().enumerate() {
-        let (i, j) = (index / count, index % count);
-        let (row_label, column_value) =
-            (format!("{} {}", down.spec.label, down.name(i)), across.name(j));
-        let setting = format!("{row_label}, {} {column_value}", across.spec.label);
+    // Each row of the sweep's result is one cell. The second parameter varies fastest.
+    for (index, result) in rows.iter().enumerate() {
+        let (row, column) = (index / column_count, index % column_count);
+        let row_label = format!("{} {}", down.spec.label, down.name(row));
+        let setting = format!("{row_label}, {} {}", across.spec.label, across.name(column));
         cells.push(Cell {
-            column: j,
-            row: i,
-            value: quantity.estimate(row).map(|estimate| estimate.value),
-            label: quantity.describe(row, &setting),
-            target: row.worst.as_ref().map(|worst| Address(&worst.link).into()).unwrap_or_default(),
+            column,
+            row,
+            value: quantity.estimate(result).map(|estimate| estimate.value),
+            label: quantity.describe(result, &setting),
+            target: result
+                .worst
+                .as_ref()
+                .map(|worst| Address(&worst.link).into())
+                .unwrap_or_default(),
         });
     }
     let note = if quantity.is_verdict { "share of the runs" } else { "mean of the runs" };
     let title = quantity.title(None);
-    let heat = HeatMap { title: &title, note, columns: &columns, rows: &row_axis, cells: &cells };
-    let width = width.max(count as f32 * COLUMN_WIDTH_MIN / COLUMNS_SHARE);
+    let heat =
+        HeatMap { title: &title, note, columns: &column_axis, rows: &row_axis, cells: &cells };
+    let width = width.max(column_count as f32 * COLUMN_WIDTH_MIN / COLUMNS_SHARE);
     scene.clear(width, heat.height(width));
     let bounds = scene.bounds();
     heat.draw(scene, bounds);

@@ -1,4 +1,8 @@
 //! The plan of a sweep: a grid of settings, each of which runs with the same seeds.
+//!
+//! A *link* is a diagram's id with its parameters, and a *setting* is one combination of the varied
+//! parameters' values. Runs are numbered by setting and then by seed, so the runs of one setting
+//! have consecutive indices.
 
 use super::{Error, Shard};
 use crate::open;
@@ -122,9 +126,9 @@ impl Plan {
             }
             vary.push((spec.id.to_owned(), values));
         }
-        let seed = figure.entry().seed().ok_or(Error::NoSeed)?;
+        let seed_spec = figure.entry().seed().ok_or(Error::NoSeed)?;
         let mut link = figure.link(false);
-        link.pairs.retain(|(key, _)| key != seed.id);
+        link.pairs.retain(|(key, _)| key != seed_spec.id);
         let mut plan = Self {
             link: link.to_string(),
             seeds: request.seeds,
@@ -144,7 +148,7 @@ impl Plan {
     }
 
     /// Returns the diagram's charts that apply to this sweep, each with the metrics that the runs
-    /// have.
+    /// have. A chart applies if the runs have the metric of its first curve.
     #[must_use]
     pub fn charts(&self) -> Vec<(&'static Chart, Vec<&Column>)> {
         let (link, _) = Link::parse(&self.link);
@@ -154,10 +158,8 @@ impl Plan {
             let find = |id| columns.iter().copied().find(|column| column.id == id);
             let metrics: Vec<_> =
                 chart.curves.iter().filter_map(|curve| find(curve.metric)).collect();
-            metrics
-                .first()
-                .is_some_and(|first| first.id == chart.curves[0].metric)
-                .then_some((chart, metrics))
+            let applies = metrics.first().is_some_and(|first| first.id == chart.curves[0].metric);
+            applies.then_some((chart, metrics))
         };
         charts.iter().filter_map(with_metrics).collect()
     }
@@ -167,9 +169,9 @@ impl Plan {
     /// # Errors
     /// Fails if there are no runs, or more than `max`.
     pub fn check(&self, max: u64) -> Result<(), Error> {
-        let grid = self.vary.iter().map(|(_, values)| values.len() as u64);
+        let value_counts = self.vary.iter().map(|(_, values)| values.len() as u64);
         let seeds = self.seeds.end.saturating_sub(self.seeds.start);
-        let runs = grid.fold(seeds, u64::saturating_mul);
+        let runs = value_counts.fold(seeds, u64::saturating_mul);
         if runs == 0 || runs > max { Err(Error::RunCount { runs, max }) } else { Ok(()) }
     }
 
@@ -187,6 +189,8 @@ impl Plan {
         grid
     }
 
+    /// Builds a setting, and records its warnings. Opening its link without running it gives the
+    /// ids of its metrics and verdicts.
     fn setting(&mut self, base: &Link, values: Vec<String>) -> Result<Setting, Error> {
         let mut link = base.clone();
         for ((key, _), value) in self.vary.iter().zip(&values) {
@@ -202,14 +206,15 @@ impl Plan {
             label: metric.label.to_owned(),
             unit: metric.unit.to_owned(),
         });
+        // A verdict's label changes with its status. A claim gives its label for when it holds.
         let verdicts = report.verdicts.into_iter().map(|Verdict { id, label, .. }| {
             let claim = claims.iter().find(|(claim_id, _)| *claim_id == id);
             let label = claim.map_or(label, |(_, text)| (*text).to_owned());
             Column { id: id.to_owned(), label, unit: "% of runs".to_owned() }
         });
         let mut link = figure.link(false);
-        let seed = figure.entry().seed().ok_or(Error::NoSeed)?;
-        link.pairs.retain(|(key, _)| key != seed.id);
+        let seed_spec = figure.entry().seed().ok_or(Error::NoSeed)?;
+        link.pairs.retain(|(key, _)| key != seed_spec.id);
         Ok(Setting {
             values,
             link: link.to_string(),
@@ -238,8 +243,9 @@ impl Plan {
     /// the first seed of every setting, then the second, and so on. An interrupted sweep therefore
     /// has about the same number of runs for each setting.
     pub fn interleaved_index(&self, position: usize) -> usize {
-        let settings = self.settings.len();
-        position % settings * self.seed_count() + position / settings
+        let setting_count = self.settings.len();
+        let (seed_index, setting_index) = (position / setting_count, position % setting_count);
+        setting_index * self.seed_count() + seed_index
     }
 
     /// Returns the distinct metrics of all settings. If an id has several units, the first is used.

@@ -1,4 +1,8 @@
 //! The result of a sweep, with one row per setting, and its JSON and CSV forms.
+//!
+//! A sweep runs each *setting* (a combination of parameter values) under many seeds. A [`Row`] has
+//! the statistics of those runs, and [`SweepRow`] is its JSON form. The JSON field names are a
+//! public interface: `readout` holds the metrics, and `says` a summary sentence.
 
 use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun, format_exact};
 use crate::{csv, open};
@@ -50,13 +54,13 @@ impl ResultOptions {
             return Err(Error::UnknownMetric { id: id.clone(), available: metrics });
         }
         let Some(WorstCriterion { id, is_minimum }) = &self.worst else { return Ok(()) };
-        let mut available: Vec<String> = ids(plan.verdicts());
-        let is_verdict = available.contains(id);
+        let verdicts: Vec<String> = ids(plan.verdicts());
+        let is_verdict = verdicts.contains(id);
         if *is_minimum && is_verdict {
-            let example = metrics.first().or(available.first()).cloned().unwrap_or_default();
+            let example = metrics.first().or(verdicts.first()).cloned().unwrap_or_default();
             return Err(Error::MinimumOfVerdict { id: id.clone(), example });
         }
-        available.extend(metrics);
+        let available = [verdicts, metrics].concat();
         if available.contains(id) {
             Ok(())
         } else {
@@ -69,24 +73,34 @@ impl ResultOptions {
     /// # Errors
     /// Fails if a link in the plan names no known diagram, or a diagram without a seed.
     pub fn rows<'a>(&self, plan: &'a Plan, outcomes: &Outcomes) -> Result<Vec<Row<'a>>, Error> {
-        (0..plan.settings.len()).map(|row| self.row(plan, row, outcomes)).collect()
+        (0..plan.settings.len())
+            .map(|setting_index| self.row(plan, setting_index, outcomes))
+            .collect()
     }
 
     /// Returns the criterion for a setting's worst run: the requested one, or else its first
     /// verdict.
     #[must_use]
-    pub fn worst_criterion(&self, plan: &Plan, row: usize) -> WorstCriterion {
-        let first = || plan.settings[row].verdicts.first().map(|column| column.id.clone());
+    pub fn worst_criterion(&self, plan: &Plan, setting_index: usize) -> WorstCriterion {
+        let first =
+            || plan.settings[setting_index].verdicts.first().map(|column| column.id.clone());
         self.worst.clone().unwrap_or_else(|| WorstCriterion {
             id: first().unwrap_or_default(),
             is_minimum: false,
         })
     }
 
-    fn row<'a>(&self, plan: &'a Plan, row: usize, outcomes: &Outcomes) -> Result<Row<'a>, Error> {
-        let (setting, seed_count) = (&plan.settings[row], plan.seed_count());
-        let all = &outcomes[row * seed_count..][..seed_count];
-        let runs: Vec<_> = all.iter().flatten().collect();
+    fn row<'a>(
+        &self,
+        plan: &'a Plan,
+        setting_index: usize,
+        outcomes: &Outcomes,
+    ) -> Result<Row<'a>, Error> {
+        let setting = &plan.settings[setting_index];
+        let seed_count = plan.seed_count();
+        // The runs of a setting are consecutive. A run that has not been computed is `None`.
+        let by_seed = &outcomes[setting_index * seed_count..][..seed_count];
+        let runs: Vec<_> = by_seed.iter().flatten().collect();
         let columns = setting.metrics.iter().enumerate();
         let columns = columns.filter(|(_, column)| self.includes_metric(&column.id));
         let metrics = columns.map(|(index, column)| {
@@ -104,7 +118,7 @@ impl ResultOptions {
             n: runs.len(),
             metrics: metrics.collect(),
             verdicts: verdicts.collect(),
-            worst: self.worst_criterion(plan, row).find(plan, row, all)?,
+            worst: self.worst_criterion(plan, setting_index).find(plan, setting_index, by_seed)?,
         })
     }
 
@@ -170,8 +184,8 @@ impl Row<'_> {
         }
         for id in verdicts {
             let found = self.verdicts.iter().find(|(column, _)| column.id == *id);
-            let count = |index: usize| found.map(|(_, counts)| counts[index].to_string());
-            cells.extend([0, 1, 2].map(|index| count(index).unwrap_or_default()));
+            let counts = found.map(|(_, counts)| counts.map(|count| count.to_string()));
+            cells.extend(counts.unwrap_or_default());
         }
         cells.push(self.worst.as_ref().map(|worst| worst.link.clone()).unwrap_or_default());
         cells
@@ -241,8 +255,7 @@ pub struct VerdictCounts<'a> {
 impl<'a> SweepRow<'a> {
     fn of(plan: &'a Plan, row: &'a Row<'a>) -> Self {
         let keys = plan.vary.iter().map(|(key, _)| &**key);
-        let verdict = |(column, [holds, violated, unknown]): &(&'a Column, [usize; 3])| {
-            let (holds, violated, unknown) = (*holds, *violated, *unknown);
+        let verdict = |&(column, [holds, violated, unknown]): &(&'a Column, [usize; 3])| {
             VerdictCounts { id: &column.id, holds, violated, unknown }
         };
         Self {
@@ -264,11 +277,9 @@ impl<'a> MetricSummary<'a> {
         let amount = |select: fn(&SampleStatistics) -> f64| {
             statistics.as_ref().map(select).and_then(Amount::new)
         };
-        let (mean, p50, p99) = (
-            amount(|sample| sample.mean),
-            amount(|sample| sample.p50),
-            amount(|sample| sample.p99),
-        );
+        let mean = amount(|sample| sample.mean);
+        let p50 = amount(|sample| sample.p50);
+        let p99 = amount(|sample| sample.p99);
         let ci95 = statistics.and_then(|sample| sample.ci95).and_then(Amount::new);
         Self { id, label, unit, n, skipped, mean, ci95, p50, p99 }
     }

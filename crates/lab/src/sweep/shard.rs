@@ -1,4 +1,9 @@
 //! Shard files, which store every value of their runs, and the merging of shards into one sweep.
+//!
+//! A *sweep* runs each *setting* (a combination of parameter values) under many seeds, and a
+//! *shard* is a part of those runs. Each file is JSON with the plan of the whole sweep, the shard's
+//! own runs and a checksum. Files merge only if they have the same plan and the same writer, and
+//! together contain each run exactly once.
 
 mod first_format;
 
@@ -32,7 +37,9 @@ const AMOUNT_MAX: f64 = 1e100;
 /// The contents of a shard file, without the checksum.
 #[derive(Serialize)]
 struct ShardFile<'a> {
+    /// The version that wrote the file.
     bivalent: &'static str,
+    /// The shard's index, and the number of shards.
     shard: [usize; 2],
     sweep: SweepJson<'a>,
     runs: Vec<RunJson<'a>>,
@@ -44,6 +51,7 @@ type RunJson<'a> = (usize, &'a [Option<Amount>], Vec<u64>);
 #[derive(Serialize)]
 struct SweepJson<'a> {
     link: &'a str,
+    /// The first seed, and the seed after the last.
     seeds: [u64; 2],
     vary: Vec<VariedJson<'a>>,
     settings: Vec<SettingJson<'a>>,
@@ -83,8 +91,12 @@ pub fn format_shard(plan: &Plan, shard: Shard, outcomes: &Outcomes) -> String {
         let Outcome { values, verdicts, .. } = outcome.as_ref()?;
         Some((index, &values[..], verdicts.iter().copied().map(status_code).collect()))
     });
-    let (shard, runs) = ([shard.index, shard.count], runs.collect());
-    let mut text = json(&ShardFile { bivalent: VERSION, shard, sweep: SweepJson::of(plan), runs });
+    let mut text = json(&ShardFile {
+        bivalent: VERSION,
+        shard: [shard.index, shard.count],
+        sweep: SweepJson::of(plan),
+        runs: runs.collect(),
+    });
     // Remove the closing brace, to append the checksum as the last field.
     text.pop();
     let checksum = checksum(&text);
@@ -229,10 +241,12 @@ struct Writer {
     is_current: bool,
 }
 
+/// The plan from the first file, and the runs of all files so far.
 struct MergedSweep {
     /// The name of the first file.
     first: String,
     writer: Writer,
+    /// The plan as JSON, which every later file must repeat.
     sweep: Value,
     plan: Plan,
     outcomes: Outcomes,
@@ -252,12 +266,11 @@ impl ShardMerger {
             Some(merged) => merged,
             None => {
                 let plan = parse_plan(&shard["sweep"]).map_err(invalid)?;
-                let (first, sweep) = (name(), shard["sweep"].clone());
                 let outcomes = vec![None; plan.run_count()];
                 self.merged.insert(MergedSweep {
-                    first,
+                    first: name(),
                     writer: writer.clone(),
-                    sweep,
+                    sweep: shard["sweep"].clone(),
                     plan,
                     outcomes,
                 })
@@ -278,7 +291,7 @@ impl ShardMerger {
                 return Err(MergeError::DuplicateRun {
                     name: name(),
                     seed,
-                    link: quote_link(&setting.link),
+                    link: shorten_link(&setting.link),
                 });
             }
             merged.outcomes[index] = Some(outcome);
@@ -302,7 +315,7 @@ impl ShardMerger {
         let missing = outcomes.iter().filter(|outcome| outcome.is_none()).count();
         if let Some(index) = outcomes.iter().position(Option::is_none) {
             let (setting, seed) = plan.setting_and_seed(index);
-            let (total, link) = (plan.run_count(), quote_link(&setting.link));
+            let (total, link) = (plan.run_count(), shorten_link(&setting.link));
             return Err(MergeError::Missing { missing, total, seed, link });
         }
         Ok((plan, outcomes))
@@ -311,10 +324,12 @@ impl ShardMerger {
 
 /// Shortens a link for a message. It keeps the end, which may be the only difference between two
 /// settings.
-fn quote_link(link: &str) -> String {
-    const END_CHARS: usize = 120;
-    match link.char_indices().rev().nth(END_CHARS) {
-        Some((end, _)) if end > END_CHARS => input::quote(&link[..end]) + &link[end..],
+fn shorten_link(link: &str) -> String {
+    const TAIL_CHARS: usize = 120;
+    match link.char_indices().rev().nth(TAIL_CHARS) {
+        Some((tail_start, _)) if tail_start > TAIL_CHARS => {
+            input::quote(&link[..tail_start]) + &link[tail_start..]
+        }
         _ => link.to_owned(),
     }
 }
@@ -327,17 +342,18 @@ fn read(name: &str, text: &str) -> Result<(Value, Writer), MergeError> {
     let Some(version) = shard["bivalent"].as_str().map(str::to_owned) else {
         return Err(MergeError::NotAShard(name));
     };
-    let numbers = |version: &str| {
+    let components = |version: &str| {
         version.split('.').map(|number| number.parse().ok()).collect::<Option<Vec<u32>>>()
     };
-    if numbers(&version).is_none() || numbers(&version) > numbers(VERSION) {
+    if components(&version).is_none() || components(&version) > components(VERSION) {
         return Err(MergeError::Version { name, version: input::quote(&version) });
     }
     let version = input::quote(&version);
+    // The first file format has no checksum.
     if first_format::is_first_format(&shard) {
         first_format::migrate(&mut shard);
-        let name = format!("bivalent {version} (first form)");
-        return Ok((shard, Writer { name, is_current: false }));
+        let writer = Writer { name: format!("bivalent {version} (first form)"), is_current: false };
+        return Ok((shard, writer));
     }
     if !has_valid_checksum(text) {
         return Err(MergeError::Invalid(name, ShardError::BadChecksum));
@@ -356,6 +372,7 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
     for vary in array(&sweep["vary"])? {
         plan.vary.push((text(&vary["key"])?, texts(&vary["values"])?));
     }
+    // The size is checked before `grid` allocates every combination.
     plan.check(SweepRequest::RUNS_MAX)?;
     for (values, setting) in plan.grid().into_iter().zip(array(&sweep["settings"])?) {
         plan.settings.push(Setting {
@@ -365,8 +382,8 @@ fn parse_plan(sweep: &Value) -> Result<Plan, ShardError> {
             verdicts: columns(&setting["verdicts"])?,
         });
     }
-    let settings: usize = plan.vary.iter().map(|(_, values)| values.len()).product();
-    if plan.settings.len() != settings {
+    let expected_settings: usize = plan.vary.iter().map(|(_, values)| values.len()).product();
+    if plan.settings.len() != expected_settings {
         return Err(ShardError::Corrupt);
     }
     Ok(plan)
@@ -382,18 +399,19 @@ fn columns(value: &Value) -> Result<Vec<Column>, ShardError> {
 
 /// Parses a [`RunJson`] into the run's index and outcome.
 fn parse_run(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
-    let index = usize::try_from(number(&run[0])?).map_err(|_| ShardError::Corrupt)?;
+    let (index, values, verdicts) = (&run[0], &run[1], &run[2]);
+    let index = usize::try_from(number(index)?).map_err(|_| ShardError::Corrupt)?;
     if index >= plan.run_count() {
         return Err(ShardError::Corrupt);
     }
-    let values = array(&run[1])?.iter().map(|value| match value {
+    let values = array(values)?.iter().map(|value| match value {
         Value::Null => Ok(None),
         value => {
             let amount = value.as_f64().filter(|value| value.abs() <= AMOUNT_MAX);
             amount.and_then(Amount::new).map(Some).ok_or(ShardError::Corrupt)
         }
     });
-    let verdicts = array(&run[2])?
+    let verdicts = array(verdicts)?
         .iter()
         .map(|code| code.as_i64().and_then(status_from_code).ok_or(ShardError::Corrupt));
     let outcome = Outcome {
@@ -403,8 +421,9 @@ fn parse_run(plan: &Plan, run: &Value) -> Result<(usize, Outcome), ShardError> {
         complete: true,
     };
     let (setting, _) = plan.setting_and_seed(index);
-    let (values, verdicts) = (setting.metrics.len(), setting.verdicts.len());
-    if (outcome.values.len(), outcome.verdicts.len()) != (values, verdicts) {
+    if outcome.values.len() != setting.metrics.len()
+        || outcome.verdicts.len() != setting.verdicts.len()
+    {
         return Err(ShardError::Corrupt);
     }
     Ok((index, outcome))

@@ -61,7 +61,9 @@ fn spaced_value(spec: &Spec, index: u64) -> u64 {
     let value = match spec.scale {
         Scale::Linear => {
             let steps = ((spec.max - spec.min) / spec.step).max(1);
-            spec.min + (steps * index + last / 2) / last * spec.step
+            // Adding half of the divisor rounds the quotient.
+            let nearest_step = (steps * index + last / 2) / last;
+            spec.min + nearest_step * spec.step
         }
         Scale::Log => {
             let (low, share) = (spec.min.max(1) as f64, index as f64 / last as f64);

@@ -33,33 +33,32 @@ impl WorstCriterion {
     pub fn find(
         &self,
         plan: &Plan,
-        row: usize,
+        setting_index: usize,
         runs: &[Option<Outcome>],
     ) -> Result<Option<WorstRun>, Error> {
-        let setting = &plan.settings[row];
-        let verdict = setting.verdicts.iter().position(|column| column.id == self.id);
-        let metric = setting.metrics.iter().position(|column| column.id == self.id);
+        let setting = &plan.settings[setting_index];
+        let verdict_index = setting.verdicts.iter().position(|column| column.id == self.id);
+        let metric_index = setting.metrics.iter().position(|column| column.id == self.id);
+        // The highest score so far, with its seed and its run.
         let mut worst: Option<(f64, u64, &Outcome)> = None;
         for (seed, run) in plan.seeds.clone().zip(runs) {
             let Some(run) = run else { continue };
-            let score = match (verdict, metric) {
-                (Some(verdict), _) => Some(severity(run.verdicts[verdict])),
-                (None, Some(metric)) => run.values[metric].map(Amount::get),
+            let score = match (verdict_index, metric_index) {
+                (Some(verdict_index), _) => Some(severity(run.verdicts[verdict_index])),
+                (None, Some(metric_index)) => run.values[metric_index].map(Amount::get),
                 (None, None) => None,
             };
-            let Some(score) = score.map(|score| if self.is_minimum { -score } else { score })
-            else {
-                continue;
-            };
+            let Some(score) = score else { continue };
+            let score = if self.is_minimum { -score } else { score };
             if worst.as_ref().is_none_or(|(worst_score, ..)| score > *worst_score) {
                 worst = Some((score, seed, run));
             }
         }
         let Some((_, seed, run)) = worst else { return Ok(None) };
         let link = setting.open(seed)?.link(false).to_string();
-        let value = metric.and_then(|metric| run.values[metric]);
-        let description = match (verdict, value) {
-            (Some(verdict), _) => run.verdicts[verdict].as_str().to_owned(),
+        let value = metric_index.and_then(|metric_index| run.values[metric_index]);
+        let description = match (verdict_index, value) {
+            (Some(verdict_index), _) => run.verdicts[verdict_index].as_str().to_owned(),
             (None, value) => {
                 value.map(|amount| format_thousandths(amount.get())).unwrap_or_default()
             }

@@ -14,7 +14,7 @@ pub(super) struct Quantity<'a> {
 pub(super) struct Estimate {
     pub(super) value: f64,
     pub(super) band: Option<(f64, f64)>,
-    n: usize,
+    runs: usize,
 }
 
 impl<'a> Quantity<'a> {
@@ -44,28 +44,28 @@ impl<'a> Quantity<'a> {
         if self.is_verdict {
             let mut verdicts = row.verdicts.iter();
             let (_, [holds, ..]) = verdicts.find(|(column, _)| column.id == self.column.id)?;
-            let n = row.n;
-            return (n > 0).then(|| {
-                let value = 100.0 * *holds as f64 / n as f64;
-                let (low, high) = wilson_interval(*holds, n);
-                Estimate { value, band: Some((100.0 * low, 100.0 * high)), n }
+            let runs = row.n;
+            return (runs > 0).then(|| {
+                let value = 100.0 * *holds as f64 / runs as f64;
+                let (low, high) = wilson_interval(*holds, runs);
+                Estimate { value, band: Some((100.0 * low, 100.0 * high)), runs }
             });
         }
-        let (n, values) = self.values(row)?;
-        let value = values.mean;
-        let band = values.ci95.map(|half| (value - half, value + half));
-        Some(Estimate { value, band, n })
+        let (runs, statistics) = self.statistics(row)?;
+        let value = statistics.mean;
+        let band = statistics.ci95.map(|half| (value - half, value + half));
+        Some(Estimate { value, band, runs })
     }
 
     /// Returns the number of a setting's runs that measured the metric, and their statistics.
-    pub(super) fn values(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
+    pub(super) fn statistics(&self, row: &Row<'_>) -> Option<(usize, SampleStatistics)> {
         let (_, summary) = row.metrics.iter().find(|(column, _)| column.id == self.column.id)?;
         Some((summary.n, summary.statistics?))
     }
 
     /// Returns the tooltip of a setting's point.
     pub(super) fn describe(&self, row: &Row<'_>, setting: &str) -> String {
-        let Some(Estimate { value, band, n }) = self.estimate(row) else {
+        let Some(Estimate { value, band, runs }) = self.estimate(row) else {
             return format!("{setting}: nothing was measured");
         };
         let Column { label, unit, .. } = self.column;
@@ -76,7 +76,7 @@ impl<'a> Quantity<'a> {
         let worst =
             row.worst.as_ref().map(|worst| format!("; opens the worst run, {}", worst.description));
         format!(
-            "{setting}: {label} {}{unit}{}, {n} runs{}",
+            "{setting}: {label} {}{unit}{}, {runs} runs{}",
             format_short(value),
             band.unwrap_or_default(),
             worst.unwrap_or_default()

@@ -7,13 +7,15 @@ use scene::chart::Axis;
 /// A varied parameter and its raw values.
 pub(super) struct VariedParam<'a> {
     pub(super) spec: &'a Spec,
+    /// The values as the parameter stores them: durations in microseconds, shares in millionths and
+    /// rates in thousandths.
     pub(super) raw: Vec<u64>,
 }
 
 impl<'a> VariedParam<'a> {
     pub(super) fn new(spec: &'a Spec, values: &[String]) -> Self {
-        let raw = values.iter().map(|value| spec.parse(value, spec.default).0);
-        Self { spec, raw: raw.collect() }
+        let parsed = values.iter().map(|value| spec.parse(value, spec.default));
+        Self { spec, raw: parsed.map(|(raw, _warning)| raw).collect() }
     }
 
     /// Formats the value at `index` for display.
@@ -48,12 +50,12 @@ impl<'a> VariedParam<'a> {
         } else {
             format!("{}, {unit}", self.spec.label)
         };
-        let range = min_max(numbers.iter().copied());
-        let axis = match self.spec.scale {
-            scale if (log || scale == Scale::Log) && range.0 > 0.0 => {
-                Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), range, ticks_max)
-            }
-            _ => Axis::linear(title, range, ticks_max),
+        let (low, high) = min_max(numbers.iter().copied());
+        let prefers_log = log || self.spec.scale == Scale::Log;
+        let axis = if prefers_log && low > 0.0 {
+            Axis::log(format!("{title}, {LOG_SCALE_NOTE}"), (low, high), ticks_max)
+        } else {
+            Axis::linear(title, (low, high), ticks_max)
         };
         (axis.with_ticks_at(&numbers, ticks_max), numbers)
     }

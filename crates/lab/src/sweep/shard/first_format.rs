@@ -15,10 +15,12 @@ pub(super) fn is_first_format(shard: &Value) -> bool {
 pub(super) fn migrate(shard: &mut Value) {
     for setting in items(shard, "/sweep/settings") {
         for verdict in items(setting, "/verdicts") {
+            // A verdict now has an id, a label and a unit. The id serves as the label.
             *verdict = json!([verdict, verdict, "% of runs"]);
         }
     }
     for run in items(shard, "/runs") {
+        // A run is an array of its index, its amounts and its verdicts.
         for amount in items(run, "/1") {
             if let Some(millionths) = amount.as_f64() {
                 *amount = json!(millionths / 1e6);
