@@ -1,5 +1,9 @@
 //! The search for a run that breaks a script. It runs in slices, so that a page can show its
 //! progress.
+//!
+//! A *script* is a reader's protocol, which must meet the *goals* of a challenge. Two searches take
+//! turns, so that both do about the same work: the model checker tries every run within small
+//! [`Bounds`], and seeded runs sample longer ones. Each counterexample is shortened at once.
 
 use crate::challenge::{Challenge, Goal};
 use crate::execution::{Counterexample, Ending};
@@ -33,13 +37,15 @@ pub struct Attack {
     source: String,
     protocol: Rc<RefCell<Protocol>>,
     start: World,
-    /// The bounds that are not searched completely yet, and the search of the first.
-    bounds: Vec<Bounds>,
-    search: Option<Exhaustive>,
+    /// The bounds that are not searched completely yet, smallest first.
+    remaining_bounds: Vec<Bounds>,
+    /// The model checker's search of the first of those bounds, once it has begun.
+    model_check: Option<Exhaustive>,
     exhaustive_work: u64,
     random_work: u64,
     coverage: Coverage,
-    /// The shortest counterexample of each goal. An error has no goal.
+    /// The shortest counterexample of each goal. The key `None` is for a run that ends in an error
+    /// of the script.
     counterexamples: BTreeMap<Option<Goal>, Counterexample>,
     /// The total work at which the search ends, once it has a counterexample.
     work_limit: u64,
@@ -58,8 +64,8 @@ impl Attack {
             source: source.to_owned(),
             protocol: Rc::new(RefCell::new(protocol)),
             start,
-            bounds: Bounds::of(challenge),
-            search: None,
+            remaining_bounds: Bounds::of(challenge),
+            model_check: None,
             exhaustive_work: 0,
             random_work: 0,
             coverage: Coverage::default(),
@@ -74,27 +80,27 @@ impl Attack {
 
     /// Searches one more state or one more seeded run.
     pub fn work(&mut self) -> Progress {
-        let before = self.total_work();
-        let has_states = !self.bounds.is_empty() && self.exhaustive_work < EXHAUSTIVE_WORK;
+        let work_before = self.total_work();
+        let has_states =
+            !self.remaining_bounds.is_empty() && self.exhaustive_work < EXHAUSTIVE_WORK;
         let has_runs = self.random_work < RANDOM_WORK && self.coverage.runs < RANDOM_RUNS;
-        if before >= self.work_limit
-            || self.counterexamples.contains_key(&None)
-            || !(has_states || has_runs)
-        {
-            self.end_search();
+        let is_exhausted = !has_states && !has_runs;
+        if work_before >= self.work_limit || self.has_script_error() || is_exhausted {
+            self.end_model_check();
             return Progress::Done;
         }
-        if has_states && (!has_runs || self.exhaustive_work <= self.random_work) {
+        let is_checkers_turn = !has_runs || self.exhaustive_work <= self.random_work;
+        if has_states && is_checkers_turn {
             self.search_state();
-            self.exhaustive_work += self.total_work() - before;
+            self.exhaustive_work += self.total_work() - work_before;
         } else {
             self.search_run();
-            self.random_work += self.total_work() - before;
+            self.random_work += self.total_work() - work_before;
         }
         Progress::Working
     }
 
-    /// Returns the share of the budget that is used, from 0 to 1.
+    /// Returns the share of the seeded runs' budget that is used, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {
         let by_runs = f64::from(self.coverage.runs) / f64::from(RANDOM_RUNS);
@@ -105,9 +111,10 @@ impl Attack {
     /// win.
     #[must_use]
     pub fn finish(mut self) -> (Report, Vec<Replay>) {
-        self.end_search();
+        self.end_model_check();
         let (challenge, source) = (self.start.challenge, &self.source);
-        let has_error = self.counterexamples.contains_key(&None);
+        // An error is reported alone. Its key `None` sorts first.
+        let has_error = self.has_script_error();
         let runs = self.counterexamples.values().take(if has_error { 1 } else { usize::MAX });
         let replay = |run: &Counterexample| Replay::of(challenge, source, &run.steps);
         let replays: Vec<Replay> = runs.filter_map(replay).collect();
@@ -116,10 +123,14 @@ impl Attack {
             "every run replays"
         );
         self.coverage.is_finished = self.counterexamples.is_empty()
-            && self.bounds.is_empty()
+            && self.remaining_bounds.is_empty()
             && self.progress() >= 1.0
             && self.coverage.runs >= RANDOM_RUNS_MIN;
         (Report::of_search(challenge, &replays, self.coverage), replays)
+    }
+
+    fn has_script_error(&self) -> bool {
+        self.counterexamples.contains_key(&None)
     }
 
     fn total_work(&self) -> u64 {
@@ -127,32 +138,36 @@ impl Attack {
     }
 
     fn search_state(&mut self) {
-        let (protocol, start, bounds) = (&self.protocol, &self.start, self.bounds[0]);
-        let new_search = || Exhaustive::new(Rc::clone(protocol), start.clone(), bounds);
-        let (counterexamples, is_working) = self.search.get_or_insert_with(new_search).work();
+        let bounds = self.remaining_bounds[0];
+        let new_search = || Exhaustive::new(Rc::clone(&self.protocol), self.start.clone(), bounds);
+        let (counterexamples, is_working) = self.model_check.get_or_insert_with(new_search).work();
         counterexamples.into_iter().for_each(|run| self.record_counterexample(run));
         if !is_working {
-            self.end_search();
+            self.end_model_check();
         }
     }
 
     /// Ends the model checker's current search, and records what it has covered.
-    fn end_search(&mut self) {
-        let Some(search) = self.search.take() else { return };
-        self.coverage.states += search.states();
-        self.coverage.is_unresolved |= search.is_unresolved();
-        if search.is_complete() {
-            self.coverage.complete.push(self.bounds.remove(0).describe(self.start.challenge));
+    fn end_model_check(&mut self) {
+        let Some(model_check) = self.model_check.take() else { return };
+        self.coverage.states += model_check.states();
+        self.coverage.is_unresolved |= model_check.is_unresolved();
+        if model_check.is_complete() {
+            self.coverage
+                .complete
+                .push(self.remaining_bounds.remove(0).describe(self.start.challenge));
         } else {
+            // Using up the budget keeps the model checker from starting the same bounds again.
             self.exhaustive_work = EXHAUSTIVE_WORK;
         }
-        if let Some(run) = search.endless_run() {
+        if let Some(run) = model_check.endless_run() {
             self.record_counterexample(run);
         }
     }
 
     fn search_run(&mut self) {
-        let ending = random::run(&mut self.protocol.borrow_mut(), &self.start, self.coverage.runs);
+        let seed = self.coverage.runs;
+        let ending = random::run(&mut self.protocol.borrow_mut(), &self.start, seed);
         self.coverage.runs += 1;
         match ending {
             Ending::Correct => {}

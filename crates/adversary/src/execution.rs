@@ -1,5 +1,8 @@
 //! A run with its steps. It decides liveness: a node waits forever if nothing more can happen, or
 //! if the run has returned to an earlier configuration through a fair cycle.
+//!
+//! A cycle is *fair* if it *serves* every pending event, by delivering the message or by ending or
+//! restarting the timer. A node that waits through such a cycle cannot blame the scheduler.
 
 use crate::challenge::{Challenge, NODES};
 use crate::limits;
@@ -18,6 +21,7 @@ const DELIVERIES_PER_TIMER: usize = 25;
 /// The configuration before a delivery or a wait.
 #[derive(Clone)]
 struct Visit {
+    /// The hash of `encoding`, which is compared first.
     hash: u64,
     /// The result of [`World::encode`].
     encoding: Vec<u32>,
@@ -42,11 +46,13 @@ pub enum Ending {
     Unresolved,
 }
 
+/// A run in progress: the current configuration, and the steps that have led to it.
 #[derive(Clone)]
 pub struct Execution {
     pub world: World,
     pub steps: Vec<Step>,
-    /// The steps since the last request or fault.
+    /// The configurations since the last request or fault. Only deliveries and waits can be part of
+    /// a cycle.
     visits: Vec<Visit>,
 }
 
@@ -55,6 +61,8 @@ impl Execution {
         Self { world, steps: Vec::new(), visits: Vec::new() }
     }
 
+    /// Returns true if the step may come next. The network counts as settled only once the run has
+    /// stopped or repeats.
     pub fn allows(&self, step: Step) -> bool {
         self.steps.len() < limits::STEPS
             && self.world.allows(step)
@@ -68,17 +76,20 @@ impl Execution {
             self.visits.clear();
             return self.world.apply(protocol, step);
         }
-        let (encoding, before) = (self.world.encode(), self.world.pending.clone());
+        let encoding = self.world.encode();
+        let pending_before = self.world.pending.clone();
         let transition = self.world.apply(protocol, step);
-        let served = before.iter().filter(|pending| self.world.find(pending.origin).is_none());
-        let (served, is_wait) =
-            (served.map(|pending| pending.event).collect(), matches!(step, Step::Wait(_)));
+        let gone =
+            pending_before.iter().filter(|pending| self.world.find(pending.origin).is_none());
+        let served = gone.map(|pending| pending.event).collect();
+        let is_wait = matches!(step, Step::Wait(_));
         self.visits.push(Visit { hash: hash_words(&encoding), encoding, served, is_wait });
         transition
     }
 
     /// Returns the number of last steps that can repeat forever without starving a message or a
-    /// timer. That number is 0 if nothing more can happen.
+    /// timer. That number is 0 if nothing more can happen. Returns `None` if the run has neither
+    /// stopped nor closed a fair cycle.
     pub fn cycle(&self) -> Option<usize> {
         if self.world.pending.is_empty() {
             return self.world.proposer().is_none().then_some(0);
@@ -87,13 +98,14 @@ impl Execution {
         let hash = hash_words(&encoding);
         let is_fair = |cycle: &[Visit]| {
             let is_served = |event| cycle.iter().any(|visit| visit.served.contains(event));
+            // With clocks, a cycle in which no time passes is not fair.
             let has_clocks = self.world.challenge == Challenge::Rounds;
             self.world.pending.iter().all(|pending| is_served(&pending.event))
                 && (!has_clocks || cycle.iter().any(|visit| visit.is_wait))
         };
-        let cycles = (0..self.visits.len()).rev().map(|start| &self.visits[start..]);
+        let suffixes = (0..self.visits.len()).rev().map(|start| &self.visits[start..]);
         let mut cycles =
-            cycles.filter(|cycle| cycle[0].hash == hash && cycle[0].encoding == encoding);
+            suffixes.filter(|suffix| suffix[0].hash == hash && suffix[0].encoding == encoding);
         cycles.find(|cycle| is_fair(cycle)).map(<[Visit]>::len)
     }
 
@@ -125,12 +137,14 @@ impl Execution {
     /// Lets any retries run out, heals the partition, lets the nodes settle, and reads at each.
     fn finish_converging(mut self, protocol: &mut Protocol) -> Ending {
         if self.world.isolated.is_some() {
-            self.run_fairly(protocol, |_| false);
+            self.run_until_quiet(protocol);
             if self.allows(Step::Heal) {
                 self.apply(protocol, Step::Heal);
             }
         }
-        self.run_fairly(protocol, |_| false);
+        self.run_until_quiet(protocol);
+        // `self.allows` requires that the run has stopped or repeats, but `world.allows` does not.
+        // Nodes that are still busy therefore get the final reads too, but cannot lose by them.
         let is_settled = self.world.settled.is_some() || self.allows(Step::Settle);
         if self.world.allows(Step::Settle) {
             self.apply(protocol, Step::Settle);
@@ -139,8 +153,9 @@ impl Execution {
         }
         let mut is_answered = true;
         for node in 0..NODES {
-            let unused = (1..=u8::MAX).map(|request| Step::Read { node, request });
-            let Some(read) = unused.into_iter().find(|read| self.allows(*read)) else { break };
+            // The read takes the first request id that is still unused.
+            let mut reads = (1..=u8::MAX).map(|request| Step::Read { node, request });
+            let Some(read) = reads.find(|read| self.allows(*read)) else { break };
             self.apply(protocol, read);
             is_answered &= self.run_fairly(protocol, |run| run.world.waiting_node().is_none());
         }
@@ -149,6 +164,11 @@ impl Execution {
             Ending::Violated(_) if !is_settled => Ending::Unresolved,
             ending => ending,
         }
+    }
+
+    /// Continues fairly until the run has ended or repeats, for at most [`FAIR_STEPS`] steps.
+    fn run_until_quiet(&mut self, protocol: &mut Protocol) {
+        self.run_fairly(protocol, |_| false);
     }
 
     /// Serves the oldest message, and otherwise the oldest timer, until `is_done` or until the run
@@ -161,7 +181,9 @@ impl Execution {
             let world = &self.world;
             let is_timers_turn = count % DELIVERIES_PER_TIMER == 0;
             let due = world.pending.iter().filter(|pending| pending.remaining == 0);
-            let next = due.min_by_key(|pending| pending.event.from.is_none() != is_timers_turn);
+            // `false` is the smaller key, so this is the oldest event of the kind whose turn it is,
+            // or else the oldest of the other kind.
+            let next = due.min_by_key(|pending| pending.event.is_timer() != is_timers_turn);
             let step = match (world.proposer(), next) {
                 (Some(node), _) => Step::Propose { node, value: 0 },
                 (None, Some(pending)) => Step::Deliver(pending.origin),

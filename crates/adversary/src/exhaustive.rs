@@ -1,4 +1,11 @@
 //! Searches every run within small bounds, with the model checker.
+//!
+//! The checker sees a *configuration* as a list of words, and an *action* as an index into the
+//! steps that are possible there. A goal can fail in three ways:
+//!
+//! - A step violates safety.
+//! - The run reaches its bounds or stalls, and fails when it is finished under fair scheduling.
+//! - In a consensus challenge, the checker finds a fair cycle in which a node never decides.
 
 use crate::challenge::{Challenge, Goal, NODES};
 use crate::execution::{Counterexample, Ending, Execution};
@@ -15,11 +22,13 @@ use std::rc::Rc;
 /// The configuration that follows every violation.
 const ENDED: [u32; 1] = [u32::MAX];
 
+/// The only property that the checker itself tests: every running node eventually decides.
 const DECIDES: [Property; 1] = [Property { name: "decides", kind: PropertyKind::Eventually }];
 
 /// The runs that one search covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
+    /// The number of client requests.
     requests: u8,
     /// The timers that may expire at any time. Later ones expire in a fair order.
     timeouts: u32,
@@ -28,13 +37,20 @@ pub struct Bounds {
 impl Bounds {
     /// Returns the searches of a challenge, smallest first.
     pub fn of(challenge: Challenge) -> Vec<Self> {
-        let pairs: &[(u8, u32)] = match challenge {
-            Challenge::Cap => &[(1, 2), (2, 2)],
-            Challenge::Register => &[(1, 2), (2, 0)],
-            Challenge::Converge => &[(1, 2), (2, 1)],
-            Challenge::Flp | Challenge::Rounds => &[(0, 0)],
-        };
-        pairs.iter().map(|&(requests, timeouts)| Self { requests, timeouts }).collect()
+        match challenge {
+            Challenge::Cap => {
+                vec![Self { requests: 1, timeouts: 2 }, Self { requests: 2, timeouts: 2 }]
+            }
+            Challenge::Register => {
+                vec![Self { requests: 1, timeouts: 2 }, Self { requests: 2, timeouts: 0 }]
+            }
+            Challenge::Converge => {
+                vec![Self { requests: 1, timeouts: 2 }, Self { requests: 2, timeouts: 1 }]
+            }
+            // Consensus has no requests. `Flp` has no timers, and in `Rounds` the clock decides
+            // when they expire.
+            Challenge::Flp | Challenge::Rounds => vec![Self { requests: 0, timeouts: 0 }],
+        }
     }
 
     /// Describes the runs as a noun phrase.
@@ -71,29 +87,36 @@ struct ScriptModel {
     protocol: Rc<RefCell<Protocol>>,
     start: World,
     bounds: Bounds,
+    /// The goals that have failed so far. `None` stands for an error of the script.
     failed_goals: Vec<Option<Goal>>,
+    /// The failures that [`Exhaustive::work`] has not collected yet.
     failures: Vec<Failure>,
     is_unresolved: bool,
 }
 
 impl ScriptModel {
+    /// Returns the world and the number of timeouts so far.
     fn decode(&self, encoding: &[u32]) -> (World, u32) {
         let (world, timeouts) = encoding.split_at(encoding.len() - 1);
         (World::decode(self.start.challenge, world), timeouts[0])
     }
 
-    /// Returns the steps within the bounds, in an order that depends only on the configuration.
+    /// Returns the steps within the bounds, in an order that depends only on the configuration. It
+    /// lists all candidates, and then keeps those that the challenge allows.
     fn steps(&self, world: &World, timeouts: u32) -> Vec<Step> {
         let (challenge, request_count) = (world.challenge, world.requests.len() as u8);
         if request_count == self.bounds.requests && world.waiting_node().is_none() {
             return Vec::new();
         }
         let mut steps = Vec::new();
+        // Faults come before the first request, except in `Converge`. Consensus has no requests, so
+        // its crash can come at any time.
         if request_count == 0 || challenge == Challenge::Converge {
             steps
                 .extend((0..NODES).rev().flat_map(|node| [Step::Isolate(node), Step::Crash(node)]));
             steps.push(Step::Heal);
         }
+        // Every run of `Cap` starts with a partition.
         if challenge == Challenge::Cap && world.isolated.is_none() {
             steps.retain(|step| world.allows(*step));
             return steps;
@@ -106,11 +129,11 @@ impl ScriptModel {
         if let Some(node) = world.proposer() {
             steps.extend([0, 1].map(|value| Step::Propose { node, value }));
         }
+        // Identical messages lead to the same configuration, so one of them suffices.
         let mut pending = world.sorted_pending();
         pending.dedup_by_key(|pending| (pending.event, pending.remaining));
         let may_time_out = challenge == Challenge::Rounds || timeouts < self.bounds.timeouts;
-        for pending in pending.iter().filter(|pending| pending.event.from.is_some() || may_time_out)
-        {
+        for pending in pending.iter().filter(|pending| !pending.event.is_timer() || may_time_out) {
             steps.extend([Step::Deliver(pending.origin), Step::Lose(pending.origin)]);
         }
         steps.push(Step::Wait(world.longest_wait()));
@@ -119,9 +142,9 @@ impl ScriptModel {
     }
 
     /// Returns the number of timeouts that a step adds to the bounded count.
-    fn timeouts_in(world: &World, step: Step) -> u32 {
+    fn counted_timeouts(world: &World, step: Step) -> u32 {
         let Step::Deliver(origin) = step else { return 0 };
-        let is_timer = world.find(origin).is_some_and(|pending| pending.event.from.is_none());
+        let is_timer = world.find(origin).is_some_and(|pending| pending.event.is_timer());
         u32::from(is_timer && world.challenge != Challenge::Rounds)
     }
 
@@ -135,15 +158,19 @@ impl ScriptModel {
 
 impl Model for ScriptModel {
     fn initial(&mut self, out: &mut Successors) {
-        out.push(&[self.start.encode(), vec![0]].concat(), Actor::ENVIRONMENT);
+        let timeouts = 0;
+        out.push(&[self.start.encode(), vec![timeouts]].concat(), Actor::ENVIRONMENT);
     }
 
     fn expand(&mut self, encoding: &[u32], out: &mut Successors) {
         if encoding == ENDED {
             return;
         }
-        let ((world, timeouts), shared) = (self.decode(encoding), Rc::clone(&self.protocol));
-        let (steps, protocol) = (self.steps(&world, timeouts), &mut *shared.borrow_mut());
+        let (world, timeouts) = self.decode(encoding);
+        let steps = self.steps(&world, timeouts);
+        // Borrowing through a second handle leaves `self` free to record failures.
+        let shared = Rc::clone(&self.protocol);
+        let protocol = &mut *shared.borrow_mut();
         for (step, action) in steps.iter().zip(0..) {
             let mut next = world.clone();
             next.apply(protocol, *step);
@@ -153,17 +180,19 @@ impl Model for ScriptModel {
                 continue;
             }
             let mut successor = next.encode();
-            successor.push(timeouts + Self::timeouts_in(&world, *step));
+            successor.push(timeouts + Self::counted_timeouts(&world, *step));
             // Each link is an actor, so that a fair cycle starves no link.
-            let link = match step {
+            let delivered = match step {
                 Step::Deliver(origin) => world.find(*origin).map(|pending| pending.event),
                 _ => None,
             };
-            let actor = link.and_then(|link| Some(Actor::process(link.from? * NODES + link.to)));
+            let actor =
+                delivered.and_then(|event| Some(Actor::process(event.from? * NODES + event.to)));
             out.push(&successor, actor.unwrap_or(Actor::ENVIRONMENT));
         }
         let is_idle = world.pending.is_empty() && world.proposer().is_none();
-        if steps.is_empty() || (is_idle && world.waiting_node().is_some()) {
+        let is_stalled = is_idle && world.waiting_node().is_some();
+        if steps.is_empty() || is_stalled {
             match Execution::new(world).finish(protocol) {
                 Ending::Correct => {}
                 Ending::Unresolved => self.is_unresolved = true,
@@ -176,10 +205,15 @@ impl Model for ScriptModel {
 
     fn inspect(&mut self, encoding: &[u32]) -> StateInfo {
         let is_checked = !self.properties().is_empty() && encoding != ENDED;
-        let is_waiting = is_checked && self.decode(encoding).0.waiting_node().is_some();
+        let is_waiting = is_checked && {
+            let (world, _) = self.decode(encoding);
+            world.waiting_node().is_some()
+        };
+        // `holds` has one bit for each property, and `DECIDES` has only one property.
         StateInfo { holds: u8::from(!is_waiting), ..StateInfo::default() }
     }
 
+    /// Returns the number of actors, which are the directed links.
     fn processes(&self) -> u8 {
         NODES * NODES
     }
@@ -195,35 +229,38 @@ impl Model for ScriptModel {
 }
 
 /// One search of the model checker.
-pub struct Exhaustive(Search<ScriptModel>);
+pub struct Exhaustive {
+    search: Search<ScriptModel>,
+}
 
 impl Exhaustive {
     pub fn new(protocol: Rc<RefCell<Protocol>>, start: World, bounds: Bounds) -> Self {
         let (failed_goals, failures) = (Vec::new(), Vec::new());
         let model =
             ScriptModel { protocol, start, bounds, failed_goals, failures, is_unresolved: false };
-        Self(Search::new(model, Limits::default()).tree_only())
+        Self { search: Search::new(model, Limits::default()).tree_only() }
     }
 
     pub fn states(&self) -> u32 {
-        self.0.graph().expanded()
+        self.search.graph().expanded()
     }
 
     pub fn is_complete(&self) -> bool {
-        self.0.graph().is_complete()
+        self.search.graph().is_complete()
     }
 
     /// Returns true if some run ended without a verdict.
     pub fn is_unresolved(&self) -> bool {
-        self.0.model().is_unresolved
+        self.search.model().is_unresolved
     }
 
     /// Expands one more state. Returns the new counterexamples, and false if the search has ended.
     pub fn work(&mut self) -> (Vec<Counterexample>, bool) {
-        let is_working = self.0.work(1) == Progress::Working;
-        let failures = std::mem::take(&mut self.0.model_mut().failures);
+        let is_working = self.search.work(1) == Progress::Working;
+        let failures = std::mem::take(&mut self.search.model_mut().failures);
         let runs = failures.iter().filter_map(|failure| {
-            let path = self.0.graph().path_to(self.0.number(&failure.encoding)?);
+            let state = self.search.number(&failure.encoding)?;
+            let path = self.search.graph().path_to(state);
             self.replay(path.steps.iter().map(|step| step.action).chain(failure.action))
         });
         (runs.collect(), is_working)
@@ -232,18 +269,20 @@ impl Exhaustive {
     /// Returns a run that never decides, if the states so far contain one. Its cycle starves no
     /// link, and the replay confirms that it starves no single message either.
     pub fn endless_run(&self) -> Option<Counterexample> {
-        let Outcome::Violated { witness } = self.0.findings().pop()?.outcome else { return None };
+        let Outcome::Violated { witness } = self.search.findings().pop()?.outcome else {
+            return None;
+        };
         self.replay(witness.steps.iter().map(|step| step.action))
     }
 
     /// Turns the model's actions into steps, and finishes the run.
     fn replay(&self, actions: impl Iterator<Item = u32>) -> Option<Counterexample> {
-        let model = self.0.model();
+        let model = self.search.model();
         let protocol = &mut *model.protocol.borrow_mut();
         let (mut run, mut timeouts) = (Execution::new(model.start.clone()), 0);
         for action in actions {
             let step = *model.steps(&run.world, timeouts).get(action as usize)?;
-            timeouts += ScriptModel::timeouts_in(&run.world, step);
+            timeouts += ScriptModel::counted_timeouts(&run.world, step);
             run.apply(protocol, step);
         }
         match run.finish(protocol) {

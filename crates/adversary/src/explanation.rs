@@ -37,6 +37,7 @@ pub fn cause(world: &World, violation: &Violation) -> String {
             "{}. The replicas agree, but on a value that is not the last write of any client.",
             answer(read, line)
         ),
+        // Decisions are 0 or 1, so the other node has decided `1 - value`.
         Violation::Disagreement { node, value, other, line } => format!(
             "Line {line} makes {} decide {value}, but {} has already decided {}.",
             node_name(node),
@@ -50,7 +51,8 @@ pub fn cause(world: &World, violation: &Violation) -> String {
             )
         }
         Violation::Stuck { node, cycle } => {
-            let (name, end) = (node_name(node), usize::from(world.next.step));
+            let name = node_name(node);
+            let last_step = usize::from(world.next.step);
             let failure = match world.open_request(node) {
                 Some(index) => {
                     format!("{name} never answers the {}", request_text(&world.requests[index]))
@@ -59,11 +61,13 @@ pub fn cause(world: &World, violation: &Violation) -> String {
             };
             match cycle {
                 0 => format!("{failure}. No message is in flight and no timer is running."),
-                1 => format!("{failure}. Step {end} changes nothing, and can repeat forever."),
+                1 => {
+                    format!("{failure}. Step {last_step} changes nothing, and can repeat forever.")
+                }
                 _ => format!(
-                    "{failure}. Steps {} to {end} lead back to the same state, and can repeat \
-                     forever although no message is held back for good.",
-                    end + 1 - cycle
+                    "{failure}. Steps {} to {last_step} lead back to the same state, and can \
+                     repeat forever although no message is held back for good.",
+                    last_step + 1 - cycle
                 ),
             }
         }
@@ -74,12 +78,14 @@ pub fn cause(world: &World, violation: &Violation) -> String {
 fn contradiction(requests: &[Request], read: usize) -> String {
     let write_of =
         |value| requests.iter().position(|request| request.is_write && request.value == value);
-    let precedes = |earlier: usize, later: usize| requests[later].predecessors >> earlier & 1 == 1;
-    let (value, source) = (requests[read].value, write_of(requests[read].value));
+    let precedes = |earlier: usize, later: usize| requests[later].began_after(earlier);
+    let value = requests[read].value;
+    // The initial value has no write, and every other value is newer.
+    let source = write_of(value);
     let is_newer = |index: &usize| {
-        let other = requests[*index].value;
+        let other_value = requests[*index].value;
         let overwrites = |source| precedes(source, *index);
-        precedes(*index, read) && other != value && source.is_none_or(overwrites)
+        precedes(*index, read) && other_value != value && source.is_none_or(overwrites)
     };
     match (0..read).rfind(is_newer).map(|index| &requests[index]) {
         Some(newer) => format!(

@@ -12,6 +12,8 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use std::fmt::{self, Display, Formatter};
 use std::str::FromStr;
 
+const COMPRESSION_LEVEL: u8 = 9;
+
 /// A script for a challenge, and a run of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptLink {
@@ -25,7 +27,8 @@ pub struct ScriptLink {
 
 impl Display for ScriptLink {
     fn fmt(&self, out: &mut Formatter<'_>) -> fmt::Result {
-        let script = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(self.script.as_bytes(), 9));
+        let script =
+            URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(self.script.as_bytes(), COMPRESSION_LEVEL));
         write!(out, "#v=1&script={script}&run={}&challenge={}", self.run, self.challenge.id())
     }
 }
@@ -38,7 +41,7 @@ impl FromStr for ScriptLink {
         let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
         let fragment = fragment.trim_end_matches(|last: char| !last.is_alphanumeric());
         let pairs = || fragment.split('&').filter_map(|pair| pair.split_once('='));
-        let value = |key: &str| pairs().find(|pair| pair.0 == key).map(|pair| pair.1);
+        let value = |key: &str| pairs().find(|(name, _)| *name == key).map(|(_, value)| value);
         if value("v").is_some_and(|version| version != "1") {
             return Err("This link needs a newer release of Bivalent.".to_owned());
         }

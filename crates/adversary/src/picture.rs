@@ -1,4 +1,8 @@
 //! Draws a replay as the sequence diagram of the other pages. Step n happens at second n.
+//!
+//! Each node has a horizontal *lane*. Messages are arrows between lanes. A *band* is a labelled box
+//! on a lane, for a request, a proposal or a crash, and a *note* is a label above a lane. The
+//! picture shows the run up to `shown_step`, and `worlds[n]` is the system after step n.
 
 use crate::challenge::{NODES, node_name};
 use crate::explanation::request_text;
@@ -62,32 +66,33 @@ fn band(node: u8, (first, last): (usize, usize), texts: Vec<String>, outline: St
 impl Replay {
     /// Draws the run up to a step.
     #[must_use]
-    pub fn draw(&self, step: usize, (width, height): (f32, f32)) -> Scene {
-        let (mut scene, end) = (Scene::default(), self.steps.len());
-        let step = step.min(end);
+    pub fn draw(&self, shown_step: usize, (width, height): (f32, f32)) -> Scene {
+        let mut scene = Scene::default();
+        let end = self.steps.len();
+        let shown_step = shown_step.min(end);
         scene.clear(width, height);
         let plot_width = (width - (MARGIN_LEFT + MARGIN_RIGHT)).max(STEP_WIDTH_MIN);
         let rect = Rect::new(MARGIN_LEFT, MARGIN_Y, plot_width, height - 2.0 * MARGIN_Y);
-        let span = ((rect.w / STEP_WIDTH_MIN) as usize).min(end + 1).max(VISIBLE_STEPS_MIN);
-        let from = step_time((step + 1).saturating_sub(span));
-        let (from_us, to_us) = (from.as_us(), (from + step_time(span)).as_us());
+        let fitting_steps = (rect.w / STEP_WIDTH_MIN) as usize;
+        let visible_steps = fitting_steps.min(end + 1).max(VISIBLE_STEPS_MIN);
+        let from = step_time((shown_step + 1).saturating_sub(visible_steps));
+        let (from_us, to_us) = (from.as_us(), (from + step_time(visible_steps)).as_us());
         let lanes = Lanes { rect, count: NODES.into(), from_us, to_us };
         let lane_of = (0..usize::from(NODES)).map(Some).collect();
         // The playhead is a little past the step, so that the step's messages are in flight.
         let plot = SpaceTime {
             steps: true,
-            ..SpaceTime::new(lanes, lane_of, step_time(step) + BAND_OVERHANG, 0)
+            ..SpaceTime::new(lanes, lane_of, step_time(shown_step) + BAND_OVERHANG, 0)
         };
         let arrows = self.arrows.iter().zip(0..).map(|(arrow, id)| self.message(arrow, id));
         let is_visible = |message: &Message| {
-            message.sent <= step_time(step)
-                && message.until > from
-                && message.ends.0 != message.ends.1
+            let (sender, receiver) = message.ends;
+            message.sent <= step_time(shown_step) && message.until > from && sender != receiver
         };
         let messages = arrows.filter(is_visible).collect();
-        let sequence = Sequence { plot, messages, bands: self.bands(step) };
+        let sequence = Sequence { plot, messages, bands: self.bands(shown_step) };
 
-        self.draw_partitions(&mut scene, &sequence.plot.lanes, step);
+        self.draw_partitions(&mut scene, &sequence.plot.lanes, shown_step);
         sequence.plot.draw_axis(&mut scene, Rect { w: width + AXIS_OVERHANG, x: 0.0, ..rect });
         scene.text(Point::new(NAME_X, rect.bottom() + AXIS_TITLE_OFFSET), "Step", TEXT.muted());
         for node in 0..NODES {
@@ -95,7 +100,7 @@ impl Replay {
             sequence.draw_lane(&mut scene, (node.into(), NAME_X, NAME_WIDTH), &name, false);
         }
         sequence.draw_arrows_and_bands(&mut scene);
-        self.draw_notes(&mut scene, &sequence.plot.lanes, step);
+        self.draw_notes(&mut scene, &sequence.plot.lanes, shown_step);
         sequence.draw_labels(&mut scene, Vec::new(), &|message| {
             let label = &self.arrows[message.id as usize].label;
             match label.char_indices().nth(LABEL_MAX) {
@@ -108,14 +113,15 @@ impl Replay {
 
     /// Returns the arrow of a message. The arrow of an undelivered message ends after the run.
     fn message(&self, arrow: &Arrow, id: u32) -> Message {
-        let (sent, ends) =
-            (step_time(arrow.origin.step.into()), (NodeId(arrow.ends.0), NodeId(arrow.ends.1)));
+        let sent = step_time(arrow.origin.step.into());
+        let ends = (NodeId(arrow.from), NodeId(arrow.to));
         let (until, lost, style) = match arrow.delivery {
             Delivery::Arrived { step } => (step_time(step.into()), false, MESSAGE),
             Delivery::Lost { step } => (step_time(step.into()) + BAND_OVERHANG, true, MESSAGE),
             Delivery::InFlight => {
                 let line = Style::stroke(Token::Gray, 1.25).dashed();
                 let head = (Shape::Circle, 3.0, Style::fill(Token::Gray));
+                // The message is only halfway when the picture ends.
                 let end = step_time(self.steps.len() + 1);
                 (end + (end - sent), false, MessageStyle { line, head, ..MESSAGE })
             }
@@ -123,15 +129,22 @@ impl Replay {
         Message { id, ends, sent, until, lost, style }
     }
 
-    /// Returns the first moment up to `step` at which the system has a property.
-    fn first_step_where(&self, step: usize, property: impl Fn(&World) -> bool) -> Option<usize> {
-        self.worlds[..=step].iter().position(property)
+    /// Returns the first step up to `shown_step` after which the system has a property.
+    fn first_step_where(
+        &self,
+        shown_step: usize,
+        property: impl Fn(&World) -> bool,
+    ) -> Option<usize> {
+        self.worlds[..=shown_step].iter().position(property)
     }
 
-    fn bands(&self, step: usize) -> Vec<Band> {
-        let (world, mut bands) = (&self.worlds[step], Vec::new());
+    /// Returns the bands of the requests, the proposals and the crash. An unanswered request is
+    /// dashed, and at the end of the run the request that violates a goal is red.
+    fn bands(&self, shown_step: usize) -> Vec<Band> {
+        let world = &self.worlds[shown_step];
+        let mut bands = Vec::new();
         let violating_request = match self.violation {
-            _ if step < self.steps.len() => None,
+            _ if shown_step < self.steps.len() => None,
             Violation::Stuck { node, .. } => world.open_request(node),
             Violation::Unwritten { read, .. }
             | Violation::NotLinearizable { read, .. }
@@ -139,52 +152,45 @@ impl Replay {
             | Violation::Overwritten { read, .. } => Some(read),
             _ => None,
         };
-        let crash = self.first_step_where(step, |world| world.crashed.is_some());
+        let crash_step = self.first_step_where(shown_step, |world| world.crashed.is_some());
         for (index, request) in world.requests.iter().enumerate() {
-            let start =
-                self.first_step_where(step, |world| world.requests.len() > index).unwrap_or(step);
-            let answer = self.first_step_where(step, |world| {
+            let start = self
+                .first_step_where(shown_step, |world| world.requests.len() > index)
+                .unwrap_or(shown_step);
+            let answer_step = self.first_step_where(shown_step, |world| {
                 world.requests.get(index).is_some_and(|request| request.is_answered)
             });
-            let crash =
-                crash.filter(|_| world.crashed == Some(request.node)).map(|moment| moment - 1);
+            let step_before_crash =
+                crash_step.filter(|_| world.crashed == Some(request.node)).map(|step| step - 1);
+            let end = answer_step.or(step_before_crash).unwrap_or(shown_step);
             let token = if violating_request == Some(index) { Token::Red } else { Token::Cyan };
             let outline = Style::stroke(token, 1.5);
-            let outline = if answer.is_some() { outline } else { outline.dashed() };
+            let outline = if answer_step.is_some() { outline } else { outline.dashed() };
             let text = request_text(request);
             let texts = vec![text.clone(), text.replace(" x =", "")];
-            bands.push(band(
-                request.node,
-                (start, answer.or(crash).unwrap_or(step)),
-                texts,
-                outline,
-            ));
+            bands.push(band(request.node, (start, end), texts, outline));
         }
         for (node, value) in (0..NODES).zip(world.proposals) {
-            let moment =
-                self.first_step_where(step, |world| world.proposals[usize::from(node)].is_some());
-            let texts = |value| vec![format!("proposes {value}"), format!("input {value}")];
-            let outline = Style::stroke(Token::Cyan, 1.5);
-            bands.extend(
-                moment
-                    .zip(value)
-                    .map(|(moment, value)| band(node, (moment, moment), texts(value), outline)),
-            );
+            let step = self
+                .first_step_where(shown_step, |world| world.proposals[usize::from(node)].is_some());
+            let Some((step, value)) = step.zip(value) else { continue };
+            let texts = vec![format!("proposes {value}"), format!("input {value}")];
+            bands.push(band(node, (step, step), texts, Style::stroke(Token::Cyan, 1.5)));
         }
         let outline = Style::stroke(Token::Gray, 1.5).dashed();
         let crashed =
-            |(node, moment)| band(node, (moment, step), vec!["crashed".to_owned()], outline);
-        bands.extend(world.crashed.zip(crash).map(crashed));
+            |(node, step)| band(node, (step, shown_step), vec!["crashed".to_owned()], outline);
+        bands.extend(world.crashed.zip(crash_step).map(crashed));
         bands
     }
 
     /// Shades the lane of a node while a partition isolates it.
-    fn draw_partitions(&self, scene: &mut Scene, lanes: &Lanes, step: usize) {
+    fn draw_partitions(&self, scene: &mut Scene, lanes: &Lanes, shown_step: usize) {
         let mut start = 0;
-        for period in self.worlds[..=step].chunk_by(|a, b| a.isolated == b.isolated) {
+        for period in self.worlds[..=shown_step].chunk_by(|a, b| a.isolated == b.isolated) {
             let end = start + period.len();
             let [left, right] =
-                [start, end].map(|moment| lanes.x(step_time(moment).as_us()).max(lanes.rect.x));
+                [start, end].map(|step| lanes.x(step_time(step).as_us()).max(lanes.rect.x));
             if let Some(node) = period[0].isolated.filter(|_| left < right) {
                 let half_height = lanes.height() * PARTITION_HALF_SHARE;
                 let rect = Rect::new(
@@ -208,19 +214,20 @@ impl Replay {
         }
     }
 
-    /// Labels the decisions, the timeouts, the repeating steps and the responsible line.
-    fn draw_notes(&self, scene: &mut Scene, lanes: &Lanes, step: usize) {
-        let above = |moment: usize, node: u8| {
-            Point::new(lanes.x(step_time(moment).as_us()), lanes.y(node.into()) - NOTE_OFFSET)
+    /// Labels the decisions, the timeouts, the repeating steps and the script's responsible line.
+    fn draw_notes(&self, scene: &mut Scene, lanes: &Lanes, shown_step: usize) {
+        let above = |step: usize, node: u8| {
+            Point::new(lanes.x(step_time(step).as_us()), lanes.y(node.into()) - NOTE_OFFSET)
         };
-        let mut note = |moment: usize, node: u8, text: &str, token: Token| {
-            if moment <= step && step_time(moment).as_us() >= lanes.from_us {
-                pill(scene, above(moment, node), text, token, true);
+        let mut note = |step: usize, node: u8, text: &str, token: Token| {
+            if step <= shown_step && step_time(step).as_us() >= lanes.from_us {
+                pill(scene, above(step, node), text, token, true);
             }
         };
         let (end, line) = (self.steps.len(), self.line);
         let requests = &self.worlds[end].requests;
         match self.violation {
+            // The first two arms cannot be merged, because their values have different types.
             Violation::Disagreement { node, value, .. } => {
                 note(end, node, &format!("line {line}: decides {value}"), Token::Red);
             }
@@ -236,23 +243,22 @@ impl Replay {
             }
             Violation::Error(_) => {}
         }
-        for (node, value) in (0..NODES).zip(self.worlds[step].decisions) {
-            let moment =
-                self.first_step_where(step, |world| world.decisions[usize::from(node)].is_some());
-            if let Some((moment, value)) = moment.zip(value) {
-                note(moment, node, &format!("decides {value}"), Token::Ink);
+        for (node, value) in (0..NODES).zip(self.worlds[shown_step].decisions) {
+            let step = self
+                .first_step_where(shown_step, |world| world.decisions[usize::from(node)].is_some());
+            if let Some((step, value)) = step.zip(value) {
+                note(step, node, &format!("decides {value}"), Token::Ink);
             }
         }
-        for &(moment, node) in &self.timeouts {
-            note(moment.into(), node, "timer", Token::Gray);
+        for &(step, node) in &self.timeouts {
+            note(step.into(), node, "timer", Token::Gray);
         }
         if let Violation::Stuck { cycle: cycle @ 1.., .. } = self.violation
-            && step == end
+            && shown_step == end
         {
-            let x = |moment: usize| {
-                lanes.x((step_time(moment) + BAND_OVERHANG).as_us()).max(lanes.rect.x)
-            };
-            let [from, to] = [end - cycle, end].map(|moment| Point::new(x(moment), CYCLE_LINE_Y));
+            let x =
+                |step: usize| lanes.x((step_time(step) + BAND_OVERHANG).as_us()).max(lanes.rect.x);
+            let [from, to] = [end - cycle, end].map(|step| Point::new(x(step), CYCLE_LINE_Y));
             scene.line(from, to, Style::stroke(Token::Red, 2.5));
             let position = to.offset(0.0, -CYCLE_LABEL_OFFSET);
             let style = TEXT.bold().token(Token::Red).end();

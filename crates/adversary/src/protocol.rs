@@ -10,7 +10,8 @@ use std::rc::Rc;
 /// The cost of a step. The unit of work is the time of one operation of a script.
 const STEP_COST: u64 = 8;
 
-/// The cost of each item of a new value. It is high, so that the budget also bounds the memory.
+/// The cost of each item of a value that a handler produces. It is high, so that the budget also
+/// bounds the memory.
 const ITEM_COST: u64 = 4;
 
 /// The id of an interned [`Value`].
@@ -53,6 +54,7 @@ pub struct Protocol {
     values: Interner<Value>,
     /// The cached transitions, by state, node and input.
     transitions: BTreeMap<(ValueId, u8, Input), Rc<Transition>>,
+    /// The work outside the interpreter, for steps and values.
     cost: u64,
 }
 
@@ -62,6 +64,7 @@ impl Protocol {
 
     pub fn compile(source: &str) -> Result<Self, ScriptError> {
         let mut values = Interner::default();
+        // The first interned value gets the id `EMPTY`.
         values.number(Value::Map(Vec::new()));
         Ok(Self { script: Script::compile(source)?, values, transitions: BTreeMap::new(), cost: 0 })
     }
@@ -111,7 +114,8 @@ impl Protocol {
 
     fn intern(&mut self, value: Value) -> ValueId {
         self.cost += ITEM_COST * value.size() as u64;
-        self.values.number(value).0
+        let (id, _) = self.values.number(value);
+        id
     }
 
     fn intern_effect(&mut self, effect: Effect<Value>) -> Effect<ValueId> {

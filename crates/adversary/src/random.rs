@@ -1,5 +1,8 @@
 //! Seeded runs, which are longer than those of the model checker. Each seed draws its own mix of
 //! requests, delays and faults, because different mistakes need different kinds of run.
+//!
+//! Each step is drawn from the possible steps, by weight. A message is delayed by giving it a low
+//! weight, either for some steps (a *held* message) or for the whole run (on a *slow* link).
 
 use crate::challenge::{Challenge, NODES};
 use crate::execution::{Ending, Execution};
@@ -13,11 +16,15 @@ use sim::Rng;
 const REQUESTS_MAX: u32 = 22;
 /// The largest number of steps before the run is finished fairly.
 const STEPS_MAX: u32 = 400;
-/// The number of pending events above which only messages are delivered, so that holding them back
-/// never makes a protocol exceed its limit.
+/// The number of pending events above which no message is delayed, no timer expires and no request
+/// starts, so that holding messages back never makes a protocol exceed its limit.
 const CONGESTION_THRESHOLD: usize = 40;
-/// The weight of an ordinary delivery. A held message has the weight 1.
+/// The weight of an ordinary delivery.
 const NORMAL_WEIGHT: u32 = 400;
+/// The weight of a message that is held or slow.
+const DELAYED_WEIGHT: u32 = 1;
+/// The number of different sets of directed links.
+const LINK_SETS: u32 = 1 << (NODES * NODES);
 
 /// One seed in this many withholds the replies to a first request.
 const STALE_REPLY_ODDS: u32 = 4;
@@ -32,30 +39,30 @@ struct StaleReplies {
     /// The number of the request during which the replies arrive, counted from 1.
     target_request: usize,
     /// The step in which the second request began. The withheld replies were sent before it.
-    second_request: u32,
+    second_request_step: u32,
 }
 
 impl StaleReplies {
     fn new(rng: &mut Rng) -> Self {
         let node = rng.below(NODES.into()) as u8;
-        let peer = (node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES;
+        let peer = other_node(rng, node);
         let target_range = pick(rng, &[4, REQUESTS_MAX - 3]);
         Self {
             node,
             peer,
             target_request: 2 + rng.below(target_range) as usize,
-            second_request: u32::MAX,
+            second_request_step: u32::MAX,
         }
     }
 
-    /// Returns the weight of a message that was sent in the step `sent`. Once the target request
-    /// has begun, its node's own messages are slow, so only stale replies answer it.
-    fn weight(self, world: &World, (from, to): (u8, u8), sent: u32) -> u32 {
+    /// Returns the weight of a message that was sent in the step `sent_step`. Once the target
+    /// request has begun, its node's own messages are slow, so only stale replies answer it.
+    fn weight(self, world: &World, (from, to): (u8, u8), sent_step: u32) -> u32 {
         let has_begun = world.requests.len() >= self.target_request;
-        let is_stale = (from, to) == (self.peer, self.node) && sent < self.second_request;
+        let is_stale = (from, to) == (self.peer, self.node) && sent_step < self.second_request_step;
         match (has_begun, is_stale) {
             (false, true) => 0,
-            (true, _) if from == self.node => 1,
+            (true, _) if from == self.node => DELAYED_WEIGHT,
             _ => NORMAL_WEIGHT,
         }
     }
@@ -66,20 +73,29 @@ struct Schedule {
     rng: Rng,
     stale_replies: Option<StaleReplies>,
     seed: u32,
+    /// The number of requests in the run.
     requests: usize,
     write_percent: u32,
     /// The probability that a request goes to the same node as the previous request.
     burst_percent: u32,
+    /// The probability that a message is held.
     held_percent: u32,
     /// The largest number of steps for which a message is held.
     hold_steps_max: u32,
     /// The bit set of the links that are slow.
     slow_links: u32,
+    /// The weight of a new request, and also of letting time pass.
     request_weight: u32,
     timer_weight: u32,
     fault_weight: u32,
 }
 
+/// Draws a node other than `node`.
+fn other_node(rng: &mut Rng, node: u8) -> u8 {
+    (node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES
+}
+
+/// Draws one of the options. Listing an option twice doubles its probability.
 fn pick(rng: &mut Rng, options: &[u32]) -> u32 {
     options[rng.below(options.len() as u32) as usize]
 }
@@ -114,7 +130,9 @@ impl Schedule {
             held_percent: pick(&mut rng, &[0, 15, 30, 45]),
             hold_steps_max: pick(&mut rng, &[15, 40, 100]),
             // One bit for each of the nine links. In half of the runs, about a quarter are slow.
-            slow_links: pick(&mut rng, &[0, u32::MAX]) & rng.below(512) & rng.below(512),
+            slow_links: pick(&mut rng, &[0, u32::MAX])
+                & rng.below(LINK_SETS)
+                & rng.below(LINK_SETS),
             request_weight: pick(&mut rng, &[8, 60, 400]),
             timer_weight: pick(&mut rng, &[2, 20, 200]),
             fault_weight: pick(&mut rng, &[0, 2, 10, 100]),
@@ -122,20 +140,26 @@ impl Schedule {
         }
     }
 
+    /// Returns the weight of delivering a message, or of letting a timer expire.
     fn weight(&self, world: &World, pending: &Pending) -> u32 {
         let is_congested = world.pending.len() > CONGESTION_THRESHOLD;
         let Some(from) = pending.event.from else {
+            // Only a timer has no sender.
             return if is_congested { 0 } else { self.timer_weight };
         };
-        let (sent, index) = (u32::from(pending.origin.step), u32::from(pending.origin.index));
+        let (sent_step, index) = (u32::from(pending.origin.step), u32::from(pending.origin.index));
         if let Some(stale) = self.stale_replies.filter(|_| !is_congested) {
-            return stale.weight(world, (from, pending.event.to), sent);
+            return stale.weight(world, (from, pending.event.to), sent_step);
         }
-        let draw = hash_words(&[self.seed, sent, index]);
-        let release = sent + (draw >> 32) as u32 % self.hold_steps_max;
-        let is_held = draw as u32 % 100 < self.held_percent && u32::from(world.next.step) < release;
-        let is_slow = self.slow_links >> (from * NODES + pending.event.to) & 1 == 1;
-        if (is_held || is_slow) && !is_congested { 1 } else { NORMAL_WEIGHT }
+        // A hash, unlike the generator, gives a message the same two draws in every step.
+        let hash = hash_words(&[self.seed, sent_step, index]);
+        let (duration_draw, hold_draw) = ((hash >> 32) as u32, hash as u32);
+        let release_step = sent_step + duration_draw % self.hold_steps_max;
+        let is_held =
+            hold_draw % 100 < self.held_percent && u32::from(world.next.step) < release_step;
+        let link = from * NODES + pending.event.to;
+        let is_slow = self.slow_links & (1 << link) != 0;
+        if (is_held || is_slow) && !is_congested { DELAYED_WEIGHT } else { NORMAL_WEIGHT }
     }
 
     /// Draws a request. Ids and values come in no order, so that neither can serve as a clock.
@@ -143,9 +167,10 @@ impl Schedule {
         let rng = &mut self.rng;
         let previous = world.requests.last().filter(|_| rng.below(100) < self.burst_percent);
         let node = previous.map_or_else(|| rng.below(NODES.into()) as u8, |request| request.node);
+        // With stale replies, all requests go to one node, except for the final read.
         let node = match self.stale_replies {
             Some(stale) if world.requests.len() < stale.target_request => stale.node,
-            Some(stale) => (stale.node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES,
+            Some(stale) => other_node(rng, stale.node),
             None => node,
         };
         let (request, value) = (1 + rng.below(99) as u8, 1 + rng.below(99) as u8);
@@ -159,8 +184,9 @@ impl Schedule {
 
     /// Draws the next step, or returns `None` if the drawn candidates are all impossible.
     fn next(&mut self, world: &World) -> Option<Step> {
+        // Until the second request has begun, the coming step may be the one that begins it.
         if let Some(stale) = self.stale_replies.as_mut().filter(|_| world.requests.len() < 2) {
-            stale.second_request = u32::from(world.next.step) + 1;
+            stale.second_request_step = u32::from(world.next.step) + 1;
         }
         let node = self.rng.below(NODES.into()) as u8;
         let faults = [Step::Crash(node), Step::Isolate(node), Step::Heal];
@@ -199,6 +225,7 @@ pub fn run(protocol: &mut Protocol, start: &World, seed: u32) -> Ending {
     let mut schedule = Schedule::new(start.challenge, seed);
     let mut run = Execution::new(start.clone());
     let requests = if start.challenge.is_consensus() { 0 } else { schedule.requests };
+    // Every run of `Cap` starts with a partition.
     if start.challenge == Challenge::Cap {
         run.apply(protocol, Step::Isolate((seed % u32::from(NODES)) as u8));
     }

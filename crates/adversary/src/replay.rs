@@ -1,5 +1,7 @@
-//! Replays a run step by step, and records what the page shows: sentences, states, arrows and
-//! bands.
+//! Replays a run step by step, and records what the page shows: sentences, states and arrows.
+//!
+//! A *script* is a reader's protocol, and a *run* is a list of the adversary's steps. A *line* is a
+//! line number in the script. An [`Origin`] identifies a message by the step that sent it.
 
 use crate::challenge::{Challenge, Goal, NODES, node_name};
 use crate::execution::Execution;
@@ -28,8 +30,8 @@ pub struct Moment {
 /// A message between two nodes.
 pub(crate) struct Arrow {
     pub origin: Origin,
-    /// The sender and the receiver.
-    pub ends: (u8, u8),
+    pub from: u8,
+    pub to: u8,
     pub label: String,
     pub delivery: Delivery,
 }
@@ -69,26 +71,29 @@ impl Replay {
         Self::of(link.challenge, &link.script, &steps)
     }
 
+    /// Replays `steps`. Returns `None` unless they are legal and end in a violation.
     pub(crate) fn of(challenge: Challenge, source: &str, steps: &[Step]) -> Option<Self> {
         let mut protocol = Protocol::compile(source).ok()?;
         let mut run = Execution::new(World::new(challenge, &mut protocol));
         let mut recorder = Recorder::default();
-        let mut index = 0;
+        // `World::new` has started the nodes, but does not return their effects, so the same
+        // transitions are looked up again. All three belong to step 0, and share one counter.
+        let mut next_index = 0;
         for node in 0..NODES {
             let Ok(start) = protocol.step(node, Protocol::EMPTY, Input::Start) else { break };
-            recorder.record_effects(&protocol, &run.world, (node, &start), &mut index);
+            recorder.record_effects(&protocol, &run.world, (node, &start), &mut next_index);
         }
         recorder.record_moment(&protocol, &run.world, "The three nodes start.".to_owned());
         for &step in steps {
             if !run.allows(step) {
                 return None;
             }
-            let (before, input) = (run.world.clone(), run.world.input(step));
+            let before = run.world.clone();
+            let input = before.input(step);
             let mut sentence = describe(&protocol, &before, step);
-            if let (Some(transition), Some((node, input))) = (run.apply(&mut protocol, step), input)
-            {
-                recorder.lines.push(protocol.script.line_of(input.handler()));
-                recorder.last_lines[usize::from(node)] = recorder.lines.last().copied();
+            let transition = run.apply(&mut protocol, step);
+            if let Some((transition, (node, input))) = transition.zip(input) {
+                recorder.record_line(node, protocol.script.line_of(input.handler()));
                 let actions =
                     recorder.record_effects(&protocol, &run.world, (node, &transition), &mut 0);
                 if !actions.is_empty() {
@@ -96,11 +101,12 @@ impl Replay {
                         format!("{sentence} {} {}.", node_name(node), join_actions(&actions));
                 }
             }
-            recorder.record_ends(&before, &run.world, step);
+            recorder.record_deliveries(&before, &run.world, step);
             recorder.record_moment(&protocol, &run.world, sentence);
         }
         let violation = run.violation()?;
         let line = match violation {
+            // No single line makes a node wait forever, so its latest line is shown.
             Violation::Stuck { node, .. } => recorder.last_lines[usize::from(node)].unwrap_or(1),
             Violation::Error(ScriptError { line, .. })
             | Violation::Unwritten { line, .. }
@@ -145,25 +151,32 @@ struct Recorder {
 }
 
 impl Recorder {
-    /// Records the messages of a handler, and returns its effects as verb phrases. `index` counts
-    /// the messages and timers of the step.
+    fn record_line(&mut self, node: u8, line: u32) {
+        self.lines.push(line);
+        self.last_lines[usize::from(node)] = Some(line);
+    }
+
+    /// Records the messages of a handler, and returns its effects as verb phrases. `world` is the
+    /// system after the step. `next_index` numbers the step's messages and timers as the world did.
     fn record_effects(
         &mut self,
         protocol: &Protocol,
         world: &World,
         (node, transition): (u8, &Transition),
-        index: &mut u8,
+        next_index: &mut u8,
     ) -> Vec<String> {
         let mut actions: Vec<String> = Vec::new();
         for &(effect, line) in &transition.effects {
-            self.lines.push(line);
-            self.last_lines[usize::from(node)] = Some(line);
-            let origin = Origin { step: world.next.step, index: *index };
-            *index += u8::from(matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. }));
+            self.record_line(node, line);
+            let origin = Origin { step: world.next.step, index: *next_index };
+            if matches!(effect, Effect::Send { .. } | Effect::SetTimer { .. }) {
+                *next_index += 1;
+            }
             let action = match effect {
                 Effect::Send { to, message } => {
-                    let (label, is_lost) =
-                        (protocol.value(message).label(), world.find(origin).is_none());
+                    let label = protocol.value(message).label();
+                    // The world never stores a message that cannot reach its receiver.
+                    let is_lost = world.find(origin).is_none();
                     let verb = format!("sends \u{201c}{label}\u{201d} to ");
                     let receiver =
                         format!("{}{}", node_name(to), if is_lost { " (lost)" } else { "" });
@@ -172,7 +185,8 @@ impl Recorder {
                     } else {
                         Delivery::InFlight
                     };
-                    self.arrows.push(Arrow { origin, ends: (node, to), label, delivery });
+                    self.arrows.push(Arrow { origin, from: node, to, label, delivery });
+                    // Consecutive sends of one message share a phrase: "sends ... to B and C".
                     match actions.pop_if(|last| last.starts_with(&verb)) {
                         Some(last) => format!("{last} and {receiver}"),
                         None => format!("{verb}{receiver}"),
@@ -193,7 +207,7 @@ impl Recorder {
     }
 
     /// Records the timeout of a step, and the messages that have arrived or have been lost in it.
-    fn record_ends(&mut self, before: &World, after: &World, step: Step) {
+    fn record_deliveries(&mut self, before: &World, after: &World, step: Step) {
         for arrow in self.arrows.iter_mut().filter(|arrow| arrow.delivery == Delivery::InFlight) {
             if after.find(arrow.origin).is_none() {
                 arrow.delivery = if step == Step::Deliver(arrow.origin) {
@@ -218,15 +232,16 @@ impl Recorder {
             }
         };
         let pending = world.pending.iter().map(|pending| {
-            let (to, content) =
-                (node_name(pending.event.to), protocol.value(pending.event.content));
+            let to = node_name(pending.event.to);
+            let content = protocol.value(pending.event.content);
             match pending.event.from {
                 Some(from) => format!("{} to {to}: {content}", node_name(from)),
                 None => format!("timer of {to}: {content}"),
             }
         });
         self.lines.dedup();
-        let (lines, states) = (std::mem::take(&mut self.lines), (0..NODES).map(state).collect());
+        let lines = std::mem::take(&mut self.lines);
+        let states = (0..NODES).map(state).collect();
         self.moments.push(Moment { sentence, lines, states, pending: pending.collect() });
         self.worlds.push(world.clone());
     }

@@ -1,4 +1,7 @@
 //! The result of a search or of a replayed link, for the page and the command.
+//!
+//! A reader writes a protocol (the *script*) for a challenge, and the *adversary* searches for a
+//! run that violates one of the challenge's goals. Winning and losing are from the reader's view.
 
 use crate::challenge::{Challenge, Goal};
 use crate::execution::FAIR_STEPS;
@@ -11,7 +14,9 @@ use serde::Serialize;
 /// The runs that a search has examined.
 #[derive(Clone, Debug, Default)]
 pub struct Coverage {
+    /// The number of states that the model checker has expanded.
     pub states: u32,
+    /// The number of seeded runs.
     pub runs: u32,
     /// The bounds within which every run has been examined.
     pub complete: Vec<String>,
@@ -108,6 +113,8 @@ impl Report {
         report
     }
 
+    /// Returns the result for the replays of a search's counterexamples. A run that ends in an
+    /// error of the script must come first.
     pub(crate) fn of_search(challenge: Challenge, replays: &[Replay], coverage: Coverage) -> Self {
         let (status, title, summary) = outcome(challenge, replays.first(), &coverage);
         let goal = |&id: &Goal| {
@@ -148,11 +155,11 @@ impl Report {
 /// Returns the status, the title and the summary of a report.
 fn outcome(
     challenge: Challenge,
-    first: Option<&Replay>,
+    counterexample: Option<&Replay>,
     coverage: &Coverage,
 ) -> (Status, String, String) {
     let searched = format!("{} states and {} random runs", coverage.states, coverage.runs);
-    if let Some(replay) = first {
+    if let Some(replay) = counterexample {
         let count = replay.steps.len();
         let title =
             format!("The adversary wins in {count} step{}", if count == 1 { "" } else { "s" });

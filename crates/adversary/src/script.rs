@@ -1,4 +1,7 @@
 //! Compiles a script, and calls its handlers within the limits.
+//!
+//! A *script* is a reader's protocol in the language Rhai. A *handler* is a function that the
+//! script defines for one kind of event. It sees its node's state as `this`.
 
 mod calls;
 mod errors;
@@ -32,6 +35,7 @@ pub struct Script {
     source: String,
     engine: Engine,
     ast: AST,
+    /// The running handler's node and effects, shared with the functions that a script calls.
     context: Rc<RefCell<Context>>,
     operations: Rc<Cell<u64>>,
 }
@@ -62,6 +66,7 @@ impl Script {
                 Some((_, parameters)) if parameters.len() != function.params.len() => {
                     format!("Write this handler as fn {name}({}).", parameters.join(", "))
                 }
+                // A name that occurs only in its definition is probably a misspelled handler.
                 None if name.starts_with("on_") && self.source.matches(name).count() == 1 => {
                     let names = HANDLERS.map(|(name, _)| name).join(", ");
                     format!("Nothing calls {name}. The handlers are {names}.")
@@ -88,7 +93,8 @@ impl Script {
         self.operations.get()
     }
 
-    /// Calls a handler of a node. Returns the node's next state, and each effect with its line.
+    /// Calls a handler of a node. Returns the node's next state, and each effect with its line. A
+    /// handler that the script does not define changes nothing.
     pub fn call(
         &self,
         (node, state): (u8, &Value),
@@ -108,6 +114,7 @@ impl Script {
             .map_err(|error| {
                 errors::from_call_error(&error, self.line_of(handler), &self.source)
             })?;
+        // `start` may return the initial state instead of assigning it to `this`.
         let next = if handler == "start" && !result.is_unit() { result } else { this };
         let next = Value::of(&next).map_err(|problem| {
             ScriptError::new(self.line_of(handler), format!("The node's state {problem}."))
@@ -134,6 +141,7 @@ fn engine(context: &Rc<RefCell<Context>>, operations: Rc<Cell<u64>>) -> Engine {
         .set_max_string_size(limits::ITEMS);
     // The size limits do not count the arguments that `curry` stores in a function pointer.
     engine.disable_symbol("eval").disable_symbol("curry");
+    // The interpreter calls this once per operation. Returning `None` lets the script continue.
     engine.on_progress(move |_| {
         operations.set(operations.get() + 1);
         None

@@ -14,12 +14,14 @@ const WORK_MAX: u64 = 6_000_000;
 /// Returns the shortest run that it finds, with its requests and values numbered in order if
 /// possible.
 pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) -> Counterexample {
-    let (goal, limit) = (best.violation.goal(start.challenge), protocol.work() + WORK_MAX);
+    let goal = best.violation.goal(start.challenge);
+    let work_limit = protocol.work() + WORK_MAX;
     let violates_same_goal = |run: &Counterexample| run.violation.goal(start.challenge) == goal;
     let mut chunk_size = best.steps.len().div_ceil(2);
     while chunk_size > 0 {
-        let (mut from, length) = (0, best.steps.len());
-        while from < best.steps.len() && protocol.work() < limit {
+        let length_before = best.steps.len();
+        let mut from = 0;
+        while from < best.steps.len() && protocol.work() < work_limit {
             match replay(protocol, start, &best.steps, from..from + chunk_size)
                 .filter(violates_same_goal)
             {
@@ -27,7 +29,8 @@ pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) 
                 _ => from += chunk_size,
             }
         }
-        if chunk_size > 1 || best.steps.len() == length {
+        // The pass over single steps repeats until it removes nothing.
+        if chunk_size > 1 || best.steps.len() == length_before {
             chunk_size /= 2;
         }
     }
@@ -44,7 +47,9 @@ fn replay(
     removed: Range<usize>,
 ) -> Option<Counterexample> {
     let mut run = Execution::new(start.clone());
-    // The new number of each old step.
+    // A delivery names its message by the number of the step that sent it, and removals change
+    // those numbers. This list has the new number of each old step, or `None` if the step is gone.
+    // Step 0 is the start of the nodes.
     let mut new_numbers = vec![Some(0)];
     for (index, step) in steps.iter().enumerate() {
         let renumber = |origin: Origin| {
@@ -58,8 +63,8 @@ fn replay(
         };
         // The partition is the point of the challenge `cap`.
         let is_needed = start.challenge == Challenge::Cap && matches!(step, Some(Step::Isolate(_)));
-        let step =
-            step.filter(|step| (is_needed || !removed.contains(&index)) && run.allows(*step));
+        let is_kept = is_needed || !removed.contains(&index);
+        let step = step.filter(|step| is_kept && run.allows(*step));
         new_numbers.push(step.map(|step| {
             run.apply(protocol, step);
             run.world.next.step
@@ -71,6 +76,7 @@ fn replay(
     }
 }
 
+/// Replaces the request ids and the written values with 1, 2, 3 and so on.
 fn numbered_in_order(steps: &[Step]) -> Vec<Step> {
     let (mut request, mut value) = (0, 0);
     let renumber = |step: &Step| match *step {

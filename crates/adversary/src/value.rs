@@ -7,6 +7,9 @@ use std::fmt::{self, Display, Formatter};
 /// The fields whose value names the kind of a message.
 const KIND_FIELDS: [&str; 2] = ["type", "kind"];
 
+/// The number of bytes of a text or a field name that count as one more item.
+const BYTES_PER_ITEM: usize = 16;
+
 /// A value of a script.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
@@ -21,7 +24,8 @@ pub enum Value {
 }
 
 impl Value {
-    /// Copies a value out of the interpreter. An error is a clause about the value.
+    /// Copies a value out of the interpreter. An error completes a sentence such as "The message
+    /// ...".
     pub fn of(value: &Dynamic) -> Result<Self, String> {
         let value = Self::convert(value, 0)?;
         if value.size() > limits::ITEMS {
@@ -69,13 +73,13 @@ impl Value {
         }
     }
 
-    /// Returns the number of items. Every 16 bytes of a text or a name count as one more.
+    /// Returns the number of items: the value itself and everything inside it.
     pub fn size(&self) -> usize {
         1 + match self {
-            Self::Text(text) => text.len() / 16,
+            Self::Text(text) => text.len() / BYTES_PER_ITEM,
             Self::List(items) => items.iter().map(Self::size).sum(),
             Self::Map(fields) => {
-                fields.iter().map(|(name, value)| name.len() / 16 + value.size()).sum()
+                fields.iter().map(|(name, value)| name.len() / BYTES_PER_ITEM + value.size()).sum()
             }
             _ => 0,
         }

@@ -1,5 +1,9 @@
 //! The state of the three nodes, their network and their clients, and the rules by which it
 //! changes.
+//!
+//! The adversary picks each [`Step`]. [`World::allows`] holds the rules of the challenge, and
+//! [`World::apply`] takes the step, calls the protocol's handler and performs its effects. Only
+//! [`Challenge::Rounds`] has clocks. In the others, any pending event can happen at any time.
 
 mod encoding;
 mod safety;
@@ -13,6 +17,9 @@ use crate::script::{Effect, ScriptError};
 use crate::step::{Origin, Step};
 use std::rc::Rc;
 
+/// The register's value before the first write. No client writes it.
+const INITIAL_VALUE: u8 = 0;
+
 /// The content of a message in flight or of a running timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Event {
@@ -21,6 +28,12 @@ pub struct Event {
     pub from: Option<u8>,
     /// The message, or the name of the timer.
     pub content: ValueId,
+}
+
+impl Event {
+    pub fn is_timer(self) -> bool {
+        self.from.is_none()
+    }
 }
 
 /// A message in flight or a running timer.
@@ -38,11 +51,19 @@ pub struct Request {
     pub node: u8,
     pub id: u8,
     pub is_write: bool,
-    /// The value that is written, or that the read has returned.
+    /// The value that is written, or that the read has returned. An open read has
+    /// [`INITIAL_VALUE`].
     pub value: u8,
     pub is_answered: bool,
     /// The bit set of the requests that had been answered when this one began.
     pub predecessors: u32,
+}
+
+impl Request {
+    /// Returns true if the request with this index had been answered when this one began.
+    pub fn began_after(self, index: usize) -> bool {
+        self.predecessors & (1 << index) != 0
+    }
 }
 
 /// One configuration of the whole system.
@@ -55,11 +76,13 @@ pub struct World {
     pub requests: Vec<Request>,
     pub proposals: [Option<u8>; NODES as usize],
     pub decisions: [Option<u8>; NODES as usize],
+    /// The crashed node. At most one node crashes, and it never restarts.
     pub crashed: Option<u8>,
+    /// The node that a partition separates from the other two.
     pub isolated: Option<u8>,
-    /// The number of requests before [`Step::Settle`].
+    /// The number of requests before [`Step::Settle`], once that step has ended the writes.
     pub settled: Option<u8>,
-    /// The origin of the next message or timer.
+    /// The origin of the next message or timer. Its `step` is the number of the latest step.
     pub next: Origin,
     /// A violation of safety, or an error. It ends the run.
     pub violation: Option<Violation>,
@@ -123,9 +146,10 @@ impl World {
         self.pending.iter().map(|pending| pending.remaining).min().unwrap_or(0)
     }
 
-    /// Returns true if a message or a timer may be delivered now.
+    /// Returns true if a message or a timer may be delivered now. A message may arrive before its
+    /// deadline, but a timer never expires early.
     pub fn is_ready(&self, pending: &Pending) -> bool {
-        self.proposer().is_none() && (pending.event.from.is_some() || pending.remaining == 0)
+        self.proposer().is_none() && (!pending.event.is_timer() || pending.remaining == 0)
     }
 
     /// Returns true if a message may be lost, because its sender crashed while it was sending.
@@ -147,8 +171,12 @@ impl World {
         self.violation.is_none()
             && match step {
                 Step::Write { node, request, value } => {
+                    // Written values are unique, so a read's value identifies its write.
                     let is_new = self.requests.iter().all(|earlier| earlier.value != value);
-                    may_request(node, request) && is_before_settling && is_new && value != 0
+                    may_request(node, request)
+                        && is_before_settling
+                        && is_new
+                        && value != INITIAL_VALUE
                 }
                 Step::Read { node, request } => may_request(node, request),
                 Step::Propose { node, .. } => self.proposer() == Some(node),
@@ -162,6 +190,7 @@ impl World {
                 Step::Isolate(_) => {
                     self.challenge.has_partitions() && self.isolated.is_none() && is_before_settling
                 }
+                // Only the partitions of `Converge` heal. The partition of `Cap` lasts forever.
                 Step::Heal => can_converge && self.isolated.is_some(),
                 Step::Wait(ms) => {
                     self.proposer().is_none() && (1..=self.longest_wait()).contains(&ms)
@@ -193,10 +222,11 @@ impl World {
         debug_assert!(self.allows(step), "{step} is not allowed");
         protocol.count_step(self.pending.len() + self.requests.len());
         self.next = Origin { step: self.next.step + 1, index: 0 };
+        // The input is looked up first, because a delivery removes its event.
         let input = self.input(step);
         match step {
-            Step::Write { node, request, value } => self.begin_request(node, request, value),
-            Step::Read { node, request } => self.begin_request(node, request, 0),
+            Step::Write { node, request, value } => self.begin_request(node, request, Some(value)),
+            Step::Read { node, request } => self.begin_request(node, request, None),
             Step::Propose { node, value } => self.proposals[usize::from(node)] = Some(value),
             Step::Deliver(origin) | Step::Lose(origin) => {
                 self.pending.retain(|pending| pending.origin != origin);
@@ -215,19 +245,21 @@ impl World {
         input.and_then(|(node, input)| self.handle(protocol, node, input))
     }
 
-    /// Records a request. A read has the value 0.
-    fn begin_request(&mut self, node: u8, id: u8, value: u8) {
+    /// Records a request, which is a read unless it has a `written` value.
+    fn begin_request(&mut self, node: u8, id: u8, written: Option<u8>) {
         let answered = self.requests.iter().enumerate().filter(|(_, request)| request.is_answered);
         let predecessors = answered.map(|(index, _)| 1 << index).sum();
-        let is_write = value != 0;
+        let (is_write, value) = (written.is_some(), written.unwrap_or(INITIAL_VALUE));
         self.requests.push(Request { node, id, is_write, value, is_answered: false, predecessors });
     }
 
+    /// Returns false for an event at the crashed node, and for a message across the partition.
     fn can_arrive(&self, Event { to, from, .. }: Event) -> bool {
         let is_isolated = |node| self.isolated == Some(node);
         self.crashed != Some(to) && from.is_none_or(|from| is_isolated(from) == is_isolated(to))
     }
 
+    /// Calls a node's handler, and performs its effects up to the first violation.
     fn handle(
         &mut self,
         protocol: &mut Protocol,
@@ -259,6 +291,7 @@ impl World {
                 return error("This challenge has no timers.".to_owned());
             }
             Effect::SetTimer { name, ms } => {
+                // Setting a running timer again restarts it.
                 let timer = Event { to: node, from: None, content: name };
                 self.pending.retain(|pending| pending.event != timer);
                 (timer, ms)
@@ -278,6 +311,7 @@ impl World {
             let remaining = if self.challenge == Challenge::Rounds { ms } else { 0 };
             self.pending.push(Pending { event, remaining, origin: self.next });
         }
+        // A lost message also uses up an index, so an origin does not depend on the faults.
         self.next.index += 1;
         Ok(())
     }

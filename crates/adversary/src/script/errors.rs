@@ -48,6 +48,7 @@ impl ScriptError {
     fn with_advice(mut self, source: &str) -> Self {
         let line = source.lines().nth(self.line as usize - 1).unwrap_or_default();
         let code = line.split("//").next().unwrap_or_default().trim();
+        // A bare map is `{ name: ...` without the `#` that Rhai requires before the brace.
         let is_bare_map = code.match_indices('{').any(|(offset, _)| {
             let field = code[offset + 1..].split_once(':').map(|(name, _)| name.trim());
             let is_name = |name: &str| name.chars().all(|c| c.is_alphanumeric() || c == '_');
@@ -134,6 +135,7 @@ pub fn from_call_error(error: &EvalAltResult, function_line: u32, source: &str) 
         EvalAltResult::ErrorDotExpr(text, _) if text.contains("'()'") => {
             "This line reads a field of (), which is the value of a missing field.".to_owned()
         }
+        // The interpreter's text ends with the position, which `ScriptError` reports separately.
         other => sentence(other.to_string().split(" (line ").next().unwrap_or_default()),
     };
     ScriptError::new(error_line, message)
