@@ -1,4 +1,7 @@
 //! `bivalent try`: searches for a run that breaks a protocol.
+//!
+//! The user writes the protocol as a script for a *challenge*, which sets the goals to meet. The
+//! search is called an *attack*. "Won" and "lost" are from the user's point of view.
 
 use crate::input_file::read_input;
 use crate::text::wrapped;
@@ -38,9 +41,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let source = read_input(&args.file, &args.file)?;
     let report = match Attack::new(args.challenge, &source) {
         Ok(mut attack) => {
-            let (start, timeout) = (Instant::now(), Duration::from_micros(args.timeout.as_us()));
+            let start = Instant::now();
+            let timeout = Duration::from_micros(args.timeout.as_us());
             while attack.work() == Progress::Working && start.elapsed() < timeout {}
-            attack.finish().0
+            let (report, _) = attack.finish();
+            report
         }
         Err(error) => Report::of_error(args.challenge, error),
     };
@@ -72,6 +77,7 @@ fn print(report: &Report, out: &mut dyn Write) -> Result<()> {
         let goal = report.goals.iter().find(|goal| goal.run == Some(index));
         let heading = goal.map(|goal| format!("Violated: {}", goal.label));
         writeln!(out, "\n{}", heading.as_deref().unwrap_or("The run that leads to the error"))?;
+        // Moment 0 is the initial state, not a step.
         for (step, moment) in run.moments.iter().enumerate().skip(1) {
             writeln!(out, "{step:>4}  {}", moment.sentence)?;
         }

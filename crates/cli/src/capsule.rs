@@ -1,4 +1,7 @@
 //! `bivalent capsule`: validates context capsules, in which a service reports its mode to a caller.
+//!
+//! A service's capsule holds the capsule of its callee under `calls`, and the chain ends with a
+//! replica's capsule. That replica's *evidence* is `heard`, the members that it has heard from.
 
 mod schema;
 
@@ -62,16 +65,17 @@ fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
 /// Returns a message if the replica's evidence is impossible, or does not support target mode. The
 /// capsule must match the schema.
 fn evidence_problem(capsule: &Value) -> Option<String> {
+    // Only the replica at the end of the chain has evidence.
     if let Some(calls) = capsule.get("calls") {
         return evidence_problem(calls);
     }
-    let names = capsule["heard"].as_array()?;
-    let heard = names.len() as u64;
+    let heard_names = capsule["heard"].as_array()?;
+    let heard = heard_names.len() as u64;
     // In JSON Schema, 5.0 and 1e2 are integers.
     let members = capsule["members"].as_f64()? as u64;
     let problem = if heard > members {
         format!("has impossible evidence: it has heard from {heard} of {members} members")
-    } else if !names.contains(&capsule["replica"]) {
+    } else if !heard_names.contains(&capsule["replica"]) {
         "has impossible evidence: \"heard\" must include the replica itself".to_owned()
     } else if capsule["mode"] == "target" && 2 * heard <= members {
         format!(

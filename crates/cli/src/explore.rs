@@ -1,4 +1,7 @@
-//! `bivalent explore`: the model checker.
+//! `bivalent explore`: runs the model checker and prints its report.
+//!
+//! The *valency* of a state is the set of decisions that are still reachable from it: only 0
+//! (0-valent), only 1 (1-valent), both (bivalent) or neither (undecidable).
 
 use crate::ExitStatus;
 use crate::interrupt::Interrupt;
@@ -54,6 +57,15 @@ Examples:
 /// The number of states or executions between two checks for an interrupt.
 const BATCH_SIZE: u32 = 1 << 16;
 
+/// The shortest time between two updates of the progress line.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
+
+/// The progress line is padded to this width, so that it overwrites the previous one.
+const PROGRESS_WIDTH: usize = 60;
+
+/// The thread count that tells rayon to use its default.
+const ONE_THREAD_PER_CORE: usize = 0;
+
 /// Checks a model, or lists the models.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.list {
@@ -65,13 +77,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         out.write_all(list.as_bytes())?;
         return Ok(ExitStatus::Holds);
     }
-    let spec = args.model.join(" ");
+    let model_and_settings = args.model.join(" ");
     let start = Instant::now();
-    let mut exploration = models::start(&spec, args.budget).map_err(with_suggestion)?;
-    let threads =
-        rayon_core::ThreadPoolBuilder::new().num_threads(args.threads.map_or(0, usize::from));
-    let interrupt = Interrupt::watch()?;
-    threads.build()?.install(|| search(&mut exploration, start, &interrupt));
+    let mut exploration =
+        models::start(&model_and_settings, args.budget).map_err(with_suggestion)?;
+    let thread_count = args.threads.map_or(ONE_THREAD_PER_CORE, usize::from);
+    let pool = rayon_core::ThreadPoolBuilder::new().num_threads(thread_count);
+    let interrupt = Interrupt::install()?;
+    pool.build()?.install(|| search(&mut exploration, start, &interrupt));
     let report = exploration.report().with_links(diagrams::counterexample_link);
     let seconds = start.elapsed().as_secs_f64();
     if args.json {
@@ -99,20 +112,21 @@ fn search(exploration: &mut Exploration, start: Instant, interrupt: &Interrupt) 
     while exploration.work_on(BATCH_SIZE, &run_in_parallel) == Progress::Working
         && !interrupt.is_requested()
     {
-        if is_terminal && last_update.elapsed() > Duration::from_millis(200) {
+        if is_terminal && last_update.elapsed() > PROGRESS_INTERVAL {
             last_update = Instant::now();
             let stats = exploration.stats();
+            // Only a model with synchronous rounds counts executions.
             let counts = if stats.executions > 0 {
                 format!("{} executions", stats.executions)
             } else {
                 format!("{} states, depth {}, {} queued", stats.states, stats.depth, stats.frontier)
             };
             let line = format!("{counts}, {:.0} s", start.elapsed().as_secs_f64());
-            print_stderr(&format!("\r{line:<60}"));
+            print_stderr(&format!("\r{line:<PROGRESS_WIDTH$}"));
         }
     }
     if is_terminal {
-        print_stderr(&format!("\r{:60}\r", ""));
+        print_stderr(&format!("\r{:PROGRESS_WIDTH$}\r", ""));
     }
 }
 
@@ -157,6 +171,7 @@ fn format_report(report: &Report, seconds: &str) -> String {
         .violations
         .iter()
         .for_each(|violation| out.push_str(&format_violation(violation, report)));
+    // A partial search does not prove the properties that it found no violation of.
     let glyph = if report.is_incomplete { '?' } else { '✓' };
     report.unviolated.iter().for_each(|name| out.push_str(&format!("{glyph} {name}\n")));
     report.conclusions.iter().for_each(|line| out.push_str(&wrapped(line, 0)));

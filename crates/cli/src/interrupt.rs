@@ -16,6 +16,12 @@ const GRACE_PERIOD: Duration = Duration::from_secs(1);
 /// The time between two checks for a repeated signal. Windows has no call that waits for a signal.
 const POLL_PERIOD: Duration = Duration::from_millis(50);
 
+/// No real signal has this number.
+const NO_SIGNAL: usize = 0;
+
+/// By shell convention, a process ended by a signal exits with this plus the signal's number.
+const SIGNAL_EXIT_BASE: i32 = 128;
+
 /// A flag that is set when the process receives a termination signal.
 #[derive(Clone, Default)]
 pub struct Interrupt(Arc<AtomicBool>);
@@ -25,20 +31,23 @@ impl Interrupt {
     ///
     /// # Errors
     /// The signal handlers cannot be installed.
-    pub fn watch() -> Result<Self> {
+    pub fn install() -> Result<Self> {
         let interrupt = Self::default();
-        let latest = Arc::new(AtomicUsize::new(0));
+        let latest_signal = Arc::new(AtomicUsize::new(NO_SIGNAL));
         for &signal in TERM_SIGNALS {
             flag::register(signal, Arc::clone(&interrupt.0))?;
-            flag::register_usize(signal, Arc::clone(&latest), signal as usize)?;
+            flag::register_usize(signal, Arc::clone(&latest_signal), signal as usize)?;
         }
         thread::spawn(move || {
-            let mut first = None;
+            let mut first_signal_at = None;
             loop {
                 thread::sleep(POLL_PERIOD);
-                let signal = latest.swap(0, Ordering::Relaxed);
-                if signal != 0 && first.get_or_insert_with(Instant::now).elapsed() > GRACE_PERIOD {
-                    exit(128 + signal as i32);
+                let signal = latest_signal.swap(NO_SIGNAL, Ordering::Relaxed);
+                if signal == NO_SIGNAL {
+                    continue;
+                }
+                if first_signal_at.get_or_insert_with(Instant::now).elapsed() > GRACE_PERIOD {
+                    exit(SIGNAL_EXIT_BASE + signal as i32);
                 }
             }
         });

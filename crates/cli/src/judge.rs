@@ -1,4 +1,9 @@
 //! `bivalent judge`: checks an imported history.
+//!
+//! A worker thread parses the history and searches for a verdict in short *slices*, between which
+//! it checks the deadline. After a violation, it may go on to minimise the *witness*, which is the
+//! counterexample. The main thread prints the worker's messages, and abandons the worker if it
+//! overruns the deadline.
 
 mod output;
 mod upgrade;
@@ -11,9 +16,9 @@ use crate::parsers::{self, duration};
 use crate::text::wrapped;
 use crate::{ExitStatus, terminal};
 use anyhow::{Result, anyhow, bail};
+use check::Budget;
 use check::history::transactions::IsolationLevel as Isolation;
 use check::import::{CheckOptions, Format, ModelName};
-use check::{Budget, Status};
 use figure::VerdictStatus;
 use histories::{ImportError, ImportedHistory, JsonReport, KnownVerdict};
 use machine::Progress;
@@ -124,6 +129,9 @@ pub const BYTES_MAX: usize = 1 << 30;
 /// Target duration of the work between two checks of the time limit.
 const SLICE: Duration = Duration::from_millis(20);
 
+/// The number of steps in a slice while their cost is not yet measured.
+const INITIAL_SLICE_STEPS: u64 = 1_000;
+
 /// The time that the check may overrun its limit or a stop signal before it is abandoned.
 const GRACE_PERIOD: Duration = Duration::from_millis(600);
 
@@ -168,7 +176,7 @@ enum Message {
     /// The verdict is known and can be printed, although the search continues.
     Verdict(KnownVerdict),
     /// The search is over, and its result follows.
-    Searched,
+    SearchEnded,
     Output(Vec<u8>),
     Finished(Result<ExitStatus>),
 }
@@ -194,7 +202,7 @@ impl Write for Pipe {
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     histories::check_initial_value(&args.options()).map_err(|error| anyhow!("--init: {error}"))?;
     let text = read_input(&args.file, args.name())?;
-    let interrupt = Interrupt::watch()?;
+    let interrupt = Interrupt::install()?;
     let deadline = Deadline { start: Instant::now(), budget: args.budget, interrupt };
     let (sender, messages) = mpsc::sync_channel(4);
     let (thread_args, thread_deadline) = (args.clone(), deadline.clone());
@@ -202,7 +210,9 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         let status = check(&thread_args, text, &thread_deadline, &sender);
         _ = sender.send(Message::Finished(status));
     })?;
-    let (mut is_searching, mut expired_at, mut printed_status) = (true, None, None);
+    let mut is_searching = true;
+    let mut deadline_noticed_at = None;
+    let mut printed_status = None;
     loop {
         match messages.recv_timeout(SLICE) {
             Ok(Message::Verdict(KnownVerdict { status, label, .. })) => {
@@ -210,12 +220,13 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
                 out.flush()?;
                 printed_status = Some(status);
             }
-            Ok(Message::Searched) => is_searching = false,
+            Ok(Message::SearchEnded) => is_searching = false,
             Ok(Message::Output(bytes)) => out.write_all(&bytes)?,
             Ok(Message::Finished(status)) => return status,
             Err(RecvTimeoutError::Disconnected) => bail!("the check ended without a result"),
+            // Once the search has ended, the worker may take as long as it needs to print.
             Err(RecvTimeoutError::Timeout) if is_searching && deadline.has_passed() => {
-                if expired_at.get_or_insert_with(Instant::now).elapsed() >= GRACE_PERIOD {
+                if deadline_noticed_at.get_or_insert_with(Instant::now).elapsed() >= GRACE_PERIOD {
                     let reason = format!("the check {}", deadline.reason());
                     let Some(status) = printed_status else {
                         return print_unfinished(args, "time", reason, out);
@@ -242,13 +253,16 @@ fn check(
     let mut history =
         ImportedHistory::read(&text, args.format, &args.options(), &mut check_deadline);
     drop(text);
+    // Text output shows the verdict as soon as it is known. JSON is one object, printed at the end.
     let mut is_announced = false;
-    let mut announce =
-        |verdict| is_announced = !args.json && sender.send(Message::Verdict(verdict)).is_ok();
-    let is_cut_short = history
-        .as_mut()
-        .is_ok_and(|history| search(history, deadline, args.witness_budget, &mut announce));
-    _ = sender.send(Message::Searched);
+    let mut announce = |verdict| {
+        is_announced = !args.json && sender.send(Message::Verdict(verdict)).is_ok();
+    };
+    let witness_timed_out = match &mut history {
+        Ok(history) => search(history, deadline, args.witness_budget, &mut announce),
+        Err(_) => false,
+    };
+    _ = sender.send(Message::SearchEnded);
     let name = args.name();
     let history = match history {
         // The process is about to end, which frees the memory much faster.
@@ -282,7 +296,7 @@ fn check(
         }
         let stop_message = format!("The search {}.", deadline.reason());
         write!(out, "{}", output::format_details(&result, &stop_message))?;
-        if is_cut_short {
+        if witness_timed_out {
             let limit = args.witness_budget;
             writeln!(
                 out,
@@ -301,7 +315,8 @@ fn exit_status(status: VerdictStatus) -> ExitStatus {
     }
 }
 
-/// Prints the result of a check that reached `limit` before it had anything to report.
+/// Prints the result of a check that reached `limit` ("time" or "memory") before it had anything
+/// to report.
 fn print_unfinished(
     args: &Args,
     limit: &'static str,
@@ -313,7 +328,7 @@ fn print_unfinished(
         let report = JsonReport::unfinished(&args.options(), limit, &notes);
         writeln!(out, "{}", serde_json::to_string(&report)?)?;
     } else {
-        let glyph = lab::glyph(histories::verdict_status(Status::Unknown(machine::Limit::Slice)));
+        let glyph = lab::glyph(VerdictStatus::Unknown);
         write!(out, "{glyph} unknown\n{}", wrapped(&histories::sentence(&reason), 2))?;
     }
     Ok(ExitStatus::Unknown)
@@ -330,18 +345,24 @@ fn search(
     witness_budget: Time,
     announce: &mut dyn FnMut(KnownVerdict),
 ) -> bool {
-    let mut steps: u64 = 1_000;
-    let (mut is_known, mut minimising_since) = (false, None);
+    let mut steps = INITIAL_SLICE_STEPS;
+    let mut has_verdict = false;
+    let mut minimising_since = None;
     while !deadline.has_passed() {
-        let slice = Instant::now();
+        let slice_start = Instant::now();
         if history.advance(steps) == Progress::Done {
             break;
         }
-        steps = if slice.elapsed() < SLICE { steps.saturating_mul(2) } else { (steps / 2).max(1) };
-        if !is_known && let Some(verdict) = history.known_verdict() {
-            (is_known, minimising_since) = (true, verdict.is_minimising.then(Instant::now));
+        steps = if slice_start.elapsed() < SLICE {
+            steps.saturating_mul(2)
+        } else {
+            (steps / 2).max(1)
+        };
+        if !has_verdict && let Some(verdict) = history.known_verdict() {
+            has_verdict = true;
+            minimising_since = verdict.is_minimising.then(Instant::now);
             // A step of the minimisation may cost far more than a step of the search.
-            steps = steps.min(1_000);
+            steps = steps.min(INITIAL_SLICE_STEPS);
             announce(verdict);
         }
         let limit = Duration::from_micros(witness_budget.as_us());

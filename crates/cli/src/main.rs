@@ -123,7 +123,7 @@ const STATUSES: &str = "\
 fn main() -> ExitCode {
     let stdout = pipe::DiscardWhenClosed::new(io::stdout().lock());
     let mut out = terminal::Sanitized(BufWriter::new(stdout));
-    let result = bivalent(&mut out).and_then(|status| {
+    let result = parse_and_run(&mut out).and_then(|status| {
         out.flush()?;
         Ok(status)
     });
@@ -134,9 +134,10 @@ fn main() -> ExitCode {
     ExitCode::from(status as u8)
 }
 
-fn bivalent(out: &mut dyn Write) -> Result<ExitStatus> {
+fn parse_and_run(out: &mut dyn Write) -> Result<ExitStatus> {
     let matches = match command().try_get_matches() {
         Ok(matches) => matches,
+        // clap returns the output of `--help` and `--version` as an error.
         Err(error) if !error.use_stderr() => {
             write!(out, "{}", error.render())?;
             return Ok(ExitStatus::Holds);
@@ -167,7 +168,7 @@ fn usage_error(error: &clap::Error) -> String {
 fn command() -> clap::Command {
     let with_statuses = |command: clap::Command| {
         let notes = command.get_after_help().map(ToString::to_string).unwrap_or_default();
-        command.after_help(format!("{notes}\n\n{}", statuses()))
+        command.after_help(format!("{notes}\n\n{}", exit_status_help()))
     };
     with_statuses(Cli::command()).mut_subcommands(with_statuses)
 }
@@ -184,7 +185,7 @@ fn help_texts() -> (String, Vec<(String, String)>) {
     (overview, commands.map(help).collect())
 }
 
-fn statuses() -> String {
+fn exit_status_help() -> String {
     let lines = STATUSES.lines().map(|line| format!("  {line}\n"));
     format!("Exit status:\n{}", lines.collect::<String>().trim_end())
 }

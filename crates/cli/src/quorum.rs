@@ -1,4 +1,9 @@
 //! `bivalent quorum`: analyses a quorum system.
+//!
+//! The command parses the expressions, lists their minimal quorums and computes every number from
+//! those lists. *Resilience* is the number of node failures that always leaves a quorum. A
+//! *strategy* is a probability distribution over the quorums, and the optimal strategy minimises
+//! the load of the busiest node. [`NOTES`] defines load, capacity and latency.
 
 use crate::ExitStatus;
 use crate::input_file::read_input;
@@ -108,6 +113,7 @@ struct Latency {
 #[derive(Default)]
 struct Nodes {
     names: Vec<String>,
+    /// The capacity of each node in `names`, if an expression states it.
     capacities: Vec<Option<Capacity>>,
 }
 
@@ -142,8 +148,10 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     Ok(if analysis.intersection.is_empty() { ExitStatus::Violated } else { ExitStatus::Holds })
 }
 
+/// Computes all fields except `intersection` and `meeting`, which the caller fills in.
 fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analysis> {
-    let (read_share, all_nodes) = (args.reads, NodeSet::first(nodes.names.len()));
+    let read_share = args.reads;
+    let all_nodes = NodeSet::first(nodes.names.len());
     let availability_of = |quorums| {
         Availability::new(quorums, all_nodes)
             .ok_or_else(|| anyhow!("the system has more than {NODES_MAX} nodes"))
@@ -151,7 +159,8 @@ fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analys
     let failure_models = [availability_of(&system.reads)?, availability_of(&system.writes)?];
     let [read_resilience, write_resilience] =
         failure_models.each_ref().map(Availability::resilience);
-    let availabilities = failure_models.map(|model| 1.0 - model.failure_probability(|_| args.p));
+    let [read_availability, write_availability] =
+        failure_models.map(|model| 1.0 - model.failure_probability(|_| args.p));
     let capacity = |node: NodeId| nodes.capacities[node.index()].unwrap_or_default();
     let strategy = optimal_strategy(&system.reads, &system.writes, read_share, capacity);
     if !is_consistent(&strategy, read_share, nodes) {
@@ -177,9 +186,9 @@ fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analys
         resilience: read_resilience.min(write_resilience),
         read_resilience,
         write_resilience,
-        availability: read_share * availabilities[0] + (1.0 - read_share) * availabilities[1],
-        read_availability: availabilities[0],
-        write_availability: availabilities[1],
+        availability: read_share * read_availability + (1.0 - read_share) * write_availability,
+        read_availability,
+        write_availability,
         load,
         capacity: 1.0 / load,
         read_strategy: to_shares(reads),
@@ -188,9 +197,11 @@ fn analyse(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Analys
     })
 }
 
-/// Returns true if the strategy serves all operations and causes the load that it reports.
+/// Returns true if the strategy serves all operations and causes the load that it reports. With
+/// extreme inputs, the optimiser's rounding errors can break either condition.
 fn is_consistent(strategy: &AccessStrategy, read_share: f64, nodes: &Nodes) -> bool {
-    let load = |(index, capacity): (usize, &Option<Capacity>)| {
+    const RELATIVE_TOLERANCE: f64 = 1e-4;
+    let node_load = |(index, capacity): (usize, &Option<Capacity>)| {
         let node_share = |shares: &[(NodeSet, f64)]| {
             let with_node =
                 shares.iter().filter(|(quorum, _)| quorum.contains(NodeId(index as u8)));
@@ -200,11 +211,11 @@ fn is_consistent(strategy: &AccessStrategy, read_share: f64, nodes: &Nodes) -> b
         read_share * node_share(&strategy.reads) / reads
             + (1.0 - read_share) * node_share(&strategy.writes) / writes
     };
-    let busiest = nodes.capacities.iter().enumerate().map(load).fold(0.0, f64::max);
-    (read_share <= 0.0 || !strategy.reads.is_empty())
-        && (read_share >= 1.0 || !strategy.writes.is_empty())
-        && strategy.capacity().is_finite()
-        && (busiest / strategy.load - 1.0).abs() < 1e-4
+    let busiest_load = nodes.capacities.iter().enumerate().map(node_load).fold(0.0, f64::max);
+    let serves_reads = read_share <= 0.0 || !strategy.reads.is_empty();
+    let serves_writes = read_share >= 1.0 || !strategy.writes.is_empty();
+    let load_matches = (busiest_load / strategy.load - 1.0).abs() < RELATIVE_TOLERANCE;
+    serves_reads && serves_writes && strategy.capacity().is_finite() && load_matches
 }
 
 fn latency(args: &Args, nodes: &Nodes, system: &MinimalQuorums) -> Result<Option<Latency>> {
@@ -261,22 +272,26 @@ fn times_in_file(file: &str, client: &str, nodes: &[String]) -> Result<Vec<Rtt>>
         anyhow::Ok(region)
     };
     let from = find(client)?;
-    let time = |node: &String| {
+    let time_to = |node: &String| {
+        // Looking up the client's name again would repeat its note.
         let to = if node == client { from } else { find(node)? };
         let Some(time) = table.round_trip(from, to) else {
             let (from, to) = (region_name(from), region_name(to));
             bail!("{name}: there is no round-trip time between {from} and {to}");
         };
+        // `rtt` has only the times in the file, whereas `round_trip` has a default within a region.
         if from == to && table.rtt(from, to).is_none() {
             note(&format!(
                 "The table has no time within {}, so {time} ms is assumed.",
                 region_name(to)
             ));
         }
-        table.implausible(from, to).inspect(|message| note(message));
+        if let Some(message) = table.implausible(from, to) {
+            note(&message);
+        }
         Ok(time)
     };
-    nodes.iter().map(time).collect()
+    nodes.iter().map(time_to).collect()
 }
 
 impl Nodes {
@@ -379,9 +394,14 @@ fn format_analysis(analysis: &Analysis) -> String {
 
 /// Formats a percentage with enough decimals to show two digits of its distance from 100 %.
 fn percent(share: f64) -> String {
-    let (mut missing, mut digits) = (100.0 * (1.0 - share), 0);
-    while missing < 9.5 && digits < 12 {
-        (missing, digits) = (missing * 10.0, digits + 1);
+    const DECIMALS_MAX: usize = 12;
+    const ROUNDS_TO_TWO_DIGITS: f64 = 9.5;
+    // The distance from 100 %, in units of the last printed digit.
+    let mut distance = 100.0 * (1.0 - share);
+    let mut decimals = 0;
+    while distance < ROUNDS_TO_TWO_DIGITS && decimals < DECIMALS_MAX {
+        distance *= 10.0;
+        decimals += 1;
     }
-    format!("{:.digits$} %", 100.0 * share)
+    format!("{:.decimals$} %", 100.0 * share)
 }

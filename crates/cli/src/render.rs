@@ -1,4 +1,7 @@
 //! `bivalent render`: draws a run at a given time as SVG or PNG, or animates it as a GIF.
+//!
+//! A *figure* is a diagram opened with a link's settings. It draws its run at the *playhead*, the
+//! time that `seek` sets.
 
 pub mod caption;
 pub mod options;
@@ -57,11 +60,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let is_gif = args.file.ends_with(".gif");
     let png_scale = if is_gif { None } else { args.png_scale()? };
     let (mut figure, _) = open::link(&args.link)?;
-    let (figure, (parsed, _)) = (figure.as_mut(), params::Link::parse(&args.link));
+    let figure = figure.as_mut();
+    let (parsed, _) = params::Link::parse(&args.link);
     let view = args.picture.view_index(figure.entry(), parsed.view.as_deref())?;
-    // Opening a link computes only the start of a long run, so the playhead may not have reached
-    // the link's time yet.
-    let moment = parsed.moment.map(|us| Time::us(us).min(figure.end()));
+    // The time comes from the link, not from the playhead: opening a link computes only the start
+    // of a long run, so the playhead may not have reached that time yet.
+    let link_time = parsed.moment.map(|us| Time::us(us).min(figure.end()));
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
@@ -71,7 +75,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let picture = if is_gif {
         args.animation(figure, &options, &mut rasterizer)?
     } else {
-        figure.seek(args.at.or(moment).unwrap_or_else(|| lessons::opening_time(figure)));
+        figure.seek(args.at.or(link_time).unwrap_or_else(|| lessons::opening_time(figure)));
         args.static_image(figure, options, png_scale, &mut rasterizer)?
     };
     if args.file == "-" {
@@ -99,7 +103,7 @@ impl Args {
         Ok(Some(scale))
     }
 
-    /// Draws the figure at its playhead.
+    /// Draws the figure at its playhead: as a PNG if there is a `png_scale`, and otherwise as SVG.
     fn static_image(
         &self,
         figure: &mut dyn Figure,
@@ -115,31 +119,34 @@ impl Args {
                 terminal::print_stderr(&format!("note: {note}\n"));
             }
         }
-        let address = options.replay_url(figure, &self.link);
-        options.link = (!self.picture.no_link).then(|| address.clone());
+        let replay_url = options.replay_url(figure, &self.link);
+        options.link = (!self.picture.no_link).then(|| replay_url.clone());
         match png_scale {
             Some(scale) => {
                 let svg = checked_svg(figure, &options, scale)?;
-                rasterizer.png(&svg, scale, &address)
+                rasterizer.png(&svg, scale, &replay_url)
             }
             None => Ok(image::render_print(figure, &options).into_bytes()),
         }
     }
 
+    /// Returns a GIF of the run from `--from` to `--at`.
     fn animation(
         &self,
         figure: &mut dyn Figure,
         options: &PrintOptions,
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
+        // A size limit may have stopped the run before its planned end.
         let end = figure.computed_until().min(figure.end());
-        let (from, to) = (self.from.unwrap_or(Time::ZERO), self.at.unwrap_or(end).min(end));
+        let from = self.from.unwrap_or(Time::ZERO);
+        let to = self.at.unwrap_or(end).min(end);
         ensure!(from <= to, "the animation would start at {from} s, after its end at {to} s");
         figure.seek(from);
-        let address = options.replay_url(figure, &self.link);
-        let link = (!self.picture.no_link).then(|| address.clone());
+        let replay_url = options.replay_url(figure, &self.link);
+        let link = (!self.picture.no_link).then(|| replay_url.clone());
         let whole = Part { narration: &figure.narration(), options, from, to };
-        slides::narrate(figure, &whole, &self.picture, link)?.finish(rasterizer, &address)
+        slides::narrate(figure, &whole, &self.picture, link)?.finish(rasterizer, &replay_url)
     }
 }
 

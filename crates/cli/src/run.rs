@@ -1,4 +1,7 @@
 //! `bivalent run`: simulates the run of a link and checks its properties.
+//!
+//! A *link* names a diagram and its settings, and determines one run. A *figure* computes that run
+//! and reports a *verdict* for each property: holds, violated or unknown.
 
 use crate::parsers::{self, RunLength};
 use crate::text::{self, Align, table, wrapped};
@@ -63,14 +66,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut figure, mut warnings) = open::link(&args.link)?;
     let mut until = Time::MAX;
     if let Some(length) = args.until {
-        let (moment, warning) = set_length(figure.as_mut(), length)?;
-        until = moment;
+        let (requested_end, warning) = set_length(figure.as_mut(), length)?;
+        until = requested_end;
         warnings.extend(warning);
     }
     warnings.extend(open::complete(figure.as_mut()));
     figure.seek(until.min(figure.end()));
     let report = figure.report();
-    let status = status(&report, args.verdict.as_deref())?;
+    let status = exit_status(&report, args.verdict.as_deref())?;
     if let Some(format) = args.trace {
         write_lines(out, |line| trace::write(figure.as_ref(), format, line))?;
     } else if let Some(format) = args.history {
@@ -88,6 +91,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 /// Returns the requested end time, and a warning if the length could not be set as requested.
 pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Option<Warning>)> {
     let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
+    // `length` is in the unit of `len`: steps or microseconds. In a diagram that counts steps, each
+    // step takes one second of simulated time.
     let (length, end) = match (figure.entry().clock, until) {
         (Clock::Steps(_), RunLength::Bare(count)) => (count, seconds(count)),
         (Clock::Steps(name), RunLength::Time(_)) => {
@@ -113,7 +118,8 @@ pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Op
     Ok((end, warning))
 }
 
-fn status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
+/// Derives the exit status from the verdict `verdict_id`, or else by the rule in [`NOTES`].
+fn exit_status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
     let verdicts = &report.verdicts;
     if let Some(id) = verdict_id {
         let selected = verdicts.iter().find(|verdict| verdict.id == id);
@@ -128,11 +134,11 @@ fn status(report: &Report, verdict_id: Option<&str>) -> Result<ExitStatus> {
         });
     }
     // A property that the configuration does not promise has no effect on the exit status.
-    let has_status =
+    let is_promised_and =
         |status| move |verdict: &Verdict| verdict.is_promised && verdict.status == status;
-    Ok(if verdicts.iter().any(has_status(VerdictStatus::Violated)) {
+    Ok(if verdicts.iter().any(is_promised_and(VerdictStatus::Violated)) {
         ExitStatus::Violated
-    } else if verdicts.first().is_some_and(has_status(VerdictStatus::Unknown)) {
+    } else if verdicts.first().is_some_and(is_promised_and(VerdictStatus::Unknown)) {
         ExitStatus::Unknown
     } else {
         ExitStatus::Holds
@@ -150,7 +156,7 @@ fn write_lines(out: &mut dyn Write, produce: impl FnOnce(&mut dyn FnMut(&str))) 
     result
 }
 
-/// The output of `--json`.
+/// The output of `--json`. The field names are a stable format, which the manual describes.
 #[derive(Serialize)]
 struct RunJson<'a> {
     link: String,
@@ -161,6 +167,7 @@ struct RunJson<'a> {
     until: Time,
     result: &'a Headline,
     verdicts: Vec<VerdictJson<'a>>,
+    /// The metrics.
     readout: &'a [Metric],
     table: TextAlternative,
     issues: &'a [Warning],
@@ -172,14 +179,16 @@ struct VerdictJson<'a> {
     verdict: VerdictStatus,
     label: &'a str,
     why: &'a str,
+    /// The same explanation as `why` if the property is violated, and otherwise empty.
     witness: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     since: Option<Time>,
+    /// True if the run's configuration promises the property.
     asked: bool,
 }
 
 impl<'a> RunJson<'a> {
-    fn of(figure: &mut dyn Figure, report: &'a Report, issues: &'a [Warning]) -> Self {
+    fn of(figure: &mut dyn Figure, report: &'a Report, warnings: &'a [Warning]) -> Self {
         Self {
             link: figure.link(false).to_string(),
             permalink: figure.permalink(false).to_string(),
@@ -191,7 +200,7 @@ impl<'a> RunJson<'a> {
             verdicts: report.verdicts.iter().map(VerdictJson::of).collect(),
             readout: &report.metrics,
             table: figure.text_alternative(),
-            issues,
+            issues: warnings,
         }
     }
 }

@@ -38,7 +38,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     });
     let (mut shrinker, warnings) = opened?;
     warnings.iter().for_each(open::print_warning);
-    let interrupt = Interrupt::watch()?;
+    let interrupt = Interrupt::install()?;
     let is_finished = loop {
         if interrupt.is_requested() {
             break false;

@@ -94,10 +94,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 /// Validates the site's URL and removes its final slashes.
 fn parse_base(url: &str) -> Result<String> {
-    let host = ["https://", "http://"].iter().find_map(|scheme| url.strip_prefix(scheme));
+    let after_scheme = ["https://", "http://"].iter().find_map(|scheme| url.strip_prefix(scheme));
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || b"-._~%/:[]".contains(&byte);
-    let valid = host.is_some_and(|host| !host.starts_with('/') && host.bytes().all(is_allowed));
-    if !valid || host == Some("") {
+    let is_valid =
+        |rest: &str| !rest.is_empty() && !rest.starts_with('/') && rest.bytes().all(is_allowed);
+    if !after_scheme.is_some_and(is_valid) {
         bail!("expected a URL such as https://example.org/bivalent");
     }
     Ok(url.trim_end_matches('/').to_owned())

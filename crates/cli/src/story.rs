@@ -1,4 +1,8 @@
 //! `bivalent story`: checks a story file, and turns it into pictures or HTML.
+//!
+//! A *story* is an author's list of steps. Each step shows one moment of a simulated run with a
+//! caption, and may have *expectations*: facts or wording that the run must show at that moment.
+//! *Playing* a story computes each step's run and checks those expectations.
 
 mod embed;
 mod html;
@@ -96,6 +100,7 @@ fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result
         });
         write!(out, "{report}")?;
         out.flush()?;
+        // An error is returned only now, so that the steps before it are still printed.
         worst = worst.max(outcome?);
     }
     match worst {
@@ -138,6 +143,7 @@ fn summary(
         text += &format!("     {} s: {}\n", line.at, line.text);
     }
     let Report { headline, verdicts, .. } = figure.report();
+    // A story shows either the verdicts that it lists, or the diagram's overall result.
     let Some(ids) = story.verdict_ids() else {
         return format!("{text}     Result: {}. {}\n", headline.title, headline.sentence);
     };
@@ -179,6 +185,7 @@ impl StoryFile {
             let (name, count) = (self.name(), stories.len());
             bail!("{name} has {count} stories; give each an id, and select one with --example ID");
         }
+        // Parsing rejects a file without a story.
         Ok(stories.remove(0))
     }
 
@@ -193,16 +200,16 @@ impl StoryFile {
         }
     }
 
-    /// Plays a story, and reports its warnings and unmet expectations on standard error.
+    /// Plays a story, and calls `visit` at each step. Reports warnings and unmet expectations on
+    /// standard error.
     fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Outcome> {
         let name = self.name();
         let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
         let mut worst = Outcome::Met;
         for problem in unmet {
-            let (outcome, prefix) = match problem.is_warning && !self.strict {
-                true => (Outcome::Warned, "warning: "),
-                false => (Outcome::Failed, ""),
-            };
+            let is_tolerated = problem.is_warning && !self.strict;
+            let (outcome, prefix) =
+                if is_tolerated { (Outcome::Warned, "warning: ") } else { (Outcome::Failed, "") };
             terminal::print_stderr(&format!("{prefix}{name}:{problem}\n"));
             worst = worst.max(outcome);
         }

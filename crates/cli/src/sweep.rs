@@ -78,12 +78,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(key) = &args.curve {
         return curve::run(figure.as_mut(), key, args.output.curve_format(), out);
     }
-    let (seeds, vary) = (args.seeds.clone().unwrap_or_default(), args.vary.clone());
+    // clap requires `--seeds` unless there is a `--curve`.
+    let seeds = args.seeds.clone().unwrap_or_default();
+    let vary = args.vary.clone();
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
     let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
     plan.warnings.iter().for_each(open::print_warning);
     args.output.check(&plan)?;
-    let interrupt = Interrupt::watch()?;
+    let interrupt = Interrupt::install()?;
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
     let output = match args.shard {
         Some(shard) => sweep::format_shard(&plan, shard, &outcomes) + "\n",
@@ -138,8 +140,8 @@ fn parse_vary(text: &str) -> Result<(String, Vec<String>)> {
 
 /// Parses a shard such as `3/8`.
 fn parse_shard(text: &str) -> Result<Shard> {
-    let parsed = text.split_once('/').and_then(|(index, of)| {
-        Some(Shard { index: index.parse().ok()?, count: of.parse().ok()? })
+    let parsed = text.split_once('/').and_then(|(index, count)| {
+        Some(Shard { index: index.parse().ok()?, count: count.parse().ok()? })
     });
     parsed
         .filter(|shard| shard.index < shard.count)

@@ -16,8 +16,10 @@ impl<W: Write> Write for Sanitized<W> {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         // The only control characters outside ASCII are U+0080 to U+009F, which start with the
         // byte 0xC2 in UTF-8.
-        let may_be_control =
-            |byte: &u8| *byte < b' ' && !b"\n\r\t".contains(byte) || [0x7f, 0xc2].contains(byte);
+        let may_be_control = |byte: &u8| match byte {
+            b'\n' | b'\r' | b'\t' => false,
+            _ => byte.is_ascii_control() || *byte == 0xc2,
+        };
         if bytes.iter().any(may_be_control) {
             let is_control = |char: char| char.is_control() && !['\n', '\r', '\t'].contains(&char);
             let text = String::from_utf8_lossy(bytes).replace(is_control, "\u{fffd}");

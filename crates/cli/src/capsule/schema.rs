@@ -83,6 +83,7 @@ impl Rule {
 fn is_name_list(value: &Value) -> bool {
     let Some(items) = value.as_array() else { return false };
     let distinct: BTreeSet<&str> = items.iter().filter_map(Value::as_str).collect();
+    // The lengths also differ if an item is not a string.
     !items.is_empty() && distinct.len() == items.len()
 }
 

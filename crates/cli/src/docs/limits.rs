@@ -7,24 +7,24 @@ use machine::Time;
 use protocols::store::{client, services};
 use std::fmt::Display;
 
-/// Returns the formatted value of the limit with this region name.
+/// Returns the formatted limit that the manual's marker `<!-- generated: NAME -->` asks for.
 pub fn value(name: &str) -> Option<String> {
     links_and_runs(name).or_else(|| in_diagrams(name)).or_else(|| in_commands(name))
 }
 
 fn links_and_runs(name: &str) -> Option<String> {
-    let run = sim::Limits::default();
+    let run_limits = sim::Limits::default();
     Some(match name {
         "link-size" => size(params::LENGTH as u64),
         "link-parameters" => count(params::PAIRS),
         "parameter-value" => count(params::LARGEST),
         "interventions" => count(sim::INPUTS_MAX),
         "processes" => count(machine::NODES_MAX),
-        "run-events" => count(run.events),
+        "run-events" => count(run_limits.events),
         "sampled-run-events" => count(figure::curves::sampling::EVENTS_MAX),
         "run-history" => count(diagrams::kit::HISTORY_MAX),
-        "messages-in-flight" => count(run.in_flight),
-        "paused-backlog" => count(run.backlog),
+        "messages-in-flight" => count(run_limits.in_flight),
+        "paused-backlog" => count(run_limits.backlog),
         "message-delay" => seconds(sim::DELAY_MAX),
         "client-queue" => count(client::QUEUE_MAX),
         _ => return None,
@@ -52,7 +52,9 @@ fn in_diagrams(name: &str) -> Option<String> {
 }
 
 fn in_commands(name: &str) -> Option<String> {
-    let [width, height] = options::SIZES;
+    let (min_width, max_width) = options::WIDTH_LIMITS;
+    let (min_height, max_height) = options::HEIGHT_LIMITS;
+    let (min_scale, max_scale) = options::SCALE_LIMITS;
     Some(match name {
         "file-size" => size(input_file::FILE_MAX),
         "history-nesting" => count(check::import::DEPTH_MAX),
@@ -73,8 +75,8 @@ fn in_commands(name: &str) -> Option<String> {
         "quorum-nesting" => count(protocols::quorum::DEPTH_MAX),
         "quorum-votes" => count(protocols::quorum::VOTES_MAX),
         "quorum-printed" => count(quorum::SHOWN_MAX),
-        "picture-size" => format!("{}x{} to {}x{}", width.0, height.0, width.1, height.1),
-        "picture-scale" => format!("{} to {}", options::SCALES.0, options::SCALES.1),
+        "picture-size" => format!("{min_width}x{min_height} to {max_width}x{max_height}"),
+        "picture-scale" => format!("{min_scale} to {max_scale}"),
         "png-side" => count(options::SIDE_MAX as u64),
         "animation-area" => count(options::FRAME_AREA_MAX as u64),
         "png-area" => count(options::AREA_MAX as u64),
@@ -93,6 +95,7 @@ fn default_of(command: &str, option: &str) -> Option<String> {
 /// Formats a whole number with a comma between groups of three digits.
 fn count(number: impl Display) -> String {
     let mut text = number.to_string();
+    // Inserting from right to left keeps the remaining positions valid.
     for position in (1..text.len()).rev().skip(2).step_by(3) {
         text.insert(position, ',');
     }

@@ -29,14 +29,16 @@ pub fn page(pages: &[(&str, &str)], diagrams: &[DiagramPage]) -> String {
             }
             None => text.to_owned(),
         };
-        let mut is_code = false;
+        let mut in_code_block = false;
         // The section's heading replaces the page's title, and the other headings move down a
         // level.
         for line in text.lines().skip(1) {
-            is_code ^= line.starts_with("```");
-            out.extend([if !is_code && line.starts_with('#') { "#" } else { "" }, line, "\n"]);
+            in_code_block ^= line.starts_with("```");
+            let is_heading = !in_code_block && line.starts_with('#');
+            out.extend([if is_heading { "#" } else { "" }, line, "\n"]);
         }
     }
-    // The regions are already current, and filling them again would restore their headings.
+    // Turn the markers of generated regions into plain comments. The regions are already current,
+    // and filling them again would move their headings back up a level.
     out.replace(super::REGION_START, "<!-- ")
 }

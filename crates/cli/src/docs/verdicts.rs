@@ -24,7 +24,8 @@ pub fn ids(entry: &Entry) -> Vec<&'static str> {
     ids
 }
 
-/// Returns the ids that can replace `log-safety`, as Markdown. A short run reports none of them.
+/// Returns the ids of Raft's log invariants, as Markdown. They can replace the verdict id
+/// `log-safety`, but a short run reports none of them.
 pub fn log_invariants() -> String {
     let others = ALL.iter().filter(|invariant| invariant.id != ELECTION_SAFETY.id);
     others.map(|invariant| format!("`{}`", invariant.id)).collect::<Vec<_>>().join(", ")
@@ -37,8 +38,9 @@ fn variants(spec: &Spec) -> Vec<String> {
         Kind::Switch => vec!["on", "off"],
         _ => Vec::new(),
     };
-    let condition = spec.when.map_or_else(String::new, |(id, values)| {
-        format!("&{id}={}", values.split('|').next().unwrap_or(values))
+    // `when` names another parameter, and the values (`a|b`) at which this one has an effect.
+    let condition = spec.when.map_or_else(String::new, |(id, enabling)| {
+        format!("&{id}={}", enabling.split('|').next().unwrap_or(enabling))
     });
     values.iter().map(|value| format!("{}={value}{condition}", spec.id)).collect()
 }

@@ -22,6 +22,7 @@ pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String
             out.push_str(&wrapped(&result.empty_reason(), 2));
         }
         Some("inconclusive") | None => {}
+        // The remaining reason is "time", which also covers a stop signal.
         Some(_) => out.push_str(&format!("  {stop_message}\n")),
     }
     out.extend(result.coverage().iter().map(|sentence| wrapped(sentence, 2)));
@@ -29,10 +30,10 @@ pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String
     let violated = violated.map(|(key, _)| key.as_str()).collect::<Vec<_>>();
     if keys.len() > 1 && !violated.is_empty() {
         let more = if violated.len() > KEYS_MAX { ", …" } else { "" };
-        let (total, violated) =
-            (keys.len(), violated[..violated.len().min(KEYS_MAX)].join(", ") + more);
+        let listed = violated[..violated.len().min(KEYS_MAX)].join(", ") + more;
+        let total = keys.len();
         out.push_str(&wrapped(
-            &format!("Keys that are not {} (out of {total}): {violated}", result.criterion()),
+            &format!("Keys that are not {} (out of {total}): {listed}", result.criterion()),
             2,
         ));
     }
@@ -77,12 +78,12 @@ fn nearest(witness: &[OpDescription], violation_line: Option<usize>) -> Vec<&OpD
 
 /// Formats the result for each isolation level, and the anomalies found.
 fn format_isolation(result: &CheckedHistory<'_>) -> String {
-    let CheckResult { models, anomalies, .. } = &result.report;
-    if models.is_empty() {
+    let CheckResult { models: levels, anomalies, .. } = &result.report;
+    if levels.is_empty() {
         return String::new();
     }
     let mut out = "\nIsolation:\n".to_owned();
-    for &(level, status) in models {
+    for &(level, status) in levels {
         out.push_str(&format!(
             "  {} {}\n",
             lab::glyph(histories::verdict_status(status)),

@@ -1,4 +1,7 @@
 //! The captions of an animation, and the band below the picture that shows them.
+//!
+//! A *slide* is the picture with its band. A caption is wrapped to the band's width, and divided
+//! into *pages* if it has more lines than the band holds. Its number appears at the right.
 
 use figure::Cue;
 use machine::Time;
@@ -59,6 +62,7 @@ pub struct Page(Vec<Vec<Glyph>>);
 impl Page {
     /// Returns the time that a reader needs for the page, in milliseconds.
     pub fn reading_ms(&self) -> u32 {
+        // The narration's estimate depends only on the text, so any time will do.
         Cue::new(Time::ZERO, text_of(&self.0.concat())).reading_ms()
     }
 }
@@ -66,8 +70,8 @@ impl Page {
 /// The band below the picture. Its height is the same throughout an animation.
 pub struct Band {
     font_size: f32,
-    text_width: f32,
-    lines: usize,
+    line_width: f32,
+    lines_per_page: usize,
 }
 
 impl Band {
@@ -77,21 +81,23 @@ impl Band {
         captions: impl Iterator<Item = &'a Caption>,
     ) -> Self {
         let font_size = (width / SLIDE_WIDTH_EMS).clamp(FONT_SIZE_MIN, FONT_SIZE_MAX);
-        let lines = (height * HEIGHT_SHARE_MAX / (font_size * LINE_SPACING)) as usize;
-        let band = Self { font_size, text_width: width - 2.0 * MARGIN_X - NUMBER_WIDTH, lines };
-        let longest = captions.map(|caption| band.wrap(caption).len()).max().unwrap_or_default();
-        Self { lines: longest.min(lines).max(1), ..band }
+        let lines_max = (height * HEIGHT_SHARE_MAX / (font_size * LINE_SPACING)) as usize;
+        let line_width = width - 2.0 * MARGIN_X - NUMBER_WIDTH;
+        let tallest = Self { font_size, line_width, lines_per_page: lines_max };
+        let lines_needed =
+            captions.map(|caption| tallest.wrap(caption).len()).max().unwrap_or_default();
+        Self { lines_per_page: lines_needed.min(lines_max).max(1), ..tallest }
     }
 
     /// Returns the height.
     pub fn height(&self) -> f32 {
-        (self.lines as f32 * self.font_size * LINE_SPACING + 2.0 * MARGIN_Y).ceil()
+        (self.lines_per_page as f32 * self.font_size * LINE_SPACING + 2.0 * MARGIN_Y).ceil()
     }
 
     /// Divides a caption into pages that fit. There is at least one.
     pub fn pages(&self, caption: &Caption) -> Vec<Page> {
         let lines = self.wrap(caption);
-        lines.chunks(self.lines).map(|lines| Page(lines.to_vec())).collect()
+        lines.chunks(self.lines_per_page).map(|lines| Page(lines.to_vec())).collect()
     }
 
     /// Extends a scene downwards with a page and its number, such as "2 of 5".
@@ -100,18 +106,19 @@ impl Band {
         scene.height = area.bottom();
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         scene.rect(Rect { h: 1.0, ..area }, 0.0, Style::fill(Token::Line));
-        let (spacing, middle) = (self.font_size * LINE_SPACING, area.center().y);
-        let corner = Point::new(area.right() - MARGIN_X, middle);
-        scene.text_middle(corner, number, TextStyle::new(NUMBER_FONT_SIZE).muted().end());
-        let first_line_y = middle - spacing * (page.0.len() as f32 - 1.0) / 2.0;
+        let spacing = self.font_size * LINE_SPACING;
+        let middle_y = area.center().y;
+        let number_anchor = Point::new(area.right() - MARGIN_X, middle_y);
+        scene.text_middle(number_anchor, number, TextStyle::new(NUMBER_FONT_SIZE).muted().end());
+        let first_line_y = middle_y - spacing * (page.0.len() as f32 - 1.0) / 2.0;
         for (row, line) in page.0.iter().enumerate() {
-            let mut at = Point::new(MARGIN_X, first_line_y + spacing * row as f32);
-            for run in line.chunk_by(|a, b| a.is_bold == b.is_bold) {
-                // SVG drops the spaces at both ends of a text.
-                let indent = self.width(&run[..usize::from(run[0].character == ' ')]);
-                let (text, style) = (text_of(run), self.style(run[0]));
-                scene.text_middle(at.offset(indent, 0.0), text.trim(), style);
-                at.x += self.width(run);
+            let mut cursor = Point::new(MARGIN_X, first_line_y + spacing * row as f32);
+            for span in line.chunk_by(|a, b| a.is_bold == b.is_bold) {
+                // SVG drops the spaces at both ends of a text, so a leading one becomes an offset.
+                let indent = if span[0].character == ' ' { self.width(&span[..1]) } else { 0.0 };
+                let (text, style) = (text_of(span), self.style(span[0]));
+                scene.text_middle(cursor.offset(indent, 0.0), text.trim(), style);
+                cursor.x += self.width(span);
             }
         }
     }
@@ -131,21 +138,24 @@ impl Band {
     fn wrap(&self, caption: &Caption) -> Vec<Vec<Glyph>> {
         let mut lines = Vec::new();
         for paragraph in caption.0.split(|glyph| glyph.character == '\n') {
-            let (mut start, mut last_break) = (0, 0);
+            let mut line_start = 0;
+            // The index of the latest glyph that may start a line.
+            let mut last_break = 0;
             for (index, glyph) in paragraph.iter().enumerate() {
                 let follows_space = index > 0 && paragraph[index - 1].character == ' ';
-                if follows_space || glyph.character >= FIRST_CJK && glyph.character.is_alphabetic()
-                {
+                let is_cjk_letter = glyph.character >= FIRST_CJK && glyph.character.is_alphabetic();
+                if follows_space || is_cjk_letter {
                     last_break = index;
                 }
-                if glyph.character != ' ' && self.width(&paragraph[start..=index]) > self.text_width
-                {
-                    let end = if last_break > start { last_break } else { index };
-                    lines.push(paragraph[start..end].to_vec());
-                    start = end;
+                let overflows = glyph.character != ' '
+                    && self.width(&paragraph[line_start..=index]) > self.line_width;
+                if overflows {
+                    let end = if last_break > line_start { last_break } else { index };
+                    lines.push(paragraph[line_start..end].to_vec());
+                    line_start = end;
                 }
             }
-            lines.push(paragraph[start..].to_vec());
+            lines.push(paragraph[line_start..].to_vec());
         }
         lines
     }

@@ -40,11 +40,17 @@ pub struct PictureArgs {
 const THEMES: [(&str, Coloring); 3] =
     [("light", Coloring::Light), ("dark", Coloring::Dark), ("auto", Coloring::Auto)];
 
-/// Smallest and largest width and height, in CSS pixels.
-pub const SIZES: [(u32, u32); 2] = [(160, 8192), (120, 8192)];
+/// Smallest and largest width, in CSS pixels.
+pub const WIDTH_LIMITS: (u32, u32) = (160, 8192);
+
+/// Smallest and largest height, in CSS pixels.
+pub const HEIGHT_LIMITS: (u32, u32) = (120, 8192);
+
+/// The value of [`PrintOptions::view`] that selects a diagram's first view.
+pub const MAIN_VIEW: Option<usize> = Some(0);
 
 /// Smallest and largest number of PNG pixels per CSS pixel.
-pub const SCALES: (f32, f32) = (0.1, 10.0);
+pub const SCALE_LIMITS: (f32, f32) = (0.1, 10.0);
 
 /// Maximum width or height of a PNG, in pixels.
 pub const SIDE_MAX: f32 = 16384.0;
@@ -59,9 +65,12 @@ pub const FRAME_AREA_MAX: f32 = 3840.0 * 2160.0;
 const LISTED_CHARACTERS_MAX: usize = 20;
 
 impl PictureArgs {
-    /// Returns the value of [`PrintOptions::view`] for `--view`, or else for the id `fallback`.
+    /// Returns the index of the view that `--view` names, or else of the view with the id
+    /// `fallback`. `None` means all views side by side.
     pub fn view_index(&self, entry: &Entry, fallback: Option<&str>) -> Result<Option<usize>> {
-        let Some(id) = &self.view else { return Ok(entry.view_index(fallback).unwrap_or(Some(0))) };
+        let Some(id) = &self.view else {
+            return Ok(entry.view_index(fallback).unwrap_or(MAIN_VIEW));
+        };
         let suggestion = || text::suggestion(id, entry.view_ids());
         entry
             .view_index(Some(id))
@@ -121,7 +130,8 @@ pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
 }
 
 fn parse_size(text: &str) -> Result<(f32, f32)> {
-    let [(min_width, max_width), (min_height, max_height)] = SIZES;
+    let (min_width, max_width) = WIDTH_LIMITS;
+    let (min_height, max_height) = HEIGHT_LIMITS;
     let parsed = text.split_once('x').and_then(|(width, height)| {
         let width = width.parse().ok().filter(|width| (min_width..=max_width).contains(width));
         let height =
@@ -137,7 +147,7 @@ fn parse_size(text: &str) -> Result<(f32, f32)> {
 }
 
 fn parse_scale(text: &str) -> Result<f32> {
-    let (min, max) = SCALES;
+    let (min, max) = SCALE_LIMITS;
     let parsed = text.parse().ok().filter(|scale| (min..=max).contains(scale));
     parsed.ok_or_else(|| anyhow!("expected a number from {min} to {max}"))
 }

@@ -1,4 +1,8 @@
 //! `bivalent story embed`: prints the markup that shows a story in a page.
+//!
+//! A story is a list of captioned steps through a run. The markup has a custom HTML element that
+//! plays them, the script that defines the element, and optionally a static picture of each step.
+//! It is plain HTML, MDX for Docusaurus, or Markdown for Quarto.
 
 use super::StoryFile;
 use crate::ExitStatus;
@@ -62,7 +66,9 @@ const DOCUSAURUS_SPACING: &str =
 const QUARTO_LIVE: &str = r#"::: {.content-visible when-format="html:js"}"#;
 const QUARTO_PRINTED: &str = r#"::: {.content-visible unless-format="html:js"}"#;
 
-/// Keeps an answer that starts with `=` or `+` from becoming a heading or a list in Typst.
+/// Keeps an answer that starts with a markup character from becoming a heading or a list in Typst,
+/// one of Quarto's PDF engines. Each answer is a Markdown list item. The raw Typst `#none;` prints
+/// nothing, but the character is then no longer first in its item.
 fn guard_answers(question: &str) -> String {
     ['=', '+', '-', '/'].iter().fold(question.to_owned(), |text, marker| {
         text.replace(&format!("\n- \\{marker}"), &format!("\n- `#none;`{{=typst}}\\{marker}"))
@@ -78,34 +84,40 @@ struct Embed<'a> {
 
 impl Embed<'_> {
     fn html(&self) -> String {
-        let element = self.story.element_html(|number| self.image(number, "svg"));
+        let element = self.story.element_html(|number| self.image_url(number, "svg"));
         // Markdown leaves the contents of a div alone.
         format!("<div>\n{}{element}\n</div>", self.script_tag())
     }
 
     fn docusaurus(&self) -> String {
-        let source = |address: String| format!(" src={{useBaseUrl({})}}", json!(address));
-        let head = self.script().map(|address| {
-            format!("<Head>\n<script type=\"module\"{} />\n</Head>\n\n", source(address))
+        let src_attribute = |address: String| format!(" src={{useBaseUrl({})}}", json!(address));
+        let head = self.script_url().map(|address| {
+            format!("<Head>\n<script type=\"module\"{} />\n</Head>\n\n", src_attribute(address))
         });
-        let element =
-            self.story.element(Syntax::Jsx, "", |number| self.image(number, "svg").map(source));
-        let (head, label) = (head.unwrap_or_default(), self.label());
+        let element = self
+            .story
+            .element(Syntax::Jsx, "", |number| self.image_url(number, "svg").map(src_attribute));
+        let head = head.unwrap_or_default();
+        let label = self.label();
         format!(
             "{DOCUSAURUS_IMPORTS}\n\n{head}<div id=\"{label}\" {DOCUSAURUS_SPACING}>\n\
              {{useBrokenLinks().collectAnchor(\"{label}\")}}\n{element}\n</div>"
         )
     }
 
-    /// Quarto's figure shows the caption. On paper, it holds only the first picture, because a
-    /// figure cannot continue on the next page.
+    /// Returns a Quarto figure, with the story's title as its caption. On the web, the figure holds
+    /// the element. On paper, it holds only the first picture, because a figure cannot continue on
+    /// the next page; the steps and then the answers to their questions follow it.
     fn quarto(&self) -> String {
-        let source = |address: String| format!(" src=\"{}\"", html::escaped(&address));
-        let element = self
-            .story
-            .element(Syntax::Html, " hidden", |number| self.image(number, "png").map(source));
-        let (label, script) = (self.label(), self.script_tag());
-        let (title, picture) = (print::literal(self.story.title.trim()), self.quarto_picture(1));
+        let src_attribute = |address: String| format!(" src=\"{}\"", html::escaped(&address));
+        // Quarto shows the caption, so the element's own caption is hidden.
+        let element = self.story.element(Syntax::Html, " hidden", |number| {
+            self.image_url(number, "png").map(src_attribute)
+        });
+        let label = self.label();
+        let script = self.script_tag();
+        let title = print::literal(self.story.title.trim());
+        let picture = self.quarto_picture(1);
         let (mut steps, mut answers) = (Vec::new(), Vec::new());
         for (number, step) in (1..).zip(&self.story.steps) {
             steps.push(format!("**Step {number}.** {}", print::caption(step)));
@@ -126,28 +138,30 @@ impl Embed<'_> {
     }
 
     fn quarto_picture(&self, number: usize) -> String {
-        let address = print::destination(&self.image(number, "png").unwrap_or_default());
+        let address = print::destination(&self.image_url(number, "png").unwrap_or_default());
         let alt = json!(self.story.picture_description(number));
         format!("![]({address}){{width=80% fig-alt={alt}}}")
     }
 
+    /// Returns the anchor by which the page's text refers to the figure.
     fn label(&self) -> String {
         format!("fig-{}", self.stem.replace(|char: char| !char.is_alphanumeric(), "-"))
     }
 
-    fn image(&self, number: usize, extension: &str) -> Option<String> {
+    /// Returns the address of a step's picture, or `None` without `--images`.
+    fn image_url(&self, number: usize, extension: &str) -> Option<String> {
         let folder = self.args.images.as_deref()?.trim_end_matches('/');
         Some(format!("{folder}/{}-{number}.{extension}", self.stem))
     }
 
     /// Returns the address of the element's script, unless the page loads it already.
-    fn script(&self) -> Option<String> {
+    fn script_url(&self) -> Option<String> {
         let base = self.args.base.trim_end_matches('/').replace('"', "%22");
         (!self.args.no_script).then(|| format!("{base}/bivalent.js"))
     }
 
     fn script_tag(&self) -> String {
         let tag = |address| format!("<script type=\"module\" src=\"{address}\"></script>\n");
-        self.script().map(tag).unwrap_or_default()
+        self.script_url().map(tag).unwrap_or_default()
     }
 }

@@ -52,6 +52,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 fn find_site() -> Option<PathBuf> {
     let command = env::current_exe().unwrap_or_default();
+    // Look in the executable's folder and in that folder's parent.
     let near_command = command.ancestors().skip(1).take(2).map(|folder| folder.join(RELEASE));
     let in_current_folder = SITE_FOLDERS.iter().map(|folder| Path::new(folder).to_owned());
     in_current_folder.chain(near_command).find(|folder| standalone::has_template(folder))

@@ -1,8 +1,13 @@
 //! `bivalent story render`: writes a picture of each step, and an animation.
+//!
+//! Each step of a story shows one moment of a run, in one of the diagram's views. The animation is
+//! an animated PNG without captions, or with `--gif` a captioned GIF, which [`slides`] draws.
 
 use super::{StoryFile, slides};
 use crate::render::checked_svg;
-use crate::render::options::{PictureArgs, check_frame_pixels, warn_of_missing_characters};
+use crate::render::options::{
+    MAIN_VIEW, PictureArgs, check_frame_pixels, warn_of_missing_characters,
+};
 use crate::render::slides::to_svg;
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
@@ -17,8 +22,9 @@ use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
 
-/// The number of pictures in an animated PNG, and the times for which each and the last are shown.
+/// The number of frames in an animated PNG.
 const FRAMES: u64 = 50;
+/// The duration of each frame except the last.
 const FRAME_MS: u32 = 120;
 const LAST_FRAME_MS: u32 = 2_000;
 
@@ -67,30 +73,33 @@ pub struct Args {
 
 /// Writes the pictures, and prints the name of each file. An invalid story writes nothing.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let has_raster_output = args.png || !args.no_animation;
     ensure!(
-        args.picture.scale.is_none() || args.png || !args.no_animation,
+        args.picture.scale.is_none() || has_raster_output,
         "--scale applies only to PNG and GIF output; add --png"
     );
     let mut story = args.source.only_story()?;
     let size = args.apply_view(&mut story)?;
-    let (mut rasterizer, mut steps) = (Rasterizer::default(), Vec::new());
+    let mut rasterizer = Rasterizer::default();
+    let mut step_pictures = Vec::new();
     let outcome = args.source.play(&story, |step| {
-        steps.push(args.step_picture(step, size, &mut rasterizer));
+        step_pictures.push(args.step_picture(step, size, &mut rasterizer));
     })?;
-    let (stem, mut pictures) = (args.source.stem(&story), Vec::new());
+    let stem = args.source.stem(&story);
+    let mut outputs = Vec::new();
     let extension = if args.png { "png" } else { "svg" };
-    for (number, picture) in (1..).zip(steps) {
-        pictures.push((format!("{stem}-{number}.{extension}"), picture?));
+    for (number, picture) in (1..).zip(step_pictures) {
+        outputs.push((format!("{stem}-{number}.{extension}"), picture?));
     }
     if args.gif {
         let gif = slides::animate(&story, &args.picture)?.finish(&mut rasterizer, &story.title)?;
-        pictures.push((format!("{stem}-animation.gif"), gif));
+        outputs.push((format!("{stem}-animation.gif"), gif));
     } else if !args.no_animation {
         let png = args.animated_png(&story, size, &mut rasterizer)?;
-        pictures.push((format!("{stem}-animation.png"), png));
+        outputs.push((format!("{stem}-animation.png"), png));
     }
     fs::create_dir_all(&args.folder).with_context(|| args.folder.display().to_string())?;
-    for (name, bytes) in pictures {
+    for (name, bytes) in outputs {
         let file = args.folder.join(name);
         files::write(&file, bytes)?;
         writeln!(out, "{}", file.display())?;
@@ -105,10 +114,13 @@ impl Args {
         for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
             step.view.clone_from(&self.picture.view);
         }
-        let diagram = Link::parse(&story.steps[0].link).0.diagram;
+        let (first_link, _) = Link::parse(&story.steps[0].link);
         // An unknown diagram is reported with its line when the story is played.
-        let entry = ENTRIES.iter().find(|entry| entry.id == diagram);
-        let view = entry.map_or(Ok(Some(0)), |entry| self.picture.view_index(entry, None))?;
+        let view = match ENTRIES.iter().find(|entry| entry.id == first_link.diagram) {
+            Some(entry) => self.picture.view_index(entry, None)?,
+            None => MAIN_VIEW,
+        };
+        // The size does not depend on the link.
         Ok(self.picture.print_options(view, "").size)
     }
 
@@ -127,8 +139,8 @@ impl Args {
         rasterizer.png(&checked_svg(figure, &options, scale)?, scale, &step.caption)
     }
 
-    /// Animates the run and the view of the last step. If all steps have the same moment, the
-    /// default span is the whole run.
+    /// Animates the last step's run, in that step's view. By default, it plays from the earliest
+    /// step to the last step, or the whole run if no step is earlier than the last.
     fn animated_png(
         &self,
         story: &Story,
@@ -140,15 +152,19 @@ impl Args {
             .map_err(|error| anyhow!("{error}, or add --no-animation"))?;
         let last = story.steps.last().context("the story has no step")?;
         let mut figure = story.compute(ENTRIES, last).map_err(|message| anyhow!(message))?;
-        let (figure, earliest) = (figure.as_mut(), story.steps.iter().map(|step| step.at).min());
-        let (entry, end) = (figure.entry(), figure.end());
-        let span =
-            earliest.filter(|at| *at < last.at).map_or((Time::ZERO, end), |at| (at, last.at));
-        let (from, to) = (self.from.unwrap_or(span.0), self.to.unwrap_or(span.1));
+        let figure = figure.as_mut();
+        let entry = figure.entry();
+        let end = figure.end();
+        let (default_from, default_to) = match story.steps.iter().map(|step| step.at).min() {
+            Some(earliest) if earliest < last.at => (earliest, last.at),
+            _ => (Time::ZERO, end),
+        };
+        let from = self.from.unwrap_or(default_from);
+        let to = self.to.unwrap_or(default_to);
         ensure!(to <= end, "--to {to} s is too late: the run ends at {end} s");
         ensure!(from <= to, "the animation would start at {from} s, after its end at {to} s");
 
-        let view = entry.view_index(last.view.as_deref()).unwrap_or(Some(0));
+        let view = entry.view_index(last.view.as_deref()).unwrap_or(MAIN_VIEW);
         let mut options = PrintOptions::for_view(view, &last.link);
         figure.seek(from);
         let link = self.picture.with_link.then(|| options.replay_url(figure, &last.link));

@@ -1,7 +1,7 @@
 //! The captioned animation of a story, for `bivalent story render --gif`.
 
 use crate::render::caption::Caption;
-use crate::render::options::PictureArgs;
+use crate::render::options::{MAIN_VIEW, PictureArgs};
 use crate::render::slides::{Outline, Part, Slides};
 use anyhow::{Result, anyhow};
 use diagrams::ENTRIES;
@@ -22,36 +22,41 @@ pub fn animate<'a>(story: &Story, args: &'a PictureArgs) -> Result<Slides<'a>> {
     let first = &story.steps[0];
     let mut figure = story.compute(ENTRIES, first).map_err(|message| anyhow!(message))?;
     figure.seek(Time::ZERO);
-    let address = args.print_options(Some(0), &first.link).replay_url(figure.as_ref(), &first.link);
-    let cards: Vec<Vec<Card>> = story.steps.iter().map(cards).collect();
+    let address =
+        args.print_options(MAIN_VIEW, &first.link).replay_url(figure.as_ref(), &first.link);
+    let cards_by_step: Vec<Vec<Card>> = story.steps.iter().map(cards_of).collect();
     let outline = Outline {
         entry: figure.entry(),
-        captions: cards.iter().flatten().map(|(caption, _)| caption).collect(),
-        playing_ms: PLAYING_MS_MAX.saturating_mul(cards.len() as u32),
+        captions: cards_by_step.iter().flatten().map(|(caption, _)| caption).collect(),
+        playing_ms: PLAYING_MS_MAX.saturating_mul(cards_by_step.len() as u32),
         link: args.with_link.then_some(address),
     };
     let mut slides = Slides::new(args, outline)?;
+    // `number` counts from 1. The figure is at the step's moment, and playback starts at `since`.
     let visit = |ReachedStep { number, step, figure, view, since, .. }: ReachedStep<'_>| {
-        let (options, cards) = (args.print_options(view, &step.link), &cards[number - 1]);
+        let options = args.print_options(view, &step.link);
+        let cards = &cards_by_step[number - 1];
         slides.number = format!("{number} of {}", story.steps.len());
+        // Draw the step's picture first, because playback clears its highlights.
         let highlighted = slides.draw(figure, &options);
         let previous = story.steps[..number - 1].last();
-        let is_reached =
+        let repeats_moment =
             previous.is_some_and(|previous| previous.link == step.link && previous.at == step.at);
         let tab = view.and_then(|view| figure.entry().tabs().nth(view));
         // Playback is skipped if the previous step shows the same moment, or if the view does not
         // change over time.
-        if !is_reached && since < step.at && !tab.is_some_and(|tab| tab.timeless) {
+        if !repeats_moment && since < step.at && !tab.is_some_and(|tab| tab.timeless) {
             figure.set_highlights(Vec::new());
             let narration = figure.narration();
             let part = Part { narration: &narration, options: &options, from: since, to: step.at };
-            let pages = slides.pages(&cards[0].0);
+            let (step_caption, _) = &cards[0];
+            let pages = slides.pages(step_caption);
             slides.play(figure, &part, &pages[..1], part.duration_ms().min(PLAYING_MS_MAX));
         }
         for (caption, pause_ms) in cards {
             let pages = slides.pages(caption);
-            for (number, page) in (1..).zip(&pages) {
-                let pause_ms = if number == pages.len() { *pause_ms } else { 0 };
+            for (page_number, page) in (1..).zip(&pages) {
+                let pause_ms = if page_number == pages.len() { *pause_ms } else { 0 };
                 slides.hold(highlighted.clone(), page, page.reading_ms() + pause_ms);
             }
         }
@@ -61,7 +66,7 @@ pub fn animate<'a>(story: &Story, args: &'a PictureArgs) -> Result<Slides<'a>> {
 }
 
 /// Returns a step's caption, followed by its question and the answer if it has them.
-fn cards(step: &Step) -> Vec<Card> {
+fn cards_of(step: &Step) -> Vec<Card> {
     let empty = Caption::default;
     let caption = match &step.spans[..] {
         [] => empty().with(&step.caption, false),

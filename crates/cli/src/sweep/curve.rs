@@ -1,4 +1,8 @@
 //! `bivalent sweep --curve`: prints the curve that a page draws on a slider's track.
+//!
+//! A diagram's *measure* has one or two quantities (*series*), such as the share of failed
+//! requests. The *curve* has a point for each of several values of the slider. At each point, the
+//! measure is estimated from [`RUNS`] runs with different seeds.
 
 use super::runner;
 use crate::ExitStatus;
@@ -60,8 +64,8 @@ pub fn run(
     let Some(curve) = curves.plan().curves.first().cloned() else {
         bail!("--curve: {key} has no effect with the other settings of this link");
     };
-    let interrupt = Interrupt::watch()?;
-    // The first run shows whether the others are worth starting.
+    let interrupt = Interrupt::install()?;
+    // Compute one run, and then all the others. The first shows whether the runs are too long.
     for count in [1, usize::MAX] {
         let runs = runner::run_sampled(entry, &curves.take_pending(count), &interrupt);
         curves.add_results(runs);
@@ -74,7 +78,7 @@ pub fn run(
         Format::Csv => format_csv(curves, &curve),
         Format::Json => {
             let points: Vec<_> =
-                curve.points.iter().map(|point| json(curves, &curve, point)).collect();
+                curve.points.iter().map(|point| point_json(curves, &curve, point)).collect();
             serde_json::to_string(&points)? + "\n"
         }
     };
@@ -94,19 +98,20 @@ fn check_key(figure: &dyn Figure, key: &str) -> Result<()> {
     Ok(())
 }
 
-fn json<'a>(curves: &Curves, curve: &SliderCurve, point: &'a CurvePoint) -> PointJson<'a> {
+fn point_json<'a>(curves: &Curves, curve: &SliderCurve, point: &'a CurvePoint) -> PointJson<'a> {
     let link = &point.link;
     let measures = curves.plan().measure.series.iter().enumerate().map(|(index, series)| {
-        let [mean, low, high] = bounds(curves.estimate(link, index));
-        let (label, unit, values) =
-            (series.label, series.unit.symbol(), curves.values(link, index));
-        (series.id, MeasureJson { label, unit, mean, low, high, values })
+        let [mean, low, high] = mean_and_bounds(curves.estimate(link, index));
+        let values = curves.values(link, index);
+        let unit = series.unit.symbol();
+        (series.id, MeasureJson { label: series.label, unit, mean, low, high, values })
     });
-    let (value, runs) = (curve.spec.text(point.value), curves.runs(link).count());
+    let value = curve.spec.text(point.value);
+    let runs = curves.runs(link).count();
     PointJson { value, link, runs, measures: measures.collect() }
 }
 
-fn bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
+fn mean_and_bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     estimate.map_or([None; 3], |estimate| [estimate.mean, estimate.low, estimate.high].map(Some))
 }
 
@@ -118,7 +123,8 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
     let header = [curve.spec.id.to_owned(), "runs".to_owned()].into_iter().chain(columns);
     let mut out = lab::csv(header) + "\n";
     for CurvePoint { value, link } in &curve.points {
-        let numbers = (0..series.len()).flat_map(|index| bounds(curves.estimate(link, index)));
+        let numbers =
+            (0..series.len()).flat_map(|index| mean_and_bounds(curves.estimate(link, index)));
         let cells =
             numbers.map(|number| number.map(|number| number.to_string()).unwrap_or_default());
         let first = [curve.spec.text(*value), curves.runs(link).count().to_string()];
@@ -128,14 +134,17 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
 }
 
 fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
-    let alternative = curves.table(curve);
-    let rows: Vec<_> = [alternative.header].into_iter().chain(alternative.rows).collect();
+    let curve_table = curves.table(curve);
+    let rows: Vec<_> = [curve_table.header].into_iter().chain(curve_table.rows).collect();
+    let current_link = &curves.plan().present;
+    // The columns are the slider's value and one or two series.
+    let columns = &[Align::Right, Align::Left, Align::Left][..rows[0].len()];
     let parts = [
-        format!("{}, seeds 1 to {RUNS}\n", curves.plan().present),
+        format!("{current_link}, seeds 1 to {RUNS}\n"),
         wrapped(&curves.sentence(), 0) + "\n",
-        table(&[Align::Right, Align::Left, Align::Left][..rows[0].len()], &rows) + "\n",
+        table(columns, &rows) + "\n",
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
-        wrapped(&alternative.caption, 0),
+        wrapped(&curve_table.caption, 0),
     ];
     // No-break spaces are needed only on a web page.
     parts.concat().replace('\u{a0}', " ")

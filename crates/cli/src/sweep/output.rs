@@ -1,4 +1,6 @@
 //! Formats the result of a sweep as a text table, CSV or JSON.
+//!
+//! A *setting* is one combination of the varied parameters. A [`Row`] summarizes its runs.
 
 use super::curve::Format;
 use super::option_error;
@@ -94,7 +96,7 @@ fn format_text(plan: &Plan, worst: &WorstCriterion, rows: &[Row<'_>]) -> String 
 }
 
 fn metric_table(row: &Row<'_>) -> String {
-    let header = ["  metric", "mean", "\u{b1} 95 %", "p50", "p99", "", "runs"];
+    let header = ["  metric", "mean", "± 95 %", "p50", "p99", "", "runs"];
     let mut rows = vec![header.map(str::to_owned).to_vec()];
     for (column, summary) in &row.metrics {
         let mut cells = vec![format!("  {}", column.label)];

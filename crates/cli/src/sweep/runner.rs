@@ -65,6 +65,7 @@ fn on_all_cores<T: Sync, R: Send>(
                 }
             });
         }
+        // The receiver's iterator ends only when every sender is gone.
         drop(sender);
         let mut progress = Progress::new(runs.len());
         let results = receiver.into_iter().inspect(|_| progress.advance()).collect();
