@@ -1,6 +1,8 @@
 //! A small static server, for the built site and for `bivalent serve`.
 //!
-//! It serves only the files below one folder, and only on the loopback interface.
+//! It serves only the files below one folder, and only on the loopback interface. Bivalent's own
+//! site gets its content security policy, and tests can override its paths. A *preview* of an
+//! author's folder gets no policy, but may have a base path and exposes no hidden files.
 
 use anyhow::{Context, Result};
 use http_body_util::Full;
@@ -24,8 +26,11 @@ use std::thread;
 /// site's own scripts and styles, none of them inline, and requires trusted types.
 const POLICY: &str = include_str!("../../site/content-security-policy.txt").trim_ascii_end();
 
-/// The number of consecutive ports to try.
-const PORTS_TRIED: u16 = 50;
+/// The number of further ports to try if the requested port is taken.
+const FALLBACK_PORTS: u16 = 50;
+
+/// The port number that lets the operating system choose a free port.
+const ANY_PORT: u16 = 0;
 
 /// The characters that are percent-encoded in a folder's name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
@@ -86,7 +91,7 @@ impl Server {
     /// No port is free.
     pub fn start_without_cache_control(root: &Path) -> Result<Self> {
         let caching = ("last-modified", "Wed, 01 Jan 2020 00:00:00 GMT");
-        Self::spawn(root, 0, Kind::Site { overrides: &[], caching })
+        Self::spawn(root, ANY_PORT, Kind::Site { overrides: &[], caching })
     }
 
     fn spawn(root: &Path, port: u16, kind: Kind) -> Result<Self> {
@@ -94,11 +99,12 @@ impl Server {
         let address = listener.local_addr()?;
         let served = Served::default();
         let url = format!("http://{address}{}/", kind.base());
-        let site = Site { root: root.to_path_buf(), kind, address, served: served.clone() };
+        let handler = Handler { root: root.to_path_buf(), kind, address, served: served.clone() };
         listener.set_nonblocking(true)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
+        // `from_std` must be called inside the runtime.
         let listener = runtime.block_on(async { tokio::net::TcpListener::from_std(listener) })?;
-        thread::spawn(move || runtime.block_on(site.serve(listener)));
+        thread::spawn(move || runtime.block_on(handler.serve(listener)));
         Ok(Self { served, url })
     }
 
@@ -116,7 +122,7 @@ impl Server {
 }
 
 fn listen(port: u16) -> Result<TcpListener> {
-    let last = if port == 0 { 0 } else { port.saturating_add(PORTS_TRIED) };
+    let last = if port == ANY_PORT { ANY_PORT } else { port.saturating_add(FALLBACK_PORTS) };
     (port..=last)
         .find_map(|port| TcpListener::bind((Ipv4Addr::LOCALHOST, port)).ok())
         .with_context(|| format!("ports {port} to {last} are taken"))
@@ -151,20 +157,21 @@ impl Kind {
     }
 }
 
+/// Answers the requests for one folder.
 #[derive(Clone)]
-struct Site {
+struct Handler {
     served: Served,
     root: PathBuf,
     kind: Kind,
     address: SocketAddr,
 }
 
-impl Site {
+impl Handler {
     async fn serve(self, listener: tokio::net::TcpListener) {
         loop {
             let Ok((stream, _)) = listener.accept().await else { continue };
-            let site = self.clone();
-            let service = service_fn(move |request| ready(site.respond(&request)));
+            let handler = self.clone();
+            let service = service_fn(move |request| ready(handler.respond(&request)));
             // An error only means that the client has closed the connection.
             tokio::spawn(http1::Builder::new().serve_connection(TokioIo::new(stream), service));
         }
@@ -173,9 +180,8 @@ impl Site {
     fn respond(&self, request: &Request<Incoming>) -> Result<Response<Full<Bytes>>> {
         let builder = self.headers();
         let plain = "text/plain".to_owned();
-        let (builder, mime_type, body) = match self
-            .reply(request.method().as_str(), &request.uri().to_string())
-        {
+        let reply = self.reply(request.method().as_str(), &request.uri().to_string());
+        let (builder, mime_type, body) = match reply {
             Reply::File(file) => {
                 self.served.lock().expect("the lock is not poisoned").insert(file.clone());
                 let mime_type = content_type(&file);
@@ -203,15 +209,16 @@ impl Site {
         let builder = Response::builder()
             .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
             .header(header::ACCESS_CONTROL_ALLOW_ORIGIN, "*");
-        let Kind::Site { caching, .. } = self.kind else {
-            return builder.header(NO_CACHE.0, NO_CACHE.1);
+        let Kind::Site { caching: (caching_name, caching_value), .. } = self.kind else {
+            let (name, value) = NO_CACHE;
+            return builder.header(name, value);
         };
         // In a sandboxed frame, WebKit does not match 'self' with the site, so the policy also
         // names the site's address.
         let allowed_sources = format!("'self' http://{}", self.address);
         builder
             .header(header::CONTENT_SECURITY_POLICY, POLICY.replace("'self'", &allowed_sources))
-            .header(caching.0, caching.1)
+            .header(caching_name, caching_value)
     }
 
     /// Returns the compressed copy that a benchmark has put next to a file of the site.
@@ -222,6 +229,7 @@ impl Site {
         }
     }
 
+    /// Chooses the response. `target` is the request's path with its query.
     fn reply(&self, method: &str, target: &str) -> Reply {
         if !matches!(method, "GET" | "HEAD") {
             return Reply::MethodNotAllowed;
@@ -240,6 +248,7 @@ impl Site {
                     Reply::File(file) if !self.is_public(&file) => Reply::NotFound,
                     reply => reply,
                 },
+                // The server's root, and the base without its final slash, lead to the preview.
                 _ if path == Some("/") || path == Some(base) => Reply::Redirect(format!("{base}/")),
                 _ => Reply::NotFound,
             },
@@ -301,7 +310,7 @@ mod tests {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
         let overrides: Overrides = &[("/cap/", None), ("/new.js", Some("text"))];
         let kind = Kind::Site { overrides, caching: NO_CACHE };
-        let served = Site { root: site.0.clone(), kind, address, served: Served::default() };
+        let served = Handler { root: site.0.clone(), kind, address, served: Served::default() };
         assert_eq!(served.reply("GET", "/cap/?n=5"), Reply::NotFound);
         assert_eq!(served.reply("GET", "/new.js"), Reply::Text("/new.js", "text"));
         assert_eq!(served.reply("POST", "/"), Reply::MethodNotAllowed);

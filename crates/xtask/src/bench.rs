@@ -1,4 +1,7 @@
 //! Runs the benchmarks and compares each result with its goal.
+//!
+//! The benchmarks are Cargo examples in the packages `suite` (the folder `tests/`) and `check`.
+//! A missed goal appears in the table, but does not fail the command.
 
 use crate::build_site;
 use anyhow::{Context, Result, ensure};
@@ -9,8 +12,8 @@ use std::time::Instant;
 use xtask::engine::Engine;
 use xtask::tools::{self, Requirement, command};
 
-/// The benchmarks that have a goal: the name, the better direction, and the goal in the benchmark's
-/// unit.
+/// The benchmarks that have a goal: the name, the better direction, and the goal. The name must
+/// equal the one that the benchmark prints, and the goal is in the unit that it prints.
 const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("browser: deliveries", GoalDirection::AtLeast, 3_000_000.0),
     ("browser: deliveries with rewind", GoalDirection::AtLeast, 1_500_000.0),
@@ -145,6 +148,7 @@ fn measure_previews() -> Result<Value> {
     let build = ["build", "--quiet", "--release", "--package", "bivalent", "--target-dir"];
     tools::run(command("cargo").args(build).arg(&target))?;
     let dir = target.join("bench-site");
+    // `bivalent site` expects a built site, so give it an empty one whose build is named "bench".
     fs::create_dir_all(dir.join("assets/bench"))?;
     fs::write(dir.join("build.json"), json!({ "build": "bench" }).to_string())?;
     let program = target.join("release/bivalent").display().to_string();
@@ -156,9 +160,10 @@ fn measure_previews() -> Result<Value> {
 
 fn format_row(result: &Value) -> String {
     let text = |key: &str| result[key].as_str().unwrap_or("?").to_owned();
-    let (name, value) = (text("name"), result["value"].as_f64().unwrap_or(f64::NAN));
+    let name = text("name");
+    let value = result["value"].as_f64().unwrap_or(f64::NAN);
     let goal = GOALS.iter().find(|(benchmark, ..)| *benchmark == name);
-    let goal = goal.map_or(String::new(), |&(_, direction, target)| {
+    let comparison = goal.map_or(String::new(), |&(_, direction, target)| {
         let (operator, met) = match direction {
             GoalDirection::AtLeast => (">=", value >= target),
             GoalDirection::AtMost => ("<=", value <= target),
@@ -166,7 +171,7 @@ fn format_row(result: &Value) -> String {
         let verdict = if met { "met" } else { "missed" };
         format!("{operator} {} {verdict}", format_number(target))
     });
-    format!("{name:<40} {:>14} {:<14} {goal}", format_number(value), text("unit"))
+    format!("{name:<40} {:>14} {:<14} {comparison}", format_number(value), text("unit"))
 }
 
 /// Formats a value with two decimals, or with none if it is at least 100.

@@ -1,4 +1,4 @@
-//! Runs the browser tests.
+//! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
 use anyhow::{Result, ensure};
 use std::process::{Command, Stdio};
@@ -8,7 +8,7 @@ use xtask::tools::{self, Requirement};
 
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
-const ENGINES_DIFFER: &[&str] = &[
+const ENGINE_SPECIFIC_TESTS: &[&str] = &[
     "controls::",
     "determinism::a_browser",
     "embedding::",
@@ -28,8 +28,9 @@ pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
         );
         return Ok(());
     }
+    // The caller has made the production build, but the tests also open a draft.
     site::build(BuildMode::TestedDraft)?;
-    let filters = if all_tests { &[] } else { ENGINES_DIFFER };
+    let filters = if all_tests { &[] } else { ENGINE_SPECIFIC_TESTS };
     tools::run(tests(engine).args(filters))
 }
 
@@ -42,7 +43,8 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
     tools::install(&[Requirement::Browser(engine)])?;
     site::build(BuildMode::Draft(diagram))?;
-    // An up-to-date production build is left in place of the draft.
+    // If `dist/` holds an up-to-date production build, the call above has kept it. The draft then
+    // needs a folder of its own.
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }

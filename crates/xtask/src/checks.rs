@@ -67,15 +67,16 @@ impl Step {
             Self::Chromium | Self::Hosts => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),
             Self::Webkit if all_browsers => browser(Engine::WebKit),
+            // Other steps install nothing in advance. A missing optional browser is skipped.
             _ => Vec::new(),
         }
     }
 
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
     fn run(self, all_browsers: bool) -> Result<()> {
-        let site_then = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
-        let browse = |engine, all_tests| {
-            site_then(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
+        let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
+        let browser_tests = |engine, all_tests| {
+            with_site(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
         };
         match self {
             Self::Format => tools::run(&mut cargo("fmt --all --check")),
@@ -87,15 +88,15 @@ impl Step {
             Self::Tests => tools::run(cargo(NATIVE_TESTS).args(["--", "--include-ignored"])),
             Self::Docs => docs(),
             Self::Site => build_site(),
-            Self::Size => site_then(&size::check),
-            Self::Types => site_then(&scripts::check_declarations),
-            Self::Html => site_then(&html),
-            Self::Spelling => site_then(&spelling),
-            Self::Release => site_then(&release::pack_for_tests),
-            Self::Chromium => browse(Engine::Chromium, true),
-            Self::Firefox => browse(Engine::Firefox, all_browsers),
-            Self::Webkit => browse(Engine::WebKit, all_browsers),
-            Self::Hosts => site_then(&release::pack_for_tests).and_then(|()| hosts()),
+            Self::Size => with_site(&size::check),
+            Self::Types => with_site(&scripts::check_declarations),
+            Self::Html => with_site(&html),
+            Self::Spelling => with_site(&spelling),
+            Self::Release => with_site(&release::pack_for_tests),
+            Self::Chromium => browser_tests(Engine::Chromium, true),
+            Self::Firefox => browser_tests(Engine::Firefox, all_browsers),
+            Self::Webkit => browser_tests(Engine::WebKit, all_browsers),
+            Self::Hosts => with_site(&release::pack_for_tests).and_then(|()| hosts()),
         }
     }
 }
@@ -103,45 +104,50 @@ impl Step {
 /// Runs the steps in `only`, or all steps except `hosts` if it is empty.
 pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
     let mut steps = Step::value_variants().to_vec();
-    steps.retain(|step| only.is_empty() && *step != Step::Hosts || only.contains(step));
+    if only.is_empty() {
+        steps.retain(|step| *step != Step::Hosts);
+    } else {
+        steps.retain(|step| only.contains(step));
+    }
     tools::install(
         &steps.iter().flat_map(|step| step.requirements(all_browsers)).collect::<Vec<_>>(),
     )?;
-    let _modules = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
-    let mut times = Times::default();
-    steps.iter().try_for_each(|step| times.run(&step.name(), || step.run(all_browsers)))?;
-    times.finish();
+    // The WebAssembly modules compile during the earlier steps. Dropping this stops the compilers.
+    let _compilers = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
+    let mut timer = StepTimer::default();
+    steps.iter().try_for_each(|step| timer.run(&step.name(), || step.run(all_browsers)))?;
+    timer.finish();
     Ok(())
 }
 
 /// Runs the quick checks, which skip the native tests that are marked as slow.
 pub(crate) fn check() -> Result<()> {
     tools::install(&[Requirement::Npm])?;
-    let mut times = Times::default();
-    times.run("format", || Step::Format.run(false))?;
-    times.run("scripts", scripts::check)?;
-    times.run("lints", lint_native)?;
-    times.run("tests", || {
+    let mut timer = StepTimer::default();
+    timer.run("format", || Step::Format.run(false))?;
+    timer.run("scripts", scripts::check)?;
+    timer.run("lints", lint_native)?;
+    timer.run("tests", || {
         tools::run(cargo(NATIVE_TESTS).arg("-q").env("BIVALENT_FEW_SEEDS", "1"))
     })?;
-    times.finish();
+    timer.finish();
     Ok(())
 }
 
 /// The time that each step has taken.
 #[derive(Default)]
-struct Times {
+struct StepTimer {
     table: String,
-    seconds: f32,
+    total_seconds: f32,
 }
 
-impl Times {
+impl StepTimer {
     fn run(&mut self, name: &str, step: impl FnOnce() -> Result<()>) -> Result<()> {
         println!("\n=== {name}");
         let start = Instant::now();
         let result = step();
         let seconds = start.elapsed().as_secs_f32();
-        self.seconds += seconds;
+        self.total_seconds += seconds;
         let _ = writeln!(self.table, "{seconds:>8.1} s  {name}");
         if result.is_err() {
             print!("\n{}", self.table);
@@ -152,7 +158,7 @@ impl Times {
     }
 
     fn finish(self) {
-        println!("\n{}\nall steps passed in {:.0} s", self.table, self.seconds);
+        println!("\n{}\nall steps passed in {:.0} s", self.table, self.total_seconds);
     }
 }
 
@@ -172,6 +178,7 @@ fn docs() -> Result<()> {
     tools::run(cargo("doc --workspace --all-features --no-deps").env("RUSTDOCFLAGS", "-D warnings"))
 }
 
+/// Tests the embedding instructions of docs/books.md in *hosts*: book generators such as Sphinx.
 fn hosts() -> Result<()> {
     xtask::hosts::install()?;
     tools::run(&mut cargo("build --bin bivalent --bin mdbook-bivalent"))?;

@@ -67,7 +67,7 @@ impl Engine {
         }
     }
 
-    /// Returns the programs that the engine needs. The driver comes first.
+    /// Returns the programs that the engine needs: the driver, the browser, and then any helpers.
     #[must_use]
     pub fn programs(self) -> &'static [&'static str] {
         match self {
@@ -81,8 +81,9 @@ impl Engine {
     #[must_use]
     pub fn is_present(self) -> bool {
         let found = |name: &&str| which(name).is_some();
-        let [driver, _, others @ ..] = self.programs() else { return false };
-        found(driver) && self.browser().is_some() && others.iter().all(found)
+        // The browser has several possible names and locations, which `browser` tries.
+        let [driver, _browser, helpers @ ..] = self.programs() else { return false };
+        found(driver) && self.browser().is_some() && helpers.iter().all(found)
     }
 
     /// Returns the path of the browser's executable, if it is installed.

@@ -1,4 +1,5 @@
-//! Installs the programs in which `cargo xtask test --hosts` tests the recipes of docs/books.md.
+//! Installs the *hosts*: the book and site generators in which `cargo xtask test --hosts` tests
+//! the embedding instructions of docs/books.md.
 //!
 //! The folder `crates/xtask/hosts/` pins their versions. mdBook is a dependency of the tests.
 

@@ -10,8 +10,8 @@ use xtask::tools;
 /// The name of the file that lists the licences.
 pub const FILE: &str = "licences.txt";
 
-/// The package from which the modules are built.
-const MODULES: &str = "bivalent_web";
+/// The package from which the site's WebAssembly modules are built.
+const WEB_PACKAGE: &str = "bivalent_web";
 
 /// The output of `cargo metadata`.
 #[derive(Deserialize)]
@@ -31,6 +31,7 @@ struct Package {
     source: Option<String>,
 }
 
+/// The dependency graph, with one node per package.
 #[derive(Deserialize)]
 struct Resolve {
     nodes: Vec<Node>,
@@ -54,13 +55,12 @@ struct DependencyKind {
     kind: Option<String>,
 }
 
-/// Writes the licences of all packages that are linked into the modules to a file in `out`. Each
-/// licence text appears once.
+/// Writes the licences of the packages in the site's modules and scripts to a file in `out`.
 ///
 /// # Errors
 /// Fails if `cargo metadata` fails, or if a file cannot be read or written.
 pub fn write(out: &Path) -> Result<()> {
-    let texts = [of_programs(&[MODULES], "wasm32-unknown-unknown")?, of_scripts()?];
+    let texts = [of_programs(&[WEB_PACKAGE], "wasm32-unknown-unknown")?, of_scripts()?];
     fs::write(out.join(FILE), texts.join(&separator())).context(FILE)
 }
 
@@ -95,7 +95,8 @@ pub fn of_programs(programs: &[&str], target: &str) -> Result<String> {
     ensure!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let metadata: Metadata = serde_json::from_slice(&output.stdout)?;
     let linked = linked(&metadata, programs);
-    let mut texts: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    // Packages with the same licence text share one copy of it.
+    let mut headings_by_text: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for package in metadata.packages.iter().filter(|package| linked.contains(&*package.id)) {
         let Package { name, version, license, .. } = package;
         let heading = format!("{name} {version} ({})", license.as_deref().unwrap_or("see below"));
@@ -106,9 +107,11 @@ pub fn of_programs(programs: &[&str], target: &str) -> Result<String> {
             }
             _ => heading,
         };
-        texts.entry(licence_text(package)?).or_default().push(heading);
+        headings_by_text.entry(licence_text(package)?).or_default().push(heading);
     }
-    let parts = texts.iter().map(|(text, names)| format!("{}\n\n{text}\n", names.join("\n")));
+    let parts = headings_by_text
+        .iter()
+        .map(|(text, headings)| format!("{}\n\n{text}\n", headings.join("\n")));
     Ok(parts.collect::<Vec<_>>().join(&separator()))
 }
 
@@ -147,6 +150,7 @@ fn licence_text(package: &Package) -> Result<String> {
     let mut files: Vec<PathBuf> = files.flatten().map(|entry| entry.path()).collect();
     files.retain(|file| {
         let name = file.file_name().unwrap_or_default().to_string_lossy().to_uppercase();
+        // "LICEN" matches both LICENSE and LICENCE.
         file.is_file() && ["LICEN", "COPYING"].iter().any(|start| name.starts_with(start))
     });
     files.sort();

@@ -77,7 +77,7 @@ enum Task {
         #[arg(long, value_name = "DIR")]
         commands: Option<PathBuf>,
     },
-    // The hook of Trunk.toml.
+    // Trunk runs this command after it has compiled, as the post-build hook in Trunk.toml.
     #[command(hide = true)]
     CompleteSite,
 }
@@ -114,8 +114,8 @@ fn main() -> ExitCode {
 /// Refuses an unknown diagram before anything is built. Each diagram has a program of its name.
 fn diagram(id: &str) -> Result<String, &'static str> {
     let is_program = xtask::root().join(format!("web/src/bin/{id}.rs")).is_file();
-    let is_diagram = is_program
-        && !["all", "bench", "lab"].iter().chain(&site::STANDALONE).any(|name| *name == id);
+    let mut other_programs = ["all", "bench", "lab"].iter().chain(&site::STANDALONE);
+    let is_diagram = is_program && !other_programs.any(|name| *name == id);
     is_diagram
         .then(|| id.to_owned())
         .ok_or("there is no such diagram; `bivalent list` prints the ids")

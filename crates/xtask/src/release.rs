@@ -1,5 +1,9 @@
 //! Packs a release: archives of the site, the commands and the source code, an npm package, and
 //! their checksums.
+//!
+//! The *commands* are the executables `bivalent` and `mdbook-bivalent`. A *hosted folder* is the
+//! folder that a web server publishes: the latest site at the top, and every release in
+//! `v/VERSION/`.
 
 mod commands;
 mod npm;
@@ -48,21 +52,21 @@ const SOURCES: &[&str] = &[
 ];
 
 /// The folder of the packed release.
-fn out() -> PathBuf {
+fn output_folder() -> PathBuf {
     xtask::root().join("target/dist")
 }
 
-/// The name of the site's folder in the archive.
-fn name() -> String {
+/// The name of the site's folder in its archive. The other `.tar.gz` names also start with it.
+fn release_name() -> String {
     format!("bivalent-{VERSION}")
 }
 
-/// Packs the release for publication. `others` holds the commands of other platforms, in one folder
-/// per Rust target. If a hosted folder is given, the release is added to it.
-pub(crate) fn dist(hosted: Option<&Path>, others: Option<&Path>) -> Result<()> {
-    let others = others.map_or(Ok(Vec::new()), Commands::find_all)?;
-    pack(Profile::Release, &others)?;
-    hosted.map_or(Ok(()), |hosted| add_to(hosted, &out().join(name())))
+/// Packs the release for publication. `other_platforms` holds their commands, in one folder per
+/// Rust target. If a hosted folder is given, the release is added to it.
+pub(crate) fn dist(hosted: Option<&Path>, other_platforms: Option<&Path>) -> Result<()> {
+    let other_platforms = other_platforms.map_or(Ok(Vec::new()), Commands::find_all)?;
+    pack(Profile::Release, &other_platforms)?;
+    hosted.map_or(Ok(()), |hosted| add_to(hosted, &output_folder().join(release_name())))
 }
 
 /// Packs the release for the tests, with the development build of the commands.
@@ -71,17 +75,19 @@ pub(crate) fn pack_for_tests() -> Result<()> {
 }
 
 /// Packs the release into target/dist, unless none of its inputs has changed.
-fn pack(profile: Profile, others: &[Commands]) -> Result<()> {
+fn pack(profile: Profile, other_platforms: &[Commands]) -> Result<()> {
     let root = xtask::root();
     let sources = SOURCES.iter().chain(&["dist"]).map(|path| root.join(path));
-    let sources = sources.chain(others.iter().map(|commands| commands.folder.clone())).collect();
+    let sources =
+        sources.chain(other_platforms.iter().map(|commands| commands.folder.clone())).collect();
     let file = root.join("target/dist.stamp");
+    // The requested mode comes first. An existing release build also satisfies the tests.
     let modes: &[&str] = match profile {
         Profile::Development => &["development", "release"],
         Profile::Release => &["release"],
     };
-    BuildStamp { file, sources, output: &out(), modes }
-        .build(|| pack_into(&out(), &Commands::build(profile)?, others))
+    BuildStamp { file, sources, output: &output_folder(), modes }
+        .build(|| pack_into(&output_folder(), &Commands::build(profile)?, other_platforms))
 }
 
 /// Copies a site into a hosted folder. The top level is replaced, and earlier releases in `v/`
@@ -99,9 +105,9 @@ fn add_to(hosted: &Path, site: &Path) -> Result<()> {
 }
 
 /// Writes all archives and their checksums. `native` are the commands that run on this machine.
-fn pack_into(out: &Path, native: &Commands, others: &[Commands]) -> Result<()> {
+fn pack_into(out: &Path, native: &Commands, other_platforms: &[Commands]) -> Result<()> {
     ensure!(
-        others.iter().all(|other| other.target != native.target),
+        other_platforms.iter().all(|other| other.target != native.target),
         "the commands for {} are built here: remove their folder from --commands",
         native.target
     );
@@ -109,17 +115,17 @@ fn pack_into(out: &Path, native: &Commands, others: &[Commands]) -> Result<()> {
         fs::remove_dir_all(out).with_context(|| out.display().to_string())?;
     }
     fs::create_dir_all(out)?;
-    let site = out.join(name());
+    let site = out.join(release_name());
     copy(&xtask::site::dist(), &site)?;
     add_documents(&site)?;
     let package = npm::pack(&site, out)?;
     let mut files = vec![pack_site(out, native)?, pack_source(out)?, package];
-    for commands in [native].into_iter().chain(others) {
+    for commands in [native].into_iter().chain(other_platforms) {
         files.push(commands.pack(out)?);
     }
-    let sum =
+    let checksum_line =
         |file: String| Ok(format!("{:x}  {file}\n", Sha256::digest(fs::read(out.join(&file))?)));
-    let sums = files.into_iter().map(sum).collect::<Result<String>>()?;
+    let sums = files.into_iter().map(checksum_line).collect::<Result<String>>()?;
     print!("in {}:\n{sums}", out.display());
     Ok(fs::write(out.join("SHA256SUMS"), sums)?)
 }
@@ -138,30 +144,33 @@ fn add_documents(folder: &Path) -> Result<()> {
 /// Packs the site's folder in `out`, and returns the archive's file name. The site is in the
 /// archive twice: at the top, and under `v/VERSION/`, where it never changes.
 fn pack_site(out: &Path, commands: &Commands) -> Result<String> {
-    let (site, pinned) = (out.join(name()), out.join(VERSION));
+    let site = out.join(release_name());
+    // A folder cannot be copied into itself, so the copy is made next to it and then moved.
+    let pinned = out.join(VERSION);
     copy(&site, &pinned)?;
     fs::create_dir(site.join("v"))?;
     fs::rename(&pinned, site.join("v").join(VERSION))?;
     // The Share dialog offers the copy in `v/` once the top-level catalogue lists it.
     run(Command::new(commands.folder.join("bivalent")).args(["site", "--lists-only"]).arg(&site))?;
-    let archive = format!("{}.tar.gz", name());
-    run(command("tar").current_dir(out).args(["-czf", &archive, &name()]))?;
+    let archive = format!("{}.tar.gz", release_name());
+    run(command("tar").current_dir(out).args(["-czf", &archive, &release_name()]))?;
     Ok(archive)
 }
 
 /// Packs the source code into the folder `out`, and returns the archive's file name.
 fn pack_source(out: &Path) -> Result<String> {
-    let folder = format!("{}-source", name());
-    let (copy, archive) = (out.join(&folder), format!("{folder}.tar.gz"));
-    fs::create_dir(&copy).with_context(|| copy.display().to_string())?;
-    run(command("cp").arg("-R").args(SOURCES).arg(&copy))?;
+    let folder = format!("{}-source", release_name());
+    let staging = out.join(&folder);
+    let archive = format!("{folder}.tar.gz");
+    fs::create_dir(&staging).with_context(|| staging.display().to_string())?;
+    run(command("cp").arg("-R").args(SOURCES).arg(&staging))?;
     run(command("tar").current_dir(out).args([
         "--exclude=node_modules",
         "-czf",
         &archive,
         &folder,
     ]))?;
-    fs::remove_dir_all(&copy)?;
+    fs::remove_dir_all(&staging)?;
     Ok(archive)
 }
 

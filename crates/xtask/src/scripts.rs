@@ -45,23 +45,24 @@ pub(crate) fn check_declarations() -> Result<()> {
 
 /// Compares the classes of a compiled program with `web/types/NAME.d.ts`.
 fn compare_declarations(program: &str, name: &str) -> Result<()> {
-    let (root, out) = (xtask::root(), xtask::root().join("target/types"));
+    let root = xtask::root();
+    let out = root.join("target/types");
     let built = root.join("target/wasm32-unknown-unknown").join(program);
     let options = ["--target", "web", "--out-name", name, "--out-dir"];
     tools::run(command("wasm-bindgen").args(options).args([&out, &built]))?;
-    let name = format!("{name}.d.ts");
-    let generated =
-        fs::read_to_string(out.join(&name)).with_context(|| format!("cannot read {name}"))?;
+    let file_name = format!("{name}.d.ts");
+    let generated = fs::read_to_string(out.join(&file_name))
+        .with_context(|| format!("cannot read {file_name}"))?;
     let classes = generated.split(INTERNALS_START).next().unwrap_or_default();
     let generated = [HEADER, classes.trim_end(), FOOTER].concat();
-    let file = root.join(FOLDER).join(&name);
+    let file = root.join(FOLDER).join(&file_name);
     if env::var_os("UPDATE").is_some() {
         fs::write(&file, &generated).with_context(|| file.display().to_string())?;
     }
     let committed = fs::read_to_string(&file).unwrap_or_default();
     ensure!(
         committed == generated,
-        "{FOLDER}/{name} is out of date; rerun with UPDATE=1 to rewrite it"
+        "{FOLDER}/{file_name} is out of date; rerun with UPDATE=1 to rewrite it"
     );
     Ok(())
 }

@@ -1,5 +1,12 @@
-//! Builds the site. Trunk compiles the module `lab`, and then calls [`complete`], which adds the
-//! other modules, the scripts and the pages.
+//! Builds the site.
+//!
+//! A *module* is a WebAssembly program from `web/src/bin/`. The module `lab` has all diagrams and
+//! the code for web workers. A build has three steps:
+//!
+//! 1. Cargo compiles the modules and the `bivalent` command in parallel.
+//! 2. Trunk puts `lab` into a staging folder.
+//! 3. Trunk's hook starts a second `xtask` process, which reads the build mode from environment
+//!    variables. It calls [`complete`] to add the other modules, the scripts and the pages.
 
 mod bundle;
 mod modules;
@@ -32,6 +39,7 @@ pub fn dist() -> PathBuf {
 /// the production build.
 #[must_use]
 pub fn tested_draft() -> PathBuf {
+    // Only the production build compiles the module `all`.
     let module = |assets| dist().join(assets).join(modules::FOLDER).join("all_bg.wasm");
     let is_production = assets_path(&dist()).is_ok_and(|assets| module(assets).is_file());
     if is_production { crate::root().join("target/draft-site") } else { dist() }
@@ -48,7 +56,7 @@ pub fn assets_path(site: &Path) -> Result<String> {
     Ok(format!("assets/{}/", build.as_str().context("build.json names no build")?))
 }
 
-/// The build mode of the site. The modes differ only in the optimisation of the modules.
+/// The build mode of the site.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BuildMode<'a> {
     /// The production build, in which each diagram has a small module of its own.
@@ -62,10 +70,10 @@ pub enum BuildMode<'a> {
 
 /// The environment variable that requests a draft from Trunk's hook. Its value is the Cargo
 /// profile.
-const DRAFT: &str = "BIVALENT_DRAFT";
+const DRAFT_VARIABLE: &str = "BIVALENT_DRAFT";
 
 /// The environment variable that names the only diagram that gets complete static images.
-const ONLY: &str = "BIVALENT_ONLY";
+const ONLY_VARIABLE: &str = "BIVALENT_ONLY";
 
 /// The profile of `lab` in the production build. Trunk.toml names it too.
 const LAB_PROFILE: &str = "release";
@@ -105,18 +113,20 @@ impl Drop for Background {
 /// # Errors
 /// Fails if a build step fails.
 pub fn build(mode: BuildMode<'_>) -> Result<()> {
-    let (output, stamp, modes): (_, _, &[&str]) = match mode {
+    // A stamp file records the mode of the last build. `modes` starts with the requested mode,
+    // followed by the more complete modes that also satisfy it. "whole" is the production build.
+    let (output, stamp_name, modes): (_, _, &[&str]) = match mode {
         BuildMode::Production => (dist(), "site", &["whole"]),
         BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
         BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
         BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
-    let file = crate::root().join(format!("target/{stamp}.stamp"));
+    let file = crate::root().join(format!("target/{stamp_name}.stamp"));
     let stamp = BuildStamp { file, sources: sources(), output: &output, modes };
     stamp.build(|| compile(mode).and_then(|()| trunk(mode, &output)))
 }
 
-/// Returns the Cargo profile of a draft's modules.
+/// Returns the Cargo profile of a draft's modules, or `None` for the production build.
 fn draft_profile(mode: BuildMode<'_>) -> Option<&'static str> {
     match mode {
         BuildMode::Production => None,
@@ -129,11 +139,15 @@ fn draft_profile(mode: BuildMode<'_>) -> Option<&'static str> {
 /// core, so they run side by side.
 fn compile(mode: BuildMode<'_>) -> Result<()> {
     tools::install(&[Requirement::WasmTarget])?;
-    let draft = draft_profile(mode);
+    let lab_profile = draft_profile(mode).unwrap_or(LAB_PROFILE);
+    let compile_page_modules = || match mode {
+        BuildMode::Production => modules::compile(WEB_PROFILE, &["--bins"]).map(drop),
+        BuildMode::Draft(_) | BuildMode::TestedDraft => Ok(()),
+    };
     let jobs: [&(dyn Fn() -> Result<()> + Sync); 4] = [
         &|| tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"])),
-        &|| modules::compile(draft.unwrap_or(LAB_PROFILE), LAB_PROGRAM).map(drop),
-        &|| draft.map_or_else(|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop), |_| Ok(())),
+        &|| modules::compile(lab_profile, LAB_PROGRAM).map(drop),
+        &compile_page_modules,
         &|| tools::install(&[Requirement::Site]),
     ];
     // Each job has its own thread, because installing the tools mostly waits for one core or the
@@ -148,10 +162,10 @@ fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
     let mut trunk = tools::command("trunk");
     modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
     if let Some(profile) = draft_profile(mode) {
-        trunk.args(["--cargo-profile", profile]).env(DRAFT, profile);
+        trunk.args(["--cargo-profile", profile]).env(DRAFT_VARIABLE, profile);
     }
     if let BuildMode::Draft(Some(id)) = mode {
-        trunk.env(ONLY, id);
+        trunk.env(ONLY_VARIABLE, id);
     }
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.
     tools::run(trunk.env_remove("NO_COLOR"))
@@ -163,14 +177,14 @@ fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
 /// Fails if a build step fails.
 pub fn complete(site: &Path) -> Result<()> {
     let out = site.join(modules::FOLDER);
-    match env::var(DRAFT) {
+    match env::var(DRAFT_VARIABLE) {
         Ok(profile) => modules::write_draft(&profile, &out)?,
         Err(_) => modules::write_optimised(&["--bins"], &out)?,
     }
     bundle::assemble(site)?;
     let mut pages = tools::command("cargo");
     pages.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
-    tools::run(pages.args(env::var(ONLY).ok().map(|id| format!("--only={id}"))))
+    tools::run(pages.args(env::var(ONLY_VARIABLE).ok().map(|id| format!("--only={id}"))))
 }
 
 /// Builds the browser benchmarks as `bench/bench.js` in [`dist`]. They are compiled and optimised

@@ -46,6 +46,7 @@ fn loaded_by(page: &Path) -> Result<BTreeSet<PathBuf>> {
     let html = fs::read_to_string(page)?;
     let addresses = html.split('"').filter_map(|value| value.split('?').next());
     let named = addresses.filter(|path| path.ends_with(".js") || path.ends_with(".css"));
+    // wasm-bindgen's `NAME.js` loads `NAME_bg.wasm`. `canonicalize` drops paths that do not exist.
     let files = named.flat_map(|path| [path.to_owned(), path.replace(".js", "_bg.wasm")]);
     let files = files.filter_map(|path| page.with_file_name(path).canonicalize().ok());
     Ok(files.chain([page.to_path_buf()]).collect())

@@ -34,13 +34,16 @@ impl BuildStamp<'_> {
             println!("{} is up to date", self.output.display());
             return Ok(());
         }
+        // A failed build must leave no stamp.
         if self.file.exists() {
             fs::remove_file(&self.file)?;
         }
         build()?;
         let folder = self.file.parent().context("the stamp file has no parent folder")?;
         fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
-        fs::write(&self.file, line(self.modes[0])?).with_context(|| self.file.display().to_string())
+        let requested_mode = self.modes[0];
+        fs::write(&self.file, line(requested_mode)?)
+            .with_context(|| self.file.display().to_string())
     }
 
     fn output_digest(&self) -> Result<String> {

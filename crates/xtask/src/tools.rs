@@ -1,5 +1,7 @@
-//! Installs and runs the project's tools. Each has a pinned version, and all clones share one
-//! cache.
+//! Installs and runs the project's tools.
+//!
+//! Tools from Cargo, conda-forge and npm have pinned versions, and go into one cache that all
+//! clones share. Browsers, pandoc and codespell are system packages.
 
 use crate::engine::Engine;
 use crate::tool_path::{cache, path, which};
@@ -52,7 +54,8 @@ const CARGO_TOOLS: [Tool; 3] = [
 /// The version of the wasm-bindgen library in Cargo.lock. The command must have the same version.
 const BINDGEN_VERSION: &str = "0.2.126";
 
-/// The revision that crates/xtask/bindgen prints after its version.
+/// The revision of crates/xtask/bindgen, our reduced `wasm-bindgen` command, which prints it after
+/// its version. An installed command with another revision is rebuilt.
 const BINDGEN_REVISION: &str = "revision-2";
 
 /// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
@@ -123,6 +126,7 @@ pub fn install(requirements: &[Requirement]) -> Result<()> {
     let missing: Vec<_> = missing.map(|(_, name)| name).collect();
     jobs.push(Box::new(move || {
         engines.iter().try_for_each(|engine| install_browser(*engine))?;
+        // Each of these programs has the same name as its Debian package.
         if missing.is_empty() { Ok(()) } else { install_system_packages(&missing, &missing) }
     }));
     in_parallel(&jobs, |job| job())
@@ -194,7 +198,7 @@ fn install_cargo_tool(package: &str) -> Result<()> {
     if output(tool.program, &["--version"]).is_some_and(|text| contains_version(&text, version)) {
         return Ok(());
     }
-    let root = cache();
+    let install_root = cache();
     announce(&format!("{package} {version}"), || {
         if tool.prebuilt && which("micromamba").is_some() {
             match install_prebuilt(tool) {
@@ -204,13 +208,13 @@ fn install_cargo_tool(package: &str) -> Result<()> {
         }
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", package, "--version", version, "--root"]);
-        cargo.arg(&root).args((!tool.default_features).then_some("--no-default-features"));
+        cargo.arg(&install_root).args((!tool.default_features).then_some("--no-default-features"));
         // Without a shared target folder, parallel installations do not wait for each other's lock.
         run(cargo.env_remove("CARGO_TARGET_DIR").envs(FAST_BUILD_PROFILE))
     })
 }
 
-/// Builds crates/xtask/bindgen. It runs after every edit, so it is worth optimising a little.
+/// Builds crates/xtask/bindgen. That command runs after every edit, so it is optimised a little.
 fn install_bindgen() -> Result<()> {
     let installed = output("wasm-bindgen", &["--version"]).unwrap_or_default();
     if [BINDGEN_VERSION, BINDGEN_REVISION].iter().all(|word| contains_version(&installed, word)) {
@@ -232,15 +236,17 @@ pub fn is_root() -> bool {
 
 /// Installs a tool from conda-forge into its own environment, and links it into the cache's `bin`.
 fn install_prebuilt(tool: &Tool) -> Result<()> {
-    let (folder, bin) = (cache().join("conda").join(tool.program), cache().join("bin"));
+    let environment = cache().join("conda").join(tool.program);
+    let bin = cache().join("bin");
     let package = format!("{}={}", tool.package, tool.version);
     let mut micromamba = command("micromamba");
     micromamba.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
-    run(micromamba.arg(&folder).arg(package))?;
+    run(micromamba.arg(&environment).arg(package))?;
     fs::create_dir_all(&bin).with_context(|| format!("cannot make {}", bin.display()))?;
-    let (from, to) = (folder.join("bin").join(tool.program), bin.join(tool.program));
-    _ = fs::remove_file(&to);
-    std::os::unix::fs::symlink(&from, &to).with_context(|| format!("cannot link {}", to.display()))
+    let (executable, link) = (environment.join("bin").join(tool.program), bin.join(tool.program));
+    _ = fs::remove_file(&link);
+    std::os::unix::fs::symlink(&executable, &link)
+        .with_context(|| format!("cannot link {}", link.display()))
 }
 
 fn install_npm_packages() -> Result<()> {
@@ -297,7 +303,7 @@ fn install_system_packages(packages: &[&str], programs: &[&str]) -> Result<()> {
     announce(&packages.join(", "), || {
         let apt = || {
             let mut apt = command("apt-get");
-            // Waits for another installation to end.
+            // The lock timeout makes apt wait for another installation instead of failing.
             apt.env("DEBIAN_FRONTEND", "noninteractive").args([
                 "-q",
                 "-o",

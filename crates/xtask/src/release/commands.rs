@@ -1,6 +1,6 @@
 //! Builds the commands `bivalent` and `mdbook-bivalent`, and packs one archive for each platform.
 
-use super::{add_documents, name};
+use super::{add_documents, release_name};
 use crate::licences;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
@@ -46,11 +46,11 @@ impl Commands {
         cargo.args(["build", "--locked", "--message-format", "json-render-diagnostics"]);
         // Without --package, Cargo chooses the same features as for the tests, and reuses their
         // build.
-        let (flags, select): (&[&str], _) = match profile {
+        let (flags, selector_flag): (&[&str], _) = match profile {
             Profile::Development => (&[], "--bin"),
             Profile::Release => (&["--release"], "--package"),
         };
-        cargo.args(flags).args(PROGRAMS.iter().flat_map(|program| [select, program]));
+        cargo.args(flags).args(PROGRAMS.iter().flat_map(|program| [selector_flag, program]));
         let output = cargo.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
         ensure!(output.status.success(), "the commands do not compile: {}", output.status);
         let messages = String::from_utf8(output.stdout)?;
@@ -90,13 +90,13 @@ impl Commands {
 
     /// Packs the programs and their licences into `out`, and returns the archive's file name.
     pub(super) fn pack(&self, out: &Path) -> Result<String> {
-        let name = format!("{}-{}", name(), self.target);
+        let name = format!("{}-{}", release_name(), self.target);
         let (folder, archive) = (out.join(&name), format!("{name}.tar.gz"));
         fs::create_dir(&folder).with_context(|| folder.display().to_string())?;
         for file in self.files() {
             let (from, to) = (self.folder.join(&file), folder.join(&file));
             fs::copy(&from, &to).with_context(|| from.display().to_string())?;
-            // A workflow's artifacts lose their permissions.
+            // Programs from other platforms arrive as CI artifacts, which lose their permissions.
             fs::set_permissions(&to, Permissions::from_mode(0o755))?;
         }
         add_documents(&folder)?;

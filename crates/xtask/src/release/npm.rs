@@ -65,7 +65,7 @@ fn manifest(files: &[String]) -> String {
         ("./wire", "./wire.js"),
         ("./*", "./*"),
     ]);
-    // A pattern adds no extension, so each file that can be imported without one is listed.
+    // The pattern `./*` adds no extension, so each file that can be imported without one is listed.
     for extension in IMPLIED_EXTENSIONS {
         for file in files {
             if let Some(name) = file.strip_suffix(extension) {

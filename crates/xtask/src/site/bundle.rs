@@ -2,6 +2,9 @@
 //!
 //! The top level has only the public entry points. All other files are in `assets/BUILD/`, whose
 //! name changes with each build, so that a cache never combines the files of two releases.
+//!
+//! The *element* is `<bivalent-figure>`, which other sites embed. An *offline file* is one HTML
+//! file with a live figure, which `bivalent story html` makes from the parts in `standalone/`.
 
 use super::{modules, sources};
 use crate::stamp::digest;
@@ -49,8 +52,8 @@ const DATA_NOTICE: &str = "\
 The round-trip times between regions are adapted from Microsoft's azure-docs, under CC BY 4.0
 (https://creativecommons.org/licenses/by/4.0/). The maps are from Natural Earth (public domain).";
 
-/// The files at the top level, grouped by their options. Each one is complete in itself, so it
-/// still runs when a cache has kept it for longer than the host has kept its assets.
+/// The files at the top level, as pairs of source files and esbuild options. Each output is
+/// self-contained, so it still runs when a cache has kept it longer than the host kept its assets.
 const PUBLIC_FILES: [(&[&str], &[&str]); 4] = [
     (&["web/js/element/bivalent.js"], &["--format=esm", OLD_BROWSERS]),
     (&["web/js/site/boot.js", "web/js/workers/sw.js"], &["--format=iife", OLD_BROWSERS]),
@@ -70,11 +73,13 @@ const PUBLIC_FILES: [(&[&str], &[&str]); 4] = [
 /// Fails if esbuild fails, which it does if two files would get the same name, or if a file cannot
 /// be read or written.
 pub fn assemble(site: &Path) -> Result<()> {
+    // The folder's final name is a hash that covers its contents, so this name is temporary.
     let assets = site.join("assets/unnamed");
     bundle_assets(&assets)?;
     bundle_standalone(site, &assets.join("standalone"))?;
     fs::rename(site.join(modules::FOLDER), assets.join(modules::FOLDER)).context("the modules")?;
-    // The texts and data that `bivalent site` adds later depend only on the sources.
+    // The texts and data that `bivalent site` adds later depend only on the sources, so hashing the
+    // sources covers them too.
     let build = digest(&[sources(), vec![assets.clone()]].concat())?;
     fs::rename(&assets, assets.with_file_name(&build)).context("the assets")?;
     fs::write(site.join("build.json"), json!({ "build": build }).to_string())?;
@@ -89,6 +94,7 @@ fn bundle_assets(assets: &Path) -> Result<()> {
     let mut command = esbuild(assets, "./");
     command.args(scripts).args(["web/css/*.css", "--format=esm", "--splitting"]);
     tools::run(command.arg(format!("--metafile={}", report.display())))?;
+    // Replace esbuild's full report with the part that the pages need.
     let imports = static_imports(&serde_json::from_slice(&fs::read(&report)?)?);
     fs::write(&report, json!(imports).to_string()).with_context(|| report.display().to_string())
 }

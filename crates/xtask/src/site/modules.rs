@@ -10,7 +10,7 @@ use std::{env, fs};
 /// The folder of the modules. web/index.html names it too.
 pub const FOLDER: &str = "modules";
 
-/// The name of the module that web workers load.
+/// The name of the module that web workers load, and of its Cargo feature. It has all diagrams.
 const LAB: &str = "lab";
 
 /// The programs that hold no diagram: the adversary, the history checker, and the reader of users'
@@ -48,8 +48,9 @@ pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
 /// Writes the modules of a draft into `out`. Each diagram gets a script that forwards to `lab`.
 pub(super) fn write_draft(profile: &str, out: &Path) -> Result<()> {
     // With the feature of `lab`, the programs share its compiled dependencies.
-    let options = [&STANDALONE.map(|name| ["--bin", name]).concat()[..], &["--features", LAB]];
-    in_parallel(&compile(profile, &options.concat())?, |program| bind(program, &[], out))?;
+    let mut programs = STANDALONE.map(|name| ["--bin", name]).concat();
+    programs.extend(["--features", LAB]);
+    in_parallel(&compile(profile, &programs)?, |program| bind(program, &[], out))?;
     for program in fs::read_dir(crate::root().join("web/src/bin"))? {
         let script = out.join(program?.file_name()).with_extension("js");
         if !script.exists() && !script.ends_with("bench.js") {
