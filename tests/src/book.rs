@@ -1,4 +1,7 @@
 //! Builds books with mdBook itself, for tests, benchmarks and `cargo xtask book`.
+//!
+//! The *preprocessor* is `mdbook-bivalent`, which puts live figures into a book. *The chapter* is
+//! the project's own book, in `content/chapter`.
 
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
@@ -48,6 +51,7 @@ impl BuiltBook {
     /// `base`.
     pub fn build(dir: PathBuf, root: &Path, base: &str) -> Self {
         // mdBook does not capture a preprocessor's stderr, so the command redirects it to a file.
+        // The final `sh` fills `$0`, so that `"$@"` has all the arguments that mdBook appends.
         let command = format!(
             "sh -c 'exec cargo run --quiet --manifest-path \"{}\" --bin mdbook-bivalent -- \
              \"$@\" 2>>\"{}\"' sh",
@@ -116,13 +120,16 @@ impl BuiltBook {
         let section = |file: &String| {
             let text = self.read(&format!("markdown/{file}"));
             let (heading, rest) = text.split_once('\n').expect("a heading");
-            let rest = with_html_side_headings(rest);
+            let rest = with_html_aside_headings(rest);
             format!("{heading}\n\n<div id=\"section-{file}\"></div>\n{rest}\n\n")
         };
-        files.iter().fold(files.iter().map(section).collect(), |text: String, file| {
-            text.replace(&format!("]({file}#"), "](#")
-                .replace(&format!("]({file})"), &format!("](#section-{file})"))
-        })
+        let mut text: String = files.iter().map(section).collect();
+        for file in &files {
+            // `](FILE#id)` becomes `](#id)`, and `](FILE)` becomes `](#section-FILE)`.
+            text = text.replace(&format!("]({file}#"), "](#");
+            text = text.replace(&format!("]({file})"), &format!("](#section-{file})"));
+        }
+        text
     }
 
     /// Returns the `file://` URL of a page, as `mdbook build --open` would open it.
@@ -132,6 +139,7 @@ impl BuiltBook {
 
     /// Returns the URL of a page with all chapters that does not open the print dialog.
     pub fn single_page_url(&self) -> String {
+        // `Object` serves as a function that has no effect.
         let page = self.read("html/print.html").replace("window.print", "Object");
         fs::write(self.dir.join("html/whole.html"), page).expect("a page");
         self.page("whole.html")
@@ -150,12 +158,18 @@ impl BuiltBook {
 
 /// Writes the headings inside each `<aside>` as HTML. At a Markdown heading, Pandoc ends a
 /// `<section>` of the EPUB, which would overlap the `<aside>` and make the XHTML malformed.
-fn with_html_side_headings(text: &str) -> String {
-    let (mut out, mut is_inside) = (String::new(), false);
+fn with_html_aside_headings(text: &str) -> String {
+    let mut out = String::new();
+    let mut in_aside = false;
     for line in text.lines() {
-        is_inside = line == "<aside>" || is_inside && line != "</aside>";
-        match line.strip_prefix("## ").filter(|_| is_inside) {
+        match line {
+            "<aside>" => in_aside = true,
+            "</aside>" => in_aside = false,
+            _ => {}
+        }
+        match line.strip_prefix("## ").filter(|_| in_aside) {
             Some(title) => {
+                // Use the typographic apostrophe, as Pandoc does in Markdown text.
                 let html = svg::escape_content(title).replace('\'', "\u{2019}");
                 _ = write!(out, "<h2 id=\"{}\">{html}</h2>", anchor(title));
             }

@@ -3,6 +3,9 @@
 //!
 //! The tests use a page as a reader does, through its visible content and controls. On failure, the
 //! methods panic with the request and the actual response.
+//!
+//! A `Session` is a browser process, and a [`Browser`] is one test's window in it. Chromium
+//! sessions are pooled: each test gets a fresh *context*, which is like a private window.
 
 use crate::site::IMPORTED;
 use fantoccini::actions::{Actions, InputSource, KeyAction, KeyActions};
@@ -163,10 +166,12 @@ impl Browser {
         let engine = Engine::selected();
         let idle = IDLE_SESSIONS.lock().expect("the idle sessions").pop();
         let session = idle.unwrap_or_else(|| Arc::new(Session::start(engine, config)));
-        let (client, scripts) = (session.client.clone(), config.scripts);
-        let mut browser = Self { engine, client, session, context: None, scripts };
+        let client = session.client.clone();
+        let mut browser = Self { engine, client, session, context: None, scripts: config.scripts };
         browser.context = (engine == Engine::Chromium).then(|| browser.open_context(config.screen));
-        let timeouts = TimeoutConfiguration::new(Some(SCRIPT_TIMEOUT), Some(TIMEOUT * 3), None);
+        let page_load_timeout = TIMEOUT * 3;
+        let timeouts =
+            TimeoutConfiguration::new(Some(SCRIPT_TIMEOUT), Some(page_load_timeout), None);
         browser.await_response(browser.client.update_timeouts(timeouts), "timeouts");
         browser.apply_config(config);
         browser
@@ -219,6 +224,8 @@ impl Browser {
     /// Runs the body of an async function in the page and waits for its result. The script can load
     /// the site's modules with `imported(base, name)`.
     pub fn run_async(&self, script: &str, args: &[Value]) -> Value {
+        // WebDriver passes its completion callback as the last argument. An exception comes back as
+        // `{ failed }`.
         let script = format!(
             "{IMPORTED} const done = arguments[arguments.length - 1]; \
              (async function () {{ {script} }}).apply(null, arguments)\
@@ -260,22 +267,22 @@ impl Browser {
         self.click_element(&self.find(css), css);
     }
 
-    /// Clicks the control whose accessible name equals `name`, or else starts with `name`. If a
-    /// dialog is open, only the dialog is searched.
+    /// Clicks the control whose accessible name equals `name`, or else starts with `name`. The case
+    /// of the first letter is ignored. If a dialog is open, only the dialog is searched.
     ///
     /// # Panics
     /// Panics if no visible control has that name.
     pub fn press_named(&self, name: &str) {
         self.wait_for_scrolling();
         let script = format!(
-            "const capital = text => text.replace(/^./, first => first.toUpperCase()); \
-             const called = el => capital((el.ariaLabel ?? el.innerText).trim()); \
-             const name = capital({}); \
+            "const capitalize = text => text.replace(/^./, first => first.toUpperCase()); \
+             const nameOf = el => capitalize((el.ariaLabel ?? el.innerText).trim()); \
+             const name = capitalize({}); \
              const within = document.querySelector('dialog[open]') ?? document; \
              const all = [...within.querySelectorAll('button,a,summary,label,[role=tab],[role=button]')] \
                .filter(el => el.checkVisibility()); \
-             const el = all.find(el => called(el) === name) ?? \
-               all.find(el => called(el).startsWith(name)) ?? null; \
+             const el = all.find(el => nameOf(el) === name) ?? \
+               all.find(el => nameOf(el).startsWith(name)) ?? null; \
              el?.scrollIntoView({{ block: 'nearest' }}); \
              return el",
             json!(name)
@@ -322,6 +329,7 @@ impl Browser {
         let move_to =
             |&(x, y): &(f64, f64)| PointerAction::MoveTo { duration, x: x.trunc(), y: y.trunc() };
         let mut actions = points.iter().map(move_to).collect::<Vec<_>>();
+        // Press after the move to the first point.
         actions.insert(1, POINTER_DOWN);
         actions.push(POINTER_UP);
         self.perform(actions.into_iter().fold(pointer, InputSource::then));
@@ -373,8 +381,11 @@ impl Browser {
 
 impl Drop for Browser {
     fn drop(&mut self) {
-        // After a failure the browser may be stuck.
-        if let Some(context) = self.context.as_ref().filter(|_| !std::thread::panicking()) {
+        // Only Chromium has a context, so only its sessions return to the pool. After a failed test
+        // the browser may be stuck, so it is not reused.
+        if let Some(context) = &self.context
+            && !std::thread::panicking()
+        {
             self.close_context(context);
             IDLE_SESSIONS.lock().expect("the idle sessions").push(self.session.clone());
         }

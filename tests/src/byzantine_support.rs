@@ -5,8 +5,8 @@ use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem
 use protocols::invariant::Invariants;
 use sim::{Delay, Rng, Setup, World};
 
-/// All Byzantine behaviours. The last is faulty only in protocols whose processes have locks to
-/// deny.
+/// All Byzantine behaviours. With `Denial`, a process denies having seen votes, which is faulty
+/// only in protocols whose processes lock on a value.
 pub const STRATEGIES: [ByzantineStrategy; 5] = [
     ByzantineStrategy::Silence,
     ByzantineStrategy::Equivocation,
@@ -42,9 +42,11 @@ pub fn delay_late_senders<M: ByzantineProtocol>(
     };
     let n = machine.inputs().len();
     setup.network.delays.push(Delay::Uniform(Time::s(1), max_delay));
-    // Links from Byzantine senders use delay number 1, which was just added.
+    // `kinds[from * n + to]` is a link's index into `delays`. Links from Byzantine senders use
+    // delay 1, which was just added, and the others use delay 0.
+    let sender = |link: usize| NodeId((link / n) as u8);
     setup.network.kinds =
-        (0..n * n).map(|link| byzantine.contains(NodeId((link / n) as u8)).into()).collect();
+        (0..n * n).map(|link| u8::from(byzantine.contains(sender(link)))).collect();
 }
 
 /// Returns a description of an invariant that the honest processes currently violate, if any.

@@ -4,9 +4,14 @@ use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Op, Outcome, Server, System, Workload};
 use sim::{Delay, Input, Intervention, Network, Observer, Setup, SimEvent, World};
 
+const REGIONS: usize = 5;
+
+/// The servers are the first [`REGIONS`] nodes, and their clients follow in the same order.
+const NODES: usize = 2 * REGIONS;
+
 /// Approximate measured round-trip times between Virginia, Dublin, Singapore, Tokyo and São Paulo,
 /// in ms.
-const ROUND_TRIPS: [[u64; 5]; 5] = [
+const ROUND_TRIPS: [[u64; REGIONS]; REGIONS] = [
     [0, 68, 227, 153, 118],
     [68, 0, 179, 218, 184],
     [227, 179, 0, 70, 326],
@@ -16,7 +21,7 @@ const ROUND_TRIPS: [[u64; 5]; 5] = [
 
 /// Returns the round-trip times from one region to all regions.
 #[must_use]
-pub fn round_trips(home: usize) -> [Time; 5] {
+pub fn round_trips(home: usize) -> [Time; REGIONS] {
     ROUND_TRIPS[home].map(Time::ms)
 }
 
@@ -35,14 +40,15 @@ pub struct CompletedOp {
 
 #[derive(Default)]
 struct OpRecorder {
-    pending: [Option<(Time, Op)>; 5],
+    /// The start time and request of each region's unfinished operation.
+    pending: [Option<(Time, Op)>; REGIONS],
     completed: Vec<CompletedOp>,
 }
 
 impl<S: Server> Observer<System<S>> for OpRecorder {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, System<S>>) {
         let SimEvent::Noted(client, Note::Client(note)) = event else { return };
-        let home = client.index() - 5;
+        let home = client.index() - REGIONS;
         match note {
             ClientNote::Invoked(_, op) => self.pending[home] = Some((at, *op)),
             ClientNote::Returned(_, outcome) => {
@@ -62,18 +68,23 @@ impl<S: Server> Observer<System<S>> for OpRecorder {
 /// and a time in ms. Each region has one client next to its server.
 #[must_use]
 pub fn run<S: Server>(store: S, commands: &[(u8, u32, u64)]) -> Vec<CompletedOp> {
-    let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(5, 5) };
-    // Nodes 0 to 4 are the servers and 5 to 9 their clients. A link's index is 10 * from + to.
+    let (servers, clients) = (REGIONS as u8, REGIONS as u8);
+    let workload = Workload { timeout: Time::s(9), attempts: 1, ..Workload::new(servers, clients) };
+    // A link's index is `from * NODES + to`.
     let delay = |link: usize| {
-        let (from, to) = (link / 10 % 5, link % 10 % 5);
-        Delay::Fixed(Time::us(ROUND_TRIPS[from][to] * 500))
+        let (from, to) = (link / NODES, link % NODES);
+        let round_trip_us = ROUND_TRIPS[from % REGIONS][to % REGIONS] * 1_000;
+        Delay::Fixed(Time::us(round_trip_us / 2))
     };
-    let (delays, kinds) = ((0..100).map(delay).collect(), (0..100).collect());
+    let delays = (0..NODES * NODES).map(delay).collect();
+    // A link's kind is an index into `delays`, and here each link has its own entry.
+    let kinds = (0..(NODES * NODES) as u8).collect();
     let network = Network { delays, kinds, ..Network::uniform(Delay::Fixed(Time::ZERO)) };
-    let mut setup = Setup::new(System { server: store, workload }, 10, 0, network);
+    let seed = 0;
+    let mut setup = Setup::new(System { server: store, workload }, NODES, seed, network);
     let input = |&(home, code, at): &(u8, u32, u64)| Input {
         at: Time::ms(at),
-        intervention: Intervention::Command { node: NodeId(5 + home), code },
+        intervention: Intervention::Command { node: NodeId(servers + home), code },
     };
     setup.inputs = commands.iter().map(input).collect();
     let mut recorder = OpRecorder::default();

@@ -5,6 +5,10 @@
 //! by empty lines. A block has comments (`#`), commands, the line `----`, and the trace. A block
 //! fails if its trace differs or is missing. `UPDATE=1` rewrites the traces.
 //!
+//! A *machine* is a protocol's state machine, and a *note* is an event that it reports for the
+//! trace. Servers are named A, B, ... and clients c1, c2, ... Nothing happens by itself: the script
+//! delivers every message and fires every timer.
+//!
 //! | Command | Effect |
 //! |---|---|
 //! | `new ...` | Starts all processes. The arguments configure the machine. |
@@ -45,10 +49,11 @@ pub trait ScriptAdapter: Sized {
     fn note(&self, note: &<Self::M as Machine>::Note) -> String;
     /// Formats a state.
     fn state(&self, state: &<Self::M as Machine>::State) -> String;
-    /// Checks the invariants after a step of `at`, and describes the violation if there is one.
+    /// Checks the invariants after a step of `node`, and describes the violation if there is one.
+    /// `states` has `None` for a crashed process.
     fn check_invariants(
         &mut self,
-        at: NodeId,
+        node: NodeId,
         states: &[Option<&<Self::M as Machine>::State>],
     ) -> Option<String>;
 }
@@ -125,6 +130,7 @@ fn execute<A: ScriptAdapter>(
         return Ok(());
     }
     let run = run.as_mut().ok_or("a script must begin with `new`")?;
+    // The run borrows the block's trace for one command.
     run.trace = std::mem::take(trace);
     let result = run.execute(args);
     *trace = std::mem::take(&mut run.trace);
@@ -140,16 +146,42 @@ struct Run<A: ScriptAdapter> {
     in_flight: Vec<PendingMessage<A::M>>,
     /// The processes on one side of the partition.
     partitioned: NodeSet,
-    out: Effects<A::M>,
+    effects: Effects<A::M>,
     trace: String,
 }
 
 struct Node<M: Machine> {
-    /// The state of a running process, or the disk of a crashed process.
-    state_or_disk: Result<M::State, M::Disk>,
+    status: Status<M>,
     timers: Vec<M::Timer>,
     clock: ClockReading,
 }
+
+enum Status<M: Machine> {
+    Up(M::State),
+    /// The process has crashed or not yet booted, so it has only its disk.
+    Down(M::Disk),
+}
+
+impl<M: Machine> Node<M> {
+    fn state(&self) -> Option<&M::State> {
+        match &self.status {
+            Status::Up(state) => Some(state),
+            Status::Down(_) => None,
+        }
+    }
+}
+
+/// Selects one of the messages in flight on a link.
+#[derive(Clone, Copy)]
+enum Age {
+    Oldest,
+    Newest,
+}
+
+// The arrows with which a trace shows a message.
+const DELIVERED: &str = "=>";
+const DROPPED: &str = "-/";
+const IN_FLIGHT: &str = "->";
 
 #[derive(Clone)]
 struct PendingMessage<M: Machine> {
@@ -162,20 +194,19 @@ impl<A: ScriptAdapter> Run<A> {
     fn start(args: &[&str], trace: &mut String) -> Result<Self, String> {
         let (adapter, machine, servers, count) = A::new(args)?;
         let new = || Node {
-            state_or_disk: Err(<A::M as Machine>::Disk::default()),
+            status: Status::Down(<A::M as Machine>::Disk::default()),
             timers: Vec::new(),
             clock: ClockReading::default(),
         };
         let nodes = (0..count).map(|_| new()).collect();
-        let (out, partitioned) = (Effects::default(), NodeSet::default());
         let mut run = Self {
             adapter,
             machine,
             servers,
             nodes,
             in_flight: vec![],
-            partitioned,
-            out,
+            partitioned: NodeSet::default(),
+            effects: Effects::default(),
             trace: String::new(),
         };
         for id in 0..count {
@@ -188,17 +219,17 @@ impl<A: ScriptAdapter> Run<A> {
     fn execute(&mut self, args: &[&str]) -> Result<(), String> {
         match args {
             ["deliver", from, to, rest @ ..] => {
-                for message in self.take(from, to, rest)? {
+                for message in self.take_messages(from, to, rest)? {
                     self.deliver(message);
                 }
             }
             ["drop", from, to, rest @ ..] => {
-                for message in self.take(from, to, rest)? {
-                    self.trace_message(&message, "-/");
+                for message in self.take_messages(from, to, rest)? {
+                    self.trace_message(&message, DROPPED);
                 }
             }
             ["copy", from, to] => {
-                let message = self.in_flight[self.find(from, to, false)?].clone();
+                let message = self.in_flight[self.find_message(from, to, Age::Oldest)?].clone();
                 self.in_flight.push(message);
             }
             ["settle"] => self.deliver_all()?,
@@ -226,7 +257,7 @@ impl<A: ScriptAdapter> Run<A> {
             ["show", rest @ ..] => self.show(rest)?,
             ["in-flight"] => {
                 for message in self.in_flight.clone() {
-                    self.trace_message(&message, "->");
+                    self.trace_message(&message, IN_FLIGHT);
                 }
             }
             _ => return Err("no such command".into()),
@@ -245,27 +276,29 @@ impl<A: ScriptAdapter> Run<A> {
         Err("messages are still in flight after 10,000 deliveries".into())
     }
 
-    fn take(
+    /// Removes the oldest message of a link, or those that `selector` names: `last` or `all`.
+    fn take_messages(
         &mut self,
         from: &str,
         to: &str,
         selector: &[&str],
     ) -> Result<Vec<PendingMessage<A::M>>, String> {
-        let all = selector == ["all"];
-        let mut taken = vec![self.in_flight.remove(self.find(from, to, selector == ["last"])?)];
-        while let (true, Ok(index)) = (all, self.find(from, to, false)) {
+        let age = if selector == ["last"] { Age::Newest } else { Age::Oldest };
+        let mut taken = vec![self.in_flight.remove(self.find_message(from, to, age)?)];
+        while selector == ["all"]
+            && let Ok(index) = self.find_message(from, to, Age::Oldest)
+        {
             taken.push(self.in_flight.remove(index));
         }
         Ok(taken)
     }
 
-    fn find(&self, from: &str, to: &str, last: bool) -> Result<usize, String> {
+    fn find_message(&self, from: &str, to: &str, age: Age) -> Result<usize, String> {
         let (from, to) = (self.node(from)?, self.node(to)?);
         let is_on_link = |message: &PendingMessage<A::M>| message.from == from && message.to == to;
-        let index = if last {
-            self.in_flight.iter().rposition(is_on_link)
-        } else {
-            self.in_flight.iter().position(is_on_link)
+        let index = match age {
+            Age::Oldest => self.in_flight.iter().position(is_on_link),
+            Age::Newest => self.in_flight.iter().rposition(is_on_link),
         };
         index.ok_or_else(|| "no such message".into())
     }
@@ -301,52 +334,55 @@ impl<A: ScriptAdapter> Run<A> {
     fn crash(&mut self, id: &str) -> Result<(), String> {
         let id = self.node(id)?;
         let node = &mut self.nodes[id.index()];
-        let Ok(state) = node.state_or_disk.clone() else {
+        let Some(state) = node.state().cloned() else {
             return Err("the process is down".into());
         };
-        node.state_or_disk = Err(self.machine.crash(state));
+        node.status = Status::Down(self.machine.crash(state));
         node.timers.clear();
         self.check_invariants(id);
         Ok(())
     }
 
-    fn restart(&mut self, id: &str, wipe: bool) -> Result<(), String> {
-        if self.nodes[self.node(id)?.index()].state_or_disk.is_ok() {
-            self.crash(id)?;
+    /// Boots a process, after crashing it if it is still up.
+    fn restart(&mut self, name: &str, wipe: bool) -> Result<(), String> {
+        let id = self.node(name)?;
+        if self.nodes[id.index()].state().is_some() {
+            self.crash(name)?;
         }
-        let id = self.node(id)?;
-        let Err(disk) = self.nodes[id.index()].state_or_disk.clone() else { return Ok(()) };
-        self.boot(id, if wipe { Default::default() } else { disk });
+        if let Status::Down(disk) = &self.nodes[id.index()].status {
+            let disk = if wipe { Default::default() } else { disk.clone() };
+            self.boot(id, disk);
+        }
         Ok(())
     }
 
     fn boot(&mut self, id: NodeId, disk: <A::M as Machine>::Disk) {
-        self.out.set_clock(self.nodes[id.index()].clock);
-        let state = self.machine.boot(id, disk, &mut self.out);
-        self.nodes[id.index()].state_or_disk = Ok(state);
+        self.effects.set_clock(self.nodes[id.index()].clock);
+        let state = self.machine.boot(id, disk, &mut self.effects);
+        self.nodes[id.index()].status = Status::Up(state);
         self.apply_effects(id);
     }
 
     fn deliver(&mut self, message: PendingMessage<A::M>) {
         let PendingMessage { from, to, .. } = message;
         let is_blocked = self.partitioned.contains(from) != self.partitioned.contains(to);
-        if is_blocked || self.nodes[to.index()].state_or_disk.is_err() {
-            return self.trace_message(&message, "-/");
+        if is_blocked || self.nodes[to.index()].state().is_none() {
+            return self.trace_message(&message, DROPPED);
         }
-        self.trace_message(&message, "=>");
+        self.trace_message(&message, DELIVERED);
         self.step(to, Event::Message { from, msg: message.msg });
     }
 
     fn step(&mut self, id: NodeId, event: Event<A::M>) {
-        self.out.set_clock(self.nodes[id.index()].clock);
-        if let Ok(state) = &mut self.nodes[id.index()].state_or_disk {
-            self.machine.step(id, state, event, &mut self.out);
+        self.effects.set_clock(self.nodes[id.index()].clock);
+        if let Status::Up(state) = &mut self.nodes[id.index()].status {
+            self.machine.step(id, state, event, &mut self.effects);
             self.apply_effects(id);
         }
     }
 
     fn apply_effects(&mut self, id: NodeId) {
-        for effect in self.out.drain().collect::<Vec<_>>() {
+        for effect in self.effects.drain().collect::<Vec<_>>() {
             match effect {
                 Effect::Send { to, msg } => {
                     self.in_flight.push(PendingMessage { from: id, to, msg });
@@ -371,8 +407,7 @@ impl<A: ScriptAdapter> Run<A> {
     }
 
     fn check_invariants(&mut self, id: NodeId) {
-        let states: Vec<_> =
-            self.nodes.iter().map(|node| node.state_or_disk.as_ref().ok()).collect();
+        let states: Vec<_> = self.nodes.iter().map(Node::state).collect();
         if let Some(violation) = self.adapter.check_invariants(id, &states) {
             self.trace_line(&format!("  ! {violation}"));
         }
@@ -383,16 +418,14 @@ impl<A: ScriptAdapter> Run<A> {
             names.iter().map(|name| self.node(name)).collect::<Result<_, _>>()?;
         for id in (0..self.nodes.len()).map(|id| NodeId(id as u8)) {
             if selected.is_empty() || selected.contains(id) {
-                let state_or_disk = &self.nodes[id.index()].state_or_disk;
-                let text =
-                    state_or_disk.as_ref().map_or("down".into(), |state| self.adapter.state(state));
+                let state = self.nodes[id.index()].state();
+                let text = state.map_or("down".into(), |state| self.adapter.state(state));
                 self.trace_line(&format!("{}: {text}", self.name(id)));
             }
         }
         Ok(())
     }
 
-    /// Traces a message. The arrow is `=>` if delivered, `-/` if dropped and `->` if in flight.
     fn trace_message(&mut self, message: &PendingMessage<A::M>, arrow: &str) {
         let (from, to) = (self.name(message.from), self.name(message.to));
         self.trace_line(&format!("{from} {arrow} {to}: {}", self.adapter.message(&message.msg)));

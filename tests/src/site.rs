@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 use std::sync::OnceLock;
 use xtask::server::Server;
 
-/// Returns the script behind [`IMPORTED`], which the test server adds to the site. The script
-/// imports one of the site's modules by its file name, and passes it to the test. A test cannot
-/// import the module itself, because some engines run a driver's scripts outside the page's
-/// context.
+/// Returns the *bridge script*, which the test server adds to the site as `hands_over.js`.
+///
+/// A test cannot import a module itself, because some engines run a driver's scripts outside the
+/// page's context. [`IMPORTED`] therefore adds the bridge script to the page. It imports the module
+/// that its URL names, and passes it to the test through the global callback `handOver`.
 fn import_bridge_script(site: &Path) -> String {
     let assets = assets_path(site);
     let mut paths = BTreeMap::new();
@@ -32,6 +33,7 @@ fn import_bridge_script(site: &Path) -> String {
 const IDLE_WORKER: (&str, Option<&str>) = ("/sw.js", Some(""));
 
 /// A script that defines `imported(base, name)`, which returns the page's own instance of a module.
+/// The URL has a random part, because a page evaluates each module URL only once.
 pub(crate) const IMPORTED: &str = "\
     const imported = (base, name) => new Promise((done, failed) => { \
       const script = document.createElement('script'); \

@@ -1,4 +1,10 @@
 //! Runs sharded transactions in the simulator and checks their correctness.
+//!
+//! Each shard is a Raft group, and each committed transaction has a timestamp. [`TxnRecorder`]
+//! checks the servers' invariants and the real-time order of timestamps during the run. Afterwards,
+//! a test can check the history's isolation level, or replay the transactions in timestamp order.
+//!
+//! Every value is a list. A write appends to it, or replaces it if the keys are *registers*.
 
 use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
 use check::{History, Status};
@@ -25,7 +31,7 @@ pub struct TxnRecorder {
     pub began: BTreeMap<OpId, Time>,
     /// The end time and outcome of each transaction.
     pub ended: BTreeMap<OpId, (Time, Outcome)>,
-    /// The number of snapshot restarts.
+    /// The number of times that a snapshot read had to start again.
     pub restarts: u32,
     /// The number of wounds, in which an older transaction claimed the locks of a younger one.
     pub wounds: u32,
@@ -34,7 +40,7 @@ pub struct TxnRecorder {
     requests: BTreeMap<OpId, (Ops, u32)>,
     history: History<Vec<Step>>,
     /// Each server's commit index when its invariants were last checked.
-    applied: Vec<u32>,
+    checked_index: Vec<u32>,
     snapshots: BTreeSet<OpId>,
 }
 
@@ -52,12 +58,14 @@ pub fn run(setup: &Setup<Transactions>, end: Time) -> (World<Transactions>, TxnR
 #[must_use]
 pub fn between_regions(machine: &Transactions, round_trips: &[&[u64]]) -> Network {
     let regions = round_trips.len();
-    let one_way = |ms: &u64| Delay::Fixed(Time::us(ms * 500));
+    let one_way = |round_trip_ms: &u64| Delay::Fixed(Time::us(round_trip_ms * 1_000 / 2));
     let mut network = Network::uniform(Delay::Fixed(Time::ZERO));
     network.delays = round_trips.iter().flat_map(|row| row.iter().map(one_way)).collect();
-    let nodes =
+    let node_regions =
         || (0..machine.processes()).map(|node| usize::from(machine.region(NodeId(node as u8))));
-    let kinds = nodes().flat_map(|from| nodes().map(move |to| (from * regions + to) as u8));
+    // Each link's kind is its index into `delays`, which has one entry per pair of regions.
+    let kinds =
+        node_regions().flat_map(|from| node_regions().map(move |to| (from * regions + to) as u8));
     network.kinds = kinds.collect();
     network
 }
@@ -89,25 +97,27 @@ impl TxnRecorder {
     /// transaction whose reads differ from the replay, if any.
     #[must_use]
     pub fn replay(&self, world: &World<Transactions>) -> Option<String> {
-        // At equal timestamps, read-only transactions come after those that write. The value is
-        // `None` if a transaction committed but its client never got the result.
+        // The key is (timestamp, is read-only, id), so at equal timestamps read-only transactions
+        // come after those that write. The value is the reads that the client got, or `None` if the
+        // transaction committed but its client never got the result.
         let mut serial: BTreeMap<(Timestamp, bool, OpId), Option<&Reads>> = BTreeMap::new();
         for (id, (_, outcome)) in &self.ended {
-            if let Outcome::Committed(at, reads) = outcome {
-                serial.insert((*at, self.is_read_only(*id), *id), Some(reads));
+            if let Outcome::Committed(timestamp, reads) = outcome {
+                serial.insert((*timestamp, self.is_read_only(*id), *id), Some(reads));
             }
         }
         for server in servers(world) {
             for (id, decision) in server.store().decisions() {
-                if let Decision::Committed(at) = decision {
-                    serial.entry((*at, self.is_read_only(*id), *id)).or_insert(None);
+                if let Decision::Committed(timestamp) = decision {
+                    serial.entry((*timestamp, self.is_read_only(*id), *id)).or_insert(None);
                 }
             }
         }
         let mut lists: BTreeMap<u8, Vec<u32>> = BTreeMap::new();
-        for ((at, _, id), read) in serial {
+        for ((timestamp, _, id), actual) in serial {
             let mut expected = Reads::new();
-            for op in self.requests[&id].0.iter() {
+            let (ops, _) = &self.requests[&id];
+            for op in ops.iter() {
                 match *op {
                     Op::Write(key, value) if self.registers => {
                         lists.insert(key, vec![value]);
@@ -116,9 +126,9 @@ impl TxnRecorder {
                     Op::Read(key) => expected.push(lists.get(&key).cloned().unwrap_or_default()),
                 }
             }
-            if let Some(read) = read.filter(|read| **read != expected) {
+            if let Some(actual) = actual.filter(|actual| **actual != expected) {
                 return Some(format!(
-                    "{id} read {read:?} at {at}, and should have read {expected:?}"
+                    "{id} read {actual:?} at {timestamp}, and should have read {expected:?}"
                 ));
             }
         }
@@ -131,7 +141,8 @@ impl TxnRecorder {
         self.snapshots.contains(&id)
     }
 
-    /// Converts a transaction's operations and read results to the checker's steps.
+    /// Converts a transaction's operations and read results to the checker's steps. An invocation
+    /// has no results yet, so its reads are empty.
     fn steps(&self, ops: &Ops, reads: Option<&Reads>) -> Vec<Step> {
         let mut reads = reads.into_iter().flatten().cloned();
         let step = |op: &Op| match *op {
@@ -139,6 +150,7 @@ impl TxnRecorder {
             Op::Write(key, value) => Step::Append(key.into(), value),
             Op::Read(key) => {
                 let read = reads.next().unwrap_or_default();
+                // A register that was never written reads as 0.
                 let last = read.last().copied().unwrap_or(0);
                 if self.registers {
                     Step::Read(key.into(), last)
@@ -151,12 +163,13 @@ impl TxnRecorder {
     }
 
     fn is_read_only(&self, id: OpId) -> bool {
-        self.requests[&id].0.iter().all(|op| matches!(op, Op::Read(_)))
+        let (ops, _) = &self.requests[&id];
+        ops.iter().all(|op| matches!(op, Op::Read(_)))
     }
 
     fn end(&mut self, at: Time, id: OpId, outcome: &Outcome) {
         let (ops, number) = self.requests[&id];
-        let committed = match outcome {
+        let commit_timestamp = match outcome {
             Outcome::Committed(timestamp, reads) => {
                 self.history.ok(number, at, self.steps(&ops, Some(reads)));
                 Some(*timestamp)
@@ -170,7 +183,7 @@ impl TxnRecorder {
                 None
             }
         };
-        self.misordered.extend(self.order.end(id, committed));
+        self.misordered.extend(self.order.end(id, commit_timestamp));
         self.ended.insert(id, (at, outcome.clone()));
     }
 }
@@ -195,17 +208,22 @@ impl Observer<Transactions> for TxnRecorder {
         }
     }
 
+    /// Checks a server's invariants whenever its commit index changes, until the first violation.
     fn on_step(&mut self, world: &World<Transactions>, node: NodeId) {
         let Some(State::Server(server)) = world.state(node) else { return };
-        self.applied.resize(world.size(), 0);
-        let applied = &mut self.applied[node.index()];
-        if self.violation.is_some() || *applied == server.raft().commit_index() {
+        self.checked_index.resize(world.size(), 0);
+        let checked_index = &mut self.checked_index[node.index()];
+        if self.violation.is_some() || *checked_index == server.raft().commit_index() {
             return;
         }
-        *applied = server.raft().commit_index();
-        let others = servers(world);
+        *checked_index = server.raft().commit_index();
+        let live_servers = servers(world);
         let check = |invariant: &&invariants::Invariant| {
-            Some(format!("{} is violated: {}", invariant.name, (invariant.check)(server, &others)?))
+            Some(format!(
+                "{} is violated: {}",
+                invariant.name,
+                (invariant.check)(server, &live_servers)?
+            ))
         };
         self.violation = invariants::ALL.iter().find_map(check);
     }

@@ -16,8 +16,8 @@ use xtask::tool_path;
 /// The timeout for starting a program.
 const START_TIMEOUT: Duration = Duration::from_secs(20);
 
-/// A shell script that kills a process group and removes a folder when its input closes. It also
-/// works if the tests are killed or leave a driver in a static.
+/// A shell script that kills the process group `$0` and removes the folder `$1` when its input
+/// closes. Unlike `Drop`, it also works if the tests are killed or leave a driver in a static.
 const REAPER: &str = r#"read _; kill -9 "-$0"; rm -rf "$1""#;
 
 /// A WebDriver server on a local port. Dropping it stops the driver and its helper programs.
@@ -50,9 +50,12 @@ impl Driver {
                 programs = start_webkit_services(&mut command, config, &profile);
             }
         }
-        programs.insert(0, spawn(command.stdout(Stdio::null()).process_group(0)));
+        // The driver leads a new process group, so that the reaper also kills the browser.
+        let driver = spawn(command.stdout(Stdio::null()).process_group(0));
+        let group_id = driver.id().to_string();
+        programs.insert(0, driver);
         let mut reaper = Command::new("sh");
-        reaper.args(["-c", REAPER, &programs[0].id().to_string()]).arg(&profile).process_group(0);
+        reaper.args(["-c", REAPER, &group_id]).arg(&profile).process_group(0);
         let reaper = reaper.stdin(Stdio::piped()).stderr(Stdio::null()).spawn().expect("a shell");
         wait_for_port(port, name);
         Self { port, programs, profile, reaper }
@@ -66,6 +69,7 @@ impl Driver {
 
 impl Drop for Driver {
     fn drop(&mut self) {
+        // `wait` first closes the reaper's input, which triggers it.
         drop(self.reaper.wait());
         for program in &mut self.programs {
             drop(program.kill());
@@ -117,9 +121,14 @@ fn spawn_and_read_address(command: &mut Command) -> (Child, String) {
 /// Returns an unused port below the ephemeral range. Any outgoing connection, even the probe in
 /// [`wait_for_port`], could take an ephemeral port before the driver binds it.
 fn free_port() -> u16 {
+    const FIRST_PORT: u16 = 10_000;
+    const PORT_COUNT: u32 = 20_000;
+    /// The distance between the first candidates of test processes with consecutive ids.
+    const PROCESS_STRIDE: u32 = 101;
     static COUNT: AtomicU32 = AtomicU32::new(0);
-    let next_candidate = || std::process::id() * 101 + COUNT.fetch_add(1, Ordering::Relaxed);
-    let ports = std::iter::repeat_with(|| 10_000 + (next_candidate() % 20_000) as u16);
+    let next_candidate =
+        || std::process::id() * PROCESS_STRIDE + COUNT.fetch_add(1, Ordering::Relaxed);
+    let ports = std::iter::repeat_with(|| FIRST_PORT + (next_candidate() % PORT_COUNT) as u16);
     // Probe by connecting instead of listening. A process that another test spawns meanwhile would
     // briefly inherit a listening socket, and would accept connections meant for the driver.
     let is_free = |port: &u16| TcpStream::connect(("127.0.0.1", *port)).is_err();

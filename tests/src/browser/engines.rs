@@ -1,4 +1,8 @@
 //! The engine-specific behaviour and the limitations of each driver.
+//!
+//! Standard WebDriver cannot emulate a device or read the console. Chromium does these things
+//! through DevTools and vendor commands, Firefox through preferences and privileged scripts, and
+//! WebKit through startup settings and a script in the page.
 
 use super::{Browser, BrowserConfig, Screen, Theme, key, text_of};
 use base64::Engine as _;
@@ -14,7 +18,8 @@ use std::process::Command;
 use url::{ParseError, Url};
 use xtask::engine::Engine;
 
-/// A feature that a test may need and that some drivers lack.
+/// A feature that a test may need and that some drivers lack. It is unrelated to WebDriver's
+/// "capabilities", which are a session's options.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Capability {
     /// Emulation of print media.
@@ -51,16 +56,16 @@ const MISSING: [(Engine, Capability, &str); 6] = [
 /// policy violations from the start of the page, but exceptions and load failures only after the
 /// page has loaded. It ignores `ResizeObserver` loop events, which a console would not show.
 const COLLECT_ERRORS: &str = "\
-    if ('wrongs' in window) return; \
-    const wrongs = []; \
-    Object.defineProperty(window, 'wrongs', { value: wrongs }); \
+    if ('collectedErrors' in window) return; \
+    const errors = []; \
+    Object.defineProperty(window, 'collectedErrors', { value: errors }); \
     addEventListener('error', ({ message, target }) => /^ResizeObserver loop/.test(message) || \
-      wrongs.push(message ?? `cannot load ${target.src}`), true); \
-    addEventListener('unhandledrejection', (event) => wrongs.push(String(event.reason))); \
+      errors.push(message ?? `cannot load ${target.src}`), true); \
+    addEventListener('unhandledrejection', (event) => errors.push(String(event.reason))); \
     const { error } = console; \
-    console.error = (...words) => { wrongs.push(words.join(' ')); error(...words); }; \
+    console.error = (...args) => { errors.push(args.join(' ')); error(...args); }; \
     new ReportingObserver((reports) => reports.forEach(({ body }) => \
-      wrongs.push(`refused: ${body.effectiveDirective} ${body.blockedURL}`)), \
+      errors.push(`refused: ${body.effectiveDirective} ${body.blockedURL}`)), \
       { types: ['csp-violation'], buffered: true }).observe();";
 
 impl Capability {
@@ -69,7 +74,9 @@ impl Capability {
     #[must_use]
     pub fn is_supported(self) -> bool {
         let engine = Engine::selected();
-        let missing = MISSING.iter().find(|entry| (entry.0, entry.1) == (engine, self));
+        let missing = MISSING.iter().find(|&&(lacking_engine, capability, _)| {
+            lacking_engine == engine && capability == self
+        });
         if let Some((_, _, reason)) = missing {
             let thread = std::thread::current();
             let (test, engine) = (thread.name().unwrap_or("a test"), engine.title());
@@ -118,6 +125,9 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
     }
 }
 
+/// The narrowest window that is requested from Chromium. Narrower screens are emulated inside it.
+const CHROMIUM_MIN_WIDTH: u32 = 500;
+
 fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     let fixed = [
         "--headless",
@@ -136,11 +146,15 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     // Chromium's sandbox does not start as root. Everyone else keeps its protection.
     args.extend(xtask::tools::is_root().then(|| "--no-sandbox".to_owned()));
     args.push(format!("--user-data-dir={}", profile.display()));
-    args.push(format!("--window-size={},{}", screen.width.max(500), screen.height));
+    args.push(format!("--window-size={},{}", screen.width.max(CHROMIUM_MIN_WIDTH), screen.height));
     args
 }
 
 fn firefox_preferences(config: &BrowserConfig) -> Value {
+    const COARSE_POINTER: u8 = 1;
+    const FINE_POINTER: u8 = 2;
+    const CAN_HOVER: u8 = 4;
+    let pointer = if config.screen.touch { COARSE_POINTER } else { FINE_POINTER | CAN_HOVER };
     let dark = config.theme == Theme::Dark;
     json!({
         // Restore Firefox's default, which the driver disables.
@@ -150,8 +164,7 @@ fn firefox_preferences(config: &BrowserConfig) -> Value {
         "javascript.enabled": config.scripts,
         "javascript.options.wasm": config.wasm,
         "dom.w3c_touch_events.enabled": u8::from(config.screen.touch),
-        // Bit flags: 1 is a coarse pointer, 2 is a fine pointer, and 4 can hover.
-        "ui.primaryPointerCapabilities": if config.screen.touch { 1 } else { 6 },
+        "ui.primaryPointerCapabilities": pointer,
         // Lets a test read what the page has put on the clipboard.
         "dom.events.testing.asyncClipboard": true,
     })
@@ -166,8 +179,9 @@ const WEBKIT_MIN_WIDTH: u32 = 334;
 /// code from its baseline WebAssembly compiler moves the stack pointer above the function's whole
 /// frame for one instruction (`mov %rbp,%rsp; sub %r10,%rsp`). A signal that arrives at that
 /// instruction overwrites the locals, and compiler threads use signals to stop the page's thread
-/// while they install code. With compiler threads, one run of `partitions` in a hundred differed or
-/// stopped. With a signal timer, one in three did. With only the interpreter, none did.
+/// while they install code. With compiler threads, one run in a hundred of the diagram `partitions`
+/// differed or stopped. With a timer that sent signals, one in three did. With only the
+/// interpreter, none did.
 pub(super) fn webkit_settings(driver: &mut Command, config: &BrowserConfig, config_home: &Path) {
     let animations = if config.reduced_motion { 0 } else { 1 };
     fs::create_dir_all(config_home.join("gtk-3.0")).expect("a folder for settings");
@@ -198,17 +212,24 @@ impl Browser {
         self.set_screen(config.screen);
     }
 
-    /// Switches to a new Chromium window that shares no state with earlier windows.
+    /// Switches to a new Chromium window that shares no state with earlier windows. Returns the id
+    /// of its browser context.
     pub(super) fn open_context(&self, screen: Screen) -> Value {
         let context =
             self.browser_devtools("Target.createBrowserContext", &json!({}))["browserContextId"]
                 .take();
-        let window = json!({ "url": "about:blank", "browserContextId": context, "width": screen.width.max(500), "height": screen.height });
-        let window = text_of(&self.browser_devtools("Target.createTarget", &window)["targetId"]);
+        let options = json!({
+            "url": "about:blank",
+            "browserContextId": context,
+            "width": screen.width.max(CHROMIUM_MIN_WIDTH),
+            "height": screen.height,
+        });
+        let window = text_of(&self.browser_devtools("Target.createTarget", &options)["targetId"]);
         self.await_response(
             self.client.switch_to_window(window.try_into().expect("a window")),
             "the new window",
         );
+        // Reading the log clears the errors of the session's previous test.
         drop(self.console_errors());
         context
     }
@@ -322,20 +343,20 @@ impl Browser {
 
     /// Pastes the clipboard into a temporary text field, and returns the text.
     fn read_clipboard_by_pasting(&self) -> String {
-        let field = "const field = document.createElement('textarea'); \
+        let add_field = "const field = document.createElement('textarea'); \
                      field.id = 'pasted'; \
-                     field.before = document.activeElement; \
+                     field.previousFocus = document.activeElement; \
                      (document.querySelector('dialog[open]') ?? document.body).append(field); \
                      field.focus({ preventScroll: true })";
-        self.run(field, &[]);
+        self.run(add_field, &[]);
         let down = |value| KeyAction::Down { value };
         let up = |value| KeyAction::Up { value };
         self.press_all([down(key::CONTROL), down('v'), up('v'), up(key::CONTROL)]);
-        let text = "const field = document.getElementById('pasted'); \
+        let remove_and_read_field = "const field = document.getElementById('pasted'); \
                     field.remove(); \
-                    field.before.focus({ preventScroll: true }); \
+                    field.previousFocus.focus({ preventScroll: true }); \
                     return field.value";
-        text_of(&self.run(text, &[]))
+        text_of(&self.run(remove_and_read_field, &[]))
     }
 
     /// Returns a PNG screenshot of the window or of the whole page. Only Chromium supports this.
@@ -378,7 +399,7 @@ impl Browser {
                 errors.as_array().expect("a list").iter().map(text_of).collect()
             }
             Engine::WebKit => {
-                let errors = self.run("return window.wrongs?.splice(0) ?? []", &[]);
+                let errors = self.run("return window.collectedErrors?.splice(0) ?? []", &[]);
                 errors.as_array().expect("a list").iter().map(text_of).collect()
             }
         }

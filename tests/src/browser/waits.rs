@@ -84,7 +84,8 @@ impl Browser {
     /// Clicks an element. The driver locates the element first and clicks a moment later, so it
     /// refuses the click if the page has moved in between. A covered element is refused every time.
     pub(super) fn click_element(&self, element: &Element, description: &str) {
-        for _ in 0..2 {
+        const RETRIES: usize = 2;
+        for _ in 0..RETRIES {
             match self.session.runtime.block_on(element.click()) {
                 Err(CmdError::Standard(refusal))
                     if refusal.error == ErrorStatus::ElementClickIntercepted =>
@@ -94,6 +95,7 @@ impl Browser {
                 result => return result.unwrap_or_else(|error| panic!("{description}: {error}")),
             }
         }
+        // In the last attempt, a refusal fails the test too.
         self.await_response(element.click(), description);
     }
 
