@@ -1,4 +1,8 @@
-//! The canvas painter: one `match` over the items of a scene.
+//! Paints a scene on a 2D canvas.
+//!
+//! A *scene* is a list of drawing items. A *token* is a named colour, which the theme resolves. A
+//! *mark* is a small symbol, such as a chart's point. A *series* groups the items of one data set
+//! of a chart, and is dimmed while the reader points at another.
 
 use core::f64::consts::TAU;
 
@@ -52,7 +56,9 @@ const DIMMING_DIVISOR: u8 = 5;
 struct Painter<'a> {
     ctx: &'a CanvasRenderingContext2d,
     dpr: f64,
+    /// The CSS colour of each token, indexed by the token.
     palette: [String; tokens::COUNT],
+    /// The fonts used so far, each with its CSS text.
     fonts: Vec<(Font, String)>,
     state: State,
     /// The states to restore at the end of each open clip.
@@ -67,7 +73,8 @@ struct State {
     fill: Option<Token>,
     stroke: Option<Token>,
     alpha: Option<u8>,
-    width: Option<u32>,
+    /// The line width as `f32::to_bits`.
+    width_bits: Option<u32>,
     dash: Option<Dash>,
     font: Option<Font>,
     anchor: Option<Anchor>,
@@ -76,8 +83,15 @@ struct State {
 impl<'a> Painter<'a> {
     fn new(ctx: &'a CanvasRenderingContext2d, theme: Theme, dpr: f64) -> Self {
         let palette = tokens::ALL.map(|token| tokens::color(token, theme).hex());
-        let (fonts, state, saved) = (Vec::new(), State::default(), Vec::new());
-        Self { ctx, dpr, palette, fonts, state, saved, is_dimmed: false }
+        Self {
+            ctx,
+            dpr,
+            palette,
+            fonts: Vec::new(),
+            state: State::default(),
+            saved: Vec::new(),
+            is_dimmed: false,
+        }
     }
 
     /// Draws one batch from [`Scene::batches`]. Its items differ only in position.
@@ -86,7 +100,7 @@ impl<'a> Painter<'a> {
             Item::Rect { rect, radius, style } => self.rect(*rect, *radius, *style),
             Item::Circle { center, radius, style } => {
                 self.ctx.begin_path();
-                self.arc(*center, *radius);
+                self.add_circle(*center, *radius);
                 self.fill_and_stroke(*style);
             }
             Item::Line { style, .. } => self.lines(batch, Style { fill: None, ..*style }),
@@ -107,11 +121,12 @@ impl<'a> Painter<'a> {
                 self.ctx.save();
                 self.saved.push(self.state);
                 self.ctx.begin_path();
-                self.outline(*rect);
+                self.add_rect(*rect);
                 self.ctx.clip();
             }
             Item::EndClip => {
                 if let Some(state) = self.saved.pop() {
+                    // `restore` also resets the context's properties, so the cache must follow.
                     self.ctx.restore();
                     self.state = state;
                 }
@@ -122,7 +137,11 @@ impl<'a> Painter<'a> {
     }
 
     fn rect(&mut self, rect: Rect, radius: f32, style: Style) {
-        if let (Some(token), None, true) = (style.fill, style.stroke, radius <= 0.0) {
+        // A plain filled rectangle needs no path.
+        if let Some(token) = style.fill
+            && style.stroke.is_none()
+            && radius <= 0.0
+        {
             self.set_alpha(style.alpha);
             self.set_fill(token);
             let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(f64::from);
@@ -133,7 +152,7 @@ impl<'a> Painter<'a> {
             let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(f64::from);
             let _ = self.ctx.round_rect_with_f64(x, y, w, h, f64::from(radius));
         } else {
-            self.outline(rect);
+            self.add_rect(rect);
         }
         self.fill_and_stroke(style);
     }
@@ -156,7 +175,10 @@ impl<'a> Painter<'a> {
     /// grid and a thin line is not blurred across two pixels. Other lines are unchanged.
     fn snap_to_pixels(&self, mut from: Point, mut to: Point, width: f32) -> (Point, Point) {
         let dpr = self.dpr as f32;
-        let snap = |middle: f32| ((middle - width / 2.0) * dpr).round() / dpr + width / 2.0;
+        let snap = |middle: f32| {
+            let edge = middle - width / 2.0;
+            (edge * dpr).round() / dpr + width / 2.0
+        };
         if (from.x - to.x).abs() < ALIGNMENT_TOLERANCE {
             from.x = snap(from.x);
             to.x = from.x;
@@ -168,8 +190,9 @@ impl<'a> Painter<'a> {
     }
 
     fn marks(&mut self, batch: &[Item], shape: Shape, size: f32, style: Style) {
-        if let (Some(token), None, Some(half)) =
-            (style.fill, style.stroke, self.square_half_side(shape, size, batch))
+        if let Some(token) = style.fill
+            && style.stroke.is_none()
+            && let Some(half) = self.square_half_side(shape, size, batch)
         {
             self.set_alpha(style.alpha);
             self.set_fill(token);
@@ -186,8 +209,8 @@ impl<'a> Painter<'a> {
             for item in chunk {
                 let Item::Mark { at, turn, .. } = item else { continue };
                 match shape {
-                    Shape::Circle => self.arc(*at, size),
-                    _ => self.polylines(shape, Pose::new(*at, size, *turn), style),
+                    Shape::Circle => self.add_circle(*at, size),
+                    _ => self.add_polylines(shape, Pose::new(*at, size, *turn), style),
                 }
             }
             self.fill_and_stroke(style);
@@ -197,6 +220,7 @@ impl<'a> Painter<'a> {
     /// Returns half the side of a square that can replace each mark, because `fill_rect` is faster
     /// than a path. This works for upright squares, and for discs so small that no corners show.
     fn square_half_side(&self, shape: Shape, size: f32, batch: &[Item]) -> Option<f32> {
+        // `turn` is the mark's rotation, which must be exactly zero.
         let upright = |item: &Item| matches!(item, Item::Mark { turn, .. } if turn.abs() <= 0.0);
         match shape {
             Shape::Square if batch.iter().all(upright) => Some(size * SQUARE_HALF_SIDE),
@@ -207,7 +231,7 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn polylines(&self, shape: Shape, pose: Pose, style: Style) {
+    fn add_polylines(&self, shape: Shape, pose: Pose, style: Style) {
         for line in shape.outline() {
             self.move_to(pose.transform(line[0]));
             for &point in &line[1..] {
@@ -235,12 +259,13 @@ impl<'a> Painter<'a> {
         }
     }
 
-    fn arc(&self, at: Point, radius: f32) {
+    fn add_circle(&self, at: Point, radius: f32) {
+        // Without this move, the canvas would join the circle to the path's previous point.
         self.move_to(at.offset(radius, 0.0));
         let _ = self.ctx.arc(f64::from(at.x), f64::from(at.y), f64::from(radius), 0.0, TAU);
     }
 
-    fn outline(&self, rect: Rect) {
+    fn add_rect(&self, rect: Rect) {
         let [x, y, w, h] = [rect.x, rect.y, rect.w, rect.h].map(f64::from);
         self.ctx.rect(x, y, w, h);
     }
@@ -264,7 +289,7 @@ impl<'a> Painter<'a> {
             if update_cache(&mut self.state.stroke, token) {
                 self.ctx.set_stroke_style_str(&self.palette[token as usize]);
             }
-            if update_cache(&mut self.state.width, style.width.to_bits()) {
+            if update_cache(&mut self.state.width_bits, style.width.to_bits()) {
                 self.ctx.set_line_width(f64::from(style.width));
             }
             if update_cache(&mut self.state.dash, style.dash) {
@@ -282,7 +307,7 @@ impl<'a> Painter<'a> {
     }
 
     fn set_text_style(&mut self, font: Font, anchor: Anchor, token: Token) {
-        self.set_alpha(255);
+        self.set_alpha(u8::MAX);
         self.set_fill(token);
         if update_cache(&mut self.state.anchor, anchor) {
             self.ctx.set_text_align(match anchor {
@@ -297,7 +322,8 @@ impl<'a> Painter<'a> {
                 self.fonts.push((font, css_font(font)));
                 self.fonts.len() - 1
             });
-            self.ctx.set_font(&self.fonts[index].1);
+            let (_, css) = &self.fonts[index];
+            self.ctx.set_font(css);
         }
     }
 

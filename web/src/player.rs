@@ -1,5 +1,16 @@
 //! The JavaScript interface to one live figure. Times are microseconds, and results have the types
 //! of [`wire`].
+//!
+//! A *figure* is a diagram opened with the settings of a *link*. It computes one simulated run, and
+//! shows it at the *playhead* time. Most methods forward to [`Figure`], and use these terms:
+//!
+//! - A *target* is an object in the picture, such as a node. A *hit region* is its clickable area.
+//! - An *intervention* is a reader's change to the run, such as a crash.
+//! - A *curve* charts a measurement across a slider's range, from *sampled runs* with many seeds.
+//!   A typical sampled run may be shown in place of a *script*, an example's fixed requests.
+//! - *Auxiliary runs* supply measurements that appear next to the main run. They can be divided
+//!   into numbered *work items* for web workers.
+//! - The *narration* is a list of timed sentences that describe the run.
 
 use crate::js::{to_js, to_js_or_undefined};
 use figure::curves::SampledRun;
@@ -53,9 +64,9 @@ pub struct Player {
     /// True if the link names a playhead time.
     has_moment: bool,
     scene: Scene,
+    /// The size, view and zoom of the next picture.
     frame: Frame,
-    /// The device pixel ratio.
-    ratio: f64,
+    device_pixel_ratio: f64,
     last_sent: LastSent,
 }
 
@@ -77,10 +88,16 @@ impl Player {
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, warnings) = Link::parse(link);
         let figure = entry(&link)?.open(&link);
-        let (autoplays, has_moment) = (link.autoplays(), link.moment.is_some());
-        let frame = Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 };
-        let (scene, last_sent) = (Scene::default(), LastSent::default());
-        Ok(Self { figure, warnings, autoplays, has_moment, scene, frame, ratio: 1.0, last_sent })
+        Ok(Self {
+            figure,
+            warnings,
+            autoplays: link.autoplays(),
+            has_moment: link.moment.is_some(),
+            scene: Scene::default(),
+            frame: Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 },
+            device_pixel_ratio: 1.0,
+            last_sent: LastSent::default(),
+        })
     }
 
     /// Returns the static description of the diagram.
@@ -260,7 +277,7 @@ impl Player {
 
     /// Moves the playhead.
     pub fn seek(&mut self, to: f64) {
-        self.figure.seek(Time::us(to.max(0.0) as u64));
+        self.figure.seek(from_micros(to));
     }
 
     /// Moves the playhead by one event.
@@ -271,6 +288,7 @@ impl Player {
     /// Applies an action, given its kind and its code. Returns a warning if there is one.
     #[wasm_bindgen(unchecked_return_type = "wire.Issue | undefined")]
     pub fn act(&mut self, kind: &str, code: &str) -> JsValue {
+        // An action that cannot be parsed is ignored without a warning.
         let result = Action::from_kind(kind, code).map(|action| self.figure.apply_action(&action));
         to_js_or_undefined(result.and_then(Result::err).as_ref())
     }
@@ -308,7 +326,7 @@ impl Player {
     pub fn frame(&mut self, width: f32, height: f32, ratio: f64, view: i32) {
         let Frame { zoom, .. } = self.frame;
         self.frame = Frame { width, height, view: usize::try_from(view).ok(), zoom };
-        self.ratio = ratio;
+        self.device_pixel_ratio = ratio;
     }
 
     /// Sets the visible time span, as a multiple of the default span.
@@ -319,25 +337,22 @@ impl Player {
     /// Draws the run at the playhead.
     pub fn paint(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
         self.figure.draw(self.frame, &mut self.scene);
-        crate::paint(context, &self.scene, theme(dark), self.ratio);
+        crate::paint(context, &self.scene, theme(dark), self.device_pixel_ratio);
     }
 
     /// Returns the focusable hit regions of the last drawn picture, or `undefined` if they have not
     /// changed.
     #[wasm_bindgen(unchecked_return_type = "wire.Hit[] | undefined")]
     pub fn hits(&mut self) -> JsValue {
-        // Marks with the same target share one button.
+        // The page makes a button for each region. Regions with the same target share the first.
         let mut buttons: Vec<&Hit> = Vec::new();
         for hit in self.scene.hits.iter().filter(|hit| hit.focusable) {
             if buttons.iter().all(|button| button.target != hit.target) {
                 buttons.push(hit);
             }
         }
-        if self
-            .last_sent
-            .hits
-            .as_ref()
-            .is_some_and(|last_sent| last_sent.iter().eq(buttons.iter().copied()))
+        if let Some(sent) = &self.last_sent.hits
+            && sent.iter().eq(buttons.iter().copied())
         {
             return JsValue::UNDEFINED;
         }
@@ -384,7 +399,8 @@ impl Player {
     /// Draws a sample of the legend symbol at `index`.
     pub fn sample(&self, context: &CanvasRenderingContext2d, index: usize, ratio: f64, dark: bool) {
         let mut scene = Scene::default();
-        scene.clear(LEGEND_SAMPLE_SIZE.0, LEGEND_SAMPLE_SIZE.1);
+        let (width, height) = LEGEND_SAMPLE_SIZE;
+        scene.clear(width, height);
         if let Some(symbol) = self.figure.entry().legend.get(index) {
             (symbol.draw)(&mut scene);
         }
@@ -423,7 +439,7 @@ impl Player {
     /// narration that was last returned.
     #[must_use]
     pub fn consequence(&self, from: f64) -> f64 {
-        let from = Time::us(from.max(0.0) as u64);
+        let from = from_micros(from);
         to_micros(
             self.last_sent.narration.as_ref().map_or(from, |narration| narration.consequence(from)),
         )
@@ -466,6 +482,10 @@ fn entry(link: &Link) -> Result<&'static Entry, JsError> {
 /// Converts a time to microseconds. A double represents every time in a run exactly.
 fn to_micros(time: Time) -> f64 {
     time.as_us() as f64
+}
+
+fn from_micros(micros: f64) -> Time {
+    Time::us(micros.max(0.0) as u64)
 }
 
 fn theme(dark: bool) -> Theme {

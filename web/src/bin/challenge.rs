@@ -1,5 +1,9 @@
 //! The WebAssembly module of the page `try/`. It holds the script interpreter and the adversary,
 //! and does not use the library of this package.
+//!
+//! A reader writes a protocol as a *script* for a *challenge*, and an *attack* searches for a run
+//! that breaks it. The page calls `start`, `advance` repeatedly, and `finish`. For a shared link,
+//! which can hold a run, it calls `open`, `replay` and `finish`.
 
 use adversary::{Attack, Challenge, Replay, Report, ScriptLink};
 use js_sys::Date;
@@ -57,7 +61,8 @@ impl Attempt {
 
     /// Continues the search. Returns the share of the budget that is used, or `undefined` at its end.
     pub fn advance(&mut self) -> Option<f64> {
-        let (attack, start) = (self.attack.as_mut()?, Date::now());
+        let attack = self.attack.as_mut()?;
+        let start = Date::now();
         while attack.work() == Progress::Working {
             if Date::now() - start >= SLICE_MS {
                 return Some(attack.progress());

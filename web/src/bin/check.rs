@@ -1,5 +1,8 @@
 //! The WebAssembly module of the page `check/`. It holds the history checkers and no diagram, so
 //! it does not use the library of this package.
+//!
+//! It runs in a worker. The search advances in short *slices*, between which the page gets its
+//! progress. A *window* is the part of the history's timeline that the page shows.
 
 use check::Budget;
 use check::import::{CheckOptions, Format};
@@ -42,7 +45,7 @@ pub struct HistoryCheck {
     display: Option<HistoryDisplay>,
     /// The number of steps in the next slice. It adapts, because the cost of a step depends on the
     /// history.
-    steps: u64,
+    slice_steps: u64,
 }
 
 #[wasm_bindgen]
@@ -54,7 +57,7 @@ impl HistoryCheck {
     #[wasm_bindgen(constructor)]
     pub fn new(bytes: Vec<u8>) -> Result<HistoryCheck, JsError> {
         let input::Decoded { text, note } = input::decode(bytes)?;
-        Ok(Self { text, encoding_note: note, history: None, display: None, steps: 1_000 })
+        Ok(Self { text, encoding_note: note, history: None, display: None, slice_steps: 1_000 })
     }
 
     /// Returns the text of the file.
@@ -78,7 +81,7 @@ impl HistoryCheck {
             budget: Budget { steps: u64::MAX, bytes: BYTES_MAX },
         };
         let mut last_report = Date::now();
-        let mut report = |fraction: f32| {
+        let mut report_progress = |fraction: f32| {
             if Date::now() - last_report >= SLICE_MS {
                 last_report = Date::now();
                 let message = Object::new();
@@ -88,7 +91,7 @@ impl HistoryCheck {
             ControlFlow::Continue(())
         };
         let text = std::mem::take(&mut self.text);
-        let history = ImportedHistory::read(&text, Format::Auto, &options, &mut report)?;
+        let history = ImportedHistory::read(&text, Format::Auto, &options, &mut report_progress)?;
         if history.is_empty() {
             let message = "the history has no operations, so there is nothing to check";
             return Err(JsError::new(message));
@@ -100,10 +103,12 @@ impl HistoryCheck {
     /// Continues the search. Returns the number of steps so far, or `undefined` once the search has
     /// reached a verdict or a limit.
     pub fn advance(&mut self) -> Option<f64> {
-        let (history, start) = (self.history.as_mut()?, Date::now());
-        let is_working = history.advance(self.steps) == Progress::Working;
+        let history = self.history.as_mut()?;
+        let start = Date::now();
+        let is_working = history.advance(self.slice_steps) == Progress::Working;
         let was_short = Date::now() - start < SLICE_MS;
-        self.steps = if was_short { self.steps * 2 } else { (self.steps / 2).max(1) };
+        self.slice_steps =
+            if was_short { self.slice_steps * 2 } else { (self.slice_steps / 2).max(1) };
         is_working.then(|| history.steps() as f64)
     }
 
@@ -123,6 +128,7 @@ impl HistoryCheck {
     pub fn finish(&mut self) -> Result<JsValue, JsError> {
         let history = self.history.take().ok_or_else(|| JsError::new("no check is running"))?;
         let (display, mut summary) = HistoryDisplay::new(history);
+        // `coverage` has the sentences about the input, so the note on its encoding joins them.
         summary.coverage.extend(self.encoding_note.as_deref().map(histories::sentence));
         self.display = Some(display);
         Ok(js::to_js(&summary))

@@ -1,5 +1,8 @@
-//! The WebAssembly module that reads files and the text of paste boxes. A page loads it when a box
-//! is opened. It returns a preview and link keys, so the diagrams need no readers of their own.
+//! The WebAssembly module that reads files and the text of paste boxes.
+//!
+//! A *paste box* is a text field for a user's own data: round-trip times, latency samples or
+//! quorums. A page loads this module when a box is opened. The module returns a preview and *link
+//! keys*, the `key=value` settings that apply the data, so the diagrams need no parsers for it.
 //!
 //! web/types/reader.d.ts declares its exports.
 
@@ -71,6 +74,7 @@ pub fn preview(
     unit: Option<String>,
 ) -> Result<JsValue, JsError> {
     let text = input::normalize(text);
+    // `kind` is the name under which serde has sent the variant to the page.
     let is_named = |candidate: &PasteBox| to_js(candidate).is_ok_and(|name| name == kind);
     let kinds = [PasteBox::RoundTrips, PasteBox::Latencies, PasteBox::Quorums];
     let kind = kinds.into_iter().find(is_named);
@@ -88,6 +92,8 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsError> {
     Ok(value.serialize(&Serializer::json_compatible())?)
 }
 
+/// Previews a table of round-trip times. All its regions are used, unless there are too many: the
+/// user then ticks some, and `chosen` has their indices.
 fn round_trips(text: &str, chosen: Option<Vec<usize>>) -> Preview {
     let table = match RttTable::read(text) {
         Ok(table) => table,
@@ -107,6 +113,7 @@ fn round_trips(text: &str, chosen: Option<Vec<usize>>) -> Preview {
         let ticked = preview.chosen.len();
         preview.message += &format!(" Tick 2 to {REGIONS_MAX} regions to use ({ticked} ticked).");
         if !(2..=REGIONS_MAX).contains(&ticked) {
+            // Too few ticks is not an error, because the user is still choosing.
             return Preview { is_error: ticked > REGIONS_MAX, ..preview };
         }
     }
@@ -126,8 +133,10 @@ fn with_matrix(mut preview: Preview, matrix: &Matrix) -> Preview {
         let times = (0..matrix.regions().len()).map(|to| matrix.rtt(from, to).to_string());
         preview.rows.push([name].into_iter().chain(times).collect());
     }
+    // `net=own` selects the user's table, which `rtt` holds.
     preview.keys = vec![("net", "own".to_owned()), ("rtt", matrix.to_link())];
-    // The previous placement names regions that the new table may lack.
+    // Clear the regions of the replicas, the leader, the client and the users, because the new
+    // table may lack them.
     preview.keys.extend(["in", "lead", "from", "users"].map(|key| (key, String::new())));
     preview
 }
@@ -140,7 +149,7 @@ fn latencies(text: &str, choices: Choices) -> Preview {
             let count = samples.micros().len();
             let noun = if count == 1 { "sample" } else { "samples" };
             let row = |(name, percent): (&str, usize)| {
-                // A sample is at most a minute, so it fits.
+                // A sample is at most a minute, so its microseconds fit in a `u32`.
                 let time = Rtt::us(samples.percentile(percent) as u32);
                 vec![name.to_owned(), format!("{time} ms")]
             };

@@ -15,7 +15,8 @@ impl Compare {
     /// Fails if a link names no known diagram, or if the links name different diagrams.
     #[wasm_bindgen(constructor)]
     pub fn new(one: &str, other: &str) -> Result<Compare, JsError> {
-        Ok(Self(lab::compare::Comparison::new([one, other])?.0))
+        let (comparison, _warnings) = lab::compare::Comparison::new([one, other])?;
+        Ok(Self(comparison))
     }
 
     /// Computes one more slice. Returns false once both runs are complete.

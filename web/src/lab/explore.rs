@@ -44,8 +44,9 @@ impl Exploring {
         *self = Self::default();
         let count = budget.trim().parse().ok().filter(|count| (1..=BUDGET_MAX).contains(count));
         let count = count.ok_or_else(|| {
-            let message = "is not a whole number from 1 to";
-            JsError::new(&format!("budget: {budget:?} {message} {BUDGET_MAX}"))
+            JsError::new(&format!(
+                "budget: {budget:?} is not a whole number from 1 to {BUDGET_MAX}"
+            ))
         })?;
         let exploration =
             models::start(spec, count).map_err(|error| JsError::new(&field_message(&error)))?;
@@ -87,7 +88,7 @@ impl Exploring {
     }
 
     fn current_exploration(&mut self) -> Result<&mut Exploration, JsError> {
-        self.exploration.as_mut().ok_or_else(|| JsError::new("no model was begun"))
+        self.exploration.as_mut().ok_or_else(|| JsError::new("no exploration has been started"))
     }
 }
 

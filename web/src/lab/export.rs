@@ -1,8 +1,15 @@
 //! Bindings for exporting a whole run: its picture, history, trace and causal pasts.
+//!
+//! A *link* names a diagram, its settings and a time in its run (the *playhead*). The *history* has
+//! the clients' operations, and the *trace* has every event. The *causal past* of a *target*, such
+//! as a node or an operation, is the set of events that could have influenced it.
+//!
+//! A worker calls `work` until the run is computed. For a picture, it then calls `compose`,
+//! followed by `svg` or `bitmap`.
 
 use crate::js::to_js;
 use figure::Figure;
-use figure::image::{self, PrintOptions, Span};
+use figure::image::{self, PrintOptions};
 use js_sys::{Array, Function, Reflect};
 use lab::{history, trace};
 use machine::Time;
@@ -21,11 +28,11 @@ const CHUNK_BYTES: usize = 4 << 20;
 pub struct Whole {
     figure: Box<dyn Figure>,
     /// The link as it was given, which is a full URL if the run's page has one.
-    opened: String,
-    /// The playhead time in the link.
-    now: Time,
+    original_link: String,
+    /// The playhead time when the link was opened.
+    opened_at: Time,
     /// The options that [`Whole::compose`] has set.
-    picture: PrintOptions,
+    print_options: PrintOptions,
 }
 
 #[wasm_bindgen]
@@ -37,8 +44,13 @@ impl Whole {
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Whole, JsError> {
         let (figure, _) = lab::open::link(link)?;
-        let now = figure.now();
-        Ok(Self { figure, opened: link.to_owned(), now, picture: PrintOptions::default() })
+        let opened_at = figure.now();
+        Ok(Self {
+            figure,
+            original_link: link.to_owned(),
+            opened_at,
+            print_options: PrintOptions::default(),
+        })
     }
 
     /// Computes one more slice and returns the progress, from 0 to 1. Only a finished run gives 1.
@@ -48,7 +60,7 @@ impl Whole {
             // The checkers may still have work after the last event is computed.
             return (computed as f64 / end.max(1) as f64).min(0.99);
         }
-        self.figure.seek(self.now);
+        self.figure.seek(self.opened_at);
         1.0
     }
 
@@ -65,25 +77,29 @@ impl Whole {
     ) -> Result<Option<String>, JsError> {
         let figure = self.figure.as_mut();
         image::run_to_end(figure);
-        let (opened, _) = params::Link::parse(&self.opened);
-        figure.seek(opened.moment.map_or(self.now, Time::us));
-        let view = figure.entry().view_index(opened.view.as_deref()).unwrap_or(Some(0));
-        self.picture = PrintOptions { legend, ..PrintOptions::for_view(view, &self.opened) };
+        let (parsed, _) = params::Link::parse(&self.original_link);
+        figure.seek(parsed.moment.map_or(self.opened_at, Time::us));
+        let main_view = Some(0);
+        let view = figure.entry().view_index(parsed.view.as_deref()).unwrap_or(main_view);
+        self.print_options =
+            PrintOptions { legend, ..PrintOptions::for_view(view, &self.original_link) };
         let mut note = None;
         if let Some(seconds) = from {
             let from = Time::us((seconds * 1e6).round() as u64);
-            let span = image::span_from(figure, &self.picture, from);
-            Span { zoom: self.picture.zoom, note } =
-                span.map_err(|reason| JsError::new(&reason))?;
+            let span = image::span_from(figure, &self.print_options, from);
+            let span = span.map_err(|reason| JsError::new(&reason))?;
+            self.print_options.zoom = span.zoom;
+            note = span.note;
         }
-        self.picture.link = link.then(|| self.picture.replay_url(figure, &self.opened));
+        self.print_options.link =
+            link.then(|| self.print_options.replay_url(figure, &self.original_link));
         Ok(note)
     }
 
     /// Renders the composed picture as a standalone SVG file.
     pub fn svg(&mut self, dark: bool) -> String {
-        self.picture.theme = if dark { Coloring::Dark } else { Coloring::Light };
-        image::render_print(self.figure.as_mut(), &self.picture)
+        self.print_options.theme = if dark { Coloring::Dark } else { Coloring::Light };
+        image::render_print(self.figure.as_mut(), &self.print_options)
     }
 
     /// Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
@@ -93,14 +109,16 @@ impl Whole {
     /// Fails if the browser has no `OffscreenCanvas`.
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
     pub fn bitmap(&mut self, dark: bool, scale: f64) -> Result<JsValue, JsValue> {
-        let scene = image::print_scene(self.figure.as_mut(), &self.picture);
+        let scene = image::print_scene(self.figure.as_mut(), &self.print_options);
         let (width, height) = (f64::from(scene.width), f64::from(scene.height));
         let size = Array::of2(&(width * scale).into(), &(height * scale).into());
+        // In JavaScript: `new OffscreenCanvas(...size).getContext("2d")`.
         let canvas = Reflect::construct(&method(&js_sys::global(), "OffscreenCanvas")?, &size)?;
         let context: CanvasRenderingContext2d =
             method(&canvas, "getContext")?.call1(&canvas, &"2d".into())?.unchecked_into();
         let theme = if dark { Theme::Dark } else { Theme::Light };
         crate::paint(&context, &scene, theme, scale);
+        // `paint` leaves the background transparent, so fill it in behind the picture.
         context.set_global_alpha(1.0);
         context.set_global_composite_operation("destination-over")?;
         context.set_fill_style_str(&tokens::color(Token::Surface, theme).hex());
@@ -152,7 +170,9 @@ fn method(object: &JsValue, name: &str) -> Result<Function, JsValue> {
 
 /// Collects the lines that `produce` emits into one file.
 fn lines_to_blob(produce: impl FnOnce(&mut dyn FnMut(&str))) -> Result<Blob, JsError> {
-    let (chunks, mut chunk, mut failed) = (Array::new(), String::new(), false);
+    let chunks = Array::new();
+    let mut chunk = String::new();
+    let mut failed = false;
     let mut flush = |chunk: &mut String| {
         match Blob::new_with_str_sequence(&Array::of1(&chunk.as_str().into())) {
             Ok(blob) => drop(chunks.push(&blob)),
@@ -174,7 +194,5 @@ fn lines_to_blob(produce: impl FnOnce(&mut dyn FnMut(&str))) -> Result<Blob, JsE
 
 fn find_format<F: Copy>(formats: &[(&str, F)], name: &str) -> Result<F, JsError> {
     let found = formats.iter().find(|(known, _)| *known == name);
-    found
-        .map(|(_, format)| *format)
-        .ok_or_else(|| JsError::new(&format!("there is no form {name}")))
+    found.map(|(_, format)| *format).ok_or_else(|| JsError::new(&format!("unknown format {name}")))
 }

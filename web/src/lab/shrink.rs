@@ -14,7 +14,8 @@ impl Shrink {
     /// Fails if the link names no known diagram, or if the verdict is not violated.
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str, verdict: &str) -> Result<Shrink, JsError> {
-        Ok(Self(lab::shrink::Shrinker::new(link, Some(verdict))?.0))
+        let (shrinker, _warnings) = lab::shrink::Shrinker::new(link, Some(verdict))?;
+        Ok(Self(shrinker))
     }
 
     /// Tries reductions for about `milliseconds`. Returns false if none is left.

@@ -1,5 +1,9 @@
 //! Bindings for sweeps. One object plans the sweep and summarizes it, while objects in other
 //! workers compute the runs.
+//!
+//! A *sweep* runs a diagram with many seeds for each *setting*, which is one combination of
+//! parameter values. Every object makes the same plan. [`Sweep::run`] encodes outcomes as a flat
+//! array of numbers, and [`Sweep::take`] decodes them in the object that summarizes.
 
 use crate::js::to_js;
 use figure::metric::Amount;
@@ -19,6 +23,7 @@ const RUNS_MAX: u64 = 100_000;
 #[derive(Default)]
 pub struct Sweep {
     plan: Option<Plan>,
+    /// The outcome of each run by its index, or `None` until it arrives.
     outcomes: Outcomes,
     incomplete: u32,
 }
@@ -59,12 +64,15 @@ impl Sweep {
         };
         let mut suggestions: Vec<SuggestedParam> = specs.map(suggest).collect();
         suggestions.retain(|suggestion| !suggestion.values.is_empty());
-        let chart_axis = figure.entry().charts.first().map(|chart| chart.over);
-        let index = chart_axis
-            .and_then(|(id, _)| suggestions.iter().position(|suggestion| suggestion.id == id));
-        if let Some((index, (_, values))) = index.zip(chart_axis) {
-            suggestions[index].values = values.to_owned();
-            suggestions[..=index].rotate_right(1);
+        if let Some(chart) = figure.entry().charts.first() {
+            let (chart_param, chart_values) = chart.over;
+            if let Some(index) =
+                suggestions.iter().position(|suggestion| suggestion.id == chart_param)
+            {
+                suggestions[index].values = chart_values.to_owned();
+                // Move it to the front, and keep the order of the others.
+                suggestions[..=index].rotate_right(1);
+            }
         }
         Ok(to_js(&suggestions))
     }
@@ -79,8 +87,8 @@ impl Sweep {
     #[wasm_bindgen(unchecked_return_type = "wire.Planned")]
     pub fn plan(&mut self, link: &str, seeds: &str, vary: Vec<String>) -> Result<JsValue, JsError> {
         let (figure, _) = lab::open::link(link)?;
-        let count: Option<u64> = seeds.trim().parse().ok().filter(|count| *count > 0);
-        let Some(count) = count.filter(|count| *count <= params::LARGEST) else {
+        let count: Option<u64> = seeds.trim().parse().ok();
+        let Some(count) = count.filter(|count| (1..=params::LARGEST).contains(count)) else {
             return Err(JsError::new(&format!(
                 "seeds: {seeds:?} is not a number of seeds, like 40"
             )));
@@ -117,24 +125,27 @@ impl Sweep {
     /// # Errors
     /// Fails if there is no plan, or if the outcomes do not fit the plan.
     pub fn take(&mut self, mut runs: &[f64]) -> Result<(), JsError> {
-        while let [index, complete, rest @ ..] = runs {
+        while let [index, complete_flag, rest @ ..] = runs {
             let plan = self.plan.as_ref().ok_or_else(plan_mismatch)?;
             let index = *index as usize;
             if index >= plan.run_count() {
                 return Err(plan_mismatch());
             }
             let (setting, _) = plan.setting_and_seed(index);
-            let (values, verdicts) = (setting.metrics.len(), setting.verdicts.len());
-            let (values, rest) = rest.split_at_checked(values).ok_or_else(plan_mismatch)?;
-            let (verdicts, rest) = rest.split_at_checked(verdicts).ok_or_else(plan_mismatch)?;
-            self.incomplete += u32::from(*complete == 0.0);
+            // A record has no length field. Its setting determines the size of both lists.
+            let (values, rest) =
+                rest.split_at_checked(setting.metrics.len()).ok_or_else(plan_mismatch)?;
+            let (verdicts, rest) =
+                rest.split_at_checked(setting.verdicts.len()).ok_or_else(plan_mismatch)?;
+            let complete = *complete_flag != 0.0;
+            self.incomplete += u32::from(!complete);
             self.outcomes[index] = Some(Outcome {
                 values: values.iter().map(|value| Amount::new(*value)).collect(),
                 verdicts: verdicts
                     .iter()
                     .filter_map(|code| sweep::status_from_code(*code as i64))
                     .collect(),
-                complete: *complete != 0.0,
+                complete,
             });
             runs = rest;
         }
@@ -223,5 +234,5 @@ impl Sweep {
 }
 
 fn plan_mismatch() -> JsError {
-    JsError::new("these runs are of no sweep that was planned here")
+    JsError::new("the sweep has no plan, or these runs do not match its plan")
 }
