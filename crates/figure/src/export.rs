@@ -7,7 +7,7 @@ use crate::Fact;
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
-use sim::LossReason;
+pub use sim::LossReason;
 
 /// An event in the trace of a run.
 #[derive(Clone, Debug, PartialEq, Eq)]

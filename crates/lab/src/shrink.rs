@@ -13,11 +13,11 @@
 //! "Simplifying and isolating failure-inducing input", sec. 3).
 
 use crate::open::{self, UnknownDiagram};
+use figure::export::LossReason;
 use figure::{Clock, TraceKind, Verdict, VerdictStatus};
 use figure::{Figure, image};
 use machine::Time;
 use params::{Kind, Link, Spec, Warning};
-use sim::LossReason;
 use std::collections::BTreeMap;
 
 /// The number of seeds that are tried after a fault type is disabled.

@@ -313,7 +313,7 @@ mod tests {
     fn a_description_omits_the_header_and_keeps_the_loss_reason() {
         let message = TraceMessage { id: 7, from: "A".into(), to: "B".into() };
         let lost = TraceEvent::of_message(Time::ZERO, TraceKind::Lost, message, "ping".into())
-            .with_loss_reason(sim::LossReason::Cut, "link cut");
+            .with_loss_reason(figure::export::LossReason::Cut, "link cut");
         assert_eq!(lost.text, "lost A->B #7 ping (link cut)");
         assert_eq!(describe(&lost), "lost from A to B: ping (link cut)");
         let note = TraceEvent::new(Time::ZERO, TraceKind::Server, None, "A recovers".into());

@@ -1,10 +1,10 @@
 //! A minimal counterexample is smaller than the original run and violates the same verdict.
 
 use figure::VerdictStatus;
+use figure::export::LossReason;
 use lab::open;
 use lab::shrink::{Error, Shrinker};
 use params::Link;
-use sim::LossReason;
 
 const PROOF: &str = "cap?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20ms&len=2s\
                      &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6";
