@@ -31,10 +31,13 @@ const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
 
 /// The words after which a sentence's first word "A" is the article and not the node. A test
 /// compares this list with the diagrams' texts.
-const AFTER_ARTICLE: &str = "badge,better,Byzantine,call,chain,client,coin,committed entry,consistent,crash,decision,\
-    deleted value,design,finite,guarantee,leader,lease,lifetime,live,majority,mode,network,new,newer,partition,\
-    paused replica,possible,process,quorum,read,recent,replica,request,response,round trip,\
-    router,run,server,short,store,stored write,strong,superseded,token,tombstone,vote,weak,write";
+const AFTER_ARTICLE: &str = "\
+    badge,better,Byzantine,call,chain,client,coin,committed entry,consistent,crash,decision,\
+    deep,deleted value,design,deterministic,finite,guarantee,higher,leader,lease,lifetime,\
+    linearizable,live,majority,mode,network,new,newer,partition,partitioned replica,\
+    paused replica,possible,problem,process,quorum,read,recent,register,replica,request,\
+    response,round trip,router,run,server,shared limit,short,store,stored write,strong,\
+    superseded,token,tombstone,vote,weak,write";
 
 /// The names, as pairs of an id and its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
