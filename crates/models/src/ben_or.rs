@@ -8,7 +8,7 @@
 use crate::{consensus, input_vectors};
 use explore::{Disposition, Process, Property, System, View};
 use machine::NodeId;
-use protocols::consensus::ben_or::{BenOr, Coin, Msg, Phase, State, stage};
+use protocols::consensus::ben_or::{BenOr, Coin, Msg, Phase, State, round_and_phase};
 
 /// The model checker's view of Ben-Or's protocol: its reductions, properties and event labels.
 #[derive(Clone, Debug)]
@@ -40,7 +40,7 @@ impl View<BenOr> for BenOrView {
         if Some(me) == self.machine.dealer() {
             return if msg.round < state.round { Disposition::Never } else { Disposition::Now };
         }
-        match stage(msg).cmp(&(state.round, state.phase)) {
+        match round_and_phase(msg).cmp(&(state.round, state.phase)) {
             _ if state.phase == Phase::Stop => Disposition::Never,
             std::cmp::Ordering::Less => Disposition::Never,
             std::cmp::Ordering::Equal => Disposition::Now,
@@ -87,7 +87,7 @@ impl View<BenOr> for BenOrView {
     /// coin's. A round never swaps 0 and 1, so after two such rounds another reaches no new state.
     fn message_slot(&self, msg: &Msg) -> Option<(u32, u32)> {
         let unbounded = matches!(self.machine.coin, Coin::Own | Coin::Pid | Coin::Local);
-        let (round, phase) = stage(msg);
+        let (round, phase) = round_and_phase(msg);
         unbounded.then_some((round, phase as u32))
     }
 

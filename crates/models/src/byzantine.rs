@@ -29,7 +29,7 @@ pub fn pbft(params: &BftParams) -> Model {
     let quorum = quorum(params.processes, params.votes);
     let machine =
         Pbft { quorum, tolerated: 1, ..Pbft::new(inputs(params.processes), VIEW_TIMEOUT) };
-    let rules = BoundedRules { machine, last: params.views as u32 - 1 };
+    let rules = BoundedRules { machine, last_view: params.views as u32 - 1 };
     model(rules, [params.processes, params.byzantine], params.symmetry, BFT_SCOPE)
 }
 
@@ -37,7 +37,7 @@ pub fn pbft(params: &BftParams) -> Model {
 pub fn hotstuff(params: &BftParams) -> Model {
     let quorum = quorum(params.processes, params.votes);
     let machine = HotStuff { quorum, ..HotStuff::new(inputs(params.processes), VIEW_TIMEOUT) };
-    let rules = BoundedRules { machine, last: params.views as u32 - 1 };
+    let rules = BoundedRules { machine, last_view: params.views as u32 - 1 };
     model(rules, [params.processes, params.byzantine], params.symmetry, BFT_SCOPE)
 }
 

@@ -23,8 +23,7 @@ pub struct BoundedRules<M> {
     /// The protocol that honest processes run.
     pub machine: M,
     /// The last view to search: 0 or 1.
-    // RENAME last last_view
-    pub last: u32,
+    pub last_view: u32,
 }
 
 const VALUES: [Bit; 2] = [0, 1];
@@ -96,7 +95,7 @@ impl PoolRules for BoundedRules<Pbft> {
 
     /// Counts the leaders, one per view. The other processes are interchangeable.
     fn roles(&self) -> usize {
-        self.last as usize + 1
+        self.last_view as usize + 1
     }
 
     fn is_evidence(&self, _: NodeId, msg: &Self::Msg) -> bool {
@@ -114,10 +113,10 @@ impl PoolRules for BoundedRules<Pbft> {
         for value in VALUES {
             messages.extend([PrePrepare(value), Decided(value)]);
             messages.extend(
-                (0..=self.last).flat_map(|view| [Prepare(view, value), Commit(view, value)]),
+                (0..=self.last_view).flat_map(|view| [Prepare(view, value), Commit(view, value)]),
             );
         }
-        if self.last > 0 {
+        if self.last_view > 0 {
             messages.extend(
                 self.prepared_certificates(byzantine, signed)
                     .into_iter()
@@ -125,7 +124,7 @@ impl PoolRules for BoundedRules<Pbft> {
             );
         }
         // A new-view message needs the signature of the view's leader.
-        if self.last > 0 && byzantine.contains(NodeId(1)) {
+        if self.last_view > 0 && byzantine.contains(NodeId(1)) {
             for proof in self.view_change_sets(byzantine, signed) {
                 messages.extend(VALUES.map(|value| NewView(1, value, proof.clone())));
             }
@@ -143,7 +142,7 @@ impl PoolRules for BoundedRules<Pbft> {
     }
 
     fn may_time_out(&self, state: &Self::State) -> bool {
-        state.view() < self.last
+        state.view() < self.last_view
     }
 
     fn prune(&self, state: &mut Self::State) {
@@ -187,7 +186,7 @@ impl BoundedRules<HotStuff> {
     /// Iterates over every combination of view, phase and value that a process can vote for.
     fn ballots(&self) -> impl Iterator<Item = Certificate> {
         let phases = [Phase::Prepare, Phase::PreCommit, Phase::Commit];
-        let rounds = (0..=self.last).flat_map(move |view| phases.map(|phase| (view, phase)));
+        let rounds = (0..=self.last_view).flat_map(move |view| phases.map(|phase| (view, phase)));
         rounds.flat_map(|(view, phase)| VALUES.map(|value| Certificate { view, phase, value }))
     }
 }
@@ -203,7 +202,7 @@ impl PoolRules for BoundedRules<HotStuff> {
 
     /// Counts the leaders, one per view. The other processes are interchangeable.
     fn roles(&self) -> usize {
-        self.last as usize + 1
+        self.last_view as usize + 1
     }
 
     /// Treats a forwarded certificate as redundant. Either the leader of its view has already sent
@@ -235,9 +234,10 @@ impl PoolRules for BoundedRules<HotStuff> {
         let mut messages: Vec<_> = self.ballots().map(vote).collect();
         for justify in [None].into_iter().chain(available.map(Some)) {
             messages.extend(justify.map(Certified));
-            messages.extend((1..=self.last).map(|view| NewView(view, justify)));
+            messages.extend((1..=self.last_view).map(|view| NewView(view, justify)));
             // A proposal needs the signature of the view's leader.
-            for view in (0..=self.last).filter(|view| byzantine.contains(NodeId(*view as u8))) {
+            for view in (0..=self.last_view).filter(|view| byzantine.contains(NodeId(*view as u8)))
+            {
                 messages.extend(VALUES.map(|value| Propose(view, value, justify)));
             }
         }
@@ -254,11 +254,11 @@ impl PoolRules for BoundedRules<HotStuff> {
     }
 
     fn may_time_out(&self, state: &Self::State) -> bool {
-        state.view() < self.last
+        state.view() < self.last_view
     }
 
     fn prune(&self, state: &mut Self::State) {
-        self.machine.prune(state, self.last);
+        self.machine.prune(state, self.last_view);
     }
 
     fn rename(state: &mut Self::State, names: &[NodeId]) {

@@ -286,10 +286,10 @@ macro_rules! params {
 
         impl $crate::Parameters for $name {
             const SPECS: &'static [$crate::Spec] = $name::SPECS;
-            const PLACES: &'static [usize] = {
-                const PLACES: [usize; $crate::visible_count($name::LINES)] =
+            const POSITIONS: &'static [usize] = {
+                const POSITIONS: [usize; $crate::visible_count($name::LINES)] =
                     $crate::visible_positions($name::LINES);
-                &PLACES
+                &POSITIONS
             };
 
             #[allow(unused_assignments, reason = "nothing comes after the last line")]
@@ -365,7 +365,7 @@ pub trait Parameters: Clone + Default + PartialEq {
     const SPECS: &'static [crate::Spec];
     /// The position of each parameter among all declared parameters, including hidden ones.
     #[doc(hidden)]
-    const PLACES: &'static [usize];
+    const POSITIONS: &'static [usize];
     /// The text parameters. See [`WithTexts`](crate::WithTexts).
     const TEXTS: &'static [crate::TextSpec] = &[];
 
@@ -380,14 +380,14 @@ pub trait Parameters: Clone + Default + PartialEq {
     /// different range.
     #[doc(hidden)]
     fn set_unclamped(&mut self, index: usize, value: u64) {
-        if let Some(&position) = Self::PLACES.get(index) {
+        if let Some(&position) = Self::POSITIONS.get(index) {
             self.write(position, value);
         }
     }
 
     /// Returns the value of the parameter at `index`, or 0 if `index` is out of range.
     fn get(&self, index: usize) -> u64 {
-        Self::PLACES.get(index).map_or(0, |&position| self.read(position))
+        Self::POSITIONS.get(index).map_or(0, |&position| self.read(position))
     }
 
     /// Sets the parameter at `index` to the allowed value nearest to `value`.

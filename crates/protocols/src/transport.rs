@@ -45,13 +45,11 @@ pub struct TransportConfig {
     pub streams: u32,
     /// The size of a frame in bytes, including its header, at least 1. The last frame may be
     /// shorter.
-    // RENAME frame frame_size
-    pub frame: u32,
+    pub frame_size: u32,
     /// The total amount of data, in full packets.
     pub packets: u32,
     /// The data bytes in a full packet: TCP's SMSS, or the payload capacity of a datagram.
-    // RENAME bytes packet_size
-    pub bytes: u32,
+    pub packet_size: u32,
     /// True if header blocks refer to a dynamic table (QPACK, RFC 9204). This affects only QUIC.
     /// Each stream has one header block, at the start of its first frame, which refers to the
     /// entries that all earlier streams' header blocks inserted. Trailers (RFC 9110, sec. 6.5) are
@@ -115,13 +113,13 @@ impl TransportConfig {
     /// Returns the total number of bytes.
     #[must_use]
     pub fn all_bytes(&self) -> u32 {
-        self.packets * self.bytes
+        self.packets * self.packet_size
     }
 
     /// Returns the total number of frames.
     #[must_use]
     pub fn all_frames(&self) -> u32 {
-        self.all_bytes().div_ceil(self.frame)
+        self.all_bytes().div_ceil(self.frame_size)
     }
 
     /// Returns the stream of a frame. Frames are assigned to streams round-robin.
@@ -133,26 +131,26 @@ impl TransportConfig {
     /// Returns the byte range of a frame.
     #[must_use]
     pub fn frame(&self, frame: u32) -> Range<u32> {
-        let start = frame * self.frame;
-        start..(start + self.frame).min(self.all_bytes())
+        let start = frame * self.frame_size;
+        start..(start + self.frame_size).min(self.all_bytes())
     }
 
     /// Returns the byte range of a full packet.
     #[must_use]
     pub fn packet(&self, packet: u32) -> Range<u32> {
-        packet * self.bytes..(packet + 1) * self.bytes
+        packet * self.packet_size..(packet + 1) * self.packet_size
     }
 
     /// Returns the frames that overlap a byte range.
     #[must_use]
     pub fn frames(&self, bytes: &Range<u32>) -> Range<u32> {
-        bytes.start / self.frame..bytes.end.div_ceil(self.frame)
+        bytes.start / self.frame_size..bytes.end.div_ceil(self.frame_size)
     }
 
     /// Returns the packets that overlap a byte range, assuming that all earlier packets are full.
     #[must_use]
     pub fn packets(&self, bytes: &Range<u32>) -> Range<u32> {
-        bytes.start / self.bytes..bytes.end.div_ceil(self.bytes)
+        bytes.start / self.packet_size..bytes.end.div_ceil(self.packet_size)
     }
 
     /// Maps an offset within a sequence to its frame and its byte position in the workload.
@@ -161,9 +159,9 @@ impl TransportConfig {
     /// Frames are dealt to the `sequences` in turn, and `sequence` is the index of one of them.
     #[must_use]
     pub fn locate(&self, (sequence, sequences): (u32, u32), offset: u32) -> (u32, u32) {
-        let earlier_turns = offset / self.frame;
+        let earlier_turns = offset / self.frame_size;
         let frame = earlier_turns * sequences + sequence;
-        (frame, frame * self.frame + offset % self.frame)
+        (frame, frame * self.frame_size + offset % self.frame_size)
     }
 
     /// Returns an ideal sender's packets for one time slot: the new packet, and the packet to

@@ -37,11 +37,14 @@ fn inputs(n: usize) -> Vec<u8> {
 }
 
 fn pbft(n: usize) -> BoundedRules<Pbft> {
-    BoundedRules { machine: Pbft { tolerated: 1, ..Pbft::new(inputs(n), Time::s(1)) }, last: 1 }
+    BoundedRules {
+        machine: Pbft { tolerated: 1, ..Pbft::new(inputs(n), Time::s(1)) },
+        last_view: 1,
+    }
 }
 
 fn hotstuff(n: usize) -> BoundedRules<HotStuff> {
-    BoundedRules { machine: HotStuff::new(inputs(n), Time::s(1)), last: 1 }
+    BoundedRules { machine: HotStuff::new(inputs(n), Time::s(1)), last_view: 1 }
 }
 
 fn bracha(n: usize) -> BrachaRules {
@@ -311,12 +314,12 @@ fn three_processes_cannot_tolerate_one_byzantine_node() {
 #[test]
 fn quorums_of_2f_break_agreement() {
     assert_disagreement(
-        &BoundedRules { machine: Pbft { quorum: 2, ..pbft(4).machine }, last: 0 },
+        &BoundedRules { machine: Pbft { quorum: 2, ..pbft(4).machine }, last_view: 0 },
         4,
         "pbft votes=small views=1",
     );
     assert_disagreement(
-        &BoundedRules { machine: HotStuff { quorum: 2, ..hotstuff(4).machine }, last: 0 },
+        &BoundedRules { machine: HotStuff { quorum: 2, ..hotstuff(4).machine }, last_view: 0 },
         4,
         "hotstuff votes=small views=1",
     );

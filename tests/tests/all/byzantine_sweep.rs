@@ -287,7 +287,10 @@ fn a_reliable_broadcast_reaches_all_or_nobody() {
 
 #[test]
 fn a_common_coin_with_binding_is_safe_and_live() {
-    let bound = |inputs, rng: &mut Rng| CommonCoin { bound: true, ..common_coin(inputs, rng) };
+    let bound = |inputs, rng: &mut Rng| CommonCoin {
+        confirms_candidates: true,
+        ..common_coin(inputs, rng)
+    };
     assert_safe_live_and_valid(|seed| with_max_faulty(size(seed, 500)), bound);
     assert!(can_disagree(4, 2, bound), "f + 1 Byzantine nodes");
 }

@@ -108,7 +108,7 @@ fn assert_geometric_rounds<M: Consensus>(setup: impl Fn(u64) -> Setup<M>) {
 }
 
 /// Four processes, of which one is Byzantine. The adversary learns the coin when that process does.
-fn attacked(bound: bool, coins: u64) -> Setup<ByzantineSystem<CommonCoin>> {
+fn attacked(confirms_candidates: bool, coins: u64) -> Setup<ByzantineSystem<CommonCoin>> {
     fn adversary(
         world: &World<ByzantineSystem<CommonCoin>>,
         setup: &Setup<ByzantineSystem<CommonCoin>>,
@@ -119,7 +119,7 @@ fn attacked(bound: bool, coins: u64) -> Setup<ByzantineSystem<CommonCoin>> {
         let withheld = setup.machine.machine.withheld_messages(&states, &in_flight).into_iter();
         withheld.map(|index| Intervention::Delay { id: ids[index], by: STEP }).collect()
     }
-    let machine = CommonCoin { bound, ..CommonCoin::new(vec![1, 1, 1, 0], coins) };
+    let machine = CommonCoin { confirms_candidates, ..CommonCoin::new(vec![1, 1, 1, 0], coins) };
     let system = ByzantineSystem {
         machine,
         byzantine: NodeSet::first(1),

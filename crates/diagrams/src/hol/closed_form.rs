@@ -54,9 +54,9 @@ impl Prediction {
                 Self { frames, done: Some(done), goodput: None }
             }
             Pacing::Window { control, .. } => {
-                let link_rate = f64::from(workload.bytes) / params.packet_time.as_s_f64();
+                let link_rate = f64::from(workload.packet_size) / params.packet_time.as_s_f64();
                 let goodput = (loss > 0.0 && control == CongestionControl::NewReno)
-                    .then(|| mathis(workload.bytes, params.rtt, loss))
+                    .then(|| mathis(workload.packet_size, params.rtt, loss))
                     .filter(|goodput| *goodput < link_rate);
                 Self { goodput, ..Self::default() }
             }

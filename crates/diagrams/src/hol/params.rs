@@ -98,9 +98,9 @@ impl Params {
         let packet_time = self.packet_time;
         TransportConfig {
             streams: self.streams as u32,
-            frame: self.frame as u32,
+            frame_size: self.frame as u32,
             packets: self.packets as u32,
-            bytes: BYTES,
+            packet_size: BYTES,
             qpack: self.qpack,
             pace: match self.mode {
                 Mode::Ideal => Pacing::Ideal {

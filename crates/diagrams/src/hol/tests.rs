@@ -22,9 +22,9 @@ fn ideal(streams: u32, frames: u32, retransmit_slots: u32) -> TransportConfig {
     let pace = Pacing::Ideal { slot_duration: PACKET_TIME, retransmit_slots };
     TransportConfig {
         streams,
-        frame: BYTES / frames,
+        frame_size: BYTES / frames,
         packets: 400,
-        bytes: BYTES,
+        packet_size: BYTES,
         qpack: false,
         pace,
     }
@@ -86,14 +86,14 @@ fn expected_delay_of_a_long_run_matches_the_closed_forms() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
-    for (streams, frame, later, percent) in [
+    for (streams, frame_size, later, percent) in [
         (4, BYTES, 12, 2),
         (6, BYTES / 2, 9, 5),
         (3, BYTES, 10, 10),
         (3, 1_000, 9, 5),
         (4, 5_000, 12, 2),
     ] {
-        let (workload, runs) = (TransportConfig { frame, ..ideal(streams, 1, later) }, 300);
+        let (workload, runs) = (TransportConfig { frame_size, ..ideal(streams, 1, later) }, 300);
         let losses = LossModel::independent(Ratio::percent(percent));
         let lanes = (0..runs)
             .map(|seed| run(&workload, &link_config(&workload, losses, seed), &BTreeSet::new()));
@@ -166,7 +166,7 @@ fn late_streams(workload: &TransportConfig, lane: &Lane) -> BTreeSet<u32> {
 /// RFC 9293, sec. 3.7: segments are cut from the byte stream, wherever frames begin and end in it.
 #[test]
 fn a_lost_segment_can_touch_two_frames_and_a_lost_frame_two_segments() {
-    let workload = TransportConfig { packets: 60, frame: 1_600, ..ideal(4, 1, 12) };
+    let workload = TransportConfig { packets: 60, frame_size: 1_600, ..ideal(4, 1, 12) };
     let none = LossModel::independent(Ratio::ZERO);
     // Packet 22 has bytes 26400 to 27600, packet 20 bytes 24000 to 25200; frame 17 begins at 27200.
     for (lost, touched, late) in
@@ -187,7 +187,7 @@ fn a_lost_segment_can_touch_two_frames_and_a_lost_frame_two_segments() {
 fn a_quic_sender_uses_its_credit_to_the_last_byte() {
     let pace =
         Pacing::Window { control: CongestionControl::NewReno, buffer: 100, stream_buffer: 2 };
-    let workload = TransportConfig { pace, frame: 1_000, ..ideal(4, 1, 1) };
+    let workload = TransportConfig { pace, frame_size: 1_000, ..ideal(4, 1, 1) };
     let [_, quic] = run(
         &workload,
         &link_config(&workload, LossModel::independent(Ratio::ZERO), 1),
@@ -330,7 +330,7 @@ fn waits_for_its_own_stream_only(workload: &TransportConfig, lane: &Lane) {
 fn within_the_buffers(workload: &TransportConfig, [tcp, quic]: &[Lane; 2]) {
     let (all, each) = workload.buffers();
     let room =
-        |read: u32, packets: u32| read.saturating_add(packets.saturating_mul(workload.bytes));
+        |read: u32, packets: u32| read.saturating_add(packets.saturating_mul(workload.packet_size));
     let sent = |lane: &Lane, at: Time, stream: Option<u32>| {
         let sent = lane.transmissions.iter().filter(|record| record.sent <= at);
         let bytes: RangeSet = sent.flat_map(|record| record.data.iter()).collect();
@@ -391,7 +391,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(64))]
     #[test]
     fn every_byte_is_delivered_once_and_in_order_whatever_the_link_does(
-        (streams, frame, window, qpack) in (1u32..=6, 300u32..4_000, any::<bool>(), any::<bool>()),
+        (streams, frame_size, window, qpack) in (1u32..=6, 300u32..4_000, any::<bool>(), any::<bool>()),
         (cubic, buffer, stream_buffer) in (any::<bool>(), 4u32..40, 1u32..20),
         (retransmit_slots, loss, burst) in (1u32..30, 0u32..35, 1u32..8),
         (reordering, by) in (0u32..30, 0u64..60),
@@ -403,7 +403,7 @@ proptest! {
             true => Pacing::Window { control, buffer, stream_buffer },
             false => Pacing::Ideal { slot_duration: PACKET_TIME, retransmit_slots },
         };
-        let workload = TransportConfig { packets: 80, frame, qpack, pace, ..ideal(streams, 1, retransmit_slots) };
+        let workload = TransportConfig { packets: 80, frame_size, qpack, pace, ..ideal(streams, 1, retransmit_slots) };
         let losses = LossModel::bursts(Ratio::percent(loss), burst);
         let reordering = (Ratio::percent(reordering), Time::ms(by));
         let link = LinkConfig { queue, reordering, ..link_config(&workload, losses, seed) };

@@ -130,7 +130,7 @@ impl ObservableConsensus for Protocol {
                 // `msg.step` counts from 0 across all rounds, and each round has three steps.
                 let (round, step) = (msg.step / 3 + 1, msg.step % 3 + 1);
                 let payload = describe_broadcast(&msg.payload);
-                format!("for {}'s broadcast in step {step} of round {round}: {payload}", msg.of)
+                format!("for {}'s broadcast in step {step} of round {round}: {payload}", msg.origin)
             }
             Msg::Flood(msg) => format!("smallest known value: {msg}"),
             Msg::Chain(Chain { length, value: payload, .. }) => {

@@ -134,7 +134,11 @@ fn protocol(params: &Params) -> Protocol {
         }
         Subject::Coin => Protocol::Coin(with_byzantine(
             params,
-            CommonCoin { quorum, bound: params.bound, ..CommonCoin::new(inputs, coins) },
+            CommonCoin {
+                quorum,
+                confirms_candidates: params.bound,
+                ..CommonCoin::new(inputs, coins)
+            },
         )),
         Subject::Rabin => Protocol::Rabin(with_byzantine(params, Rabin { inputs, coins })),
         Subject::Local => {

@@ -14,7 +14,7 @@
 //!
 //! In the 2014 version, the coin can be read while a slow process can still be steered to either
 //! value. One Byzantine node that also controls message order can then prevent every decision
-//! ([`CommonCoin::withheld_messages`]; E. MacBrough, "Cobalt", 2018). With [`CommonCoin::bound`],
+//! ([`CommonCoin::withheld_messages`]; E. MacBrough, "Cobalt", 2018). With [`CommonCoin::confirms_candidates`],
 //! processes first confirm the candidates that they received, as MacBrough proposes. The only value
 //! that can be a sole candidate is then fixed before the coin is revealed, as in Cachin, Kursawe
 //! and Shoup (PODC 2000).
@@ -43,8 +43,7 @@ pub struct CommonCoin {
     /// The coin values of 64 rounds, one bit each. The sequence then repeats.
     pub coins: u64,
     /// True if processes confirm their candidates before they release their shares of the coin.
-    // RENAME bound confirms_candidates
-    pub bound: bool,
+    pub confirms_candidates: bool,
 }
 
 /// A message of a round.
@@ -95,7 +94,13 @@ impl CommonCoin {
     #[must_use]
     pub fn new(inputs: Vec<Bit>, coins: u64) -> Self {
         let quorum = quorum(inputs.len());
-        Self { tolerated: max_faulty(inputs.len()), inputs, quorum, coins, bound: false }
+        Self {
+            tolerated: max_faulty(inputs.len()),
+            inputs,
+            quorum,
+            coins,
+            confirms_candidates: false,
+        }
     }
 
     /// Returns the value of a round's coin.
@@ -226,7 +231,7 @@ impl CommonCoin {
             let sole = sole_value(announced);
             self.broadcast_in_round(
                 state,
-                if self.bound { Payload::Confirm(sole) } else { Payload::Share },
+                if self.confirms_candidates { Payload::Confirm(sole) } else { Payload::Share },
                 out,
             );
         }
@@ -236,7 +241,7 @@ impl CommonCoin {
     /// Releases the process's share of the coin once n - f processes have confirmed candidates.
     /// Returns true if it did.
     fn confirm(&self, state: &mut State, candidates: [bool; 2], out: &mut Effects<Self>) -> bool {
-        debug_assert!(self.bound && state.announced.is_some());
+        debug_assert!(self.confirms_candidates && state.announced.is_some());
         // A confirmation counts only if this process knows all its values to be candidates.
         let confirmers = |value, is_valid: bool| {
             if is_valid {

@@ -68,8 +68,7 @@ pub struct Message {
     /// The step number, starting at 0, with three steps per round.
     pub step: u32,
     /// The process that started the broadcast.
-    // RENAME of origin
-    pub of: NodeId,
+    pub origin: NodeId,
     /// The reliable broadcast message.
     pub payload: reliable::Message,
 }
@@ -230,7 +229,7 @@ impl LocalCoin {
         for effect in effects.drain() {
             match effect {
                 Effect::Send { to, msg: payload } => {
-                    out.send(to, Message { step, of: origin, payload });
+                    out.send(to, Message { step, origin, payload });
                 }
                 Effect::Note(Note::Decided(value)) => {
                     state.unvalidated.push(((step, value), origin));
@@ -273,7 +272,7 @@ impl LocalCoin {
     pub fn withheld_messages(&self, sent: &[(NodeId, Message)]) -> Vec<usize> {
         // Delaying the `ready` messages of a broadcast keeps the receiver from delivering it.
         let as_ready = |(index, (to, msg)): (usize, &(NodeId, Message))| match msg.payload {
-            reliable::Message::Ready(value) => Some((index, *to, msg.of, (msg.step, value))),
+            reliable::Message::Ready(value) => Some((index, *to, msg.origin, (msg.step, value))),
             _ => None,
         };
         let ready: Vec<_> = sent.iter().enumerate().filter_map(as_ready).collect();
@@ -347,7 +346,7 @@ impl Machine for LocalCoin {
 
     fn step(&self, _: NodeId, state: &mut State, event: Event<Self>, out: &mut Effects<Self>) {
         match event {
-            Event::Message { from, msg: Message { step, of: origin, payload } } => {
+            Event::Message { from, msg: Message { step, origin, payload } } => {
                 let me = state.me;
                 let action = |inner: &mut reliable::State, out: &mut _| {
                     self.broadcast.step(me, inner, Event::Message { from, msg: payload }, out);
@@ -408,7 +407,7 @@ impl Display for Message {
         write!(
             f,
             "{}: {part}{}",
-            self.of,
+            self.origin,
             bit_symbol(Some(value).filter(|value| *value != UNMARKED))
         )
     }

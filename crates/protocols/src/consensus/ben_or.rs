@@ -162,8 +162,7 @@ impl BenOr {
 /// Returns the round and phase to which a message belongs. A process that has passed this phase
 /// ignores the message.
 #[must_use]
-// RENAME stage round_and_phase
-pub fn stage(msg: &Msg) -> (u32, Phase) {
+pub fn round_and_phase(msg: &Msg) -> (u32, Phase) {
     let phase = match msg.payload {
         Payload::Report(_) => Phase::Report,
         Payload::Proposal(_) => Phase::Propose,
@@ -225,12 +224,12 @@ impl BenOr {
     /// earlier phase.
     fn receive(&self, me: NodeId, state: &mut State, msg: Msg, out: &mut Effects<Self>) {
         let current = (state.round, state.phase);
-        if stage(&msg) > current && state.phase != Phase::Stop {
+        if round_and_phase(&msg) > current && state.phase != Phase::Stop {
             let index = state.buffered.partition_point(|early| *early <= msg);
             state.buffered.insert(index, msg);
             debug_assert!(state.buffered.is_sorted());
         }
-        if stage(&msg) != current {
+        if round_and_phase(&msg) != current {
             return;
         }
         match msg.payload {
@@ -338,10 +337,11 @@ impl BenOr {
     /// Handles the buffered messages of the current phase, and drops those of earlier phases.
     fn replay_buffered(&self, me: NodeId, state: &mut State, out: &mut Effects<Self>) {
         let current = (state.round, state.phase);
-        state.buffered.retain(|msg| stage(msg) >= current);
+        state.buffered.retain(|msg| round_and_phase(msg) >= current);
         // A message may end the phase. The next phase then replays the remaining messages itself.
         while current == (state.round, state.phase)
-            && let Some(index) = state.buffered.iter().position(|msg| stage(msg) == current)
+            && let Some(index) =
+                state.buffered.iter().position(|msg| round_and_phase(msg) == current)
         {
             let msg = state.buffered.remove(index);
             self.receive(me, state, msg, out);

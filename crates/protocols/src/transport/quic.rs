@@ -128,12 +128,12 @@ impl Machine for Quic {
         if me != SENDER {
             return State::Receiver(ReceiveBuffer::new(self.config().streams), RangeSet::default());
         }
-        let window = CongestionWindow::quic(self.config().control(), self.config().bytes);
+        let window = CongestionWindow::quic(self.config().control(), self.config().packet_size);
         let mut sender = Sender {
             recovery: Recovery::new(
                 window,
                 RttEstimator::first(self.handshake_rtt()),
-                self.config().bytes,
+                self.config().packet_size,
             ),
             acked: RangeSet::default(),
             retransmit_queue: VecDeque::new(),
@@ -252,7 +252,7 @@ impl Quic {
     /// the packet contains a retransmission.
     fn next_packet(&self, sender: &mut Sender) -> Option<(RangeSet, bool)> {
         let (mut data, mut room, mut is_retransmission) =
-            (RangeSet::default(), self.config().bytes, false);
+            (RangeSet::default(), self.config().packet_size, false);
         while room > 0 {
             let lost = sender.next_lost(room);
             is_retransmission |= lost.is_some();

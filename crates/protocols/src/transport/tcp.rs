@@ -111,7 +111,7 @@ impl Machine for Tcp {
         }
         let mut sender = Sender {
             scoreboard: Scoreboard::default(),
-            window: CongestionWindow::tcp(self.config().control(), self.config().bytes),
+            window: CongestionWindow::tcp(self.config().control(), self.config().packet_size),
             window_end: self.receive_window(),
             rtt: RttEstimator::first(self.handshake_rtt()),
             clock: 0,
@@ -179,7 +179,7 @@ impl Tcp {
     /// Builds the acknowledgement for the bytes that have arrived. `latest` is the most recent
     /// segment, whose SACK block comes first.
     fn build_ack(&self, arrived: &RangeSet, latest: u32) -> Msg {
-        let segment_size = self.config().bytes;
+        let segment_size = self.config().packet_size;
         let next = arrived.first_missing() / segment_size;
         let spans = arrived.as_slice().iter();
         let spans = spans.map(|&(start, end)| (start / segment_size, end / segment_size));
@@ -270,9 +270,9 @@ impl Tcp {
             sender.rtt.reset_backoff();
         }
         if !matches!(sender.scoreboard.phase, Phase::Fast { .. }) {
-            let acked = u64::from(cumulative - previous) * u64::from(self.config().bytes);
+            let acked = u64::from(cumulative - previous) * u64::from(self.config().packet_size);
             // One acknowledgement counts for at most one segment. RFC 5681, sec. 3.1.
-            let counted = acked.min(u64::from(self.config().bytes));
+            let counted = acked.min(u64::from(self.config().packet_size));
             sender.window.grow(counted, ticks(sender.clock), sender.rtt.smoothed());
         }
         sender.scoreboard.maybe_exit_recovery(cumulative);
@@ -283,7 +283,7 @@ impl Tcp {
     }
 
     fn flight_size(&self, sender: &Sender) -> u64 {
-        u64::from(sender.scoreboard.flight_size()) * u64::from(self.config().bytes)
+        u64::from(sender.scoreboard.flight_size()) * u64::from(self.config().packet_size)
     }
 
     /// Sends as many segments as the congestion window and the receive window allow.

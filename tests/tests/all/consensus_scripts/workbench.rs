@@ -17,7 +17,7 @@ const ROUND: Time = Time::s(1);
 /// Arguments: the inputs; every coin shows 1.
 impl Scriptable for CommonCoin {
     fn from_args(args: &[&str]) -> Option<Self> {
-        Some(Self { bound: true, ..Self::new(parse_bits(args.first()?)?, u64::MAX) })
+        Some(Self { confirms_candidates: true, ..Self::new(parse_bits(args.first()?)?, u64::MAX) })
     }
 
     fn timer(_: &str) -> Option<()> {

@@ -207,7 +207,8 @@ fn is_deciding_vote(picture: &Picture<'_>, flight: &InFlightMessage<Msg>) -> boo
     let (Msg::BenOr(msg), Some(state)) = (&flight.msg, ben_or_state(picture, flight.to)) else {
         return false;
     };
-    ben_or::stage(msg) == (state.round, state.phase) && msg.payload == Payload::Report(state.value)
+    ben_or::round_and_phase(msg) == (state.round, state.phase)
+        && msg.payload == Payload::Report(state.value)
 }
 
 /// Draws the adversary's barrier just in front of a label of this half width that waits halfway.

@@ -150,7 +150,7 @@ impl Plot<'_> {
     /// Splits a packet's box by frame, from the top down, and appends the parts.
     fn split_box(&self, record: &PacketRecord, bounds: Rect, parts: &mut Vec<BoxPart>) {
         let workload = &self.picture.workload;
-        let height_per_byte = bounds.h / workload.bytes as f32;
+        let height_per_byte = bounds.h / workload.packet_size as f32;
         let mut y = bounds.y;
         for bytes in record.data.iter() {
             for frame in workload.frames(&bytes) {

@@ -252,8 +252,8 @@ impl Panel<'_> {
         let Picture { workload, packet_time, .. } = self.picture;
         // The distance, in packets, between two packets of this stream. Small frames recur after
         // one turn of all streams, and a large frame fills consecutive packets.
-        let packets_per_cycle = if workload.frame <= BYTES {
-            (workload.streams * workload.frame / BYTES).max(1)
+        let packets_per_cycle = if workload.frame_size <= BYTES {
+            (workload.streams * workload.frame_size / BYTES).max(1)
         } else {
             1
         };

@@ -18,8 +18,8 @@ pub struct Credit {
 /// that its application has read from each stream.
 pub fn advertised_limits(config: &TransportConfig, read: &[u32]) -> (u32, Vec<u32>) {
     let (connection_packets, stream_packets) = config.buffers();
-    let connection_window = connection_packets.saturating_mul(config.bytes);
-    let stream_window = stream_packets.saturating_mul(config.bytes);
+    let connection_window = connection_packets.saturating_mul(config.packet_size);
+    let stream_window = stream_packets.saturating_mul(config.packet_size);
     let max_data = read.iter().sum::<u32>().saturating_add(connection_window);
     let max_stream_data = read.iter().map(|read| read.saturating_add(stream_window)).collect();
     (max_data, max_stream_data)
@@ -72,9 +72,16 @@ mod tests {
     use super::*;
     use crate::transport::{CongestionControl, Pacing};
 
-    fn config(frame: u32, buffer: u32, stream_buffer: u32) -> TransportConfig {
+    fn config(frame_size: u32, buffer: u32, stream_buffer: u32) -> TransportConfig {
         let pace = Pacing::Window { control: CongestionControl::NewReno, buffer, stream_buffer };
-        TransportConfig { streams: 2, frame, packets: 100, bytes: 1_200, qpack: false, pace }
+        TransportConfig {
+            streams: 2,
+            frame_size,
+            packets: 100,
+            packet_size: 1_200,
+            qpack: false,
+            pace,
+        }
     }
 
     #[test]
