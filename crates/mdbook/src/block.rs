@@ -1,4 +1,9 @@
 //! Parsing of a `bivalent` code block: its link, its options and its steps.
+//!
+//! The first line is a link that identifies a run, such as `cap?n=5`. Options follow, one
+//! `key = value` per line. An HTML list of captioned steps, called a story, may end the block.
+//! Alternatively, the first line is `story = "FILE.toml"`, and that file supplies the link and the
+//! steps. In HTML output, the block becomes a `<bivalent-figure>`, called "the element" below.
 
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
@@ -10,7 +15,7 @@ use params::Link;
 pub struct Block {
     /// The line number of the link, or of the option `story` if the block has no link.
     pub line: usize,
-    /// The link that identifies the run. It is empty until a block's story file has been read.
+    /// The link that identifies the run. With a story file, it is empty until that file is read.
     pub link: String,
     /// The options, in the author's order.
     pub options: Vec<BlockOption>,
@@ -61,6 +66,7 @@ impl Block {
             let line = first_line + index;
             let at_line = |message| BlockError::new(line, message);
             if text.starts_with('<') {
+                // The list of steps takes the rest of the block.
                 let html = body.lines().skip(index).collect::<Vec<_>>().join("\n");
                 block.steps = steps::parse(&html, line)?;
                 break;
@@ -71,7 +77,8 @@ impl Block {
             if is_first {
                 block.line = line;
             }
-            if is_first && text.split('=').next().map(str::trim) != Some("story") {
+            let names_story_file = text.split('=').next().map(str::trim) == Some("story");
+            if is_first && !names_story_file {
                 block.link = link_from_address(text).map_err(at_line)?;
             } else {
                 block.add_option(line, text).map_err(at_line)?;
@@ -106,8 +113,8 @@ impl Block {
         self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
     }
 
-    /// Returns the id of the view that the option or else the link selects. An option that names
-    /// an unknown view selects nothing.
+    /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
+    /// else the link's view.
     pub fn view(&self) -> Option<String> {
         let link = Link::parse(&self.link).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
@@ -117,8 +124,11 @@ impl Block {
 
     /// Returns the options that become attributes of the element.
     pub fn attributes(&self) -> impl Iterator<Item = &BlockOption> {
-        let is_off = |it: &BlockOption| SWITCHES.contains(&it.key) && it.value == "false";
-        self.options.iter().filter(move |it| !PREPROCESSOR_OPTIONS.contains(&it.key) && !is_off(it))
+        let is_off =
+            |option: &BlockOption| SWITCHES.contains(&option.key) && option.value == "false";
+        self.options
+            .iter()
+            .filter(move |option| !PREPROCESSOR_OPTIONS.contains(&option.key) && !is_off(option))
     }
 
     fn add_option(&mut self, line: usize, text: &str) -> Result<(), String> {
@@ -126,13 +136,17 @@ impl Block {
             Some((key, value)) => (key.trim(), Some(unquoted(value.trim())?)),
             None => (text, None),
         };
-        let keys =
+        let known_keys =
             [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXT_ATTRIBUTES]
                 .concat();
-        let Some(&key) = keys.iter().find(|known| **known == key) else {
-            return Err(format!("unknown option {key:?}; expected one of {}", keys.join(", ")));
+        let Some(&key) = known_keys.iter().find(|known| **known == key) else {
+            return Err(format!(
+                "unknown option {key:?}; expected one of {}",
+                known_keys.join(", ")
+            ));
         };
-        if key != "expect" && self.option(key).is_some() {
+        let is_repeatable = key == "expect";
+        if !is_repeatable && self.option(key).is_some() {
             return Err(format!("{key} is given twice"));
         }
         self.options.push(BlockOption { line, key, value: validate_value(key, value)? });
@@ -160,18 +174,18 @@ fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
         };
     }
     let value = value.ok_or_else(|| format!("{key} needs a value: {key} = \"...\""))?;
-    let is_in_id = |char: char| char.is_alphanumeric() || "-_:.".contains(char);
+    let is_id_char = |char: char| char.is_alphanumeric() || "-_:.".contains(char);
     match CHOICES.iter().find(|(name, _)| *name == key) {
         Some((_, values)) if !values.contains(&&*value) => invalid(&value, &values.join(", ")),
-        _ if key == "label" && (value.is_empty() || !value.chars().all(is_in_id)) => {
+        _ if key == "label" && (value.is_empty() || !value.chars().all(is_id_char)) => {
             invalid(&value, "an id such as fig-raft")
         }
         _ => Ok(value),
     }
 }
 
-/// Returns the link in an address, without the site and without the fragment. Compressed settings
-/// move from the fragment to the query.
+/// Reduces an address to its link: `https://example.org/cap/?n=5` becomes `cap?n=5`. The fragment
+/// is dropped, except for compressed settings (`z=...`), which move to the query.
 ///
 /// # Errors
 /// Fails if the fragment holds a story, which would otherwise be lost.
@@ -183,10 +197,11 @@ pub fn link_from_address(address: &str) -> Result<String, String> {
         return Err(format!("this address holds a story; {advice}"));
     }
     let (path, query) = page.split_at(page.find('?').unwrap_or(page.len()));
-    let id = Link::parse(path).0.diagram;
-    let link = format!("{}{query}", if id.is_empty() { path } else { &id });
+    let diagram = Link::parse(path).0.diagram;
+    let link = format!("{}{query}", if diagram.is_empty() { path } else { &diagram });
+    let separator = if query.is_empty() { '?' } else { '&' };
     Ok(match in_fragment("z=") {
-        Some(data) => format!("{link}{}{data}", if query.is_empty() { '?' } else { '&' }),
+        Some(compressed) => format!("{link}{separator}{compressed}"),
         None => link,
     })
 }

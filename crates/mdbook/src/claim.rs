@@ -7,7 +7,7 @@ use lessons::{Expectations, Observed, Unmet};
 use machine::Time;
 use params::Link;
 
-/// Reports an expectation that is not met.
+/// Adds a problem to the book's warnings, or returns it as an error.
 ///
 /// # Errors
 /// Returns `error`, unless it is only a warning and the book collects warnings.
@@ -25,7 +25,7 @@ pub fn report(
 pub struct Claim<'a> {
     /// The link keys that the claim overrides, such as `loss=20%&n=3`. It may be empty.
     pub overrides: &'a str,
-    /// The claim's subject, which precedes the colon.
+    /// The text before the colon: `result`, `log`, `tone`, `event`, `metric ID` or a verdict's id.
     subject: &'a str,
     /// The expected status, value or text.
     expected: &'a str,
@@ -72,11 +72,14 @@ impl<'a> Claim<'a> {
             let end = figure.end();
             return Err(format!("t: {moment} s is after the end of the run at {end} s").into());
         }
+        // Rewind and discard the log, so that the next seek logs the run from its start.
         figure.seek(Time::ZERO);
         figure.take_log_lines();
         figure.seek(moment);
-        let (mut expectations, expected) = (Expectations::default(), self.expected.to_owned());
-        match (self.subject, self.subject.strip_prefix("metric ")) {
+        let mut expectations = Expectations::default();
+        let expected = self.expected.to_owned();
+        let metric_id = self.subject.strip_prefix("metric ");
+        match (self.subject, metric_id) {
             ("result" | "log" | "tone" | "event", _) | (_, Some(_)) if expected.is_empty() => {
                 return Err(format!("{} needs a value after a colon", self.subject).into());
             }
@@ -95,15 +98,17 @@ impl<'a> Claim<'a> {
     }
 
     fn check_verdict(&self, figure: &dyn Figure) -> Result<(), Unmet> {
-        let (id, observed) = (self.subject, Observed { figure, since: Time::ZERO, log: &[] });
-        let compare =
+        let id = self.subject;
+        let observed = Observed { figure, since: Time::ZERO, log: &[] };
+        let mismatch_with =
             |status| Expectations::of_status(id, status).map(|it| it.unmet(observed).pop());
-        let Some(mut unmet) = compare(self.expected)? else { return Ok(()) };
+        let Some(mut unmet) = mismatch_with(self.expected)? else { return Ok(()) };
         if let Some(verdict) = figure.report().verdicts.iter().find(|verdict| verdict.id == id) {
             unmet.message = format!("{}: {}", unmet.message, verdict.explanation);
         }
-        // Books for earlier releases could claim `holds` for a property that the run never tested.
-        if self.expected == "holds" && compare("waiting")?.is_none() {
+        // A property that the run never tested has the status `waiting`. Books for earlier releases
+        // could claim `holds` for it, so that claim is only a warning.
+        if self.expected == "holds" && mismatch_with("waiting")?.is_none() {
             unmet.message += " Choose a run that tests the property, or expect waiting.";
             unmet.is_warning = true;
         }

@@ -1,4 +1,7 @@
 //! Replacement of the `bivalent` code blocks in a chapter with figures.
+//!
+//! A block either describes one figure, or names reference material, such as `table results`.
+//! Reference material expands to Markdown that may contain figure blocks of its own.
 
 use crate::block::Block;
 use crate::error::BlockError;
@@ -11,16 +14,18 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// Returns the chapter with every `bivalent` block replaced.
+/// Returns the chapter with every `bivalent` block replaced, and with the answers to the blocks'
+/// questions at its end.
 ///
 /// # Errors
 /// Returns one error for each invalid block.
 pub fn expand(chapter: &str, book: OutputTarget<'_>) -> Result<String, Vec<BlockError>> {
     let reference = ReferenceWriter::new(book);
     let mut writer = Writer { book, reference, needs_script: true, labels: BTreeSet::new() };
-    let linked = book.site.filter(|_| book.site_links).map(|site| links::to_site(chapter, site));
-    Ok(expand_with(linked.as_deref().unwrap_or(chapter), &mut writer)?
-        + &writer.reference.answers())
+    let linked_site = book.site.filter(|_| book.site_links);
+    let with_site_links = linked_site.map(|site| links::to_site(chapter, site));
+    let expanded = expand_with(with_site_links.as_deref().unwrap_or(chapter), &mut writer)?;
+    Ok(expanded + &writer.reference.answers())
 }
 
 /// The state that the blocks of one chapter share.
@@ -35,15 +40,17 @@ struct Writer<'a> {
 
 impl Writer<'_> {
     /// Returns the replacement of a block whose body starts at this line.
-    fn block(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
-        let Some(part) = self.reference.render_named(body) else {
-            return self.figure(body, line);
+    fn expand_block(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
+        let Some(markdown) = self.reference.render_named(body) else {
+            return self.expand_figure(body, line);
         };
-        let part = part.map_err(|message| BlockError { line, message })?;
-        expand_with(&part, self).map_err(|mut errors| BlockError { line, ..errors.remove(0) })
+        let markdown = markdown.map_err(|message| BlockError { line, message })?;
+        // The generated Markdown has only figure blocks, so this recurses once. Its lines are not
+        // in the author's file, so its first error is reported at this block's line.
+        expand_with(&markdown, self).map_err(|mut errors| BlockError { line, ..errors.remove(0) })
     }
 
-    fn figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
+    fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
         let story = story::load(&mut block, self.book.folder)?;
         if let Some(label) = block.option("label")
@@ -85,12 +92,12 @@ impl Writer<'_> {
 fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<BlockError>> {
     let (mut out, mut copied_until, mut errors) = (String::new(), 0, Vec::new());
     for (range, body) in blocks(chapter) {
-        let line = chapter[..range.start].matches('\n').count() + 1;
+        let fence_line = chapter[..range.start].matches('\n').count() + 1;
         let spacing = Spacing::around(chapter, &range);
         out.push_str(&chapter[copied_until..range.start]);
         out.push_str(&spacing.before);
         copied_until = range.end;
-        match writer.block(&body, line + 1) {
+        match writer.expand_block(&body, fence_line + 1) {
             Ok(text) => out.push_str(&text.trim_end().replace('\n', &spacing.between)),
             Err(error) => errors.push(error),
         }
@@ -106,9 +113,11 @@ fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<Blo
 /// The blank lines and line prefixes around a block's replacement. A code fence needs no blank
 /// lines around it, but the HTML or image that replaces it would merge with the adjacent text.
 struct Spacing {
+    /// A blank line, if text directly precedes the block.
     before: String,
     /// The separator between lines of the replacement: a newline and any list or quotation prefix.
     between: String,
+    /// A blank line, if text directly follows the block.
     after: String,
 }
 
@@ -117,31 +126,33 @@ impl Spacing {
         // The length of a line without the prefix of an enclosing list or quotation.
         let content_len = |line: &str| line.trim_start_matches([' ', '\t', '>']).len();
         let is_blank = |line: &str| content_len(line.trim_end()) == 0;
-        let start = chapter[..range.start].rfind('\n').map_or(0, |at| at + 1);
-        let opening_prefix = &chapter[start..range.start];
-        let above = chapter[..start].lines().next_back().unwrap_or_default();
-        let before = if is_blank(opening_prefix) && !is_blank(above) {
+        let line_start = chapter[..range.start].rfind('\n').map_or(0, |newline| newline + 1);
+        let opening_prefix = &chapter[line_start..range.start];
+        let line_above = chapter[..line_start].lines().next_back().unwrap_or_default();
+        // A prefix that is not blank, such as `- `, starts a list item, which needs no separation.
+        let before = if is_blank(opening_prefix) && !is_blank(line_above) {
             format!("\n{opening_prefix}")
         } else {
             String::new()
         };
+
+        // Later lines copy the closing fence's prefix, which has indentation but no list marker.
         let block = chapter[range.clone()].trim_end();
-        let last = block.lines().next_back().unwrap_or_default();
+        let closing_line = block.lines().next_back().unwrap_or_default();
         let prefix = if block.contains('\n') {
-            &last[..last.len() - content_len(last)]
+            &closing_line[..closing_line.len() - content_len(closing_line)]
         } else {
             opening_prefix
         };
-        let rest = &chapter[range.end..];
-        // Skip the newline after the closing fence, unless the range already includes it.
-        let rest = if block.len() < range.len() {
-            rest
-        } else {
-            rest.split_once('\n').map_or("", |(_, rest)| rest)
-        };
-        let below = rest.lines().next().unwrap_or_default();
+
+        let range_includes_newline = block.len() < range.len();
+        let mut rest = &chapter[range.end..];
+        if !range_includes_newline {
+            rest = rest.split_once('\n').map_or("", |(_, next_lines)| next_lines);
+        }
+        let line_below = rest.lines().next().unwrap_or_default();
         let after =
-            if is_blank(below) { String::new() } else { format!("\n{}", prefix.trim_end()) };
+            if is_blank(line_below) { String::new() } else { format!("\n{}", prefix.trim_end()) };
         Self { before, between: format!("\n{prefix}"), after }
     }
 }
@@ -150,29 +161,29 @@ impl Spacing {
 /// that a block inside another code block is left alone.
 fn blocks(chapter: &str) -> Vec<(Range<usize>, String)> {
     let mut blocks = Vec::new();
-    let mut open: Option<(Range<usize>, String)> = None;
+    let mut current_block: Option<(Range<usize>, String)> = None;
     // These are mdBook's extensions. Without them, a block in a footnote would be missed.
     let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS;
     for (event, range) in Parser::new_ext(chapter, options).into_offset_iter() {
         match event {
-            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info)))
-                if info
-                    .split([' ', ','])
-                    .next()
-                    .is_some_and(|name| name.eq_ignore_ascii_case("bivalent")) =>
-            {
-                open = Some((range, String::new()));
+            Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if is_bivalent(&info) => {
+                current_block = Some((range, String::new()));
             }
             Event::Text(text) => {
-                if let Some((_, body)) = &mut open {
+                if let Some((_, body)) = &mut current_block {
                     body.push_str(&text);
                 }
             }
-            Event::End(TagEnd::CodeBlock) => blocks.extend(open.take()),
+            Event::End(TagEnd::CodeBlock) => blocks.extend(current_block.take()),
             _ => {}
         }
     }
     blocks
+}
+
+/// Returns true if a code fence's info string names the language `bivalent`.
+fn is_bivalent(info: &str) -> bool {
+    info.split([' ', ',']).next().is_some_and(|language| language.eq_ignore_ascii_case("bivalent"))
 }
 
 #[cfg(test)]
@@ -320,6 +331,7 @@ caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
         };
         for book in [HTML, PAPER] {
             let text = expand(chapter, book).expect("a valid block");
+            // On paper, each of the three figures adds an emphasised caption.
             let captions = if book.html { 0 } else { 3 };
             let mut tags = structure(&text);
             assert_eq!(tags.len(), structure(chapter).len() + captions, "{text}");

@@ -8,12 +8,12 @@ use std::ops::Range;
 
 /// Returns the chapter with each link that leaves the book resolved against the site's URL.
 pub fn to_site(chapter: &str, site: Site<'_>) -> String {
-    let prefix = "../".repeat(site.depth + 1);
-    // Returns the position of the destination that follows the last `delimiter` in a span.
+    let out_of_book = "../".repeat(site.depth + 1);
+    // Returns the offset of the destination after a span's last `delimiter`, if it leaves the book.
     let destination = |span: Range<usize>, delimiter: &str| {
         let (_, rest) = chapter[span.clone()].rsplit_once(delimiter)?;
         let rest = rest.trim_start().trim_start_matches('<');
-        rest.starts_with(&prefix).then(|| span.end - rest.len())
+        rest.starts_with(&out_of_book).then(|| span.end - rest.len())
     };
     let parser = Parser::new_ext(chapter, Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES);
     let definitions = parser.reference_definitions().iter();
@@ -25,8 +25,9 @@ pub fn to_site(chapter: &str, site: Site<'_>) -> String {
         }
     }
     let (mut resolved, url) = (chapter.to_owned(), site.url());
+    // Replacing from the end keeps the earlier offsets valid.
     for start in starts.into_iter().rev() {
-        resolved.replace_range(start..start + prefix.len(), &url);
+        resolved.replace_range(start..start + out_of_book.len(), &url);
     }
     resolved
 }

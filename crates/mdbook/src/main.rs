@@ -5,7 +5,7 @@
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
 use mdbook_bivalent::{BlockError, OutputTarget, Site, expand};
-use mdbook_preprocessor::parse_input;
+use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
 use std::path::{Component, Path};
@@ -51,53 +51,79 @@ fn log(message: &str) {
     _ = writeln!(io::stderr(), "mdbook-bivalent: {plain}");
 }
 
+/// The table `[preprocessor.bivalent]` of book.toml.
+struct Settings {
+    /// The URL of the Bivalent site, which serves the live figures. It ends with a slash.
+    base: Option<String>,
+    /// True if a relative link that leaves the book leads to the site.
+    site_links: bool,
+    number_figures: bool,
+    /// True if a warning about a block fails the build.
+    strict: bool,
+}
+
+impl Settings {
+    fn read(context: &PreprocessorContext) -> Result<Self> {
+        let base = context.config.get::<String>("preprocessor.bivalent.base")?;
+        if let Some(base) = base.as_ref().filter(|base| !is_web_url_or_path(base)) {
+            bail!(
+                "book.toml: invalid base {base:?}; expected a URL such as \
+             https://example.org/bivalent, or a relative path"
+            );
+        }
+        let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
+        let is_on = |key| {
+            let value = context.config.get::<bool>(&format!("preprocessor.bivalent.{key}"));
+            value
+                .map(Option::unwrap_or_default)
+                .with_context(|| format!("book.toml: invalid {key}"))
+        };
+        let site_links = is_on("site-links")?;
+        let number_figures = is_on("number-figures")?;
+        let strict = is_on("strict")?;
+        if site_links && base.is_none() {
+            bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
+        }
+        Ok(Self { base, site_links, number_figures, strict })
+    }
+}
+
 fn run() -> Result<()> {
     let input = parse_input(io::stdin());
     let (context, mut book) =
         input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
-    let base = context.config.get::<String>("preprocessor.bivalent.base")?;
-    if let Some(base) = base.as_ref().filter(|base| !is_address(base)) {
-        bail!(
-            "book.toml: invalid base {base:?}; expected a URL such as \
-             https://example.org/bivalent, or a relative path"
-        );
-    }
-    let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
-    let is_on = |key| {
-        let value = context.config.get::<bool>(&format!("preprocessor.bivalent.{key}"));
-        value.map(Option::unwrap_or_default).with_context(|| format!("book.toml: invalid {key}"))
-    };
-    let (site_links, figure_count) = (is_on("site-links")?, Cell::new(0));
-    let figure_count = is_on("number-figures")?.then_some(&figure_count);
-    let warnings = (!is_on("strict")?).then(RefCell::default);
-    let sources = context.root.join(&context.config.book.src);
-    if site_links && base.is_none() {
-        bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
-    }
+    let Settings { base, site_links, number_figures, strict } = Settings::read(&context)?;
+    let source_dir = context.root.join(&context.config.book.src);
+    // `expand` updates both cells. Figure numbers continue from one chapter to the next.
+    let figure_count = Cell::new(0);
+    let warnings = RefCell::new(Vec::new());
     let mut failures = Vec::new();
     book.for_each_chapter_mut(|chapter| {
-        let file = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
-        let file = context.config.book.src.join(file);
-        let source = context.root.join(&file);
-        let folders = chapter.path.as_deref().map(folders).unwrap_or_default();
-        let base = base.as_deref().map(|base| base_from_root(base, &sources, &folders));
+        let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
+        let path_in_book = context.config.book.src.join(file_name);
+        let path_on_disk = context.root.join(&path_in_book);
+        let folders = chapter.path.as_deref().map(parent_folders).unwrap_or_default();
+        let site_url = base.as_deref().map(|base| base_from_root(base, &source_dir, &folders));
         let target = OutputTarget {
             html: context.renderer == "html",
-            site: base.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
-            folder: source.parent(),
+            site: site_url.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
+            folder: path_on_disk.parent(),
             site_links,
-            figure_count,
+            figure_count: number_figures.then_some(&figure_count),
             page: None,
-            warnings: warnings.as_ref(),
+            // Without a list to collect them in, `expand` returns warnings as errors.
+            warnings: if strict { None } else { Some(&warnings) },
         };
         let expanded = expand(&chapter.content, target);
-        let located = |it: &BlockError| format!("{}:{}: {}", file.display(), it.line, it.message);
-        for warning in warnings.iter().flat_map(RefCell::take) {
-            log(&format!("warning: {}", located(&warning)));
+        let with_location = |BlockError { line, message }: &BlockError| {
+            format!("{}:{line}: {message}", path_in_book.display())
+        };
+        for warning in warnings.take() {
+            log(&format!("warning: {}", with_location(&warning)));
         }
         match expanded {
             Ok(content) => {
-                if chapter.content.replace("\\{{#include", "").contains("{{#include") {
+                if has_unexpanded_include(&chapter.content) {
                     log(&format!(
                         "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent \
                          blocks in included files remain code blocks; add after = [\"links\"] \
@@ -107,7 +133,7 @@ fn run() -> Result<()> {
                 }
                 chapter.content = content;
             }
-            Err(errors) => failures.extend(errors.iter().map(located)),
+            Err(errors) => failures.extend(errors.iter().map(with_location)),
         }
     });
     if !failures.is_empty() {
@@ -116,47 +142,66 @@ fn run() -> Result<()> {
     serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
 }
 
+/// Returns true if the text has an mdBook `{{#include}}` that no backslash escapes.
+fn has_unexpanded_include(markdown: &str) -> bool {
+    markdown.replace("\\{{#include", "").contains("{{#include")
+}
+
 /// Returns the names of the folders between the book's root and a chapter.
-fn folders(chapter: &Path) -> Vec<String> {
+fn parent_folders(chapter: &Path) -> Vec<String> {
     let parts = chapter.parent().into_iter().flat_map(Path::components);
     let names = parts.filter(|part| matches!(part, Component::Normal(_)));
     names.map(|name| name.as_os_str().to_string_lossy().into_owned()).collect()
 }
 
-/// Returns `base` as seen from the book's root. In version 0.1.0, a relative `base` started at each
-/// chapter. It still does if the book's `sources` have a site only there. If they have no site, the
-/// page's script tries both places.
-fn base_from_root(base: &str, sources: &Path, folders: &[String]) -> String {
-    let (mut folders, mut rest) = (folders, base);
-    while let (Some((_, outer)), Some(inner)) = (folders.split_last(), rest.strip_prefix("../")) {
-        (folders, rest) = (outer, inner);
-    }
-    let from_chapter = folders.iter().flat_map(|name| [name, "/"]).collect::<String>() + rest;
-    let has_site = |path: &str| sources.join(path).join("bivalent.js").is_file();
+/// Returns the site's URL as seen from the book's root, for a chapter in `chapter_folders`.
+///
+/// That is normally `base` itself. But version 0.1.0 resolved a relative `base` against each
+/// chapter's folder. To keep such books working, the old location is used if `source_dir`
+/// has a copy of the site only there. If neither location has one, the page's script tries both.
+fn base_from_root(base: &str, source_dir: &Path, chapter_folders: &[String]) -> String {
+    let legacy_base = join_relative(chapter_folders, base);
+    let has_site = |path: &str| source_dir.join(path).join("bivalent.js").is_file();
     let is_relative = Site { from_root: base, depth: 0 }.is_relative();
-    if is_relative && !has_site(base) && has_site(&from_chapter) {
-        return from_chapter;
+    if is_relative && !has_site(base) && has_site(&legacy_base) {
+        return legacy_base;
     }
     base.to_owned()
 }
 
+/// Appends `path` to `folders`. Each leading `../` cancels one folder, so `["a", "b"]` and
+/// `../site/` give `a/site/`.
+fn join_relative(mut folders: &[String], mut path: &str) -> String {
+    while let Some(rest) = path.strip_prefix("../")
+        && let [parents @ .., _] = folders
+    {
+        folders = parents;
+        path = rest;
+    }
+    folders.iter().flat_map(|name| [name, "/"]).collect::<String>() + path
+}
+
 /// Returns true for a web address or a path, and false for any other scheme.
-fn is_address(base: &str) -> bool {
-    let scheme = base.split(['/', '?', '#']).next().unwrap_or_default();
-    ["http:", "https:"].contains(&scheme) || !scheme.contains(':')
+fn is_web_url_or_path(base: &str) -> bool {
+    let first_segment = base.split(['/', '?', '#']).next().unwrap_or_default();
+    ["http:", "https:"].contains(&first_segment) || !first_segment.contains(':')
 }
 
 #[cfg(test)]
 mod tests {
-    use super::is_address;
+    use super::is_web_url_or_path;
 
     #[test]
     fn a_base_is_a_web_address_or_a_relative_path() {
         assert!(
             ["https://example.org/atlas", "http://127.0.0.1:8080", "../atlas", ""]
                 .iter()
-                .all(|base| is_address(base))
+                .all(|base| is_web_url_or_path(base))
         );
-        assert!(!["javascript:alert(1)//", "data:text/html,x"].iter().any(|base| is_address(base)));
+        assert!(
+            !["javascript:alert(1)//", "data:text/html,x"]
+                .iter()
+                .any(|base| is_web_url_or_path(base))
+        );
     }
 }

@@ -1,8 +1,11 @@
 //! The text that replaces a block: a live figure in HTML, and static images in every other format.
+//!
+//! A live figure is the custom element `<bivalent-figure>`. Its poster is the static image that it
+//! shows until it runs. A block with steps is a story, which has one image per step.
 
 use crate::block::Block;
 use crate::output::Site;
-use crate::pictures::{POSTER, Picture, Pictures};
+use crate::pictures::{POSTER_SIZE, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
 use lessons::story::html::Syntax;
@@ -18,9 +21,12 @@ pub fn script(site: Site<'_>) -> String {
         let url = format!("{}bivalent.js", site.from_root);
         return format!("<script type=\"module\" src=\"{}\"></script>", escaped(&url));
     }
+    // Escaping `<` keeps a `</script>` in the URL from ending the script.
     let base = serde_json::Value::from(site.from_root).to_string().replace('<', "\\u003c");
+    // The loader is joined into one line, where a `//` comment would swallow the rest.
     let lines = RELATIVE_LOADER.lines().map(str::trim).filter(|line| !line.starts_with("//"));
-    let (root, loader) = ("../".repeat(site.depth), lines.collect::<String>());
+    let loader: String = lines.collect();
+    let root = "../".repeat(site.depth);
     format!("<script type=\"module\">{loader}load({base}, \"{root}\")</script>")
 }
 
@@ -38,17 +44,20 @@ pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> 
     let id = block.value("label").map(|label| format!(" id=\"{label}\"")).unwrap_or_default();
     let caption = caption(block, pictures);
     let alt = block.value("alt").map_or_else(|| format!("Static image: {caption}"), str::to_owned);
-    // A story's run might open at a moment that gives its answer away.
-    let posters = pictures.steps.get(..1).unwrap_or(&pictures.runs).iter();
-    let (script, lazy, posters) = match embedding {
+    // A story's poster is its first step, because the run's own image might give an answer away.
+    let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
+    let poster_images = |attributes: &str| -> String {
+        posters.iter().map(|poster| image(attributes, poster, &alt)).collect()
+    };
+    let (script, image_attributes, poster_html) = match embedding {
         Embedding::Standalone { script } => {
-            let posters = posters.map(|it| image(" slot=\"poster\"", it, &alt));
-            (script, String::new(), posters.collect())
+            (script, String::new(), poster_images(" slot=\"poster\""))
         }
         Embedding::InHostPage => {
-            let lazy = format!(" loading=\"lazy\" width=\"{}\" height=\"{}\"", POSTER.0, POSTER.1);
-            let posters: String = posters.map(|it| image(&lazy, it, &alt)).collect();
-            ("", lazy, format!("<div slot=\"poster\">{posters}</div>"))
+            let (width, height) = POSTER_SIZE;
+            let lazy = format!(" loading=\"lazy\" width=\"{width}\" height=\"{height}\"");
+            let images = poster_images(&lazy);
+            ("", lazy, format!("<div slot=\"poster\">{images}</div>"))
         }
     };
     let mut html = format!("<div{id}>{script}<bivalent-figure src=\"{}\"", escaped(&block.link));
@@ -56,13 +65,13 @@ pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> 
         html += &attribute(option.key, &option.value);
     }
     let number = block.number.map(|number| format!("<b>Figure {number}.</b> ")).unwrap_or_default();
-    _ = write!(html, ">{posters}<div slot=\"caption\">{number}{}</div>", escaped(caption));
+    _ = write!(html, ">{poster_html}<div slot=\"caption\">{number}{}</div>", escaped(caption));
     if let Some(text) = block.value("instruction") {
         // The element reveals it, so that it stays hidden in print and without scripts.
         _ = write!(html, "<div slot=\"instruction\" hidden>{}</div>", escaped(text));
     }
     if !block.steps.is_empty() {
-        let item = |(index, step)| list_item(step, pictures.steps.get(index), &lazy);
+        let item = |(index, step)| list_item(step, pictures.steps.get(index), &image_attributes);
         let items: String = block.steps.iter().enumerate().map(item).collect();
         _ = write!(html, "<ol slot=\"steps\">{items}</ol>");
     }
@@ -84,7 +93,8 @@ fn list_item(
     Syntax::Html.list_item(step, &step.link, &image.unwrap_or_default())
 }
 
-/// Returns the Markdown for a format without scripts. `answers` collects the answers to questions.
+/// Returns the Markdown for a format without scripts. `base` is the site's URL, and `answers`
+/// collects the answers to questions.
 pub fn print(
     block: &Block,
     pictures: &Pictures,
@@ -93,8 +103,8 @@ pub fn print(
 ) -> String {
     let caption = caption(block, pictures);
     let anchor = block.value("label").map(|label| format!("<span id=\"{label}\"></span>"));
-    let number = block.number.map(|number| format!("Figure {number}. ")).unwrap_or_default();
-    // A parsed link does not keep the span of the time axis.
+    let figure_prefix = block.number.map(|number| format!("Figure {number}. ")).unwrap_or_default();
+    // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
     let zoom = block.link.split(['?', '&']).find(|pair| pair.starts_with("zoom="));
     let zoom = zoom.map(|pair| format!("&{pair}")).unwrap_or_default();
     let captioned = |picture: &Picture, alt: &str, caption: &str| {
@@ -103,18 +113,21 @@ pub fn print(
         captioned_image(url, alt, caption, address)
     };
     let mut parts = Vec::new();
-    if !block.steps.is_empty() {
-        parts.push(format!("**{number}{}**", literal(caption.trim())));
+    if block.steps.is_empty() {
+        let is_comparison = pictures.runs.len() > 1;
+        let suffixes = if is_comparison { [": first run", ": second run"] } else { [""; 2] };
+        for (picture, suffix) in pictures.runs.iter().zip(suffixes) {
+            let alt = format!("{}{suffix}", block.value("alt").unwrap_or(caption));
+            parts.push(captioned(picture, &alt, &format!("{figure_prefix}{caption}{suffix}")));
+        }
+    } else {
+        parts.push(format!("**{figure_prefix}{}**", literal(caption.trim())));
         parts.extend(block.value("alt").map(literal));
-    }
-    let suffixes = if pictures.runs.len() > 1 { [": first run", ": second run"] } else { [""; 2] };
-    for (picture, suffix) in pictures.runs.iter().zip(suffixes).filter(|_| block.steps.is_empty()) {
-        let alt = format!("{}{suffix}", block.value("alt").unwrap_or(caption));
-        parts.push(captioned(picture, &alt, &format!("{number}{caption}{suffix}")));
     }
     for (number, (block_step, picture)) in (1..).zip(block.steps.iter().zip(&pictures.steps)) {
         let alt = block_step.alt.as_ref().unwrap_or(&picture.description);
-        parts.push(if block_step.step.spans.is_empty() {
+        let has_plain_caption = block_step.step.spans.is_empty();
+        parts.push(if has_plain_caption {
             captioned(picture, alt, &format!("Step {number}. {}", block_step.step.caption))
         } else {
             // The caption's own emphasis and links cannot be nested in the link to the run.

@@ -1,4 +1,8 @@
 //! Simulation of a block's runs: checks the block against them, and draws its static images.
+//!
+//! A block's link, such as `cap?n=5`, identifies one deterministic run. The option `against` adds a
+//! second run for comparison. Each option `expect` is a claim about the run, or about a variant of
+//! it with some link keys overridden. A story adds one image for each of its steps.
 
 use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
@@ -18,7 +22,10 @@ use std::collections::btree_map::{BTreeMap, Entry};
 use svg::Coloring;
 
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
-pub const POSTER: (f32, f32) = (640.0, 360.0);
+pub const POSTER_SIZE: (f32, f32) = (640.0, 360.0);
+
+/// The index of a diagram's main picture among its views.
+const MAIN_VIEW: Option<usize> = Some(0);
 
 /// One static image.
 pub struct Picture {
@@ -76,39 +83,31 @@ impl Pictures {
         {
             return Ok(Self { title: entry.title, runs: Vec::new(), steps: Vec::new() });
         }
-        let mut style = PrintOptions::for_view(Some(0), &block.link);
+        let mut style = PrintOptions::for_view(MAIN_VIEW, &block.link);
         if book.html {
-            (style.size, style.theme) = (POSTER, Coloring::Auto);
+            (style.size, style.theme) = (POSTER_SIZE, Coloring::Auto);
         }
         let names = block.names();
-        let mut run =
-            Run::new(&block.link, &names).map_err(|it| BlockError::new(block.line, it))?;
-        let mut variants = BTreeMap::new();
-        for option in &block.options {
-            let at_line = |message| BlockError::new(option.line, message);
-            if option.key == "expect" {
-                if let Err(unmet) = run.check_claim(&option.value, &mut variants) {
-                    let error = at_line(format!("expect: {}", unmet.message));
-                    claim::report(error, unmet.is_warning, book)?;
-                }
-            } else if let Err(unknown) = run.check_option_ids(option).map_err(at_line) {
-                let Some(warnings) = book.warnings else { return Err(unknown) };
-                warnings.borrow_mut().push(unknown);
-            }
-        }
+        let block_error = |message| BlockError::new(block.line, message);
+        let mut run = Run::new(&block.link, &names).map_err(block_error)?;
+        run.check_options(block, book)?;
         let view = block.view();
         if let Err(message) = run.choose_curve(block) {
-            claim::report(BlockError::new(block.line, message), true, book)?;
+            let is_warning = true;
+            claim::report(block_error(message), is_warning, book)?;
         }
-        let is_poster = block.value("moment") == Some("poster");
-        let opening = |run: &mut Run| {
-            run.seek_opening(is_poster);
+        let prefers_example_moment = block.value("moment") == Some("poster");
+        let draw_opening = |run: &mut Run| {
+            run.seek_opening(prefers_example_moment);
             run.picture(view.as_deref(), &style, book)
         };
-        let mut runs = vec![opening(&mut run).map_err(|it| BlockError::new(block.line, it))?];
+        let mut runs = vec![draw_opening(&mut run).map_err(block_error)?];
         if let Some(against) = block.option("against") {
-            let other = run.other(&against.value).and_then(|mut other| opening(&mut other));
-            runs.push(other.map_err(|it| BlockError::new(against.line, format!("against: {it}")))?);
+            let picture =
+                run.comparison_run(&against.value).and_then(|mut other| draw_opening(&mut other));
+            let against_error =
+                |message| BlockError::new(against.line, format!("against: {message}"));
+            runs.push(picture.map_err(against_error)?);
         }
         let mut steps = Vec::new();
         if let Some(story) = story {
@@ -130,13 +129,15 @@ impl Pictures {
 /// A completely computed run.
 struct Run {
     figure: Box<dyn Figure>,
-    /// The author's link, with the block's names.
+    /// The author's link, with the block's names for nodes, clients and keys.
     link: Link,
 }
 
 impl Run {
-    fn new(text: &str, names: &str) -> Result<Self, String> {
-        let (mut link, mut warnings) = Link::parse(text);
+    /// Computes the run of a link. `names`, unless empty, replaces the link's own names. Any
+    /// warning about the link or the run is an error.
+    fn new(link_text: &str, names: &str) -> Result<Self, String> {
+        let (mut link, mut warnings) = Link::parse(link_text);
         if !names.is_empty() {
             names.clone_into(&mut link.names);
         }
@@ -149,13 +150,13 @@ impl Run {
         warnings.extend(image::run_to_end(figure.as_mut()));
         warnings.extend(figure.replay_warning().cloned());
         if let Some(warning) = warnings.first() {
-            return Err(format!("{text}: {}: {}", warning.key, warning.message));
+            return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
         }
         Ok(Self { figure, link })
     }
 
     /// Computes another run of the same diagram, with the same names.
-    fn other(&self, address: &str) -> Result<Self, String> {
+    fn comparison_run(&self, address: &str) -> Result<Self, String> {
         let other = Self::new(&link_from_address(address)?, &self.link.names)?;
         let (first, second) = (&self.link.diagram, &other.link.diagram);
         if first != second {
@@ -163,6 +164,24 @@ impl Run {
             return Err(format!("{first} and {second} are different diagrams; {rule}"));
         }
         Ok(other)
+    }
+
+    /// Checks the block's claims, and the ids in its other options. An unknown id is a warning.
+    fn check_options(&mut self, block: &Block, book: OutputTarget<'_>) -> Result<(), BlockError> {
+        let mut variants = BTreeMap::new();
+        for option in &block.options {
+            let at_line = |message| BlockError::new(option.line, message);
+            if option.key == "expect" {
+                if let Err(unmet) = self.check_claim(&option.value, &mut variants) {
+                    let error = at_line(format!("expect: {}", unmet.message));
+                    claim::report(error, unmet.is_warning, book)?;
+                }
+            } else if let Err(message) = self.check_option_ids(option) {
+                let is_warning = true;
+                claim::report(at_line(message), is_warning, book)?;
+            }
+        }
+        Ok(())
     }
 
     /// Checks that the run has each id that an option names.
@@ -175,13 +194,14 @@ impl Run {
             "params" => entry.specs.iter().map(|spec| spec.id).collect(),
             "transport" => vec!["full", "play", "none"],
             "verdicts" => self.figure.report().verdicts.iter().map(|it| it.id).collect(),
+            // The values of the other options are not checked against the run.
             _ => return Ok(()),
         };
         option.ids().try_for_each(|id| require_one_of(option.key, id, &known))
     }
 
-    /// Gives the view "Many runs" the sliders that the live figure shows, and checks that the
-    /// link's `curve` is one of them.
+    /// Sets up the view "Many runs", if the block selects it. That view enlarges the curve of one
+    /// slider. Fails if the link's `curve` names a slider that the figure does not show.
     fn choose_curve(&mut self, block: &Block) -> Result<(), String> {
         let entry = self.figure.entry();
         if !entry.view_index(block.view().as_deref()).is_ok_and(|it| entry.is_many_runs(it)) {
@@ -190,12 +210,13 @@ impl Run {
         let params = block.option("params").into_iter().flat_map(BlockOption::ids);
         self.figure.choose_curves(params.map(str::to_owned).collect());
         if self.figure.enlarged_curve().is_none() {
+            // The option `params` gave no curve, so use the diagram's default controls.
             self.figure.choose_curves(entry.controls.iter().map(|id| (*id).to_owned()).collect());
         }
         match (self.link.curve.as_deref(), self.figure.enlarged_curve()) {
-            (Some(id), shown) if shown != Some(id) => {
-                Err(format!("curve: the figure has no slider {id:?}; name a slider in params"))
-            }
+            (Some(requested), enlarged) if enlarged != Some(requested) => Err(format!(
+                "curve: the figure has no slider {requested:?}; name a slider in params"
+            )),
             _ => Ok(()),
         }
     }
@@ -218,18 +239,18 @@ impl Run {
                 claim.check(slot.insert(run).figure.as_mut())
             }
         };
-        checked.map_err(|it| Unmet {
-            message: format!("with {}: {}", claim.overrides, it.message),
-            ..it
+        checked.map_err(|unmet| Unmet {
+            message: format!("with {}: {}", claim.overrides, unmet.message),
+            ..unmet
         })
     }
 
-    /// Goes to the moment that the link names, or else to the moment that makes the run's point.
-    /// A poster of a built-in example shows the example's opening moment, as the element does.
-    fn seek_opening(&mut self, is_poster: bool) {
+    /// Seeks to the moment that the link names, or else to a representative moment. With
+    /// `prefers_example_moment`, the run of a built-in example opens where that example does.
+    fn seek_opening(&mut self, prefers_example_moment: bool) {
         let moment = match self.link.moment {
             Some(moment) => Time::us(moment),
-            None if is_poster => lessons::opening_time(self.figure.as_mut()),
+            None if prefers_example_moment => lessons::opening_time(self.figure.as_mut()),
             None => self.figure.representative_time(),
         };
         self.figure.seek(moment);

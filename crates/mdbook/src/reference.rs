@@ -1,10 +1,16 @@
 //! Blocks that name a part of the reference or of the tours, such as `table results`. Each block
 //! expands to Markdown, in which figures are ordinary `bivalent` blocks.
+//!
+//! A tour is a sequence of steps, each of which asks the reader to predict a run. The keyword for a
+//! single step is `stop`. A duality is a trade-off whose two sides, or poles, each have a run.
 
 use crate::output::{OutputTarget, Site};
 use lessons::story::print::literal;
 use lessons::tours::{self, Tour, TourStep, TransferQuestion};
 use reference::{Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights};
+
+/// A table with more columns is unreadable in a book, so each of its rows becomes a list.
+const GRID_COLUMNS_MAX: usize = 5;
 
 /// A writer that renders reference material as Markdown for one chapter of a book.
 pub struct ReferenceWriter<'a> {
@@ -47,58 +53,36 @@ impl<'a> ReferenceWriter<'a> {
         if lines.is_empty() { lines } else { format!("\n\n## Answers\n\n{lines}") }
     }
 
+    /// Renders a table as a grid, followed by a note on each row. A wide table has no grid, and its
+    /// notes list the cells instead.
     fn table(&self, Table { title, about, columns, rows, .. }: &Table) -> String {
-        // A table with more columns is too narrow to read in a book, so each row becomes a list.
-        let is_wide = columns.len() > 5;
-        let cells = |cells: &[String]| {
-            cells.iter().map(|it| format!("| {} ", literal(it))).collect::<String>()
-        };
-        let row = |row: &Row| format!("{}|\n", cells(&row.cells));
+        let is_wide = columns.len() > GRID_COLUMNS_MAX;
+        let grid = if is_wide { String::new() } else { markdown_grid(columns, rows) };
         let note = |row: &Row| {
-            let erratum = lessons::erratum(&row.misconception);
-            let erratum = erratum.map(|it| {
+            let name = literal(&row.cells[0]);
+            let cells = if is_wide { cells_as_sublist(columns, row) } else { String::new() };
+            let erratum = lessons::erratum(&row.misconception).map(|it| {
                 format!("Common misconception: {} Correction: {} ", it.claim, it.correction)
             });
-            let [name, erratum] = [literal(&row.cells[0]), literal(&erratum.unwrap_or_default())];
-            let field = |(name, text): (&String, &String)| {
-                format!("  - **{}:** {}\n", literal(name), literal(text))
-            };
-            let fields = columns.iter().zip(&row.cells).skip(1).map(field);
-            let lead = if is_wide {
-                format!("\n{}  -", fields.collect::<String>())
-            } else {
-                String::new()
-            };
-            format!(
-                "- *{name}.*{lead} {erratum}{}\n",
-                self.runs_and_sources(&row.runs, &row.sources)
-            )
+            let erratum = literal(&erratum.unwrap_or_default());
+            let references = self.runs_and_sources(&row.runs, &row.sources);
+            format!("- *{name}.*{cells} {erratum}{references}\n")
         };
-        let grid = format!(
-            "{}|\n{}|\n{}\n",
-            cells(columns),
-            "|---".repeat(columns.len()),
-            rows.iter().map(row).collect::<String>()
-        );
-        format!(
-            "**{}.** {}\n\n{}{}",
-            literal(title),
-            literal(about),
-            if is_wide { "" } else { &grid },
-            rows.iter().map(note).collect::<String>()
-        )
+        let notes: String = rows.iter().map(note).collect();
+        format!("**{}.** {}\n\n{grid}{notes}", literal(title), literal(about))
     }
 
     fn insight(&mut self, insight: &Insight) -> String {
-        let [thesis, why, model] =
+        let [thesis, reason, mental_model] =
             [&insight.thesis, &insight.why, &insight.model].map(|text| literal(text));
         let question = self.question(&insight.question, &insight.answer);
         format!(
-            "> **{thesis}.** {why} *{model}*\n>\n> {}\n\n{question}",
+            "> **{thesis}.** {reason} *{mental_model}*\n>\n> {}\n\n{question}",
             self.runs_and_sources(&insight.runs, &insight.sources)
         )
     }
 
+    /// Renders a tour's steps, and then its transfer questions, which apply them to new cases.
     fn tour(&mut self, tour: &Tour) -> String {
         let steps: String = tour.steps.iter().map(|it| self.step(it)).collect();
         let transfer = |TransferQuestion { distance, question, answer }: &TransferQuestion| {
@@ -131,7 +115,7 @@ impl<'a> ReferenceWriter<'a> {
             "```bivalent\n{}\ncaption = {}\n{}reveal = interaction\n```",
             step.link,
             tour_step.title,
-            view(step.view.as_deref())
+            view_option(step.view.as_deref())
         );
         let follow_up = self.question(&follow_up.question, &follow_up.answer);
         format!(
@@ -165,8 +149,27 @@ impl<'a> ReferenceWriter<'a> {
     }
 }
 
+fn markdown_grid(columns: &[String], rows: &[Row]) -> String {
+    let line = |cells: &[String]| {
+        cells.iter().map(|cell| format!("| {} ", literal(cell))).collect::<String>() + "|\n"
+    };
+    let header = line(columns);
+    let rule = "|---".repeat(columns.len());
+    let body: String = rows.iter().map(|row| line(&row.cells)).collect();
+    format!("{header}{rule}|\n{body}\n")
+}
+
+/// Lists the cells after the row's name, and opens one more item for the rest of the row's note.
+fn cells_as_sublist(columns: &[String], row: &Row) -> String {
+    let item = |(column, cell): (&String, &String)| {
+        format!("  - **{}:** {}\n", literal(column), literal(cell))
+    };
+    let items: String = columns.iter().zip(&row.cells).skip(1).map(item).collect();
+    format!("\n{items}  -")
+}
+
 /// Returns the line of a block that selects a view. The main picture needs no such line.
-fn view(id: Option<&str>) -> String {
+fn view_option(id: Option<&str>) -> String {
     id.map(|id| format!("view = {id}\n")).unwrap_or_default()
 }
 
@@ -180,8 +183,9 @@ fn duality(duality: &Duality) -> String {
         )
     });
     let [first, second] = duality.runs().map(|run| &run.link);
-    let (poles, title, view) =
-        (poles.concat(), duality.title(), view(duality.poles[0].run.view.as_deref()));
+    let poles = poles.concat();
+    let title = duality.title();
+    let view = view_option(duality.poles[0].run.view.as_deref());
     format!(
         "{poles}\n```bivalent\n{first}\nagainst = {second}\ncaption = {title}\n\
          {view}actions = none\nreveal = interaction\n```\n"
@@ -191,9 +195,10 @@ fn duality(duality: &Duality) -> String {
 /// Returns the item with the requested id, or an error that lists the valid ids.
 fn find<T>(
     (kind, id): (&str, &str),
-    all: impl Iterator<Item = (impl ToString, T)>,
+    items_by_id: impl Iterator<Item = (impl ToString, T)>,
 ) -> Result<T, String> {
-    let (ids, mut all): (Vec<_>, Vec<_>) = all.map(|(id, it)| (id.to_string(), it)).unzip();
-    let found = ids.iter().position(|known| known == id).map(|index| all.swap_remove(index));
+    let (ids, mut items): (Vec<_>, Vec<_>) =
+        items_by_id.map(|(id, item)| (id.to_string(), item)).unzip();
+    let found = ids.iter().position(|known| known == id).map(|index| items.swap_remove(index));
     found.ok_or_else(|| format!("unknown {kind} {id:?}; expected one of {}", ids.join(", ")))
 }

@@ -1,4 +1,16 @@
 //! Parsing of the `<ol slot="steps">` that may follow the options of a block.
+//!
+//! ```html
+//! <ol slot="steps">
+//!   <li data-t="2s">The caption of this moment in the run.
+//!     <p data-question>An optional question?</p>
+//!     <ul><li data-correct>Yes</li><li>No</li></ul>
+//!   </li>
+//! </ol>
+//! ```
+//!
+//! A state machine reads the tokens. As in HTML, `</li>` and `</p>` may be left out, so some tags
+//! are accepted in two states.
 
 use crate::caption::Caption;
 use crate::error::BlockError;
@@ -53,15 +65,16 @@ pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError
     let input = BufferQueue::default();
     input.push_back(html.into());
     let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
-    // Only a sink that asks for it can suspend the tokenizer.
+    // One call reads all input, because `Tokens` never suspends the tokenizer.
     _ = tokenizer.feed(&input);
     tokenizer.end();
     let mut parser = Parser::default();
-    for (line, token) in tokenizer.sink.0.take() {
-        let line = first_line + line - 1;
+    let Tokens(tokens) = &tokenizer.sink;
+    for (line_in_html, token) in tokens.take() {
+        let line = first_line + line_in_html - 1;
         parser.consume(&token, line).map_err(|message| BlockError::new(line, message))?;
     }
-    if parser.state != State::After {
+    if parser.state != State::AfterList {
         return Err(BlockError::new(first_line, "the list of steps has no closing </ol>"));
     }
     if parser.drafts.is_empty() {
@@ -87,18 +100,19 @@ impl TokenSink for Tokens {
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 enum State {
     #[default]
-    Before,
-    List,
+    BeforeList,
+    BetweenSteps,
     Caption,
     Question,
-    Answers,
+    BetweenAnswers,
     Answer,
-    After,
+    AfterList,
 }
 
 #[derive(Default)]
 struct Parser {
     state: State,
+    /// The steps so far. The last is the one being read.
     drafts: Vec<Draft>,
     /// The name of the element that holds the latest question.
     question_element: String,
@@ -119,11 +133,11 @@ impl Parser {
             draft.caption.close(name);
         }
         self.state = match (self.state, name) {
-            (State::List | State::Caption, "ol") => State::After,
-            (State::Caption | State::Question, "li") => State::List,
+            (State::BetweenSteps | State::Caption, "ol") => State::AfterList,
+            (State::Caption | State::Question, "li") => State::BetweenSteps,
             (State::Question, _) if name == self.question_element => State::Caption,
-            (State::Answers | State::Answer, "ul" | "ol") => State::Caption,
-            (State::Answer, "li") => State::Answers,
+            (State::BetweenAnswers | State::Answer, "ul" | "ol") => State::Caption,
+            (State::Answer, "li") => State::BetweenAnswers,
             (state, _) => state,
         };
         self.separate_words(name)
@@ -136,15 +150,15 @@ impl Parser {
     fn open(&mut self, tag: &Tag, line: usize) -> Result<(), String> {
         self.separate_words(&tag.name)?;
         match (self.state, &*tag.name, self.drafts.last_mut()) {
-            (State::Before, "ol", _) if attribute(tag, "slot").as_deref() == Some("steps") => {
-                self.state = State::List;
+            (State::BeforeList, "ol", _) if attribute(tag, "slot").as_deref() == Some("steps") => {
+                self.state = State::BetweenSteps;
             }
-            (State::Before, ..) => return Err("expected <ol slot=\"steps\">".to_owned()),
-            (State::List | State::Caption, "li", _) => {
+            (State::BeforeList, ..) => return Err("expected <ol slot=\"steps\">".to_owned()),
+            (State::BetweenSteps | State::Caption, "li", _) => {
                 self.drafts.push(Draft::new(tag, line)?);
                 self.state = State::Caption;
             }
-            (State::List | State::After, name, _) | (_, name, None) => {
+            (State::BetweenSteps | State::AfterList, name, _) | (_, name, None) => {
                 return Err(format!("<{name}> is outside a step"));
             }
             (State::Caption, name, Some(draft)) if attribute(tag, "data-question").is_some() => {
@@ -154,8 +168,10 @@ impl Parser {
                 name.clone_into(&mut self.question_element);
                 self.state = State::Question;
             }
-            (State::Caption | State::Question, "ul" | "ol", _) => self.state = State::Answers,
-            (State::Answers | State::Answer, "li", Some(draft)) => {
+            (State::Caption | State::Question, "ul" | "ol", _) => {
+                self.state = State::BetweenAnswers;
+            }
+            (State::BetweenAnswers | State::Answer, "li", Some(draft)) => {
                 draft.answers.push(Answer {
                     text: String::new(),
                     is_correct: attribute(tag, "data-correct").is_some(),
@@ -165,6 +181,7 @@ impl Parser {
             }
             (_, "img", Some(draft)) => draft.alt = attribute(tag, "alt"),
             (State::Caption, name, Some(draft)) => draft.caption.open(name, attribute(tag, "href")),
+            // Other markup in a question or an answer is dropped, and its text is kept.
             _ => {}
         }
         Ok(())
@@ -183,7 +200,7 @@ impl Parser {
         match target {
             Some(target) => target.push_str(text),
             None if text.trim().is_empty() => {}
-            None if self.state == State::After => {
+            None if self.state == State::AfterList => {
                 return Err("text follows the steps; put the options before <ol>".to_owned());
             }
             None => return Err(format!("the text {:?} is outside an <li>", text.trim())),
@@ -248,7 +265,7 @@ impl Draft {
                 answers: answers.iter().map(|answer| collapse(&answer.text)).collect(),
                 correct: collapse(&correct.text),
                 feedback: with_feedback
-                    .map(|it| (collapse(&it.text), collapse(&it.feedback)))
+                    .map(|answer| (collapse(&answer.text), collapse(&answer.feedback)))
                     .collect(),
             }),
             _ => {

@@ -1,4 +1,5 @@
-//! The story of a block, which comes from a story file or from the block's own list of steps.
+//! The story of a block: a sequence of captioned moments, called steps. It comes from a story file
+//! or from the block's own list of steps.
 
 use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim;
@@ -30,7 +31,7 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
         None => from_steps(block)?,
     };
     story.names = block.names();
-    // As in the element, a step without a view has the figure's view.
+    // As in the live figure, a step without a view has the block's view.
     for step in story.steps.iter_mut().filter(|step| step.view.is_none()) {
         step.view = block.view();
     }
@@ -48,17 +49,17 @@ pub fn play(
     book: OutputTarget<'_>,
     mut visit: impl FnMut(ReachedStep<'_>),
 ) -> Result<(), BlockError> {
-    let mut reached = 0;
+    let mut steps_reached = 0;
     let played = story.play(ENTRIES, |step| {
-        reached = step.number;
+        steps_reached = step.number;
         visit(step);
     });
     let located = |problem: &Problem| match block.option("story") {
         Some(file) => BlockError::new(file.line, in_file(&file.value, problem)),
         // Steps in a block have no expectations, so the problem is in the first step not reached.
         None => {
-            let line = block.steps.get(reached).map_or(block.line, |step| step.line);
-            BlockError::new(line, format!("step {}: {}", reached + 1, problem.message))
+            let line = block.steps.get(steps_reached).map_or(block.line, |step| step.line);
+            BlockError::new(line, format!("step {}: {}", steps_reached + 1, problem.message))
         }
     };
     let problems = played.unwrap_or_else(|problem| vec![problem]);
@@ -85,6 +86,7 @@ fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
     }
 }
 
+/// Formats a problem as `FILE:LINE: MESSAGE`. `name` is `FILE` or `FILE#ID`.
 fn in_file(name: &str, problem: &Problem) -> String {
     format!("{}:{problem}", name.split('#').next().unwrap_or(name))
 }
@@ -98,6 +100,7 @@ fn copy_into_block(block: &mut Block, story: &Story, line: usize) -> Result<(), 
     block.link = link(previous)?;
     for original in &story.steps {
         let mut step = original.clone();
+        // An empty link means that the step continues the previous run.
         step.link = if step.link == *previous { String::new() } else { link(&step.link)? };
         previous = &original.link;
         block.steps.push(BlockStep { line, step, alt: None });
@@ -131,9 +134,11 @@ fn from_steps(block: &Block) -> Result<Story, BlockError> {
     };
     let header = format!("[[examples]]\ntitle = ''\nlink = {}\nsteps = [\n", json!(block.link));
     let file = format!("{header}{}]", block.steps.iter().map(table).collect::<String>());
+    let first_step_line = header.lines().count() + 1;
     story::parse(&file).map(|mut stories| stories.remove(0)).map_err(
         |Problem { line, message, .. }| {
-            let index = line.checked_sub(header.lines().count() + 1);
+            // Map the line of the generated file back to the step's line in the chapter.
+            let index = line.checked_sub(first_step_line);
             let step = index.and_then(|index| block.steps.get(index));
             BlockError::new(step.map_or(block.line, |step| step.line), message)
         },
