@@ -1,4 +1,7 @@
 //! Examples and their guided steps, as they are written in a lesson file.
+//!
+//! A lesson holds a diagram's built-in examples. A story is an example that an author writes in a
+//! file of their own, so some fields apply only to stories.
 
 use crate::Expectations;
 use machine::Time;
@@ -191,6 +194,7 @@ impl Serialize for Question {
 }
 
 /// Reads a moment: a duration with its unit, such as `"1.5s"`, or the number of a discrete step.
+/// Discrete step N is stored as N seconds.
 pub(crate) fn moment<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Time, D::Error> {
     match toml::Value::deserialize(deserializer)? {
         toml::Value::Integer(step) if (0..1_000_000).contains(&step) => Ok(Time::s(step as u64)),

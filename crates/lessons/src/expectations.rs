@@ -2,6 +2,10 @@
 //!
 //! An expectation is about a fact or about wording. A fact is the same in every release. Wording
 //! may change, so a caller may treat a difference in wording as a warning.
+//!
+//! A run reports verdicts (checked properties, such as linearizability), metrics, and one overall
+//! result, its headline. The tone classifies that result. A verdict is `waiting` until the run has
+//! tested its property.
 
 mod event;
 mod metric;
@@ -25,6 +29,9 @@ const TONES: [(&str, Tone); 4] = [
 /// The largest number of events in [`Observed::facts`].
 const EVENTS_MAX: usize = 25;
 
+/// The number of recent log lines that a message quotes.
+const QUOTED_LOG_LINES: usize = 8;
+
 /// The expected results at one moment of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -36,7 +43,7 @@ pub struct Expectations {
     #[serde(default)]
     pub metric: BTreeMap<String, String>,
     /// The kind of the result.
-    #[serde(default, deserialize_with = "tone")]
+    #[serde(default, deserialize_with = "deserialize_tone")]
     pub tone: Option<Tone>,
     /// The events that must have happened.
     #[serde(default, deserialize_with = "event::one_or_more")]
@@ -59,7 +66,7 @@ pub struct Observed<'a> {
 }
 
 impl Observed<'_> {
-    /// Returns the lines of TOML that expect the facts of this moment.
+    /// Returns TOML lines that an author can paste into a step to expect the current facts.
     #[must_use]
     pub fn facts(self) -> Vec<String> {
         let Report { headline, verdicts, metrics, .. } = self.figure.report();
@@ -125,7 +132,7 @@ impl Expectations {
         found.ok_or_else(|| format!("invalid tone {name:?}; expected one of {}", names()))
     }
 
-    /// Returns the expectation that a verdict has a status. Unlike a file, it accepts no label.
+    /// Returns the expectation that a verdict has a status. It accepts no label in its place.
     ///
     /// # Errors
     /// Returns a message with the valid statuses.
@@ -140,8 +147,8 @@ impl Expectations {
     /// Returns each expectation that the run does not meet.
     #[must_use]
     pub fn unmet(&self, observed: Observed<'_>) -> Vec<Unmet> {
-        let mut unmet = self.unmet_in(&observed.figure.report(), observed.log);
-        // Finding the events replays the run.
+        let mut unmet = self.unmet_except_events(&observed.figure.report(), observed.log);
+        // Finding the events replays the run, so skip that unless an event is expected.
         if !self.event.is_empty() {
             let events = event::between(observed.figure, observed.since);
             unmet.extend(self.event.iter().filter_map(|it| it.failure(&events)).map(Unmet::from));
@@ -149,7 +156,7 @@ impl Expectations {
         unmet
     }
 
-    fn unmet_in(&self, report: &Report, log: &[LogLine]) -> Vec<Unmet> {
+    fn unmet_except_events(&self, report: &Report, log: &[LogLine]) -> Vec<Unmet> {
         let mut unmet = Vec::new();
         for (id, expected) in &self.verdict {
             unmet.extend(match report.verdicts.iter().find(|verdict| verdict.id == id) {
@@ -178,7 +185,8 @@ impl Expectations {
         }
         let is_logged = |text: &str| log.iter().any(|line| line.text.contains(text));
         if let Some(text) = self.log.as_ref().filter(|text| !is_logged(text)) {
-            let latest: Vec<_> = log.iter().rev().take(8).map(|line| &line.text).collect();
+            let latest: Vec<_> =
+                log.iter().rev().take(QUOTED_LOG_LINES).map(|line| &line.text).collect();
             let message = format!("log: expected {text:?}; the latest lines are {latest:?}");
             unmet.push(Unmet::wording(&message, "an event"));
         }
@@ -186,8 +194,10 @@ impl Expectations {
     }
 }
 
+/// Compares a verdict with `expected`, which is either a status (a fact) or a label (wording).
 fn unmet_verdict(verdict: &Verdict, expected: &str) -> Option<Unmet> {
-    let (Verdict { id, label, .. }, found) = (verdict, status(verdict));
+    let Verdict { id, label, .. } = verdict;
+    let found = status(verdict);
     let message = format!("verdict {id}: expected {expected}, found {found} ({label})");
     if [found, label].contains(&expected) {
         None
@@ -206,7 +216,7 @@ fn tone_name(tone: Tone) -> &'static str {
     TONES.iter().find(|(_, known)| *known == tone).map_or("", |(name, _)| name)
 }
 
-fn tone<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Tone>, D::Error> {
+fn deserialize_tone<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Tone>, D::Error> {
     Expectations::parse_tone(&String::deserialize(deserializer)?)
         .map(Some)
         .map_err(de::Error::custom)
@@ -227,7 +237,8 @@ mod tests {
             ..Report::default()
         };
         let expectations: Expectations = toml::from_str(expectations).expect("valid TOML");
-        let unmet = expectations.unmet_in(&report, &[LogLine::new(Time::ZERO, "A crashes")]);
+        let unmet =
+            expectations.unmet_except_events(&report, &[LogLine::new(Time::ZERO, "A crashes")]);
         unmet.iter().map(|it| it.is_warning).collect()
     }
 

@@ -30,6 +30,7 @@ pub struct Incident {
 }
 
 impl Incident {
+    /// Parses a file. An error is `LINE: MESSAGE`, with line 1 for a problem of the whole file.
     fn parse(id: &'static str, text: &str) -> Result<Self, String> {
         let (stories, account) = story::parse_with_account(text).map_err(|it| it.to_string())?;
         let account = account.ok_or("1: the table [incident] is missing")?;

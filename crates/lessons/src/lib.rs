@@ -1,5 +1,7 @@
 //! Reads the lessons, the tours, the incidents and the challenges in `content/`.
 //!
+//! A lesson holds the teaching material of one diagram: examples, exercises and definitions.
+//!
 //! The files are embedded at build time. No WebAssembly module includes this crate, so editing a
 //! lesson never rebuilds a module.
 
@@ -31,6 +33,7 @@ const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"))
 /// Each lesson is parsed when it is first needed.
 static LESSONS: [OnceLock<Lesson>; FILES.len()] = [const { OnceLock::new() }; FILES.len()];
 
+/// The definitions of the metrics and verdicts that the diagrams of a replicated store share.
 static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
     parse("store-definitions.toml", include_str!("../../../content/store-definitions.toml"))
 });
@@ -125,16 +128,23 @@ struct ErrataFile {
 pub fn of(id: &str) -> &'static Lesson {
     let index = ids().position(|known| known == id);
     let index = index.unwrap_or_else(|| panic!("content/lessons/{id}.toml does not exist"));
-    LESSONS[index].get_or_init(|| parse(&format!("lessons/{id}.toml"), FILES[index].1))
+    let (_, text) = FILES[index];
+    LESSONS[index].get_or_init(|| parse(&format!("lessons/{id}.toml"), text))
 }
 
-/// Returns the moment that makes the point of a computed run: the opening of the example that has
-/// this run, or else [`Figure::representative_time`].
+/// Returns the moment at which to show a computed run. If one of the lesson's examples is the same
+/// run, this is that example's opening moment. Otherwise it is [`Figure::representative_time`].
 #[must_use]
 pub fn opening_time(figure: &dyn Figure) -> Time {
-    let (entry, link) = (figure.entry(), Link { names: String::new(), ..figure.link(false) });
-    let has_run = |it: &&Example| entry.open(&Link::parse(&it.link).0).link(false) == link;
-    let example = of(entry.id).examples.iter().find(has_run);
+    let entry = figure.entry();
+    // Display names do not affect a run.
+    let run_link = Link { names: String::new(), ..figure.link(false) };
+    let is_same_run = |example: &&Example| {
+        let (link, _warnings) = Link::parse(&example.link);
+        // Opening a link normalizes it, so that equal runs have equal links.
+        entry.open(&link).link(false) == run_link
+    };
+    let example = of(entry.id).examples.iter().find(is_same_run);
     example.map_or_else(|| figure.representative_time(), |example| example.at)
 }
 

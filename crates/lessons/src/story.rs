@@ -1,4 +1,10 @@
 //! Stories: an author's own guided steps, in the format of the lesson files.
+//!
+//! Each `[[examples]]` table of a TOML file becomes one [`Story`]. The table's own link, time and
+//! caption are its opening moment, which precedes its steps. A link such as `cap?n=5` identifies a
+//! run. "The element" is `<bivalent-figure>`, which plays a story in a web page.
+//!
+//! A file is deserialized twice: for its contents, and for the line numbers that messages cite.
 
 pub mod html;
 mod incident;
@@ -21,6 +27,8 @@ use std::collections::BTreeMap;
 use std::fmt;
 use toml::Spanned;
 
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
 /// The number of events to compute in one call.
 const EVENTS_PER_SLICE: u32 = 65_536;
 
@@ -31,7 +39,7 @@ pub struct Story {
     pub id: String,
     /// The title.
     pub title: String,
-    /// The author's names, as the value of the link key `names`.
+    /// The display names of nodes, clients and keys, in link syntax: `A:Oslo,B:Rome`.
     pub names: String,
     /// The verdicts to show instead of the result, as the value of the element's attribute
     /// `verdicts`: ids separated by commas, or `none`.
@@ -46,7 +54,7 @@ pub struct Story {
     lines: Vec<usize>,
     /// The lines of the keys `verdicts` and `controls`, and the line of each name by its id.
     key_lines: BTreeMap<String, usize>,
-    /// The warnings about the story's part of the file's text.
+    /// The warnings that parsing found in this story's lines.
     warnings: Vec<Problem>,
 }
 
@@ -125,33 +133,37 @@ pub fn parse(text: &str) -> Result<Vec<Story>, Problem> {
 
 /// Reads the stories in a file, and its table `[incident]` if it has one.
 pub(crate) fn parse_with_account(text: &str) -> Result<(Vec<Story>, Option<Account>), Problem> {
-    let text = text.trim_start_matches('\u{feff}');
+    let text = text.trim_start_matches(BYTE_ORDER_MARK);
     let outline: Outline = deserialize(text)?;
     if outline.examples.is_empty() {
         let message = "the file has no story; a story starts with the line [[examples]]";
         return Err(Problem::new(1, message));
     }
-    let StoryFile { incident, examples } = match outline.group {
-        Some(_) => StoryFile { incident: None, examples: deserialize::<Lesson>(text)?.examples },
-        None => deserialize(text)?,
+    let is_lesson_file = outline.group.is_some();
+    let StoryFile { incident, examples } = if is_lesson_file {
+        StoryFile { incident: None, examples: deserialize::<Lesson>(text)?.examples }
+    } else {
+        deserialize(text)?
     };
-    let read = |(example, outline): (&Example, &Spanned<ExampleOutline>)| {
+    let to_story = |(example, outline): (&Example, &Spanned<ExampleOutline>)| {
         let steps = outline.get_ref().steps.iter().map(Spanned::span);
         let spans = [outline.span()].into_iter().chain(steps);
         let lines = spans.map(|span| line_at(text, span.start)).collect();
         Story::from_example(example, lines, outline.get_ref().key_lines(text))
     };
     let mut stories: Vec<Story> =
-        examples.iter().zip(&outline.examples).map(read).collect::<Result<_, _>>()?;
-    let starts: Vec<_> = outline.examples.iter().map(|it| line_at(text, it.span().start)).collect();
+        examples.iter().zip(&outline.examples).map(to_story).collect::<Result<_, _>>()?;
+    let start_lines: Vec<_> =
+        outline.examples.iter().map(|it| line_at(text, it.span().start)).collect();
     for warning in warnings::control_characters(text) {
-        let index = starts.iter().rposition(|start| *start <= warning.line).unwrap_or(0);
+        // A warning belongs to the last story that starts at or before its line.
+        let index = start_lines.iter().rposition(|start| *start <= warning.line).unwrap_or(0);
         stories[index].warnings.push(warning);
     }
     for (index, Example { id, .. }) in examples.iter().enumerate() {
         if !id.is_empty() && examples[..index].iter().any(|earlier| earlier.id == *id) {
             let message = format!("id: an earlier story is also called {id:?}");
-            stories[index].warnings.push(Problem::warning(starts[index], message));
+            stories[index].warnings.push(Problem::warning(start_lines[index], message));
         }
     }
     Ok((stories, incident))
@@ -172,13 +184,15 @@ impl Story {
         mut lines: Vec<usize>,
         key_lines: BTreeMap<String, usize>,
     ) -> Result<Self, Problem> {
-        let line = lines[0];
-        let names = names_link_value(example).map_err(|message| Problem::new(line, message))?;
+        let example_line = lines[0];
+        let names =
+            names_link_value(example).map_err(|message| Problem::new(example_line, message))?;
         let mut steps = example.opening_and_steps();
+        // An opening moment without a caption is dropped, so the story opens at its first step.
         if example.caption.is_empty() && steps.len() > 1 {
             if !steps[0].expect.is_empty() {
                 let message = "an opening moment with expectations needs a caption".to_owned();
-                return Err(Problem::new(line, message));
+                return Err(Problem::new(example_line, message));
             }
             steps.remove(0);
             lines.remove(0);
@@ -191,13 +205,13 @@ impl Story {
             validate_step(step, &diagram).map_err(|message| Problem::new(line, message))?;
         }
         let (id, title) = (example.id.clone(), example.title.clone());
-        let list = |key: &str, ids: Option<&[String]>| {
-            let line = key_lines.get(key).copied().unwrap_or(line);
+        let list_attribute = |key: &str, ids: Option<&[String]>| {
+            let line = key_lines.get(key).copied().unwrap_or(example_line);
             let value = ids.map(attribute_value).transpose();
             value.map_err(|message| Problem::new(line, format!("{key}: {message}")))
         };
-        let verdicts = list("verdicts", example.verdicts.as_deref())?;
-        let controls = list("controls", example.controls.as_deref())?;
+        let verdicts = list_attribute("verdicts", example.verdicts.as_deref())?;
+        let controls = list_attribute("controls", example.controls.as_deref())?;
         Ok(Self {
             id,
             title,
@@ -276,9 +290,11 @@ fn names_link_value(example: &Example) -> Result<String, String> {
 }
 
 fn validate_step(step: &Step, diagram: &str) -> Result<(), String> {
-    let other = Link::parse(&step.link).0.diagram;
-    if other != diagram {
-        return Err(format!("this step opens {other:?}, but the story is about {diagram:?}"));
+    let step_diagram = Link::parse(&step.link).0.diagram;
+    if step_diagram != diagram {
+        return Err(format!(
+            "this step opens {step_diagram:?}, but the story is about {diagram:?}"
+        ));
     }
     if step.caption.trim().is_empty() {
         return Err("a caption is missing".to_owned());
@@ -291,8 +307,8 @@ fn validate_question(Question { answers, correct, feedback, .. }: &Question) -> 
         return Err("a question needs at least two answers".to_owned());
     }
     let feedback = feedback.keys().map(|answer| ("feedback", answer));
-    let mut named = [("correct", correct)].into_iter().chain(feedback);
-    match named.find(|(_, answer)| !answers.contains(answer)) {
+    let mut answer_references = [("correct", correct)].into_iter().chain(feedback);
+    match answer_references.find(|(_, answer)| !answers.contains(answer)) {
         Some((key, answer)) => {
             Err(format!("question.{key}: {answer:?} is not one of the answers {answers:?}"))
         }

@@ -118,6 +118,7 @@ impl TourStep {
     #[must_use]
     pub fn page(&self) -> String {
         let (id, query) = self.step.link.split_once('?').unwrap_or((&self.step.link, ""));
+        // A link may have a literal percent sign, as in `loss=1%`, which a URL must escape.
         format!("{id}/?{}", query.replace('%', "%25"))
     }
 }
@@ -150,7 +151,9 @@ impl TryFrom<UncheckedStep> for TourStep {
         if step.at != Time::ZERO || !step.highlight.is_empty() {
             return reject("a tour step plays its whole run, so it takes no `at` or `highlight`");
         }
-        if step.expect.verdict.contains_key(&shows) == step.expect.metric.contains_key(&shows) {
+        let shows_verdict = step.expect.verdict.contains_key(&shows);
+        let shows_metric = step.expect.metric.contains_key(&shows);
+        if shows_verdict == shows_metric {
             return reject("`shows` must name exactly one verdict or metric in `expect`");
         }
         let Some(correct_index) = question.answers.iter().position(|it| *it == question.correct)

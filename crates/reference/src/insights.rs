@@ -1,4 +1,4 @@
-//! The insights.
+//! The insights: short theses about distributed systems, each with sources and runs that show it.
 
 use crate::content::load;
 use crate::runs::{self, Run};

@@ -45,6 +45,7 @@ impl Run {
     #[must_use]
     pub fn page(&self) -> String {
         let (id, query) = self.link.split_once('?').unwrap_or((&self.link, ""));
+        // A link may have a literal percent sign, as in `loss=1%`, which a URL must escape.
         format!("{id}/?{}", query.replace('%', "%25"))
     }
 }

@@ -15,9 +15,11 @@ const LISTED_MAX: usize = 8;
 /// The kind of an expected event, and the values that some of its fields must have.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventPattern {
+    /// The pattern as its author wrote it.
     text: String,
     kind: String,
     fields: Vec<(String, String)>,
+    /// The period in which the event must happen, from `at=1s` or `at=1s..2s`.
     at: RangeInclusive<Time>,
 }
 
@@ -77,7 +79,8 @@ pub fn latest_patterns(
     latest.iter().map(|(at, fact)| format!("{fact} at={at}s")).collect()
 }
 
-/// Returns the events after `since`, up to the playhead. The start of the run includes its events.
+/// Returns the events after `since`, up to the playhead. If `since` is zero, events at time zero
+/// count too.
 pub fn between(figure: &dyn Figure, since: Time) -> Vec<(Time, Fact)> {
     let (mut events, now) = (Vec::new(), figure.now());
     figure.trace(&mut |event| {

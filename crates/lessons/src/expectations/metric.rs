@@ -9,22 +9,25 @@ use scene::number::{self, THIN_SPACE};
 const DECIMALS_MAX: usize = 6;
 
 /// Compares a metric with a bound (`> 0`), a value (`= 2.5`) or a displayed text (`2.5 ms`).
+/// Returns `None` if the metric matches.
 pub fn unmet(metric: &Metric, expected: &str) -> Option<Unmet> {
     let (is_met, is_warning) = match expected.split_at_checked(1) {
         Some(("=", value)) => (has_value(metric, value.trim()), false),
-        Some((sign @ (">" | "<"), bound)) => {
+        Some((operator @ (">" | "<"), bound)) => {
             let meets = |amount: Option<Amount>| {
                 let pair = amount.zip(parse_number(bound.trim()));
                 pair.is_some_and(|(amount, bound)| {
-                    if sign == ">" { amount.get() > bound } else { amount.get() < bound }
+                    if operator == ">" { amount.get() > bound } else { amount.get() < bound }
                 })
             };
-            // Version 0.2.0 compared a bound with the estimate that the figure displays.
+            // Version 0.2.0 compared a bound with the rounded value that the figure displays. A
+            // bound that only this value meets is therefore a warning, not an error.
             (meets(metric.amount), meets(metric.rounded))
         }
         _ => {
             let value = expected.split(' ').next().unwrap_or_default();
             let has_number = value == metric.text() || has_value(metric, value);
+            // If the number is right, only the wording differs, which is a warning.
             (displayed(metric) == expected, has_number)
         }
     };
@@ -45,6 +48,7 @@ fn displayed(metric: &Metric) -> String {
 
 /// Returns true if the metric's value rounds to `text`, at the number of decimals in `text`.
 fn has_value(metric: &Metric, text: &str) -> bool {
+    // A metric without a value is displayed as an en dash.
     let Some(amount) = metric.amount else { return ["none", "\u{2013}"].contains(&text) };
     let decimals = text.split_once('.').map_or(0, |(_, digits)| digits.len()).min(DECIMALS_MAX);
     let rounded = |value| number::decimal(value, decimals as u32);
@@ -55,7 +59,7 @@ fn parse_number(text: &str) -> Option<f64> {
     plain(text).parse().ok().filter(|value: &f64| value.is_finite())
 }
 
-/// Removes the typography from a displayed number.
+/// Removes the digit grouping from a displayed number, and makes its minus sign ASCII.
 fn plain(text: &str) -> String {
     text.replace(THIN_SPACE, "").replace('\u{2212}', "-")
 }

@@ -26,16 +26,16 @@ impl Story {
     /// Returns the list `<ol slot="steps">`, with one line for each step. The first step has the
     /// element's own link. `image` is as in [`Story::element_html`].
     pub fn steps_html(&self, image: impl Fn(usize) -> Option<String>) -> String {
-        self.list(Syntax::Html, |number| Some(attribute("src", &image(number)?)))
+        self.step_list(Syntax::Html, |number| Some(attribute("src", &image(number)?)))
     }
 
-    /// Returns the element in any syntax. `caption_attributes` go into the caption's tag, and
-    /// `source` returns the attribute `src` of a step's picture. Both start with a space.
+    /// Returns the element in any syntax. `caption_attributes` go into the caption's tag.
+    /// `src_attribute` maps a step's number to its picture's ` src="..."`. Both start with a space.
     pub fn element(
         &self,
         syntax: Syntax,
         caption_attributes: &str,
-        source: impl Fn(usize) -> Option<String>,
+        src_attribute: impl Fn(usize) -> Option<String>,
     ) -> String {
         let attributes = [
             attribute("src", &self.steps[0].link),
@@ -48,7 +48,7 @@ impl Story {
              </bivalent-figure>",
             attributes.concat(),
             syntax.text(self.title.trim()),
-            self.list(syntax, source)
+            self.step_list(syntax, src_attribute)
         )
     }
 
@@ -58,13 +58,13 @@ impl Story {
         single_spaced(&format!("{}, step {number}", self.title.trim()))
     }
 
-    fn list(&self, syntax: Syntax, source: impl Fn(usize) -> Option<String>) -> String {
+    fn step_list(&self, syntax: Syntax, src_attribute: impl Fn(usize) -> Option<String>) -> String {
         let mut html = "<ol slot=\"steps\">\n".to_owned();
         let mut previous = &self.steps[0].link;
         for (number, step) in (1..).zip(&self.steps) {
             let link = if step.link == *previous { "" } else { &step.link };
             let alt = attribute("alt", &self.picture_description(number));
-            let image = source(number).map(|source| format!("<img{source}{alt} />"));
+            let image = src_attribute(number).map(|src| format!("<img{src}{alt} />"));
             html += &syntax.list_item(step, link, &image.unwrap_or_default());
             html.push('\n');
             previous = &step.link;
@@ -98,14 +98,15 @@ impl Syntax {
         let html = tags.fold(self.text(&span.text), |html, tag| format!("<{tag}>{html}</{tag}>"));
         match span.href.as_deref().map(checked_address) {
             Some(Ok(href)) => format!("<a href=\"{}\">{html}</a>", escaped(&href)),
+            // The span has no link, or a link with an unsafe scheme.
             _ => html,
         }
     }
 
     fn question(self, Question { text, answers, correct, feedback }: &Question) -> String {
-        let correct = answers.iter().position(|answer| answer == correct);
+        let correct_index = answers.iter().position(|answer| answer == correct);
         let item = |(index, answer): (usize, &String)| {
-            let mark = if Some(index) == correct { " data-correct" } else { "" };
+            let mark = if Some(index) == correct_index { " data-correct" } else { "" };
             let feedback = attribute("data-feedback", feedback.get(answer).map_or("", |it| it));
             format!("<li{mark}{feedback}>{}</li>", self.text(answer.trim()))
         };

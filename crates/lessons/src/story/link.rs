@@ -8,6 +8,7 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use serde::Serialize;
 
 const VERSION: u32 = 1;
+const COMPRESSION_LEVEL: u8 = 9;
 
 /// The largest size of a linked story's JSON.
 const BYTES_MAX: usize = 32 * 1024;
@@ -44,12 +45,13 @@ impl Story {
     /// # Errors
     /// Fails if the story has no such step, or is too large for a link.
     pub fn address(&self, base: &str, step: usize) -> Result<String, String> {
-        let (mut json, count) = (self.link_json(), self.steps.len());
+        let mut json = self.link_json();
+        let count = self.steps.len();
         if !(1..=count).contains(&step) {
             return Err(format!("the story has no step {step}; its steps are 1 to {count}"));
         }
-        // Markdown and chat programs leave final punctuation out of a link. A space after the
-        // JSON changes the checksum, and so the link's last character.
+        // Markdown and chat programs leave a final `-` or `_` out of a link. Retry until the data
+        // ends otherwise: a space after the JSON changes zlib's checksum, which comes last.
         let data = loop {
             if count > STEPS_MAX || json.len() > BYTES_MAX {
                 return Err(format!(
@@ -59,13 +61,15 @@ impl Story {
                     json.len().div_ceil(1024)
                 ));
             }
-            let data = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(json.as_bytes(), 9));
+            let data =
+                URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(json.as_bytes(), COMPRESSION_LEVEL));
             if !data.ends_with(['-', '_']) {
                 break data;
             }
             json.push(' ');
         };
-        let (base, diagram) = (base.trim_end_matches('/'), self.named_link(&self.steps[0]).diagram);
+        let base = base.trim_end_matches('/');
+        let diagram = self.named_link(&self.steps[0]).diagram;
         let step = if step == 1 { String::new() } else { format!("&step={step}") };
         Ok(format!("{base}/{diagram}/#story={data}{step}"))
     }

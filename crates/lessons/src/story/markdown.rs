@@ -14,21 +14,21 @@ pub(super) fn spans(caption: &str) -> Result<Vec<Span>, String> {
     let line = caption.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
     let source = format!("{PREFIX}{line}");
     let (mut spans, mut href) = (Vec::<Span>::new(), None);
-    let (mut em, mut strong) = (0, 0);
+    let (mut em_depth, mut strong_depth) = (0, 0);
     for event in Parser::new(&source) {
         let code = matches!(event, Event::Code(_));
         match event {
-            Event::Start(Tag::Emphasis) => em += 1,
-            Event::End(TagEnd::Emphasis) => em -= 1,
-            Event::Start(Tag::Strong) => strong += 1,
-            Event::End(TagEnd::Strong) => strong -= 1,
+            Event::Start(Tag::Emphasis) => em_depth += 1,
+            Event::End(TagEnd::Emphasis) => em_depth -= 1,
+            Event::Start(Tag::Strong) => strong_depth += 1,
+            Event::End(TagEnd::Strong) => strong_depth -= 1,
             Event::Start(Tag::Link { link_type: LinkType::Email, dest_url, .. }) => {
                 href = Some(format!("mailto:{dest_url}"));
             }
             Event::Start(Tag::Link { dest_url, .. }) => href = Some(checked_address(&dest_url)?),
             Event::End(TagEnd::Link) => href = None,
             Event::Text(text) | Event::Code(text) | Event::InlineHtml(text) => {
-                let (em, strong, href) = (em > 0, strong > 0, href.clone());
+                let (em, strong, href) = (em_depth > 0, strong_depth > 0, href.clone());
                 let span = Span { text: text.into_string(), em, strong, code, href };
                 match spans.last_mut() {
                     Some(last) if last.style() == span.style() => last.text += &span.text,

@@ -1,4 +1,7 @@
 //! Computes a story's runs, and compares its steps with them.
+//!
+//! A story is a list of steps, each a captioned moment in the run that its link identifies.
+//! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
 use super::{EVENTS_PER_SLICE, Problem, Story};
 use crate::{Observed, Step, Unmet};
@@ -8,7 +11,7 @@ use params::Link;
 use scene::{Scene, Target};
 
 /// The size of the picture in which a step's highlights must appear, as on a desktop.
-const SIZE: (f32, f32) = (902.0, 460.0);
+const PICTURE_SIZE: (f32, f32) = (902.0, 460.0);
 
 /// A step, and its figure at the step's moment.
 pub struct ReachedStep<'a> {
@@ -37,30 +40,33 @@ impl Story {
         entries: &[&Entry],
         mut visit: impl FnMut(ReachedStep<'_>),
     ) -> Result<Vec<Problem>, Problem> {
-        let (mut problems, mut number) =
-            ([self.warnings.clone(), self.static_warnings()].concat(), 0);
+        let mut problems = [self.warnings.clone(), self.static_warnings()].concat();
+        let mut step_index = 0;
         for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
-            let line = self.lines[number];
+            let line = self.lines[step_index];
             let mut figure =
                 self.compute(entries, &steps[0]).map_err(|message| Problem::new(line, message))?;
-            let (figure, mut previous) = (figure.as_mut(), Time::ZERO);
-            if number == 0 {
+            let figure = figure.as_mut();
+            let mut previous_time = Time::ZERO;
+            if step_index == 0 {
                 self.check_choices(figure)?;
                 problems.extend(self.unused_names(figure.entry()));
             }
             for step in steps {
-                let line = self.lines[number];
-                let since = if previous < step.at { previous } else { Time::ZERO };
+                let line = self.lines[step_index];
+                let since = if previous_time < step.at { previous_time } else { Time::ZERO };
+                // Discard the log up to `since`, so that `log` has only this step's events.
                 figure.seek(since);
                 figure.take_log_lines();
                 let view =
                     self.show(figure, step).map_err(|message| Problem::new(line, message))?;
                 let log = figure.take_log_lines();
-                let found = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
+                let unmet = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
                 let problem = |Unmet { message, is_warning }| Problem { line, message, is_warning };
-                problems.extend(found.map(problem));
-                (previous, number) = (step.at, number + 1);
-                visit(ReachedStep { number, step, figure, view, since, log });
+                problems.extend(unmet.map(problem));
+                visit(ReachedStep { number: step_index + 1, step, figure, view, since, log });
+                previous_time = step.at;
+                step_index += 1;
             }
         }
         problems.sort_by_key(|problem| problem.line);
@@ -79,7 +85,8 @@ impl Story {
         };
         let mut figure = entry.open(&link);
         while figure.work(EVENTS_PER_SLICE) || figure.work_auxiliary(EVENTS_PER_SLICE) {}
-        match Link::parse(&step.link).1.iter().chain(figure.warnings()).next() {
+        let (_, syntax_warnings) = Link::parse(&step.link);
+        match syntax_warnings.iter().chain(figure.warnings()).next() {
             Some(warning) => Err(format!("link: {}", warning.message)),
             None => Ok(figure),
         }
@@ -119,9 +126,12 @@ impl Story {
         })?;
         figure.seek(step.at);
         let mut scene = Scene::default();
-        figure.draw(Frame { width: SIZE.0, height: SIZE.1, view, zoom: 1.0 }, &mut scene);
+        let (width, height) = PICTURE_SIZE;
+        figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
         let controls = self.control_ids().unwrap_or_else(|| entry.controls.to_vec());
         let mut targets = Vec::new();
+        // A highlight names the result, which is always valid, or an object that was just drawn
+        // (a hit region of the scene), or a visible control.
         for item in step.highlight.iter().filter(|item| *item != "result") {
             let target = Target::parse(item);
             if scene.hits.iter().any(|hit| hit.matches(&target)) {

@@ -11,6 +11,7 @@ pub fn literal(text: &str) -> String {
     for char in single_spaced(text).chars() {
         let is_syntax = match char {
             '.' => is_list_number(&out),
+            // In Pandoc, a leading colon starts a definition.
             ':' => out.is_empty(),
             ',' | ';' => false,
             _ => char.is_ascii_punctuation(),
@@ -26,7 +27,7 @@ pub fn literal(text: &str) -> String {
 /// Returns true for a word that starts a list if a full stop follows it, such as `1`, `a` or `iv`.
 fn is_list_number(word: &str) -> bool {
     let is_numeral = |char: char| char.is_ascii_digit() || "ivxIVX".contains(char);
-    word.len() == 1 || !word.is_empty() && word.chars().all(is_numeral)
+    word.len() == 1 || (!word.is_empty() && word.chars().all(is_numeral))
 }
 
 /// Returns a step's caption, with its emphasis and links.
@@ -77,7 +78,7 @@ fn emphasised(spans: &[Span], kinds: &[Emphasis]) -> String {
     };
     let group = |spans: &[Span]| {
         let text = emphasised(spans, inner);
-        // A delimiter next to a space is not emphasis.
+        // A delimiter next to a space is not emphasis, so surrounding spaces stay outside.
         match text.trim() {
             trimmed if trimmed.is_empty() || !applies(&spans[0]) => text,
             trimmed => text.replacen(trimmed, &format!("{delimiter}{trimmed}{delimiter}"), 1),

@@ -1,4 +1,7 @@
-//! Explains the errors of the TOML parser in the terms of a story file, with the text to write.
+//! Turns the TOML parser's errors into advice for the author of a story file.
+//!
+//! In such a file, `[[examples]]` starts a story, and `[[examples.steps]]` starts one of its steps.
+//! Each helper recognizes some common mistakes, and returns `None` if it has no advice.
 
 use super::{Problem, line_at};
 use toml::de::{DeTable, Error};
@@ -6,14 +9,15 @@ use toml::de::{DeTable, Error};
 /// Describes an error. The parser's own message is the last resort.
 pub(super) fn explain(text: &str, error: &Error) -> Problem {
     let span = error.span().unwrap_or_default();
-    let number = line_at(text, span.start);
-    let line = text.lines().nth(number - 1).unwrap_or_default();
+    let line_number = line_at(text, span.start);
+    let line = text.lines().nth(line_number - 1).unwrap_or_default();
     let message = error.message();
     let advice = misspelled_header(line).or_else(|| match DeTable::parse(text) {
+        // The file is valid TOML, so it must have the wrong structure for a story.
         Ok(_) => wrong_type(message, text.get(..span.start)?, text.get(span)?),
         Err(_) => malformed(message, line.trim_matches([' ', '\t'])),
     });
-    Problem::new(number, advice.unwrap_or_else(|| message.to_owned()))
+    Problem::new(line_number, advice.unwrap_or_else(|| message.to_owned()))
 }
 
 /// Explains a misspelled heading of a story or a step.
@@ -33,6 +37,7 @@ fn misspelled_header(line: &str) -> Option<String> {
 /// Explains a value of the wrong type, or a story's key in a step. `found` is the text that the
 /// error is about, and `before` is the text of the file before it.
 fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
+    // The message lists the valid fields, and only a step has the field `highlight`.
     if message.starts_with("unknown field") && message.contains("`highlight`") {
         let belongs_to_story =
             ["title", "names", "verdicts", "controls", "markdown"].contains(&found);
@@ -43,11 +48,13 @@ fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
         });
     }
     let (_, expected) = message.strip_prefix("invalid type")?.rsplit_once(", expected ")?;
-    let key = before.rsplit_once('=')?.0.trim_end().rsplit(['\n', ' ', '\t', '{', ',']).next()?;
+    let (up_to_key, _) = before.rsplit_once('=')?;
+    let key = up_to_key.trim_end().rsplit(['\n', ' ', '\t', '{', ',']).next()?;
     let is_text = found.starts_with(['"', '\'']);
     Some(match expected {
         "a sequence" if is_text && !key.ends_with("steps") => {
             let items = found.trim_matches(['"', '\'']);
+            // An answer may contain spaces, but an id may not.
             let is_separator = |c: char| c == ',' || (c == ' ' && !key.ends_with("answers"));
             let items = items.split(is_separator).map(str::trim).filter(|item| !item.is_empty());
             format!("{key} takes a list; write {key} = {:?}", items.collect::<Vec<_>>())
@@ -68,7 +75,7 @@ fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
     })
 }
 
-const BACKSLASH: &str = "in double quotes, a backslash starts an escape; write \\\\ for a \
+const BACKSLASH_ADVICE: &str = "in double quotes, a backslash starts an escape; write \\\\ for a \
                          backslash, or put the text in single quotes";
 
 /// Explains a line that is not TOML.
@@ -77,7 +84,7 @@ fn malformed(message: &str, line: &str) -> Option<String> {
         return Some("this line is a Markdown fence; remove both fences from the file".to_owned());
     }
     if message.contains("escape") || message.contains("unicode") {
-        return Some(BACKSLASH.to_owned());
+        return Some(BACKSLASH_ADVICE.to_owned());
     }
     if message == "duplicate key" {
         return Some(
@@ -90,32 +97,30 @@ fn malformed(message: &str, line: &str) -> Option<String> {
     if line.starts_with('<') || line == "{" {
         return Some("this is not TOML; a story file starts with the line [[examples]]".to_owned());
     }
-    let (outside, unclosed) = outside_quotes(line);
-    let last = line.chars().next_back().filter(|_| unclosed);
-    let lookalike = outside
-        .chars()
-        .find_map(explain_lookalike)
-        .or(last.filter(|c| is_curly(*c)).and_then(explain_lookalike));
-    lookalike.or_else(|| malformed_pair(line, &outside, unclosed))
+    let (skeleton, unclosed) = skeleton_of(line);
+    // A string may be unclosed because its author ended it with a curly quote.
+    let curly_closing_quote = line.chars().next_back().filter(|c| unclosed && is_curly(*c));
+    let lookalike = skeleton.chars().chain(curly_closing_quote).find_map(explain_lookalike);
+    lookalike.or_else(|| malformed_pair(line, &skeleton, unclosed))
 }
 
-/// Returns a line without its comment and the contents of its strings, and true if the last string
-/// is not closed.
-fn outside_quotes(line: &str) -> (String, bool) {
-    let (mut outside, mut open, mut chars) = (String::new(), None, line.chars());
+/// Returns a line's skeleton, and true if its last string is not closed. The skeleton drops the
+/// comment and reduces each string to its opening quote: `a = "b" c` becomes `a = " c`.
+fn skeleton_of(line: &str) -> (String, bool) {
+    let (mut skeleton, mut open_quote, mut chars) = (String::new(), None, line.chars());
     while let Some(c) = chars.next() {
-        match (open, c) {
+        match (open_quote, c) {
             (None, '#') => break,
             (None, _) => {
-                outside.push(c);
-                open = matches!(c, '"' | '\'').then_some(c);
+                skeleton.push(c);
+                open_quote = matches!(c, '"' | '\'').then_some(c);
             }
             (Some('"'), '\\') => _ = chars.next(),
-            (Some(quote), _) if quote == c => open = None,
+            (Some(quote), _) if quote == c => open_quote = None,
             (Some(_), _) => {}
         }
     }
-    (outside, open.is_some())
+    (skeleton, open_quote.is_some())
 }
 
 fn is_curly(c: char) -> bool {
@@ -145,10 +150,10 @@ fn explain_lookalike(c: char) -> Option<String> {
     })
 }
 
-/// Explains a line that is not `key = value`. `outside` is the line without its strings' contents.
-fn malformed_pair(line: &str, outside: &str, unclosed: bool) -> Option<String> {
-    let (key, value) = outside.split_once(['=', ':'])?;
-    let separator = outside.split_at(key.len()).1.chars().next()?;
+/// Explains a line that is not `key = value`. The last two arguments come from [`skeleton_of`].
+fn malformed_pair(line: &str, skeleton: &str, unclosed: bool) -> Option<String> {
+    let (key, value) = skeleton.split_once(['=', ':'])?;
+    let separator = skeleton[key.len()..].chars().next()?;
     let (key, value) = (key.trim(), value.trim());
     if key.contains([' ', '"', '\'']) {
         return None;
@@ -156,15 +161,16 @@ fn malformed_pair(line: &str, outside: &str, unclosed: bool) -> Option<String> {
     if separator == ':' {
         return Some(format!("write {key} = instead of {key}:"));
     }
+    let is_one_string = matches!(value, "\"" | "'");
     Some(match value.chars().next()? {
-        '"' if value == "\"" && unclosed => {
+        '"' if is_one_string && unclosed => {
             "the closing quote is missing; put text of several lines in three quotes (\"\"\")"
                 .to_owned()
         }
-        '"' if value != "\"" && !line.contains("\"\"\"") => {
+        '"' if !is_one_string && !line.contains("\"\"\"") => {
             "text follows the closing quote; write a quote inside the text as \\\"".to_owned()
         }
-        '\'' if value != "'" => {
+        '\'' if !is_one_string => {
             "an apostrophe ends text in single quotes; use double quotes".to_owned()
         }
         '"' | '\'' | '[' | '{' => return None,

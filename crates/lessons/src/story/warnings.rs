@@ -1,4 +1,7 @@
 //! Finds the likely mistakes in a story file that is valid.
+//!
+//! There are three kinds: LaTeX such as `\beta`, which TOML reads as an escape; empty or repeated
+//! answers; and mistakes in names. A story's names replace ids on screen: `A:Oslo` renames node A.
 
 use super::{EVENTS_PER_SLICE, Problem, Story, line_at};
 use crate::Step;
@@ -11,8 +14,11 @@ use std::collections::BTreeSet;
 use toml::Spanned;
 use toml::de::{DeTable, DeValue};
 
-/// The LaTeX commands that start like a line break, which is a legitimate escape.
+/// The LaTeX commands that start with `\n`. Any other `\n` is taken as an intended line break.
 const COMMANDS_WITH_N: [&str; 7] = ["nabla", "ne", "neg", "neq", "not", "notin", "nu"];
+
+/// The first character of Unicode's private-use area.
+const PRIVATE_USE_START: char = '\u{e000}';
 
 /// Returns a warning for each text in which a backslash has become a control character.
 pub(super) fn control_characters(text: &str) -> Vec<Problem> {
@@ -40,17 +46,19 @@ pub(super) fn control_characters(text: &str) -> Vec<Problem> {
 fn control_character(source: &str, decoded: &str) -> Option<String> {
     // Only a string in double quotes has escapes, and an escaped backslash is harmless.
     let source = if source.starts_with('"') { source.replace("\\\\", " ") } else { String::new() };
-    let mut words = source
+    let mut words_after_backslash = source
         .split('\\')
         .skip(1)
         .filter_map(|rest| rest.split(|c: char| !c.is_ascii_alphabetic()).next());
+    // `\b`, `\e` and `\f` always count as mistakes. `\r` and `\t` may be intended, so they count
+    // only at the start of a lower-case word, such as `\rho` or `\times`.
     let is_mistake = |word: &&str| {
         let is_word = word.len() > 1 && word.chars().all(|c| c.is_ascii_lowercase());
         word.starts_with(['b', 'e', 'f'])
             || (is_word && word.starts_with(['r', 't']))
             || COMMANDS_WITH_N.contains(word)
     };
-    if let Some(word) = words.find(is_mistake) {
+    if let Some(word) = words_after_backslash.find(is_mistake) {
         return Some(format!(
             "the backslash in \\{word} makes a control character; write \\\\{word}, or put the text in single quotes"
         ));
@@ -76,16 +84,19 @@ impl Story {
 
     /// Returns the warnings about names and questions that need no run.
     pub(super) fn static_warnings(&self) -> Vec<Problem> {
-        let (mut warnings, named) = (Vec::new(), self.named_ids());
+        let mut warnings = Vec::new();
+        let named = self.named_ids();
         // A numeric id names a written value, and two values may share a name, such as an amount.
         let non_values =
             || named.iter().filter(|(id, _)| !id.starts_with(|c: char| c.is_ascii_digit()));
         if let Some(name) =
             first_duplicate(&non_values().map(|(_, name)| *name).collect::<Vec<_>>())
         {
-            let ids: Vec<_> = non_values().filter(|it| it.1 == name).map(|(id, _)| *id).collect();
+            let ids: Vec<_> =
+                non_values().filter(|(_, other)| *other == name).map(|(id, _)| *id).collect();
             let message = format!("names: {} have the same name, {name:?}", ids.join(" and "));
-            warnings.push(Problem::warning(self.line_of(ids[1]), message));
+            let second_use = self.line_of(ids[1]);
+            warnings.push(Problem::warning(second_use, message));
         }
         let has_other_names = |step: &Step| {
             let names = Link::parse(&step.link).0.names;
@@ -116,8 +127,9 @@ impl Story {
 
     /// Returns a warning for each name whose id appears in none of the story's runs.
     pub(super) fn unused_names(&self, entry: &Entry) -> Vec<Problem> {
-        // Each id gets a private-use character as its name, which no other text contains.
-        let mut unused: Vec<_> = self.named_ids().into_iter().zip('\u{e000}'..).collect();
+        // Replay each run with every id renamed to a probe: a private-use character, which no other
+        // text contains. An id is used if its probe appears in the output.
+        let mut unused: Vec<_> = self.named_ids().into_iter().zip(PRIVATE_USE_START..).collect();
         for steps in self.steps.chunk_by(|a, b| a.link == b.link) {
             if unused.is_empty() {
                 break;
@@ -139,11 +151,13 @@ impl Story {
     }
 }
 
+/// Returns a hint for an id that no run has.
 fn id_advice(id: &str) -> String {
     match id.as_bytes() {
         [b'0'..=b'9', ..] => {
             "The command story check prints the values that clients write".to_owned()
         }
+        // These look like ids in the wrong case, such as `C1` for `c1` or `X` for `x`.
         [b'C' | b'K' | b'P', _, ..] | [b'U'..=b'Z'] => {
             format!("Did you mean {}?", id.to_ascii_lowercase())
         }
@@ -155,6 +169,7 @@ fn id_advice(id: &str) -> String {
 /// verdicts at the start, at each step and at the end.
 fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
     while figure.work(EVENTS_PER_SLICE) {}
+    // Playing from the start to the end fills the event log.
     figure.seek(Time::ZERO);
     figure.seek(figure.end());
     let mut texts: Vec<String> =
@@ -168,8 +183,8 @@ fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
     let moments = steps.iter().map(|step| (step.at, step.view.as_deref()));
     for (at, view) in moments.chain([(Time::ZERO, None), (figure.end(), None)]) {
         figure.seek(at);
-        let (view, mut scene) =
-            (figure.entry().view_index(view).unwrap_or_default(), Scene::default());
+        let view = figure.entry().view_index(view).unwrap_or_default();
+        let mut scene = Scene::default();
         figure.draw(Frame { width: 1280.0, height: 720.0, view, zoom: 1.0 }, &mut scene);
         texts.extend(scene.hits.into_iter().map(|hit| hit.label));
         texts.extend(scene.items.into_iter().filter_map(|item| match item {
