@@ -25,9 +25,10 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
 /// Writes the catalogue of the site in `dir`. A page that embeds several diagrams uses the module
 /// sizes to decide whether the combined module is the smaller download.
 pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
-    // A draft has only one module, and that module is slow to compress.
+    // A draft (a development build) has only one module, which is slow to compress.
     let names = if modules::is_draft(assets) { Vec::new() } else { modules::names(assets) };
     let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(assets, name)?)));
+    // Images are listed by their run's link, in the form in which a figure writes it.
     let normalized = |entry: &Entry, link| entry.open(&Link::parse(link).0).link(false).to_string();
     let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
     let examples = examples()

@@ -1,4 +1,8 @@
 //! The steps of a site build, in order.
+//!
+//! Each diagram (an [`Entry`]) gets a folder with its page, its data files and static images. The
+//! poster shows its first example, the cover shows only its title, and the card is for link
+//! previews. Tours, incidents, the manual and the chapter get their own pages.
 
 use crate::assets::Assets;
 use crate::files::write;
@@ -10,17 +14,17 @@ use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
 use lessons::incidents::{self, Incident};
 use lessons::story::Story;
-use lessons::{Example, Texts, tours};
+use lessons::{Example, Step, Texts, tours};
 use params::Link;
 use scene::tokens;
 use std::fs;
 use std::path::Path;
 
-/// The scripts that `bivalent.js` of releases up to 0.2.0 imports from the top level, besides the
-/// script of each diagram.
+/// The top-level scripts that `bivalent.js` imported up to release 0.2.0, besides one script per
+/// diagram. A browser that has cached that `bivalent.js` still requests them.
 const RETIRED_SCRIPTS: [&str; 4] = ["all", "narration", "pair", "shell"];
 
-/// The script that answers under those names. It makes a cached `bivalent.js` update itself.
+/// The script that each retired script imports. It makes a cached `bivalent.js` update itself.
 const RETIRED_SOURCE: &str = "retired.js";
 
 /// The settings of a site build.
@@ -60,11 +64,13 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     }
     // This step comes after the others because it lists their files.
     offline::write_lists(dir, assets)?;
-    let pinned = format!("{}/{}", catalogue::RELEASES_FOLDER, env!("CARGO_PKG_VERSION"));
+    // Repeat the build in this release's copy of the site. The recursion ends there, because the
+    // copy contains no further copy.
+    let release_copy = format!("{}/{}", catalogue::RELEASES_FOLDER, env!("CARGO_PKG_VERSION"));
     match options.base {
-        Some(base) if dir.join(&pinned).is_dir() => {
-            let base = format!("{base}/{pinned}");
-            build(&dir.join(pinned), Options { base: Some(&base), ..options })
+        Some(base) if dir.join(&release_copy).is_dir() => {
+            let base = format!("{base}/{release_copy}");
+            build(&dir.join(release_copy), Options { base: Some(&base), ..options })
         }
         _ => Ok(()),
     }
@@ -123,33 +129,37 @@ impl Builder<'_> {
     }
 
     /// Computes an example's whole run and seeks to its opening moment.
-    fn opening(&self, entry: &Entry, example: &Example) -> Box<dyn Figure> {
+    fn example_run(&self, entry: &Entry, example: &Example) -> Box<dyn Figure> {
         let mut figure = self.complete_run(entry, &example.link);
         figure.seek(example.at);
         figure
     }
 
-    /// Writes a diagram's page and the files next to it. For a diagram that `only` excludes, it
-    /// skips the slow parts: the social card and the runs behind the charts and the curves.
+    /// Writes a diagram's page and the files next to it. If [`Options::only`] excludes the diagram,
+    /// this skips the slow parts: the social card and the extra runs that its charts need.
     fn write_diagram(&self, entry: &Entry) -> Result<()> {
         let file = |name: &str| format!("{}/{name}", entry.id);
-        let complete = self.wants_all_images(entry);
+        let wants_all_images = self.wants_all_images(entry);
         let example = lessons::of(entry.id).first_example();
-        let mut figure =
-            if complete { self.opening(entry, example) } else { main_run(entry, example) };
+        let mut figure = if wants_all_images {
+            self.example_run(entry, example)
+        } else {
+            main_run(entry, example)
+        };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
         self.write(&file("index.html"), page)?;
         self.write(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
         self.write(&file("cover.svg"), images::cover(entry))?;
         let mut precomputed = Precomputed::default();
-        if complete {
+        if wants_all_images {
             self.write(&file("card.png"), social_card::for_diagram(figure.as_mut())?)?;
-            let mut default = self.complete_run(entry, "");
-            self.write(&images::default_path(entry), images::poster(default.as_mut(), None))?;
+            let mut default_run = self.complete_run(entry, "");
+            self.write(&images::default_path(entry), images::poster(default_run.as_mut(), None))?;
             precomputed = Precomputed::of(entry);
         }
+        // A diagram with a sampler plots a curve for each slider, from many sampled runs.
         if entry.sampler.is_some() {
-            let runs = if complete { opening_curves(entry) } else { Vec::new() };
+            let runs = if wants_all_images { opening_curves(entry) } else { Vec::new() };
             self.write(
                 &self.site.assets.path(&file("curves.json")),
                 serde_json::to_string(&runs)?,
@@ -173,27 +183,29 @@ impl Builder<'_> {
         let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
         in_parallel(&wanted.collect::<Vec<_>>(), |(entry, example)| {
             let view = example.opening().view;
-            let image = images::poster(self.opening(entry, example).as_mut(), view.as_deref());
+            let image = images::poster(self.example_run(entry, example).as_mut(), view.as_deref());
             self.write(&images::example_path(entry, example), image)
         })
     }
 
     /// Writes a static image of every tour step.
     fn write_tour_images(&self) -> Result<()> {
-        in_parallel(&tours::all_steps().collect::<Vec<_>>(), |step| {
-            let entry = lab::open::entry(&Link::parse(&step.step.link).0.diagram)?;
+        in_parallel(&tours::all_steps().collect::<Vec<_>>(), |tour_step| {
+            let Step { link, view, .. } = &tour_step.step;
+            let entry = diagram_of(link)?;
             if !self.wants_all_images(entry) {
                 return Ok(());
             }
-            let mut figure = self.complete_run(entry, &step.step.link);
-            let image = images::poster(figure.as_mut(), step.step.view.as_deref());
-            self.write(&images::step_path(step), image)
+            let mut figure = self.complete_run(entry, link);
+            let image = images::poster(figure.as_mut(), view.as_deref());
+            self.write(&images::step_path(tour_step), image)
         })
     }
 
     /// Writes an incident's page and the static images of its steps.
     fn write_incident(&self, incident: &Incident) -> Result<()> {
         let folder = pages::incidents::path(incident);
+        // An incident has two stories: the failure and the fix.
         let mut image_counts = [0; 2];
         for (story, count) in incident.stories().into_iter().zip(&mut image_counts) {
             for image in self.step_images(incident, story)? {
@@ -212,7 +224,7 @@ impl Builder<'_> {
     /// step that disagrees with its run.
     fn step_images(&self, incident: &Incident, story: &Story) -> Result<Vec<String>> {
         let mut drawn = Vec::new();
-        if self.wants_all_images(lab::open::entry(&Link::parse(&story.steps[0].link).0.diagram)?) {
+        if self.wants_all_images(diagram_of(&story.steps[0].link)?) {
             let played = story.play(ENTRIES, |reached| {
                 drawn.push(images::poster(reached.figure, reached.step.view.as_deref()));
             });
@@ -227,8 +239,8 @@ impl Builder<'_> {
     fn write_other_pages(&self) -> Result<()> {
         let site = &self.site;
         self.write("index.html", pages::gallery::render(site)?)?;
-        let first = pages::gallery::featured();
-        let mut figure = self.opening(first, lessons::of(first.id).first_example());
+        let featured = pages::gallery::featured();
+        let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
         self.write("card.png", social_card::for_site(figure.as_mut())?)?;
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
@@ -247,7 +259,12 @@ impl Builder<'_> {
     }
 }
 
-/// Computes an example without its auxiliary runs, and seeks to its opening moment.
+fn diagram_of(link: &str) -> Result<&'static Entry> {
+    let (link, _warnings) = Link::parse(link);
+    Ok(lab::open::entry(&link.diagram)?)
+}
+
+/// Computes an example without the extra runs for its charts, and seeks to its opening moment.
 fn main_run(entry: &Entry, example: &Example) -> Box<dyn Figure> {
     let mut figure = entry.open(&Link::parse(&example.link).0);
     while figure.work(image::SLICE) {}

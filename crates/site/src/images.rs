@@ -31,7 +31,8 @@ pub fn step_path(step: &TourStep) -> String {
 /// Draws one view of a run at its playhead. The default is the main picture.
 pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
     let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
-    let view = figure.entry().view_index(view).unwrap_or(Some(0));
+    let main_view = Some(0);
+    let view = figure.entry().view_index(view).unwrap_or(main_view);
     render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
 }
 

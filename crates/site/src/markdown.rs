@@ -1,4 +1,7 @@
 //! Converts a Markdown page of the manual, or a section of the chapter, to HTML.
+//!
+//! Each file of the manual becomes a page of its own. The chapter is an mdBook whose files, its
+//! sections, are joined into one long page, so their heading ids must be unique across files.
 
 use anyhow::{Context, Result, bail};
 use pulldown_cmark::{
@@ -68,15 +71,15 @@ pub fn convert_section(
 ) -> Result<String> {
     let mut events: Vec<Event<'_>> = Parser::new_ext(source, CHAPTER_OPTIONS).collect();
     assign_heading_ids(&mut events, used_ids);
-    let lower = |level: HeadingLevel| HeadingLevel::try_from(level as usize + 1).unwrap_or(level);
+    let demote = |level: HeadingLevel| HeadingLevel::try_from(level as usize + 1).unwrap_or(level);
     let events = events.into_iter().map(|event| match event {
         Event::Start(Tag::Heading { level, id: Some(id), .. }) => {
-            Event::Html(format!("<{} id=\"{id}\"><a href=\"#{id}\">", lower(level)).into())
+            Event::Html(format!("<{} id=\"{id}\"><a href=\"#{id}\">", demote(level)).into())
         }
         Event::End(TagEnd::Heading(level)) => {
-            Event::Html(format!("</a></{}>\n", lower(level)).into())
+            Event::Html(format!("</a></{}>\n", demote(level)).into())
         }
-        // A side section is part of the text, and not a landmark of the page.
+        // The role keeps screen readers from listing each `<aside>` as a landmark of the page.
         Event::Html(html) if html.trim_end() == "<aside>" => {
             Event::Html("<aside role=\"note\">\n".into())
         }
@@ -145,21 +148,24 @@ fn github_slug(heading: &str) -> String {
     heading.to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")
 }
 
+/// Resolves the address of each link and image. A link to a repository file loses its tags, and
+/// keeps its text, followed by a [`file_note`].
 fn rewrite_links<'a>(
     events: &[Event<'a>],
     resolve: impl Fn(&str) -> Target,
 ) -> Result<Vec<Event<'a>>> {
     let mut rewritten = Vec::new();
     // The events that replace the end tag of a removed link. Links cannot be nested.
-    let mut link_end: Option<Vec<Event<'a>>> = None;
+    let mut pending_note: Option<Vec<Event<'a>>> = None;
     for (index, event) in events.iter().enumerate() {
         let mut event = event.clone();
         match &mut event {
+            // An email address has no `mailto:` yet, so `resolve` would take it for a file.
             Event::Start(Tag::Link { link_type: LinkType::Email, .. }) => {}
             Event::Start(Tag::Link { dest_url, .. }) => match resolve(dest_url) {
                 Target::Url(url) => *dest_url = url.into(),
                 Target::RepositoryFile(path) => {
-                    link_end = Some(file_note(&plain_text(&events[index..]), path));
+                    pending_note = Some(file_note(&plain_text(&events[index..]), path));
                     continue;
                 }
             },
@@ -170,7 +176,7 @@ fn rewrite_links<'a>(
                 }
             },
             Event::End(TagEnd::Link) => {
-                if let Some(note) = link_end.take() {
+                if let Some(note) = pending_note.take() {
                     rewritten.extend(note);
                     continue;
                 }

@@ -15,7 +15,7 @@ pub const FOLDER: &str = "modules/";
 /// The module that workers load. In a draft, all diagrams run in it.
 pub const LAB: &str = "lab";
 
-/// Returns true if the site is a draft, in which no diagram has its own module.
+/// Returns true for a draft: a development build in which no diagram has its own module.
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);
     let has = |module: &str| dir.join(format!("{module}{WASM}")).is_file();

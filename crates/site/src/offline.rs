@@ -17,6 +17,9 @@ const WORKER: &str = "sw.js";
 /// The start of the generated first line of the service worker.
 const HEADER_PREFIX: &str = "const VERSION=";
 
+/// The number of characters of the lists' digest that serve as the worker's version.
+const VERSION_LEN: usize = 12;
+
 /// The digest of each file, by its path within the site.
 type Files = BTreeMap<String, String>;
 
@@ -24,7 +27,7 @@ type Files = BTreeMap<String, String>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stored {
     AtInstallation,
-    Afterwards,
+    AfterInstallation,
     OnDemand,
 }
 
@@ -33,35 +36,44 @@ enum Stored {
 pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let path = dir.join(WORKER);
     let Ok(script) = fs::read_to_string(&path) else { return Ok(()) };
-    let mut lists: [Files; 3] = Default::default();
+    let [mut files, mut extras, mut on_demand]: [Files; 3] = Default::default();
     for file in files_below(dir, "")? {
         if let Some(stored) = when_stored(&file, &assets.path("")) {
             let bytes = fs::read(dir.join(&file)).with_context(|| file.clone())?;
             // Browsers request a page by its folder.
             let address = file.strip_suffix("index.html").unwrap_or(&file).to_owned();
-            lists[stored as usize].insert(address, digest(&bytes));
+            let list = match stored {
+                Stored::AtInstallation => &mut files,
+                Stored::AfterInstallation => &mut extras,
+                Stored::OnDemand => &mut on_demand,
+            };
+            list.insert(address, digest(&bytes));
         }
     }
-    let [files, extras, on_demand] = lists.map(|list| serde_json::json!(list));
+    let [files, extras, on_demand] = [files, extras, on_demand].map(|list| serde_json::json!(list));
     let build = &assets.build;
     let lists = format!("BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand}");
-    let header = format!("{HEADER_PREFIX}\"{}\",{lists};\n", &digest(lists.as_bytes())[..12]);
-    let worker = script.strip_prefix(HEADER_PREFIX).and_then(|rest| Some(rest.split_once('\n')?.1));
-    let script = [&header, worker.unwrap_or(&script)].concat();
+    let version = &digest(lists.as_bytes())[..VERSION_LEN];
+    let header = format!("{HEADER_PREFIX}\"{version}\",{lists};\n");
+    let body = match script.split_once('\n') {
+        Some((old_header, body)) if old_header.starts_with(HEADER_PREFIX) => body,
+        _ => &script,
+    };
+    let script = [&header, body].concat();
     fs::write(&path, script).with_context(|| path.display().to_string())
 }
 
 /// Returns the time at which a file is stored, or `None` if the site's own pages do not load it.
-/// `current` is the path of this build's assets.
+/// `build_folder` is the path of this build's assets.
 ///
-/// One missing file fails the installation, so this function names the files to store. A book's
-/// builder may leave out others, such as the archive's README.
-fn when_stored(file: &str, current: &str) -> Option<Stored> {
-    if let Some(asset) = file.strip_prefix(current) {
+/// One missing file fails the worker's installation, so only known files are listed. A book that
+/// bundles the site may leave out others, such as the README.
+fn when_stored(file: &str, build_folder: &str) -> Option<Stored> {
+    if let Some(asset) = file.strip_prefix(build_folder) {
         return match asset.strip_prefix(modules::FOLDER) {
             Some(name) if name.starts_with(modules::LAB) => Some(Stored::OnDemand),
             Some(name) if name.starts_with("challenge") => Some(Stored::OnDemand),
-            Some(_) => Some(Stored::Afterwards),
+            Some(_) => Some(Stored::AfterInstallation),
             // The editor and the interpreter are large, and only the page `try/` needs them.
             None if asset == "try-page.js" => Some(Stored::OnDemand),
             None if asset.starts_with("standalone/") => Some(Stored::OnDemand),
@@ -71,11 +83,14 @@ fn when_stored(file: &str, current: &str) -> Option<Stored> {
     let parts: Vec<&str> = file.split('/').collect();
     let is_diagram = |folder: &str| diagrams::ENTRIES.iter().any(|entry| entry.id == folder);
     match parts[..] {
+        // Any asset that gets here belongs to another build.
         [assets::FOLDER | manual::FOLDER, ..] => None,
         ["boot.js" | "icon.svg"] | ["histories", _] | [.., "index.html" | "poster.svg"] => {
             Some(Stored::AtInstallation)
         }
-        [folder, .., images::FOLDER, _] if !is_diagram(folder) => Some(Stored::Afterwards),
+        // The images of the chapter, the tours and the incidents.
+        [folder, .., images::FOLDER, _] if !is_diagram(folder) => Some(Stored::AfterInstallation),
+        // A diagram's own images.
         [_, images::FOLDER, _] | [_, "cover.svg" | "default.svg"] => Some(Stored::OnDemand),
         _ => None,
     }
@@ -115,8 +130,8 @@ mod tests {
         let cases = [
             ("incidents/kafka-2013/index.html", Some(Stored::AtInstallation)),
             ("assets/new/page.js", Some(Stored::AtInstallation)),
-            ("assets/new/modules/all_bg.wasm", Some(Stored::Afterwards)),
-            ("read/stills/1.svg", Some(Stored::Afterwards)),
+            ("assets/new/modules/all_bg.wasm", Some(Stored::AfterInstallation)),
+            ("read/stills/1.svg", Some(Stored::AfterInstallation)),
             ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/new/modules/challenge_bg.wasm", Some(Stored::OnDemand)),

@@ -1,5 +1,8 @@
 //! Results of auxiliary and sampled runs that the site build computes, so that a page opens with
 //! full charts and curves.
+//!
+//! A chart needs auxiliary runs besides the run on screen, and a diagram divides them into work
+//! items. A curve plots a measure against one slider, from sampled runs.
 
 use figure::Entry;
 use figure::curves::SampledRun;
@@ -9,7 +12,7 @@ use std::collections::BTreeMap;
 /// The number of work items to compute at a time.
 const BATCH_SIZE: usize = 64;
 
-/// Computes the sampled runs for the curves of the diagram's opening.
+/// Computes the sampled runs for the curves of the diagram's first example.
 #[must_use]
 pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
     let mut figure = entry.open(&Link::parse(&lessons::of(entry.id).first_example().link).0);

@@ -13,6 +13,14 @@ use scene::tokens::Theme;
 /// The number of an animation's pictures from which its palette is chosen.
 const PALETTE_SAMPLES: usize = 8;
 
+/// The play count of an APNG that repeats forever.
+const LOOP_FOREVER: u32 = 0;
+
+const MS_PER_SECOND: u16 = 1_000;
+
+/// A GIF measures delays in ticks of a hundredth of a second.
+const MS_PER_GIF_TICK: u32 = 10;
+
 /// Renders `svg` as [`Rasterizer::png`] does, but only with the embedded fonts. The result is the
 /// same on every machine.
 ///
@@ -64,7 +72,8 @@ impl Rasterizer {
     /// # Errors
     /// Fails if `svg` is invalid or the image is too large to allocate.
     pub fn png(&mut self, svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
-        let (pixmap, mut file) = (self.rasterize(svg, scale)?, Vec::new());
+        let pixmap = self.rasterize(svg, scale)?;
+        let mut file = Vec::new();
         let mut writer = png_encoder(&mut file, &pixmap, description)?.write_header()?;
         writer.write_image_data(&pixmap.take_demultiplied())?;
         writer.finish()?;
@@ -80,10 +89,10 @@ impl Rasterizer {
         let first = frames.first().context("an animation needs a picture")?;
         let mut file = Vec::new();
         let mut encoder = png_encoder(&mut file, &self.rasterize(&first.svg, scale)?, description)?;
-        encoder.set_animated(frames.len() as u32, 0)?;
+        encoder.set_animated(frames.len() as u32, LOOP_FOREVER)?;
         let mut writer = encoder.write_header()?;
         for frame in frames {
-            writer.set_frame_delay(frame.ms.try_into()?, 1_000)?;
+            writer.set_frame_delay(frame.ms.try_into()?, MS_PER_SECOND)?;
             writer.write_image_data(&self.rasterize(&frame.svg, scale)?.take_demultiplied())?;
         }
         writer.finish()?;
@@ -101,25 +110,34 @@ impl Rasterizer {
         mut progress: impl FnMut(usize),
     ) -> Result<Vec<u8>> {
         let Animation { frames, scale, theme, description } = *animation;
-        let samples = frames.iter().rev().step_by(frames.len().div_ceil(PALETTE_SAMPLES).max(1));
+        // Sampling backwards always includes the final picture.
+        let stride = frames.len().div_ceil(PALETTE_SAMPLES).max(1);
+        let samples = frames.iter().rev().step_by(stride);
         let samples: Vec<Pixmap> =
             samples.map(|frame| self.rasterize(&frame.svg, scale)).collect::<Result<_>>()?;
-        let last = samples.first().context("an animation needs a picture")?;
-        let (width, height) = (last.width().try_into()?, last.height().try_into()?);
+        let final_picture = samples.first().context("an animation needs a picture")?;
+        let (width, height) =
+            (final_picture.width().try_into()?, final_picture.height().try_into()?);
         let mut palette = Palette::new(theme, &samples);
-        let mut shown = vec![TRANSPARENT; last.pixels().len()];
+        // No picture has a transparent pixel, so the first patch covers the whole picture.
+        let mut previous_pixels = vec![TRANSPARENT; final_picture.pixels().len()];
         drop(samples);
 
         let mut patches: Vec<gif::Frame<'_>> = Vec::new();
         for (done, frame) in (1..).zip(frames) {
             let pixels = palette.indices(&self.rasterize(&frame.svg, scale)?);
-            ensure!(pixels.len() == shown.len(), "the pictures of an animation differ in size");
-            patches.extend(changed_part(&shown, &pixels, usize::from(width)));
+            ensure!(
+                pixels.len() == previous_pixels.len(),
+                "the pictures of an animation differ in size"
+            );
+            patches.extend(changed_part(&previous_pixels, &pixels, usize::from(width)));
+            // An unchanged picture adds no patch, and prolongs the previous one instead.
             if let Some(patch) = patches.last_mut() {
-                let hundredths = u16::try_from((frame.ms + 5) / 10).unwrap_or(u16::MAX);
-                patch.delay = patch.delay.saturating_add(hundredths);
+                let rounded_ticks = (frame.ms + MS_PER_GIF_TICK / 2) / MS_PER_GIF_TICK;
+                let ticks = u16::try_from(rounded_ticks).unwrap_or(u16::MAX);
+                patch.delay = patch.delay.saturating_add(ticks);
             }
-            shown = pixels;
+            previous_pixels = pixels;
             progress(done);
         }
         let mut encoder = gif::Encoder::new(Vec::new(), width, height, &palette.bytes())?;
@@ -156,21 +174,23 @@ fn png_encoder<'a>(
 /// unchanged pixels are transparent. Returns `None` if the pictures are equal.
 fn changed_part(old: &[u8], new: &[u8], width: usize) -> Option<gif::Frame<'static>> {
     let rows = || old.chunks(width).zip(new.chunks(width));
-    let (top, bottom) = (rows().position(|(a, b)| a != b)?, rows().rposition(|(a, b)| a != b)?);
+    let top = rows().position(|(old_row, new_row)| old_row != new_row)?;
+    let bottom = rows().rposition(|(old_row, new_row)| old_row != new_row)?;
     let (mut left, mut right) = (width, 0);
-    for (a, b) in rows().filter(|(a, b)| a != b) {
-        left = left.min(a.iter().zip(b).position(|(a, b)| a != b)?);
-        right = right.max(a.iter().zip(b).rposition(|(a, b)| a != b)?);
+    for (old_row, new_row) in rows().filter(|(old_row, new_row)| old_row != new_row) {
+        left = left.min(old_row.iter().zip(new_row).position(|(a, b)| a != b)?);
+        right = right.max(old_row.iter().zip(new_row).rposition(|(a, b)| a != b)?);
     }
-    let pairs = rows().take(bottom + 1).skip(top);
-    let pairs = pairs.flat_map(|(a, b)| a[left..=right].iter().zip(&b[left..=right]));
+    let cropped_rows = rows().take(bottom + 1).skip(top);
+    let pixel_pairs = cropped_rows
+        .flat_map(|(old_row, new_row)| old_row[left..=right].iter().zip(&new_row[left..=right]));
     let mut frame = gif::Frame {
         left: left as u16,
         top: top as u16,
         width: (right - left + 1) as u16,
         height: (bottom - top + 1) as u16,
         transparent: Some(TRANSPARENT),
-        buffer: pairs.map(|(old, new)| if old == new { TRANSPARENT } else { *new }).collect(),
+        buffer: pixel_pairs.map(|(old, new)| if old == new { TRANSPARENT } else { *new }).collect(),
         ..gif::Frame::default()
     };
     frame.make_lzw_pre_encoded();

@@ -1,4 +1,6 @@
 //! The index that the gallery's search reads.
+//!
+//! Note that the address `chapter/` is the reference page. The chapter itself is at `read/`.
 
 use crate::catalogue;
 use crate::markdown::Section;
@@ -16,19 +18,29 @@ fn item(title: &str, kind: &str, address: String, keywords: &str) -> Item {
 
 /// Returns all search entries, with the most important first.
 pub fn index() -> Vec<Item> {
-    let diagrams = ENTRIES.iter().map(|it| {
-        let question = &lessons::of(it.id).question;
-        item(it.title, "Diagram", format!("{}/", it.id), &[it.id, question, it.purpose].join(" "))
+    let diagrams = ENTRIES.iter().map(|entry| {
+        let question = &lessons::of(entry.id).question;
+        item(
+            entry.title,
+            "Diagram",
+            format!("{}/", entry.id),
+            &[entry.id, question, entry.purpose].join(" "),
+        )
     });
-    let terms = reference::terms().iter().map(|it| {
-        item(&it.name, "Term", format!("chapter/#term-{}", slug(&it.name)), &it.forms.join(" "))
+    let terms = reference::terms().iter().map(|term| {
+        item(
+            &term.name,
+            "Term",
+            format!("chapter/#term-{}", slug(&term.name)),
+            &term.forms.join(" "),
+        )
     });
-    let step = |kind, page, it: &TourStep| {
-        item(&it.title, kind, format!("{page}/#{}", it.id), &it.step.caption)
+    let step_item = |kind, page, tour_step: &TourStep| {
+        item(&tour_step.title, kind, format!("{page}/#{}", tour_step.id), &tour_step.step.caption)
     };
     let steps = tours::all().iter().flat_map(|tour| &tour.steps);
-    let steps = steps.map(|it| step("Tour step", "tours", it));
-    let quiz = tours::quiz().iter().map(|it| step("Quiz", "chapter", it));
+    let steps = steps.map(|step| step_item("Tour step", "tours", step));
+    let quiz = tours::quiz().iter().map(|step| step_item("Quiz", "chapter", step));
     diagrams
         .chain(terms)
         .chain(chapter_headings())
@@ -71,22 +83,18 @@ fn examples() -> impl Iterator<Item = Item> {
 }
 
 fn reference_items() -> Vec<Item> {
-    let mut all =
+    let mut items =
         SECTIONS.map(|(id, title)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
     for table in reference::all_tables() {
-        all.push(item(&table.title, "Table", format!("chapter/#{}", table.id), ""));
-        all.extend(table.rows.iter().map(|row| {
+        items.push(item(&table.title, "Table", format!("chapter/#{}", table.id), ""));
+        items.extend(table.rows.iter().map(|row| {
             let address = format!("chapter/#{}", row_id(table, row));
-            item(
-                &row.cells[0],
-                &format!("Row in {}", table.title),
-                address,
-                &row.cells[1..].join(" "),
-            )
+            let (name, other_cells) = (&row.cells[0], &row.cells[1..]);
+            item(name, &format!("Row in {}", table.title), address, &other_cells.join(" "))
         }));
     }
     for (number, insight) in (1..).zip(reference::insights()) {
-        all.push(item(
+        items.push(item(
             &insight.thesis,
             "Insight",
             format!("chapter/#insight-{number}"),
@@ -94,10 +102,15 @@ fn reference_items() -> Vec<Item> {
         ));
     }
     for duality in reference::dualities() {
-        all.push(item(&duality.title(), "Duality", format!("chapter/#duality-{}", duality.id), ""));
+        items.push(item(
+            &duality.title(),
+            "Duality",
+            format!("chapter/#duality-{}", duality.id),
+            "",
+        ));
     }
     for node in diagrams::layers::map::NODES {
-        all.push(item(
+        items.push(item(
             node.name,
             "Map of theorems and designs",
             format!("layers/?at={}", node.id),
@@ -107,17 +120,17 @@ fn reference_items() -> Vec<Item> {
     for (page, kind) in
         [(compare::PAGE, "Compare"), (check::PAGE, "Checker"), (attempt::PAGE, "Challenges")]
     {
-        all.push(item(page.title, kind, page.path.to_owned(), page.description));
+        items.push(item(page.title, kind, page.path.to_owned(), page.description));
     }
     for source in reference::sources() {
-        all.push(item(
+        items.push(item(
             &source.name,
             "Source",
             format!("chapter/#{}", slug(&source.name)),
             &source.title,
         ));
     }
-    all
+    items
 }
 
 #[cfg(test)]
@@ -139,6 +152,7 @@ mod tests {
     fn every_indexed_or_linked_anchor_exists_once() {
         let site = Site::new(None, Assets { build: String::new(), dir: "".into() })
             .expect("valid templates");
+        // No diagram has an empty id, so no image is drawn, and the page is the only file.
         let (_, chapter) = read::files(&site, Some("")).expect("a page").remove(0);
         let pages = [
             ("read/#", chapter),
@@ -148,7 +162,9 @@ mod tests {
         let index = index();
         for (folder, page) in &pages {
             let linked = page.split("href=\"#").skip(1).filter_map(|rest| rest.split('"').next());
-            for id in index.iter().filter_map(|item| item[2].strip_prefix(folder)).chain(linked) {
+            let indexed =
+                index.iter().filter_map(|[_, _, address, _]| address.strip_prefix(folder));
+            for id in indexed.chain(linked) {
                 assert_eq!(page.matches(&format!(" id=\"{id}\"")).count(), 1, "{folder}{id}");
             }
         }

@@ -70,21 +70,23 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let (left, zoom) = (FIGURE_LEFT, FIGURE_ZOOM);
     let mut picture = Scene::default();
+    let main_view = Some(0);
     let frame =
-        Frame { width: (width - left) / zoom, height: height / zoom, view: Some(0), zoom: 1.0 };
+        Frame { width: (width - left) / zoom, height: height / zoom, view: main_view, zoom: 1.0 };
     figure.draw(frame, &mut picture);
-    picture.items.retain_mut(sketch);
+    picture.items.retain_mut(restyle_for_sketch);
     let options = Options { theme: Coloring::Light, ..Options::default() };
     let picture = svg::to_svg(&picture, &options);
     let panel = svg::to_svg(panel, &Options { standalone: true, ..options });
+    // Reopen the panel's SVG to nest the picture in it.
     let panel = panel.trim_end().trim_end_matches("</svg>");
     let card =
         format!("{panel}<g transform=\"translate({left} 0) scale({zoom})\">{picture}</g></svg>");
     raster::png(&card, 1.0, figure.entry().title)
 }
 
-/// Gives an item the sketch's colours. Returns false if the item can state a result.
-fn sketch(item: &mut Item) -> bool {
+/// Gives an item neutral colours. Returns false, to drop the item, if it could reveal a result.
+fn restyle_for_sketch(item: &mut Item) -> bool {
     match item {
         Item::Text { .. } | Item::Mark { shape: Shape::Check | Shape::Cross, .. } => return false,
         Item::Rect { style, .. }
@@ -117,13 +119,13 @@ fn draw_summary(entry: &Entry, panel: &mut Scene) {
     paragraph(
         panel,
         bottom + SUBTITLE_GAP,
-        sentences(entry.purpose, max_lines, subtitle),
+        leading_sentences(entry.purpose, max_lines, subtitle),
         subtitle,
     );
 }
 
 /// Returns the leading sentences that fit into `max_lines`, and always at least one.
-fn sentences(text: &str, max_lines: usize, style: TextStyle) -> &str {
+fn leading_sentences(text: &str, max_lines: usize, style: TextStyle) -> &str {
     let mut text = text;
     while wrap(text, style.font, TEXT_WIDTH).len() > max_lines {
         let Some(end) = text.trim_end_matches('.').rfind(". ") else { break };

@@ -45,10 +45,11 @@ pub fn render(site: &Site<'_>, incident: &Incident, image_counts: [usize; 2]) ->
         .with_context(|| format!("content/incidents/{}.toml: result", incident.id))?;
     let next = incidents::all().iter().skip_while(|other| other.id != incident.id).nth(1);
     let source = |Source { title, author, url }: &Source| context! { title, author, url };
+    let [failure_images, fix_images] = image_counts;
     let content = context! {
         incident => summary(incident),
-        failure => run(site, &incident.failure, image_counts[0]),
-        fix => run(site, &incident.fix, image_counts[1]),
+        failure => run(site, &incident.failure, failure_images),
+        fix => run(site, &incident.fix, fix_images),
         fix_label => &account.fix,
         verdicts => account.verdicts.join(","),
         result => variables::diagram(result),

@@ -101,6 +101,7 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         Ok((topic, document.with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
     };
     let documents: Vec<(&Topic, Document)> = all_topics().map(convert).collect::<Result<_>>()?;
+    // The navigation lists only `TOPICS`, which come first in `documents`.
     let pages = list(&documents[..TOPICS.len()], |(topic, document)| {
         context! { name => topic.name, title => &document.title, summary => topic.summary }
     });
@@ -126,7 +127,9 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
 /// Maps a link in `docs/NAME.md` to its target as seen from the page `docs/NAME/`.
 fn resolve(link: &str) -> Target {
     let (file, fragment) = link.split_at(link.find('#').unwrap_or(link.len()));
-    if file.is_empty() || file.contains(':') {
+    let is_same_page = file.is_empty();
+    let has_scheme = file.contains(':');
+    if is_same_page || has_scheme {
         return Target::Url(link.to_owned());
     }
     let file = file.trim_start_matches("./");

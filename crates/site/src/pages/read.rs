@@ -27,6 +27,7 @@ const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/chapter_files
 fn sources() -> impl Iterator<Item = (&'static str, &'static str)> {
     let file = |name: &str| FILES.iter().copied().find(|(known, _)| *known == name);
     let (_, summary) = file("SUMMARY.md").unwrap_or_default();
+    // The summary links to each file as `[Title](NAME.md)`. The other pieces match no file.
     summary.split(['(', ')']).filter_map(file)
 }
 
@@ -47,8 +48,8 @@ pub fn contents() -> Value {
 /// # Errors
 /// Fails if a block is invalid, or if one of its claims is false.
 pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)>> {
-    let (images, figure_count) =
-        (Images { only, query: site.assets.query(), files: RefCell::default() }, Cell::new(0));
+    let images = Images { only, query: site.assets.query(), files: RefCell::default() };
+    let figure_count = Cell::new(0);
     let target = OutputTarget {
         html: true,
         site: Some(mdbook_bivalent::Site { from_root: "../", depth: 0 }),
@@ -56,6 +57,7 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
         site_links: false,
         figure_count: Some(&figure_count),
         page: Some(&images),
+        // Without a list to collect them in, warnings are errors.
         warnings: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
@@ -87,6 +89,7 @@ fn resolve(link: &str) -> Target {
 
 /// Collects the page's static images.
 struct Images<'a> {
+    /// The only diagram whose figures are drawn, or `None` to draw all.
     only: Option<&'a str>,
     /// The query that makes an image's address unique to the build.
     query: String,

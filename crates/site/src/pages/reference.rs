@@ -82,10 +82,12 @@ fn insight(Insight { thesis, why, model, question, answer, sources, runs }: &Ins
     context! { thesis, why, model, question, answer, sources, runs }
 }
 
+/// Describes a trade-off and its two sides, the poles.
 fn duality(duality: &Duality) -> Value {
     let Duality { id, poles } = duality;
     let pole =
         |it: &Pole| context! { name => &it.name, text => &it.description, run => run(it.run) };
+    // Each link becomes one value in `query`, so it is escaped.
     let [a, b] = duality.runs().map(|run| run.link.replace('%', "%25").replace('&', "%26"));
     let verdicts = duality.runs().map(|run| run.shows.verdict_id().unwrap_or("none"));
     context! {

@@ -29,9 +29,9 @@ pub struct Fonts {
     /// All installed fonts. They are read only if the embedded fonts lack a character.
     installed: LazyCell<Database>,
     /// The characters that no font has.
-    absent: BTreeSet<char>,
+    in_no_font: BTreeSet<char>,
     /// The characters that the renderer has failed to draw with the font that has them.
-    undrawn: BTreeSet<char>,
+    failed_to_draw: BTreeSet<char>,
 }
 
 impl Fonts {
@@ -54,35 +54,38 @@ impl Fonts {
         let fonts = options.fontdb_mut();
         EMBEDDED.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
         fonts.set_sans_serif_family(FAMILY);
+        // Fall back to the untried font that has the glyph and is nearest in weight to the first.
         options.font_resolver.select_fallback = Box::new(|character, tried, fonts| {
             let weight = fonts.face(*tried.first()?)?.weight;
             let faces = fonts.faces().filter(|face| !tried.contains(&face.id));
             let faces = faces.filter(|face| has_glyph(fonts, face.id, character));
             Some(faces.min_by_key(|face| face.weight.0.abs_diff(weight.0))?.id)
         });
-        let (absent, undrawn) = Default::default();
-        Self { options, installed: LazyCell::new(installed), absent, undrawn }
+        let (in_no_font, failed_to_draw) = Default::default();
+        Self { options, installed: LazyCell::new(installed), in_no_font, failed_to_draw }
     }
 
     pub fn missing_characters(&self) -> impl Iterator<Item = char> {
-        self.absent.union(&self.undrawn).copied()
+        self.in_no_font.union(&self.failed_to_draw).copied()
     }
 
-    /// Parses a picture, and converts its text to outlines.
+    /// Parses a picture and converts its text to outlines. If glyphs are lacking, it adds installed
+    /// fonts for them and parses once more.
     pub fn lay_out(&mut self, svg: &str) -> Result<Tree> {
         let (tree, lacking) = self.parse(svg)?;
-        if lacking.is_subset(&self.undrawn) {
+        // A retry is useless if nothing is lacking, or only characters that have failed before.
+        if lacking.is_subset(&self.failed_to_draw) {
             return Ok(tree);
         }
         lacking.into_iter().for_each(|character| self.add_font_for(character));
         let (tree, mut lacking) = self.parse(svg)?;
-        self.undrawn.append(&mut lacking);
+        self.failed_to_draw.append(&mut lacking);
         Ok(tree)
     }
 
     /// Returns the picture, and the characters in it that have no glyph.
     fn parse(&self, svg: &str) -> Result<(Tree, BTreeSet<char>)> {
-        let svg = svg.replace(|character| self.absent.contains(&character), BOX);
+        let svg = svg.replace(|character| self.in_no_font.contains(&character), BOX);
         let (tree, mut lacking) = (Tree::from_str(&svg, &self.options)?, BTreeSet::new());
         collect_lacking(tree.root(), &mut lacking);
         Ok((tree, lacking))
@@ -90,8 +93,9 @@ impl Fonts {
 
     /// Adds the regular and the bold installed font that suit a character best.
     fn add_font_for(&mut self, character: char) {
-        let has = |fonts: &Database| fonts.faces().any(|face| has_glyph(fonts, face.id, character));
-        if has(&self.options.fontdb) {
+        let has_character =
+            |fonts: &Database| fonts.faces().any(|face| has_glyph(fonts, face.id, character));
+        if has_character(&self.options.fontdb) {
             return;
         }
         let installed: &Database = &self.installed;
@@ -102,7 +106,7 @@ impl Fonts {
             .filter(|face| has_glyph(installed, face.id, character))
             .collect();
         if faces.is_empty() {
-            self.absent.insert(character);
+            self.in_no_font.insert(character);
         }
         for weight in [Weight::NORMAL, Weight::BOLD] {
             if let Some(face) = faces.iter().copied().min_by_key(|face| rank(face, weight)) {
@@ -112,7 +116,8 @@ impl Fonts {
     }
 }
 
-/// Orders fonts by their likeness to the embedded family, and then by name.
+/// Returns a sort key that is smallest for the font most like the embedded family. It compares
+/// mismatches of style, the most important first, then the difference in weight, then the name.
 fn rank(face: &FaceInfo, weight: Weight) -> ([bool; 4], u16, &str) {
     let name = face.post_script_name.as_str();
     let is_sans = ["Sans", "Arial", "Gothic"].iter().any(|word| name.contains(word));
@@ -126,6 +131,7 @@ fn has_glyph(fonts: &Database, id: ID, character: char) -> bool {
     let outline = |data: &[u8], index| {
         let font = FontRef::from_index(data, index).ok()?;
         font.outline_glyphs().get(font.charmap().map(character)?)?;
+        // The table `sbix` holds bitmap glyphs.
         font.table_data(Tag::new(b"sbix")).is_none().then_some(())
     };
     fonts.with_face_data(id, outline).flatten().is_some()

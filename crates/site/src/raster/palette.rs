@@ -15,6 +15,9 @@ pub const TRANSPARENT: u8 = 0;
 /// The number of steps from the background to each colour of the theme.
 const SHADES: u32 = 10;
 
+/// The size limit of a GIF's colour table.
+const COLORS_MAX: usize = 256;
+
 type Color = [u8; 3];
 
 pub struct Palette {
@@ -41,9 +44,10 @@ impl Palette {
         }
         let mut common: Vec<Color> = counts.keys().copied().collect();
         common.sort_by_key(|color| Reverse(counts[color]));
+        // Entry 0 only reserves the index `TRANSPARENT`, so every search starts at entry 1.
         let mut colors = vec![surface];
         for color in shades.chain(common) {
-            if colors.len() < 256 && !colors[1..].contains(&color) {
+            if colors.len() < COLORS_MAX && !colors[1..].contains(&color) {
                 colors.push(color);
             }
         }
