@@ -6,6 +6,7 @@ use super::diagram::{Guardian, invariant_verdict};
 use super::params::Guard;
 use super::target::GuardianTarget;
 use crate::kit::cluster::DrawContext;
+use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict, VerdictStatus};
@@ -23,12 +24,6 @@ pub const SYMBOLS: &[LegendSymbol] =
 const CLUSTER_VIEW: usize = 1;
 const MESSAGES_VIEW: usize = 2;
 const LOGS_VIEW: usize = 3;
-
-// The indices by which the cluster's monitor knows the shared views.
-const CLUSTER: usize = 0;
-const MESSAGES: usize = 1;
-const HISTORY: usize = 2;
-const LOGS: usize = 3;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);

@@ -16,6 +16,7 @@ mod strip;
 use super::diagram::{OperatingModes, duration_text, is_tested, keeps_promise, promise};
 use super::periods::{self, BreakerPeriod, FLOOR, MODE_IDS, ModePeriod, ResponseCounts, TITLES};
 use super::target::ModesTarget;
+use crate::kit::cluster::shared_view;
 use crate::kit::cluster::{DrawContext, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
 use crate::kit::parts::label::first_fit;
@@ -72,8 +73,6 @@ const MAIN_VIEW: usize = 0;
 const TIMELINE_VIEW: usize = 1;
 const CLUSTER_VIEW: usize = 2;
 const HEARTBEATS_VIEW: usize = 4;
-/// The index of the history among the shared cluster views.
-const SHARED_HISTORY_VIEW: usize = 2;
 
 /// The width below which the main picture uses its layout for phones.
 const NARROW_WIDTH: f32 = 560.0;
@@ -170,7 +169,7 @@ impl<'a> Picture<'a> {
             let zoom = zoom_for_window(self.context.run, self.window(frame.zoom));
             self.context.monitor.draw_view(
                 self.context.run,
-                (SHARED_HISTORY_VIEW, bottom, zoom),
+                (shared_view::HISTORY, bottom, zoom),
                 scene,
             );
             let hairline = Style::stroke(Token::Line, 1.25);

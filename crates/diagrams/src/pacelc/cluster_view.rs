@@ -2,6 +2,7 @@
 
 use super::diagram::Pacelc;
 use super::target::PacelcTarget;
+use crate::kit::cluster::shared_view;
 use crate::kit::cluster::{DrawContext, Run};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
@@ -19,8 +20,6 @@ pub const SYMBOLS: &[LegendSymbol] =
         scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER);
     })];
 
-/// The index of the ring of replicas among the shared cluster views.
-const RING_VIEW: usize = 0;
 const MEMBER: Style = Style::fill(Token::Blue).alpha(56);
 const SWATCH_RADIUS: f32 = 7.0;
 
@@ -28,7 +27,7 @@ const SWATCH_RADIUS: f32 = 7.0;
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
     let area = scene.bounds();
     scene.rect(area, 0.0, Style::fill(Token::Surface));
-    context.monitor.draw_view(context.run, (RING_VIEW, area, zoom), scene);
+    context.monitor.draw_view(context.run, (shared_view::CLUSTER, area, zoom), scene);
     let Some(members) = in_sync_set(context.run) else { return };
     let label = "The in-sync replica set, as the controller has recorded it";
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
