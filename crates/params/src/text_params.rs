@@ -48,7 +48,7 @@ impl<P: Parameters, T: TextParams> WithTexts<P, T> {
 
 impl<P: Parameters, T: TextParams> Parameters for WithTexts<P, T> {
     const SPECS: &'static [Spec] = P::SPECS;
-    const POSITIONS: &'static [usize] = P::PLACES;
+    const POSITIONS: &'static [usize] = P::POSITIONS;
     const TEXTS: &'static [TextSpec] = T::ALL;
 
     fn read(&self, position: usize) -> u64 {

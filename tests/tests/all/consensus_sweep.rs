@@ -151,7 +151,7 @@ fn paxos_with_a_leader_decides_after_gst() {
         setup.machine.nacks = true;
         let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(80 + rng.below(100))));
         setup.machine.proposers =
-            Proposers::Leader(Detector::Heartbeats { interval: beat, timeout: timeout });
+            Proposers::Leader(Detector::Heartbeats { interval: beat, timeout });
         let (recorder, up) = Recorder::run(&setup);
         assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
         if 2 * up.len() > setup.nodes {
@@ -278,7 +278,7 @@ fn chandra_toueg(seed: u64, crash_at_most: usize) -> Setup<ChandraToueg> {
     let mut rng = Rng::new(seed);
     let nodes = [3, 4, 5, 7][rng.below(4) as usize];
     let (beat, timeout) = (Time::ms(50), Time::ms(u64::from(60 + rng.below(200))));
-    let detector = Detector::Heartbeats { interval: beat, timeout: timeout };
+    let detector = Detector::Heartbeats { interval: beat, timeout };
     let machine = ChandraToueg { inputs: inputs(&mut rng, nodes), detector };
     let slowest = Time::ms(u64::from(5 + rng.below(400)));
     let network = Network::uniform(Delay::Uniform(Time::ms(1), slowest));
@@ -331,7 +331,7 @@ fn heartbeats_are_eventually_perfect() {
     }
     for seed in 0..40 {
         let (beat, timeout) = (Time::ms(50), Time::ms(60));
-        let detector = Detector::Heartbeats { interval: beat, timeout: timeout };
+        let detector = Detector::Heartbeats { interval: beat, timeout };
         let machine = ChandraToueg { inputs: vec![1, 0, 0, 1], detector };
         let network = Network::uniform(Delay::Uniform(Time::ms(1), Time::ms(400)));
         let mut setup = Setup::new(machine, 4, seed, network);

@@ -135,7 +135,7 @@ impl DerefMut for Coupled {
 
 impl Parameters for Coupled {
     const SPECS: &'static [Spec] = Settings::SPECS;
-    const POSITIONS: &'static [usize] = Settings::PLACES;
+    const POSITIONS: &'static [usize] = Settings::POSITIONS;
 
     fn read(&self, index: usize) -> u64 {
         self.0.read(index)

@@ -11,7 +11,7 @@ use xxhash_rust::xxh64::Xxh64;
 /// Crockford's base 32, which has no letters that look like digits in print.
 const DIGITS: &[u8; 32] = b"0123456789abcdefghjkmnpqrstvwxyz";
 
-/// The 20 bits of a hash that a link carries, as four ASCII characters from [`DIGITS`].
+/// The 20 bits of a hash that a link carries, as four ASCII characters from `DIGITS`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ShortHash([u8; 4]);
 
