@@ -179,7 +179,7 @@ fn store(clients: u64, ops: u32, seed: u64, is_correct: bool) -> (KeyValue, Hist
                     let key = rng.below(10) as usize;
                     writes[client] = format!("x {client} {begun} y");
                     let text = writes[client].as_str().into();
-                    let what = match rng.below(10) {
+                    let data = match rng.below(10) {
                         0 => KeyValueOp::Put(text),
                         1..5 => KeyValueOp::Append(text),
                         _ => KeyValueOp::Get("".into()),
@@ -189,14 +189,14 @@ fn store(clients: u64, ops: u32, seed: u64, is_correct: bool) -> (KeyValue, Hist
                         1 + rng.below(most)
                     };
                     let (there, back) = (delay(), delay());
-                    let id = history.invoke(Time(now), client as u32, key as u32, what);
-                    *slot = Some((id, key, what, now + there, now + there + back));
+                    let id = history.invoke(Time(now), client as u32, key as u32, data);
+                    *slot = Some((id, key, data, now + there, now + there + back));
                     begun += 1;
                 }
-                Some((_, key, what, effect, _)) if *effect == now => {
+                Some((_, key, data, effect, _)) if *effect == now => {
                     let past = &mut values[*key];
                     let value = past[past.len() - 1].clone();
-                    match what {
+                    match data {
                         KeyValueOp::Put(_) => past.push(writes[client].clone()),
                         KeyValueOp::Append(_) => past.push(value + &writes[client]),
                         KeyValueOp::Get(found) => {
@@ -208,8 +208,8 @@ fn store(clients: u64, ops: u32, seed: u64, is_correct: bool) -> (KeyValue, Hist
                         }
                     }
                 }
-                Some((id, _, what, _, back)) if *back == now => {
-                    history.ok(*id, Time(now), *what);
+                Some((id, _, data, _, back)) if *back == now => {
+                    history.ok(*id, Time(now), *data);
                     *slot = None;
                 }
                 _ => {}

@@ -22,8 +22,8 @@ fn setup() -> Setup<Cluster> {
 struct Arrivals(u64);
 
 impl Observer<Cluster> for Arrivals {
-    fn on_event(&mut self, _: Time, what: &SimEvent<'_, Cluster>) {
-        self.0 += u64::from(matches!(what, SimEvent::Arrived(_)));
+    fn on_event(&mut self, _: Time, event: &SimEvent<'_, Cluster>) {
+        self.0 += u64::from(matches!(event, SimEvent::Arrived(_)));
     }
 }
 

@@ -27,7 +27,7 @@
 /// params! {
 ///     /// A replicated store.
 ///     pub struct Store {
-///         /// What is given up in a partition. [Gilbert 2002, theorem 1]
+///         /// The choice in a partition. [Gilbert 2002, theorem 1]
 ///         "mode" mode: Choice(Mode) = Mode::Cp;
 ///         /// Servers in the cluster. [Ongaro 2014, sec. 5.1]
 ///         "n" replicas: Count("servers") = 5, in 3..=9, link 101, step 2;

@@ -85,8 +85,8 @@ fn with_random_faults<M: Consensus>(machine: M, rng: &mut Rng, seed: u64) -> Set
     setup.plan = vec![PlannedIntervention { at: GST, choose: |_, _| vec![Intervention::Heal] }];
     for turn in 1..6 {
         let node = NodeId(rng.below(nodes as u32) as u8);
-        let what = Intervention::Partition(vec![[node].into_iter().collect()]);
-        setup.inputs.push(Input { at: Time::ms(500 * turn), intervention: what });
+        let intervention = Intervention::Partition(vec![[node].into_iter().collect()]);
+        setup.inputs.push(Input { at: Time::ms(500 * turn), intervention });
         let at = Time::ms(500 * turn + u64::from(rng.below(400)));
         setup.inputs.push(Input { at, intervention: Intervention::Heal });
     }
@@ -212,8 +212,8 @@ fn lost_disks_make_paxos_disagree() {
             let node = NodeId(rng.below(setup.nodes as u32) as u8);
             let at = Time::ms(turn * 100 + u64::from(rng.below(100)));
             setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
-            let what = Intervention::Restart { node, wiped: true };
-            setup.inputs.push(Input { at: at + Time::ms(1), intervention: what });
+            let intervention = Intervention::Restart { node, wiped: true };
+            setup.inputs.push(Input { at: at + Time::ms(1), intervention });
         }
         setup.inputs.sort_by_key(|input| input.at);
         violations +=

@@ -135,9 +135,9 @@ fn with_faults(fencing: bool, seed: u64) -> Setup<System<Lock>> {
 
 /// Makes the lock service recall the lock about once a second.
 fn recalls(rng: &mut Rng, server: &Lock) -> Vec<Input> {
-    let what = Intervention::Command { node: server.service(), code: 0 };
+    let intervention = Intervention::Command { node: server.service(), code: 0 };
     let at = |turn: u64| Time::ms(1_000 * turn + u64::from(rng.below(900)));
-    (0..8).map(at).map(|at| Input { at, intervention: what.clone() }).collect()
+    (0..8).map(at).map(|at| Input { at, intervention: intervention.clone() }).collect()
 }
 
 /// Returns (the history is linearizable, the number of successful operations).

@@ -161,7 +161,7 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
         }
         let mut random_server = || NodeId(rng.below(u32::from(servers)) as u8);
         let (a, b, c) = (random_server(), random_server(), random_server());
-        let what = match rng.below(5) {
+        let intervention = match rng.below(5) {
             0 => Intervention::Partition(vec![[a].into_iter().collect()]),
             1 => Intervention::Partition(vec![[a, b, c].into_iter().collect()]),
             2 => Intervention::CutOneWay(a, b),
@@ -172,7 +172,7 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
             }
             _ => Intervention::CutLink(a, c),
         };
-        inputs.push(Input { at, intervention: what });
+        inputs.push(Input { at, intervention });
     }
 }
 
@@ -197,8 +197,8 @@ fn wipe_disks(setup: &mut Setup<System<Raft>>, seed: u64) {
         let node = NodeId(rng.below(u32::from(setup.machine.workload.servers)) as u8);
         let at = Time::ms(turn * 200 + u64::from(rng.below(200)));
         setup.inputs.push(Input { at, intervention: Intervention::Crash(node) });
-        let what = Intervention::Restart { node, wiped: true };
-        setup.inputs.push(Input { at: at + Time::ms(5), intervention: what });
+        let intervention = Intervention::Restart { node, wiped: true };
+        setup.inputs.push(Input { at: at + Time::ms(5), intervention });
     }
     setup.inputs.sort_by_key(|input| input.at);
 }

@@ -120,7 +120,7 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
         }
         let mut random_server = || NodeId(rng.below(u32::from(servers)) as u8);
         let (a, b) = (random_server(), random_server());
-        let what = match rng.below(4) {
+        let intervention = match rng.below(4) {
             0 => Intervention::Partition(vec![[a].into_iter().collect()]),
             1 => Intervention::CutOneWay(a, b),
             2 => {
@@ -130,7 +130,7 @@ fn random_faults(rng: &mut Rng, servers: u8) -> Vec<Input> {
             }
             _ => Intervention::CutLink(a, b),
         };
-        inputs.push(Input { at, intervention: what });
+        inputs.push(Input { at, intervention });
         inputs.push(Input { at: at + Time::ms(900), intervention: Intervention::Heal });
     }
 }

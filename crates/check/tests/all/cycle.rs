@@ -11,7 +11,7 @@ use machine::{Time, stable_hash};
 fn histories(seed: u32, pairs: bool) -> (History<RegisterOp>, History<Vec<Step>>) {
     let (mut ops, mut transactions, mut written) = (History::default(), History::default(), [0; 3]);
     for turn in 0..5_u32 {
-        let draw = |what: u32, of: u64| (stable_hash(&(seed, turn, what)) % of) as u32;
+        let draw = |data: u32, of: u64| (stable_hash(&(seed, turn, data)) % of) as u32;
         let (client, at, mut groups) = (draw(0, 3), Time(turn.into()), Vec::new());
         for slot in [1, 2] {
             let key = draw(slot, 3);

@@ -163,16 +163,15 @@ fn lists(read: &str, appended: u32) -> String {
 #[test]
 fn transactions_are_checked_at_every_level() {
     let fresh = check_text(&lists("[1 2]", 1), "list-append", None).unwrap();
-    assert!(fresh.models.iter().all(|(_, standing)| *standing == Status::Holds));
+    assert!(fresh.models.iter().all(|(_, status)| *status == Status::Holds));
     let stale = check_text(&lists("[1]", 1), "list-append", None).unwrap();
     assert_eq!(
         stale.explanation,
         "G-single-realtime: line 5 read x before line 3 wrote 2 to it; line 3 had returned before line 5 began"
     );
-    let standing = |model| {
-        stale.models.iter().find(|(other, _)| *other == model).map(|(_, standing)| *standing)
-    };
-    assert_eq!(standing(Isolation::Serializable), Some(Status::Holds));
+    let level_status =
+        |model| stale.models.iter().find(|(other, _)| *other == model).map(|(_, status)| *status);
+    assert_eq!(level_status(Isolation::Serializable), Some(Status::Holds));
     assert_eq!((stale.status, stale.witness.len()), (Status::Violated, 2));
     let errors = [
         (
@@ -204,7 +203,7 @@ fn register_versions_determine_the_write_order() {
         };
         let text = write(0, one) + &write(1, two) + &read(2, "1") + &read(2, "2");
         let found = check_text(&text, "rw-register", None).unwrap();
-        found.models.iter().filter(|(_, standing)| *standing == Status::Holds).count()
+        found.models.iter().filter(|(_, status)| *status == Status::Holds).count()
     };
     assert_eq!(
         (status_of("1", "2"), status_of("1 1", "2 2"), status_of("1 2", "2 1")),

@@ -28,7 +28,7 @@ impl Rng {
 /// An operation in the brute-force search. It is optional if `ret` is [`NEVER`].
 #[derive(Clone)]
 struct Interval<I> {
-    what: I,
+    data: I,
     call: u32,
     ret: u32,
 }
@@ -42,7 +42,7 @@ fn is_linearizable<M: Model>(model: &M, state: &M::State, left: &[Interval<M::Op
         if left.iter().any(|op| op.ret < left[next].call) {
             return false;
         }
-        model.step(state, &left[next].what).is_some_and(|state| {
+        model.step(state, &left[next].data).is_some_and(|state| {
             let mut rest = left.to_vec();
             rest.remove(next);
             is_linearizable(model, &state, &rest)
@@ -54,7 +54,7 @@ fn is_linearizable<M: Model>(model: &M, state: &M::State, left: &[Interval<M::Op
 fn prefix<M: Model>(model: &M, history: &History<M::Op>, events: u32) -> Vec<Interval<M::Op>> {
     let ops = prefix_ops(history, events).into_iter().filter(|op| op.end != OpStatus::Failed);
     ops.filter(|op| op.ret != NEVER || !model.is_read(&op.data))
-        .map(|op| Interval { what: op.data, call: op.call, ret: op.ret })
+        .map(|op| Interval { data: op.data, call: op.call, ret: op.ret })
         .collect()
 }
 
@@ -72,16 +72,16 @@ fn random<I: Clone>(rng: &mut Rng, op: &dyn Fn(&mut Rng) -> I) -> History<I> {
     while left > 0 || !open.is_empty() {
         let at = Time(history.log().len() as u64);
         if left > 0 && open.len() < 3 && (open.is_empty() || rng.below(2) == 0) {
-            let what = op(rng);
+            let data = op(rng);
             left -= 1;
-            open.push((history.invoke(at, open.len() as u32, 0, what.clone()), what));
+            open.push((history.invoke(at, open.len() as u32, 0, data.clone()), data));
         } else {
-            let (id, what) = open.remove(rng.below(open.len() as u32) as usize);
+            let (id, data) = open.remove(rng.below(open.len() as u32) as usize);
             match rng.below(10) {
                 0 => history.fail(id, at),
                 1 => history.info(id, at),
                 2 => {}
-                _ => history.ok(id, at, what),
+                _ => history.ok(id, at, data),
             }
         }
     }
@@ -162,12 +162,12 @@ fn assert_minimal<M: Model>(model: &M, ops: &[Op<M::Op>], witness: &[u32]) {
         let all =
             ops.iter().enumerate().filter(|(_, op)| op.end != OpStatus::Failed && !is_gone(op));
         for (index, op) in all {
-            let what = op.data.clone();
-            let read = model.is_read(&what);
+            let data = op.data.clone();
+            let read = model.is_read(&data);
             if kept(index as u32) && !(read && op.ret == NEVER) {
-                left.push(Interval { what, call: op.call, ret: op.ret });
+                left.push(Interval { data, call: op.call, ret: op.ret });
             } else if !read {
-                left.push(Interval { what, call: 0, ret: NEVER });
+                left.push(Interval { data, call: 0, ret: NEVER });
             }
         }
         if ops.iter().any(is_gone) {
@@ -281,10 +281,10 @@ fn two_keys(rng: &mut Rng) -> History<RegisterOp> {
     let mut two = History::default();
     for (index, event) in one.log().iter().enumerate() {
         let (op, at) = (one.op(event.op), one.time(index));
-        let (key, what) = op.data;
+        let (key, data) = op.data;
         match op.end {
-            _ if !event.end => _ = two.invoke(at, op.process, key, what),
-            OpStatus::Ok => two.ok(event.op, at, what),
+            _ if !event.end => _ = two.invoke(at, op.process, key, data),
+            OpStatus::Ok => two.ok(event.op, at, data),
             OpStatus::Failed => two.fail(event.op, at),
             OpStatus::Unknown | OpStatus::Pending => two.info(event.op, at),
         }
@@ -320,9 +320,9 @@ fn incremental_checking_agrees_with_brute_force() {
 #[test]
 fn a_limit_on_one_key_is_reported_with_a_violation_on_another() {
     let mut history = History::default();
-    let mut done = |key, what| {
-        let op = history.invoke(Time::ZERO, 0, key, what);
-        history.ok(op, Time::ZERO, what);
+    let mut done = |key, data| {
+        let op = history.invoke(Time::ZERO, 0, key, data);
+        history.ok(op, Time::ZERO, data);
     };
     done(0, RegisterOp::Write(1));
     done(0, RegisterOp::Read(0));
@@ -345,21 +345,21 @@ fn dense(rng: &mut Rng, ops: u32) -> History<RegisterOp> {
         let begin = history.ops().len() < ops as usize && open.len() < 8 && rng.below(3) > 0;
         if begin {
             let value = history.ops().len() as u32 + 1;
-            let what =
+            let data =
                 if rng.below(3) == 0 { RegisterOp::Write(value) } else { RegisterOp::Read(0) };
-            open.push((history.invoke(at, 0, 0, what), what));
+            open.push((history.invoke(at, 0, 0, data), data));
         } else if !open.is_empty() {
-            let (id, what) = open.swap_remove(rng.below(open.len() as u32) as usize);
+            let (id, data) = open.swap_remove(rng.below(open.len() as u32) as usize);
             let stale = history.log().len() > ops as usize && rng.below(200) == 0;
             let back = 1 + if stale { rng.below(5) as usize } else { 0 };
-            let what = match what {
+            let data = match data {
                 RegisterOp::Read(_) => RegisterOp::Read(values[values.len().saturating_sub(back)]),
                 other => other,
             };
-            if let RegisterOp::Write(value) = what {
+            if let RegisterOp::Write(value) = data {
                 values.push(value);
             }
-            if rng.below(30) == 0 { history.info(id, at) } else { history.ok(id, at, what) }
+            if rng.below(30) == 0 { history.info(id, at) } else { history.ok(id, at, data) }
         }
     }
     history

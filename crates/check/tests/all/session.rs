@@ -30,14 +30,14 @@ fn random(rng: &mut Rng, mut left: u32) -> History<RegisterOp> {
             None if left > 0 => {
                 left -= 1;
                 let value = history.ops().len() as u32 + 1;
-                let what = if rng.below(5) < 2 { Write(value) } else { Read(0) };
-                if let Write(value) = what {
+                let data = if rng.below(5) < 2 { Write(value) } else { Read(0) };
+                if let Write(value) = data {
                     values[key as usize].push(value);
                 }
-                open[process as usize] = Some((history.invoke(at, process, key, what), what));
+                open[process as usize] = Some((history.invoke(at, process, key, data), data));
             }
             None => {}
-            Some((op, what)) => match (rng.below(12), what) {
+            Some((op, data)) => match (rng.below(12), data) {
                 (0, _) => history.info(op, at),
                 (1, Read(_)) => history.fail(op, at),
                 (_, Read(_)) => {
@@ -45,7 +45,7 @@ fn random(rng: &mut Rng, mut left: u32) -> History<RegisterOp> {
                     let value = known[rng.below(known.len() as u32) as usize];
                     history.ok(op, at, Read(if rng.below(200) == 0 { 99 } else { value }));
                 }
-                (_, what) => history.ok(op, at, what),
+                (_, data) => history.ok(op, at, data),
             },
         }
     }
@@ -314,8 +314,8 @@ fn single_replica(rng: &mut Rng, ops: u32) -> History<RegisterOp> {
         let (at, process, key) = (Time(history.log().len() as u64), rng.below(10), rng.below(4));
         let Some(op) = open[process as usize].take() else {
             let value = history.ops().len() as u32 + 1;
-            let what = if rng.below(3) == 0 { Write(value) } else { Read(0) };
-            open[process as usize] = Some(history.invoke(at, process, key, what));
+            let data = if rng.below(3) == 0 { Write(value) } else { Read(0) };
+            open[process as usize] = Some(history.invoke(at, process, key, data));
             continue;
         };
         let held = &mut held[history.op(op).key as usize];

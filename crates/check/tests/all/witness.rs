@@ -16,9 +16,9 @@ impl<I: Clone> HistoryBuilder<I> {
         Self { history: History::default(), now: 0 }
     }
 
-    fn begin(&mut self, process: u32, what: I) -> u32 {
+    fn begin(&mut self, process: u32, data: I) -> u32 {
         self.now += 1;
-        self.history.invoke(Time(self.now), process, 0, what)
+        self.history.invoke(Time(self.now), process, 0, data)
     }
 
     fn end(&mut self, op: u32) {
@@ -26,8 +26,8 @@ impl<I: Clone> HistoryBuilder<I> {
         self.history.ok(op, Time(self.now), self.history.op(op).data.clone());
     }
 
-    fn complete(&mut self, process: u32, what: I) -> u32 {
-        let op = self.begin(process, what);
+    fn complete(&mut self, process: u32, data: I) -> u32 {
+        let op = self.begin(process, data);
         self.end(op);
         op
     }

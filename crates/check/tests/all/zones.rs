@@ -33,8 +33,8 @@ fn simulate(seed: u64, shape: Shape, init: u32) -> History<RegisterOp> {
         let (client, at) = (below(shape.clients), Time(now));
         let is_faulty = below(1_000) < shape.faults;
         let slot = &mut busy[client as usize];
-        let Some((id, what, is_applied)) = slot else {
-            let what = match (below(4), below(1_000) < shape.repeats) {
+        let Some((id, data, is_applied)) = slot else {
+            let data = match (below(4), below(1_000) < shape.repeats) {
                 (0 | 1, _) => Read(0),
                 (2, true) => Cas(written, written + 1),
                 (_, true) => Write(written.saturating_sub(below(2))),
@@ -43,19 +43,19 @@ fn simulate(seed: u64, shape: Shape, init: u32) -> History<RegisterOp> {
                     Write(written)
                 }
             };
-            *slot = Some((history.invoke(at, client, below(shape.keys), what), what, false));
+            *slot = Some((history.invoke(at, client, below(shape.keys), data), data, false));
             continue;
         };
         let value = &mut values[history.op(*id).key as usize];
-        match (below(12), *is_applied, *what) {
+        match (below(12), *is_applied, *data) {
             (0, ..) => history.info(*id, at),
             (1, applied, _) if !applied || is_faulty => history.fail(*id, at),
-            (_, true, _) => history.ok(*id, at, *what),
+            (_, true, _) => history.ok(*id, at, *data),
             (_, false, Cas(old, _)) if old != *value => history.fail(*id, at),
             (_, false, op) => {
                 match op {
-                    Read(_) if is_faulty => *what = Read((written + 1).saturating_sub(below(6))),
-                    Read(_) => *what = Read(*value),
+                    Read(_) if is_faulty => *data = Read((written + 1).saturating_sub(below(6))),
+                    Read(_) => *data = Read(*value),
                     Write(new) | Cas(_, new) => *value = new,
                 }
                 *is_applied = true;

@@ -27,11 +27,11 @@ params! {
 }
 
 params! {
-    /// What goes on around a cluster.
+    /// The environment of a cluster.
     pub struct Around {
         /// The links.
         network: Group(Network) { "loss", label "message loss"; "dup", hide; };
-        /// Whether anybody crashes.
+        /// True if any node crashes.
         "crash" crash: Switch = false, label "crashes", group "Faults";
     }
 }
@@ -51,7 +51,7 @@ params! {
 params! {
     /// Another, with groups in a group.
     pub struct Other {
-        /// What goes on around.
+        /// The environment.
         around: Group(Around) {
             "lat" = ms(900), in ms(1)..=ms(1000), label "far latency";
             "shape" = Shape::Uniform;

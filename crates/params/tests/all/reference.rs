@@ -5,7 +5,7 @@ fn the_reference_table_lists_every_parameter() {
     let want = "\
 | id | label | unit | range | default | help |
 |---|---|---|---|---|---|
-| `mode` | mode |  | `cp`, `ap` | `cp` | What is given up in a partition. [Gilbert 2002, theorem 1] |
+| `mode` | mode |  | `cp`, `ap` | `cp` | The choice in a partition. [Gilbert 2002, theorem 1] |
 | `n` | replicas | servers | 3 to 9, by link to 101 | `5` | Servers in the cluster, an odd number for choice. [Ongaro 2014, sec. 5.1] |
 | `r` | read quorum | replicas | 1 to 9, by link to 101 | `1` | Answers that a read waits for. [Gifford 1979] Only with `mode=ap`. |
 | `lat` | latency | ms | 250us to 2s | `20ms` | One-way latency of every link. |

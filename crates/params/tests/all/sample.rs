@@ -35,7 +35,7 @@ impl From<Ratio> for u64 {
 }
 
 choice! {
-    /// What the store gives up in a partition.
+    /// The property that the store gives up in a partition.
     pub enum Mode {
         /// The minority refuses.
         Cp "cp" => "consistent (CP)",
@@ -48,7 +48,7 @@ params! {
     /// A replicated store.
     #[derive(Copy)]
     pub struct Store {
-        /// What is given up in a partition. [Gilbert 2002, theorem 1]
+        /// The choice in a partition. [Gilbert 2002, theorem 1]
         "mode" mode: Choice(Mode) = Mode::Cp;
         /// Servers in the cluster, an odd number for choice.
         /// [Ongaro 2014, sec. 5.1]
