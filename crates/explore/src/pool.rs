@@ -76,7 +76,8 @@ pub trait PoolRules: Send + Sync {
     ) -> Vec<Self::Msg>;
 
     /// Returns false if the message could just as well arrive later or never. If the sender is
-    /// Byzantine, `byzantine_count` is the number of Byzantine processes.
+    /// Byzantine, `byzantine_count` is the number of Byzantine processes. They can vote at any
+    /// time, so their votes can wait until that many are enough to complete a quorum.
     fn is_relevant(
         &self,
         state: &Self::State,
@@ -97,7 +98,7 @@ pub trait PoolRules: Send + Sync {
     fn rename_message(_msg: &mut Self::Msg, _names: &[NodeId]) {}
 
     /// Returns the value (0 to 7) that a process has decided.
-    fn decided(state: &Self::State) -> Option<u8>;
+    fn decision(state: &Self::State) -> Option<u8>;
 
     /// Describes a message as text. Different messages must have different descriptions.
     fn describe_message(msg: &Self::Msg) -> String;
@@ -156,7 +157,7 @@ impl<R: PoolRules> ByzantinePool<R> {
     #[must_use]
     pub fn visible(&self, word: u32) -> (Option<u8>, &[R::Msg]) {
         let local = self.locals.value(word);
-        (local.state.as_ref().and_then(R::decided), &local.signed)
+        (local.state.as_ref().and_then(R::decision), &local.signed)
     }
 
     fn info(&self, word: u32) -> &LocalInfo {
@@ -190,7 +191,7 @@ impl<R: PoolRules> ByzantinePool<R> {
         let (mut has_undecided, mut mid_step_node) = (false, None);
         for (node, word) in words.iter().enumerate() {
             let info = self.info(*word);
-            has_undecided |= !info.is_byzantine & (info.decided == 0);
+            has_undecided |= !info.is_byzantine & (info.decision_bit == 0);
             mid_step_node = if info.is_mid_step { Some(node) } else { mid_step_node };
         }
         // Decisions are final, so the run ends once every honest process has decided.
@@ -261,7 +262,7 @@ impl<R: PoolRules> ByzantinePool<R> {
         let has_unread_message =
             |sender: &LocalState<_, _>| sender.sent.iter().any(|sent| is_unread(sender.node, sent));
         let infos = || words.iter().map(|word| self.info(*word));
-        infos().all(|info| info.is_byzantine || info.decided != 0)
+        infos().all(|info| info.is_byzantine || info.decision_bit != 0)
             || infos().any(|info| info.may_time_out)
             || words.iter().map(local).any(has_unread_message)
     }
@@ -284,11 +285,13 @@ impl<R: PoolRules> ByzantinePool<R> {
             );
             // A Byzantine message is shown as sent just before it arrives.
             let sent = sent.unwrap_or(history.len() - 1);
+            let random_choice = None;
             EventKind::Arrival(
                 MessageInfo { from: *from, sent, payload: R::describe_message(msg) },
-                None,
+                random_choice,
             )
         } else {
+            // The process's name goes between the two texts: "the timer of A runs out".
             EventKind::Timeout("the timer of", "runs out".to_owned())
         };
         let [old_decision, new_decision] =
@@ -319,11 +322,13 @@ impl<R: PoolRules> Model for ByzantinePool<R> {
     }
 
     fn inspect(&mut self, words: &[u32]) -> StateInfo {
-        let decided = words.iter().fold(0, |all, word| all | self.info(*word).decided);
-        let is_total = R::TOTALITY && (decided == 0 || self.may_be_total(words));
-        let has_agreement = decided.count_ones() < 2;
+        // A bit set, in which bit v is set if some process has decided v.
+        let decided_values = words.iter().fold(0, |all, word| all | self.info(*word).decision_bit);
+        let is_total = R::TOTALITY && (decided_values == 0 || self.may_be_total(words));
+        let has_agreement = decided_values.count_ones() < 2;
         let holds = u8::from(has_agreement) | u8::from(is_total) << 1;
-        StateInfo { decided, holds, end: true }
+        // Messages may never arrive, so a run may end in any configuration: none is a deadlock.
+        StateInfo { decided: decided_values, holds, end: true }
     }
 
     fn processes(&self) -> u8 {

@@ -1,4 +1,7 @@
 //! Reads the interventions of a link, and builds the warnings about them.
+//!
+//! An *intervention* is an input that the reader adds to a run, such as a crash. A link encodes all
+//! of them in its `ev` parameter.
 
 use crate::diagram::Diagram;
 use crate::entry::Clock;
@@ -6,15 +9,17 @@ use crate::run::{InputOf, Notation};
 use machine::Time;
 use params::Warning;
 
-/// Returns the interventions in `ev` that are possible with these parameters, and adds a warning
-/// for each of the others.
+const INTERVENTIONS_KEY: &str = "ev";
+
+/// Returns the interventions in `encoded` that are possible with these parameters, and adds a
+/// warning for each of the others.
 pub fn valid_inputs<D: Diagram>(
     params: &D::Params,
-    ev: &str,
+    encoded: &str,
     warnings: &mut Vec<Warning>,
 ) -> Vec<InputOf<D::Run>> {
     let notation = D::notation(params);
-    let (mut inputs, errors) = notation.read_all(ev);
+    let (mut inputs, errors) = notation.read_all(encoded);
     warnings.extend(errors.into_iter().map(|error| warning(format!("{error}: left out."))));
     inputs.retain(|input| match D::check_intervention(params, input) {
         Ok(()) => true,
@@ -39,11 +44,12 @@ pub fn removal_warning(count: usize) -> Option<Warning> {
 /// Formats a time for a reader, such as `2.5 s` or `delivery 12`.
 pub fn describe_time<D: Diagram>(at: Time) -> String {
     match D::ENTRY.clock {
+        // A diagram with discrete steps stores step n as the time n seconds.
         Clock::Steps(name) => format!("{name} {}", at.as_us() / Time::s(1).as_us()),
         Clock::Time | Clock::Static => format!("{at} s"),
     }
 }
 
 fn warning(message: String) -> Warning {
-    Warning { key: "ev".to_owned(), message }
+    Warning { key: INTERVENTIONS_KEY.to_owned(), message }
 }

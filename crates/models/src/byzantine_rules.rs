@@ -157,7 +157,7 @@ impl PoolRules for BoundedRules<Pbft> {
         msg.rename(names);
     }
 
-    fn decided(state: &Self::State) -> Option<u8> {
+    fn decision(state: &Self::State) -> Option<u8> {
         Pbft::decision(state)
     }
 
@@ -265,7 +265,7 @@ impl PoolRules for BoundedRules<HotStuff> {
         state.rename(names);
     }
 
-    fn decided(state: &Self::State) -> Option<u8> {
+    fn decision(state: &Self::State) -> Option<u8> {
         HotStuff::decision(state)
     }
 
@@ -339,7 +339,7 @@ impl PoolRules for BrachaRules {
         state.rename(names);
     }
 
-    fn decided(state: &Self::State) -> Option<u8> {
+    fn decision(state: &Self::State) -> Option<u8> {
         ReliableBroadcast::decision(state)
     }
 

@@ -126,7 +126,7 @@ impl<'a, R: PoolRules> UnreducedRun<'a, R> {
     }
 
     fn decided(&self, node: NodeId) -> Option<u8> {
-        self.states[node.index()].as_ref().and_then(R::decided)
+        self.states[node.index()].as_ref().and_then(R::decision)
     }
 
     fn decisions(&self) -> BTreeSet<Option<u8>> {

@@ -39,6 +39,15 @@ impl DesignCache {
     }
 }
 
+/// The designs that compete for a frontier.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Scope {
+    /// Only the linearizable designs.
+    Linearizable,
+    /// All designs.
+    All,
+}
+
 /// All designs and their measurements, which are computed incrementally.
 #[derive(Default)]
 pub struct Designs {
@@ -76,6 +85,11 @@ impl Designs {
     pub fn progress(&self) -> Option<usize> {
         let done = self.measured().count();
         (done < self.count()).then(|| 100 * done / self.count())
+    }
+
+    /// Returns true once every design is measured.
+    pub fn are_all_measured(&self) -> bool {
+        self.progress().is_none()
     }
 
     /// Returns the designs that are measured.
@@ -186,8 +200,8 @@ impl Designs {
     }
 
     /// Returns the designs that have the best means and that no design beats, from left to right.
-    /// With `only_linearizable`, only linearizable designs compete.
-    pub fn frontier(&self, axes: [Axis; 2], only_linearizable: bool) -> Vec<&Measurement> {
+    pub fn frontier(&self, axes: [Axis; 2], scope: Scope) -> Vec<&Measurement> {
+        let only_linearizable = scope == Scope::Linearizable;
         let rivals = || self.rivals(axes, only_linearizable);
         let mut frontier: Vec<&Measurement> = Vec::new();
         for design in rivals() {
@@ -217,7 +231,8 @@ impl Designs {
             |design: &Measurement, axis| design.value(axis) / user_design.value(axis).max(1e-3);
         // A lower score is a larger improvement. It is an integer, because floats are not `Ord`.
         let score = |design| ((ratio(design, axes[0]) + ratio(design, axes[1])) * 1e6) as u64;
-        let frontier = self.frontier(axes, user_design.linearizable);
+        let scope = if user_design.linearizable { Scope::Linearizable } else { Scope::All };
+        let frontier = self.frontier(axes, scope);
         let is_behind =
             |design: &Measurement| !frontier.iter().any(|member| std::ptr::eq(*member, design));
         better.min_by_key(|design| {
@@ -304,7 +319,7 @@ mod tests {
         let points = [[10.0, 90.0], [30.0, 95.0], [50.0, 20.0]];
         let measured = points.map(|values| Some(design(values, 0.1))).to_vec();
         let designs = Designs { measured, ..Designs::default() };
-        assert_eq!(designs.frontier(axes, true).len(), 2);
+        assert_eq!(designs.frontier(axes, Scope::Linearizable).len(), 2);
     }
 
     #[test]
@@ -314,7 +329,7 @@ mod tests {
         assert!(fast.beats(&lucky, axes) && !lucky.beats(&fast, axes));
         let designs =
             Designs { measured: vec![Some(lucky), Some(fast.clone())], ..Designs::default() };
-        assert_eq!(designs.frontier(axes, true), [&fast]);
+        assert_eq!(designs.frontier(axes, Scope::Linearizable), [&fast]);
 
         let mut noisy = design([10.0, 300.0], 1.0);
         noisy.values[Axis::Write as usize].1 = 280.0;

@@ -7,9 +7,12 @@
 //! *key* in the right margin.
 //!
 //! Each label avoids the marks and labels before it, so the order of drawing sets their priority.
+//! Labels do not avoid the small dots of dominated designs. A label that may lie among them gets a
+//! *backdrop*, which covers them.
 
-use super::bounds::impossible_regions;
-use super::designs::Designs;
+mod impossible;
+
+use super::designs::{Designs, Scope};
 use super::diagram::latency_bound_ms;
 use super::key::{self, KeyEntry};
 use super::measurement::Measurement;
@@ -21,7 +24,6 @@ use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::plot::Plot;
 use figure::LegendSymbol;
 use scene::chart::format_short;
-use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
@@ -65,6 +67,20 @@ const MARK_SPACING: f32 = 8.0;
 const PERCENT_AXIS_END: f64 = 112.0;
 /// The smallest end of any other axis.
 const AXIS_END_MIN: f64 = 4.0;
+/// The end of a time axis, in multiples of the latency bound and of the user's value. These factors
+/// put the frontier near the middle of the chart.
+const TIME_BOUND_HEADROOM: f64 = 2.5;
+const TIME_USER_HEADROOM: f64 = 1.5;
+/// The end of any other measured axis, as a multiple of the user's value.
+const USER_HEADROOM: f64 = 1.17;
+/// The multiple of the user's value that the detailed chart shows on every measured axis.
+const DETAILED_USER_HEADROOM: f64 = 1.75;
+/// The smallest end of an axis, in multiples of the values on the frontier and of the products.
+const FRONTIER_HEADROOM: f64 = 1.15;
+const PRODUCT_HEADROOM: f64 = 1.1;
+/// The distances from the plot to the rows of the axis titles, in font sizes.
+const X_TITLE_OFFSET_EM: f32 = 2.64;
+const Y_TITLE_OFFSET_EM: f32 = 1.45;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -94,7 +110,7 @@ impl Chart<'_> {
             .user_design()
             .map_or(promises_linearizability, |design| design.linearizable);
         let shows_non_linearizable = self.is_detailed || !is_user_linearizable;
-        let frontier = self.designs.frontier(axes, true);
+        let frontier = self.designs.frontier(axes, Scope::Linearizable);
         let ends =
             [0, 1].map(|index| self.axis_end(axes[index], self.user_values[index], &frontier));
         let has_key = self.is_detailed && area.w >= KEYED_WIDTH_MIN;
@@ -117,23 +133,25 @@ impl Chart<'_> {
                 );
             }
         }
-        let line = canvas.draw_frontier(&frontier, true);
+        let line = canvas.draw_frontier(&frontier, Scope::Linearizable);
         let overall_line = match shows_non_linearizable {
-            true => canvas.draw_frontier(&self.designs.frontier(axes, false), false),
+            true => canvas.draw_frontier(&self.designs.frontier(axes, Scope::All), Scope::All),
             false => Vec::new(),
         };
         if let Some((text, edge_middle)) = impossible {
             canvas.label_impossible(text, edge_middle);
         }
+        // The labels of single designs may lie among the dots.
         canvas.plot.has_backdrops = true;
         if has_key {
-            canvas.draw_key();
+            canvas.draw_designs_with_key();
         } else {
             canvas.draw_user_design();
+            if self.is_detailed {
+                canvas.draw_products();
+            }
         }
-        if self.is_detailed && !has_key {
-            canvas.draw_products();
-        }
+        // The detailed chart has dots on both sides of the linearizable frontier.
         canvas.plot.has_backdrops = self.is_detailed;
         let name = match shows_non_linearizable {
             true => "Linearizable frontier",
@@ -154,22 +172,26 @@ impl Chart<'_> {
         if axis.is_configured() {
             return PERCENT_AXIS_END;
         }
-        // The axis covers multiples of the latency bound and of the user's value. On a time axis,
-        // these factors put the frontier near the middle of the chart.
-        let (bound_factor, user_factor) = if axis.is_time() { (2.5, 1.5) } else { (0.0, 1.17) };
-        let end_for_bound = bound_factor * latency_bound_ms(self.params);
-        let end_for_user = user_factor * user_value.unwrap_or(0.0);
+        let (bound_headroom, user_headroom) = if axis.is_time() {
+            (TIME_BOUND_HEADROOM, TIME_USER_HEADROOM)
+        } else {
+            (0.0, USER_HEADROOM)
+        };
+        let end_for_bound = bound_headroom * latency_bound_ms(self.params);
+        let end_for_user = user_headroom * user_value.unwrap_or(0.0);
         let mut end = end_for_bound.max(end_for_user).max(AXIS_END_MIN);
-        if self.designs.progress().is_none() {
-            end = frontier.iter().fold(end, |end, design| end.max(1.15 * design.value(axis)));
+        if self.designs.are_all_measured() {
+            end = frontier
+                .iter()
+                .fold(end, |end, design| end.max(FRONTIER_HEADROOM * design.value(axis)));
         }
         // The detailed chart zooms out, and includes every product.
         if self.is_detailed {
-            let zoomed_out = 1.75 / user_factor * end;
-            end = self
-                .designs
-                .products()
-                .fold(zoomed_out, |end, (_, design)| end.max(1.1 * design.value(axis)));
+            // The division takes out the headroom that was applied above.
+            let zoomed_out = DETAILED_USER_HEADROOM / user_headroom * end;
+            end = self.designs.products().fold(zoomed_out, |end, (_, design)| {
+                end.max(PRODUCT_HEADROOM * design.value(axis))
+            });
         }
         end
     }
@@ -257,102 +279,10 @@ impl Canvas<'_> {
         }
     }
 
-    /// Shades the impossible regions. Returns the label of the main region and the middle of its
-    /// edge. A region's corners run counterclockwise from the origin: three for a triangle, or six
-    /// for an L shape along the axes.
-    fn draw_impossible(&mut self) -> Option<(&'static str, Point)> {
-        if !self.axes.iter().all(|axis| self.has_values(*axis)) {
-            return None;
-        }
-        let bounds = impossible_regions(self.chart.params, self.ends);
-        for bound in bounds.iter().take(if self.chart.is_detailed { bounds.len() } else { 1 }) {
-            let corners: Vec<Point> =
-                bound.corners.iter().map(|corner| self.point(*corner)).collect();
-            self.scene.path().polyline(corners.iter().copied()).close().draw(IMPOSSIBLE);
-            // The hit region is the rectangle from the origin to `far`.
-            let origin = corners[0];
-            let far = match corners[..] {
-                [_, _, _, inner, top, _] if inner.x > origin.x => top,
-                [_, _, right, _, _, _] => right,
-                _ => corners[1].lerp(corners[2], 0.5),
-            };
-            let rect = Rect::new(origin.x, far.y, far.x - origin.x, origin.y - far.y);
-            self.add_hit(bound.target, bound.statement, rect, "proved");
-        }
-        let main = bounds.first()?;
-        let corners: Vec<Point> = main.corners.iter().map(|corner| self.point(*corner)).collect();
-        // An L shape's edge is that of its vertical arm if it has one, or else of its horizontal
-        // arm. A triangle's edge is its hypotenuse.
-        let edge = match corners[..] {
-            [_, _, _, inner, top, _] if inner.x > corners[0].x => [inner, top],
-            [_, _, right, inner, ..] => [right, inner],
-            _ => [corners[1], corners[2]],
-        };
-        self.plot.draw_line(self.scene, &edge, Style::stroke(Token::Red, 2.0));
-        Some((main.label, edge[0].lerp(edge[1], 0.5)))
-    }
-
-    /// Labels the impossible region inside if it is large, and at the middle of its edge otherwise.
-    fn label_impossible(&mut self, text: &str, edge_middle: Point) {
-        let origin = self.plot.point(0.0, 0.0);
-        let mut text = text.to_owned();
-        if self.axes.iter().all(|axis| axis.is_time()) {
-            let rule = format!("read + write ≥ {} ms", latency_bound_ms(self.chart.params) as u64);
-            if self.label_triangle(&rule, edge_middle) {
-                return;
-            }
-            text = format!("Impossible if linearizable\nLimit: {rule}");
-        } else if edge_middle.x - origin.x > REGION_LABEL_WIDTH
-            && origin.y - edge_middle.y > REGION_LABEL_HEIGHT
-        {
-            let middle = [origin.lerp(edge_middle, 0.6)];
-            self.plot.draw_label(self.scene, (&text, Token::Red), &middle, Point::new(0.0, 1.0));
-            return;
-        }
-        self.plot.draw_callout(
-            self.scene,
-            (&text, Token::Red),
-            edge_middle,
-            Point::new(30.0, -6.0),
-        );
-    }
-
-    /// Names the latency bound's triangle inside it, and states the `rule` at the lower end of its
-    /// edge, whose middle is `edge_middle`. Returns false if there is no room.
-    fn label_triangle(&mut self, rule: &str, edge_middle: Point) -> bool {
-        let (origin, style) = (self.plot.point(0.0, 0.0), self.plot.text);
-        let edge_foot = Point::new(2.0 * edge_middle.x - origin.x, origin.y);
-        let rule = format!("Limit for linearizable stores: {rule}");
-        let title = style.bold().token(Token::Red);
-        let width = text_width(&rule, title.font);
-        let is_small = edge_middle.x - origin.x < 70.0 || origin.y - edge_middle.y < 24.0;
-        if is_small || edge_foot.x + width > self.plot.rect.right() {
-            return false;
-        }
-        // The label moves if the user's design would cover it.
-        let at = origin.offset(8.0, -13.0);
-        let is_covered = matches!(self.chart.user_values, [Some(x), Some(y)] if self.point([x, y]).distance(at) < 24.0);
-        self.scene.text_middle(
-            if is_covered { at.offset(8.0, -3.0) } else { at },
-            "Impossible",
-            title,
-        );
-        self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, 90.0, 24.0));
-        self.scene.text_middle(edge_foot.offset(0.0, -35.0), rule, title);
-        let reason = "the time for a message between the farthest users";
-        self.scene.text_middle(edge_foot.offset(0.0, -16.0), reason, style);
-        self.plot.occupied.push(Rect::new(
-            origin.x,
-            edge_foot.y - 46.0,
-            edge_foot.x - origin.x + width,
-            46.0,
-        ));
-        true
-    }
-
     /// Draws a frontier as a staircase, and tints the region that the linearizable one dominates.
     /// Designs whose marks would touch share one mark. Returns the corners of the staircase.
-    fn draw_frontier(&mut self, designs: &[&Measurement], is_linearizable: bool) -> Vec<Point> {
+    fn draw_frontier(&mut self, designs: &[&Measurement], scope: Scope) -> Vec<Point> {
+        let is_linearizable = scope == Scope::Linearizable;
         let rect = self.plot.rect;
         let mut line = Vec::new();
         let mut y = rect.y;
@@ -418,13 +348,15 @@ impl Canvas<'_> {
             format!("Your design: {count} replicas; {}", plan.store.label()),
             format!("Your design: {count} replicas"),
         ];
-        let at =
-            Point::new(area.right() - 20.0, self.plot.rect.y - 1.45 * self.plot.text.font.size);
+        let at = Point::new(
+            area.right() - 20.0,
+            self.plot.rect.y - Y_TITLE_OFFSET_EM * self.plot.text.font.size,
+        );
         first_fit(self.scene, area, at, &texts.each_ref().map(String::as_str), style);
     }
 
     /// Draws the user's design and the products, and names them in the margin.
-    fn draw_key(&mut self) {
+    fn draw_designs_with_key(&mut self) {
         let designs = self.chart.designs;
         let mut entries = Vec::new();
         for (name, design) in
@@ -477,6 +409,7 @@ impl Canvas<'_> {
             }
             let mut advice = better.plan.advice(&user_design.plan, &params.texts.sites().matrix);
             if self.plot.rect.w < FULL_ADVICE_WIDTH {
+                // Shortens "move Tokyo's replica to Paris" to "move Tokyo to Paris".
                 advice = advice.replace("'s replica", "");
             }
             let mut text = "A better design".to_owned();
@@ -503,14 +436,14 @@ impl Canvas<'_> {
     /// Labels the regions on both sides of the frontier that starts at `top`, and shows the
     /// progress.
     fn label_regions(&mut self, top: Option<&Point>, shows_non_linearizable: bool) {
-        let progress = self.chart.designs.progress();
-        if let Some(percent) = progress {
+        if let Some(percent) = self.chart.designs.progress() {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
             self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
         }
         if self.chart.params.values.is_too_noisy() {
             let text = "No frontier\nluck decides the order";
             let anchors = [0.9, 0.6, 0.4].map(|y| self.plot.point(0.25, y));
+            // Without a frontier, dots may be anywhere.
             self.plot.has_backdrops = true;
             self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 1.0));
         }
@@ -521,14 +454,15 @@ impl Canvas<'_> {
             } else {
                 "Worse"
             };
+            // This label lies in the dominated region, among the dots.
             self.plot.has_backdrops = true;
             self.plot.draw_label(self.scene, (text, Token::Ink), &[*top], Point::new(9.0, 9.0));
-            if !shows_non_linearizable && progress.is_none() {
+            if !shows_non_linearizable && self.chart.designs.are_all_measured() {
                 self.label_gap(top.x);
             }
         }
         if self.plot.rect.w > WIDE_PLOT {
-            let axis_title_offset = 2.64 * style.font.size;
+            let axis_title_offset = X_TITLE_OFFSET_EM * style.font.size;
             let at = self.plot.point(1.0, 0.0).offset(0.0, axis_title_offset);
             let texts = ["Lower is better on both axes"];
             first_fit(self.scene, bounds, at, &texts, style.muted().end());

@@ -51,7 +51,7 @@ impl<'a> Rank<'a> {
             Self::Missing(axis)
         } else if let Some(better) = designs.better(axes) {
             Self::Behind(user_design, better)
-        } else if designs.progress().is_some() {
+        } else if !designs.are_all_measured() {
             Self::Unbeaten
         } else if let Some(axis) = axes.into_iter().find(|axis| user_design.is_lower_bound(*axis)) {
             Self::Unanswered(axis)

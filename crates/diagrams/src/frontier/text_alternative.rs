@@ -1,7 +1,7 @@
 //! The text alternative of the chart: a table of the user's design, the designs modelled on real
 //! products, and the designs on the frontier.
 
-use super::designs::Designs;
+use super::designs::{Designs, Scope};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use figure::TextAlternative;
@@ -16,7 +16,7 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
     };
     let user_design = designs.user_design().map(|user_design| row(user_design, "yours"));
     let products = designs.products().map(|(name, design)| row(design, name));
-    let frontier = designs.frontier([params.values.x, params.values.y], false);
+    let frontier = designs.frontier([params.values.x, params.values.y], Scope::All);
     let kind = |design: &Measurement| {
         if design.linearizable { "on the frontier, linearizable" } else { "on the frontier" }
     };

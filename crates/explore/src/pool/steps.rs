@@ -30,7 +30,7 @@ pub struct LocalInfo {
     pub is_mid_step: bool,
     pub may_time_out: bool,
     /// `1 << value` for the decided value, or 0 if the process is undecided.
-    pub decided: u8,
+    pub decision_bit: u8,
     /// A fingerprint of the process's id, its honesty and its evidence.
     pub evidence_hash: u64,
     /// For each receiver, the interned set of messages that the process has sent to it.
@@ -154,7 +154,7 @@ impl<R: PoolRules> ByzantinePool<R> {
         let is_timeout = message.is_none();
         local.has_timer &= !is_timeout;
         let sends_new = self.apply_effects(&mut local, out);
-        let (old_decision, new_decision) = (R::decided(state), R::decided(local.state.as_ref()?));
+        let (old_decision, new_decision) = (R::decision(state), R::decision(local.state.as_ref()?));
         debug_assert!(
             old_decision.is_none() || old_decision == new_decision,
             "a decision is final"
@@ -226,7 +226,7 @@ impl<R: PoolRules> ByzantinePool<R> {
             is_mid_step: local.is_mid_step,
             may_time_out: local.has_timer
                 && state.is_some_and(|state| self.rules.may_time_out(state)),
-            decided: state.and_then(R::decided).map_or(0, |value| 1 << value),
+            decision_bit: state.and_then(R::decision).map_or(0, |value| 1 << value),
             evidence_hash: machine::stable_hash(&(local.node, state.is_none(), &local.signed)),
             message_sets,
             tried: MessageSet::default(),

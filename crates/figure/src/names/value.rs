@@ -1,4 +1,8 @@
-//! Marks the written values in a diagram's texts, so that a name never replaces another number.
+//! Marks the numbers in a diagram's texts that are register values.
+//!
+//! An author can name values, such as "paid" for 1, and the names are substituted in the finished
+//! texts. In "writes 1 in term 1", only the first number is a value. The diagram wraps it with
+//! [`marked`], so the result is "writes paid in term 1". A value's *id* is its number as text.
 //!
 //! The marks are invisible and have no width. [`Names`](super::Names) removes them from every text
 //! for the reader, and a trace event removes them from its own text.

@@ -363,9 +363,9 @@ pub enum Note {
         /// The affected key.
         key: Key,
         /// This server's counter before the correction.
-        known: u32,
-        /// The counter that other servers know.
-        counter: u32,
+        local_counter: u32,
+        /// The higher value of this server's counter that other servers have seen.
+        recovered_counter: u32,
     },
 }
 

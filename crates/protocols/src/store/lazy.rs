@@ -22,8 +22,10 @@ pub mod invariants;
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Value};
 use machine::{ClockReading, NodeId, NodeSet, Time};
 
+/// The result of reading a key that has no entry.
+const NEVER_WRITTEN: Value = 0;
 /// The value of a tombstone. Clients never write it, and read it as "never written".
-const DELETED: Value = 0;
+const DELETED: Value = NEVER_WRITTEN;
 
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -188,8 +190,10 @@ impl Server for LazyReplication {
         let mut context = StepContext { server: self, me, state, out };
         match event {
             ServerEvent::Request(op, Op::Read(key), ()) => {
-                let value = context.state.entry(key).map_or(0, |entry| entry.value);
-                context.out.respond(op, Outcome::Read(value, 1), ());
+                let value = context.state.entry(key).map_or(NEVER_WRITTEN, |entry| entry.value);
+                // The last writer wins, so a key never has concurrent values.
+                let sibling_count = 1;
+                context.out.respond(op, Outcome::Read(value, sibling_count), ());
             }
             ServerEvent::Request(op, Op::Write(key, value), ()) => {
                 context.on_write(op, (key, value));

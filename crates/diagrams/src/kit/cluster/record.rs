@@ -1,4 +1,7 @@
-//! The record of a cluster's run, which is written once while the run is simulated.
+//! The record of a cluster's run, which grows while the run is simulated.
+//!
+//! The record may reach beyond the playhead, so views read it up to a time `now`. When the run's
+//! inputs change, it is *rewound*: cut back to an earlier checkpoint, and written again from there.
 
 mod writer;
 
@@ -33,7 +36,8 @@ pub struct Record {
     pub lost_in_network: Vec<u32>,
     /// The first violation of each invariant.
     pub violations: Vec<(Time, InvariantViolation)>,
-    /// The number of times that the record was rewound.
+    /// The number of times that the record was rewound. An incremental analysis starts again when
+    /// this changes.
     pub rewinds: u32,
 }
 

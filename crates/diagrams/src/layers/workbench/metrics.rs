@@ -41,6 +41,7 @@ impl Workbench<'_> {
         metrics.extend(match self.params.show {
             Subject::Gossip => {
                 let n = self.params.processes as f64;
+                // Push gossip informs all processes in about log2 n + ln n rounds (Pittel 1987).
                 let expected = Metric::new(
                     "expected",
                     "expected time for push gossip",
@@ -78,12 +79,17 @@ impl Workbench<'_> {
                 } else {
                     "paper: O(n)"
                 }),
+                // In some run, honest processes send n(f + 1)/4 signatures (Dolev & Reischuk 1985,
+                // theorem 1). The bound counts every signer, so a protocol that combines them into
+                // threshold signatures can send fewer.
                 Metric::count(
                     "least-signed",
                     "lower bound on signatures",
                     (n * (f + 1)).div_ceil(4),
                 )
                 .note("worst case, not combined"),
+                // Every other process must receive a message, and some run has more than (f/2)²
+                // messages (Dolev & Reischuk 1985).
                 Metric::count(
                     "least",
                     "worst-case lower bound on messages",
@@ -92,15 +98,18 @@ impl Workbench<'_> {
             ]),
             Subject::Flood => {
                 let crashes = self.narrator().record().crashes(self.now) as u64;
-                // With early decisions, k-set agreement takes at most ⌊crashes / k⌋ + 2 rounds.
-                let round_bound =
-                    if params.early { crashes / params.values + 2 } else { params.rounds };
+                // The number of different values that may be decided.
+                let k = params.values;
+                // With early decisions, k-set agreement takes at most ⌊crashes / k⌋ + 2 rounds
+                // (Dolev, Reischuk & Strong 1990; Chaudhuri et al. 2000).
+                let round_bound = if params.early { crashes / k + 2 } else { params.rounds };
                 metrics.push(Metric::count(
                     "enough",
                     "upper bound on rounds",
                     round_bound.min(params.rounds),
                 ));
             }
+            // The formula for local coins assumes that an adversary orders the messages.
             Subject::Local if params.ordered => {
                 let expected_rounds = LocalCoin::expected_rounds(n as usize);
                 metrics.push(
@@ -142,42 +151,53 @@ impl Workbench<'_> {
         let params = self.params;
         let attacker_share = params.byzantine as f64 / params.processes as f64;
         let depth = params.depth as u32;
-        let expected_honest_blocks =
-            (1.0 - attacker_share) * in_steps(self.now) / params.every as f64;
+        let steps_per_block = params.every as f64;
+        let expected_honest_blocks = (1.0 - attacker_share) * in_steps(self.now) / steps_per_block;
         let confirmation = percent(
             "confirmed",
             "probability of a decision by now",
             // The cap keeps the display from rounding up to a certain 100 %.
             mining::confirmation_probability(expected_honest_blocks, depth).min(0.9999),
         );
-        if params.mining == MiningAttack::Withhold {
-            let risk = |id, label, probability: f64| {
-                percent(id, label, probability).decimals(if probability < 1e-3 { 6 } else { 2 })
-            };
-            return vec![
-                confirmation,
-                risk(
-                    "risk",
-                    "probability of a reversal",
-                    mining::double_spend_rosenfeld(attacker_share, depth),
-                ),
-                risk(
-                    "nakamoto",
-                    "Nakamoto's estimate",
-                    mining::double_spend_nakamoto(attacker_share, depth),
-                ),
-            ];
-        }
+        let attack_metrics = match params.mining {
+            MiningAttack::Withhold => Self::double_spend_risks(attacker_share, depth),
+            MiningAttack::Selfish => self.selfish_mining_shares(attacker_share),
+        };
+        [confirmation].into_iter().chain(attack_metrics).collect()
+    }
+
+    /// Returns the probability that a withheld chain reverses a decision (Rosenfeld 2012), and
+    /// Nakamoto's estimate of it.
+    fn double_spend_risks(attacker_share: f64, depth: u32) -> [Metric; 2] {
+        let risk = |id, label, probability: f64| {
+            percent(id, label, probability).decimals(if probability < 1e-3 { 6 } else { 2 })
+        };
+        [
+            risk(
+                "risk",
+                "probability of a reversal",
+                mining::double_spend_rosenfeld(attacker_share, depth),
+            ),
+            risk(
+                "nakamoto",
+                "Nakamoto's estimate",
+                mining::double_spend_nakamoto(attacker_share, depth),
+            ),
+        ]
+    }
+
+    /// Returns the selfish miners' share of the blocks in an honest process's chain, and the share
+    /// that their mining power predicts (Eyal & Sirer 2014, equation 8).
+    fn selfish_mining_shares(self, attacker_share: f64) -> [Metric; 2] {
         // The attackers are taken alternately from both ends of the list of processes.
-        let first_honest = NodeId(params.byzantine.div_ceil(2) as u8);
+        let first_honest = NodeId(self.params.byzantine.div_ceil(2) as u8);
         let attacker_and_total_blocks = match self.run.playhead().state(first_honest) {
             Some(State::Chain(state)) => {
                 (state.chain.by_attackers.into(), state.chain.length.into())
             }
             _ => (0, 0),
         };
-        vec![
-            confirmation,
+        [
             Metric::percent("theirs", "attackers' share of this chain", attacker_and_total_blocks),
             percent(
                 "selfish",

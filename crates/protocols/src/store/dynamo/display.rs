@@ -82,9 +82,9 @@ impl Display for Note {
                 let plural = if *keys == 1 { "" } else { "s" };
                 write!(f, "levels {keys} key{plural} with {partner}")
             }
-            Self::CounterLost { key, known, counter } => {
-                write!(f, "has lost its disk: it knows {known} of its writes of k{key}, others ")?;
-                write!(f, "{counter}")
+            Self::CounterLost { key, local_counter, recovered_counter } => {
+                write!(f, "has lost its disk: it knows {local_counter} of its writes ")?;
+                write!(f, "of k{key}, others {recovered_counter}")
             }
         }
     }

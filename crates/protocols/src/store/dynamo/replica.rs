@@ -85,10 +85,10 @@ impl StepContext<'_> {
             return;
         }
         let slot = self.counter_slot(key);
-        let known = slot.counter(me);
-        debug_assert!(counter > known.max(slot.floor), "the counter must not decrease");
+        let local_counter = slot.counter(me);
+        debug_assert!(counter > local_counter.max(slot.floor), "the counter must not decrease");
         slot.floor = counter;
-        self.note(Note::CounterLost { key, known, counter });
+        self.note(Note::CounterLost { key, local_counter, recovered_counter: counter });
     }
 
     /// Returns the slot that holds this server's write counter for `key`.

@@ -562,7 +562,7 @@ fn a_lost_disk_loses_an_acknowledged_write() {
     cluster.write(A, 2);
     cluster.wipe(A);
     assert_eq!(cluster.write(A, 3), Outcome::Written);
-    assert!(cluster.has_note(Note::CounterLost { key: 0, known: 1, counter: 2 }));
+    assert!(cluster.has_note(Note::CounterLost { key: 0, local_counter: 1, recovered_counter: 2 }));
     assert_eq!(cluster.describe(C), "A2 [2]", "the reused dot A1 was mistaken for the old write");
     assert_eq!(cluster.read(D), Outcome::Read(2, 1));
     // A has recovered its counter, so later writes are safe.

@@ -1,9 +1,12 @@
 //! `ObservableStore` for a graph of services. The views show the first store, but all stores are
-//! checked.
+//! checked. Each store is a [`Levels`]: Raft with a consistency level for reads. Most methods
+//! delegate to it. This file adds two invariants: no write is executed twice, and every call
+//! reaches its store with the client's identity.
 //!
 //! A store identifies a write by an *idempotency key*, which has the type `OpId`. One operation has
 //! up to `KEYS` of them: the client's own, and those that gateways generate. `operation_id` maps a
-//! key back to its operation.
+//! key back to its operation. A client's keys are numbered in the order of its operations, so the
+//! keys of one operation are consecutive.
 
 use super::{
     EventKind, InvariantInfo, InvariantViolation, LogView, MessageKind, ObservableStore,
@@ -31,8 +34,8 @@ pub struct Ghost {
     raft: <Levels as ObservableStore>::Ghost,
     /// The index up to which the committed log has been read.
     scanned_until: Index,
-    /// The last idempotency key that was executed, by client.
-    last_key_by_client: Vec<u32>,
+    /// The number of the highest idempotency key that was executed, by client, or 0 if none was.
+    last_executed_by_client: Vec<u32>,
 }
 
 impl Ghost {
@@ -46,12 +49,17 @@ impl Ghost {
                 continue;
             };
             let client = write.id.client.index();
-            self.last_key_by_client.resize(self.last_key_by_client.len().max(client + 1), 0);
-            let last_key = OpId { number: self.last_key_by_client[client], ..write.id };
-            if last_key < write.id && operation_id(last_key) == operation_id(write.id) {
-                repeated = Some(Op::Write(write.key, write.value));
+            self.last_executed_by_client
+                .resize(self.last_executed_by_client.len().max(client + 1), 0);
+            let last_executed = OpId { number: self.last_executed_by_client[client], ..write.id };
+            // Raft executes a write only if its idempotency key exceeds all that it has executed
+            // for this client. A retry under a higher one therefore passes as a new write.
+            let is_executed = last_executed < write.id;
+            if is_executed && operation_id(last_executed) == operation_id(write.id) {
+                let register = write.key;
+                repeated = Some(Op::Write(register, write.value));
             }
-            self.last_key_by_client[client] = last_key.number.max(write.id.number);
+            self.last_executed_by_client[client] = last_executed.number.max(write.id.number);
         }
         repeated
     }
@@ -93,7 +101,8 @@ impl ObservableStore for Services {
                 });
             }
         }
-        if state.and_then(State::anonymous).is_some() {
+        let op_without_identity = state.and_then(State::anonymous);
+        if op_without_identity.is_some() {
             violations.push(InvariantViolation {
                 id: "auth",
                 why: "a store received a call without the client's identity".to_owned(),
@@ -115,14 +124,14 @@ impl ObservableStore for Services {
             .all(|(index, store)| store.has_converged(&goal[index], store!(servers, index)))
     }
 
-    fn holds_write(_: &Self::Ghost, data: ServerData<'_, Self>, (id, ..): Write) -> bool {
+    fn holds_write(_: &Self::Ghost, data: ServerData<'_, Self>, (op, ..): Write) -> bool {
         // Most writes have the first idempotency key, so all stores are searched for it first.
-        (0..KEYS).map(|key| idempotency_key(id, key)).any(|id| match data {
+        (0..KEYS).map(|index| idempotency_key(op, index)).any(|command_id| match data {
             ServerData::Up(state) => {
-                state.stores().any(|store| store.raft().disk().contains_command(id))
+                state.stores().any(|store| store.raft().disk().contains_command(command_id))
             }
             ServerData::Down(disks) => {
-                disks.iter().any(|(disk, _)| disk.raft().contains_command(id))
+                disks.iter().any(|(disk, _)| disk.raft().contains_command(command_id))
             }
         })
     }
