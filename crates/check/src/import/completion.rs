@@ -3,6 +3,9 @@
 //!
 //! A completion must have the key of its invocation, and must not report a different written value.
 //! A key is either in its own field or in a value of the form `[key value]`, which `keyed` splits.
+//!
+//! The same pass refuses transactions that use the same object but have different `key` fields
+//! ([`TransactionKeys`]).
 
 use super::interner::NameTable;
 use super::loader::Loader;
@@ -11,13 +14,17 @@ use super::pairing::error_at;
 use super::workload::{abbreviated, key_and_value};
 use super::{EventType, Items, LoadError, ModelName, Operation, RawOp, Value};
 
+/// For progress reports, an operation counts as a fixed amount of work plus the size of its result.
+const WORK_PER_OP: usize = 2;
+const BYTES_PER_WORK_UNIT: usize = 16;
+
 /// Compares each completion with its invocation.
 pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(), LoadError> {
     let events = loader.operations.events();
     let is_transactional = model.has_levels() || model == ModelName::MultiRegister;
     let mut transaction_keys = TransactionKeys::default();
     for op in loader.operations.iter() {
-        loader.progress.tick(2 + op.result_size() / 16)?;
+        loader.progress.tick(WORK_PER_OP + op.result_size() / BYTES_PER_WORK_UNIT)?;
         if is_transactional {
             transaction_keys.add(op).map_err(|message| error_at(op.invoke_event(), message))?;
         }
@@ -27,7 +34,8 @@ pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(),
             // The value of such an event often describes an error.
             completion.value = Value::Nil;
         }
-        // This compares the packed bytes of collections.
+        // A shortcut for identical events. Values that are only written differently fail this test,
+        // and are compared by meaning below.
         if invoke.key == completion.key && invoke.value == completion.value {
             continue;
         }
@@ -50,31 +58,34 @@ pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(),
 }
 
 /// Returns descriptions of the completion and of the invocation, if their keys or values differ.
+///
+/// | Operation           | Invoked with | Completed with | Difference                    |
+/// |---------------------|--------------|----------------|-------------------------------|
+/// | write of a register | `[x 1]`      | `[y 1]`        | the key `y`, not `x`          |
+/// | write of a register | `[x 1]`      | `[x 2]`        | the value 2, not 1            |
+/// | read of a register  | `nil`        | `[1 2]`        | the key 1, instead of no key  |
+/// | read of a set       | `nil`        | `[1 2]`        | none: these are two elements  |
 fn difference(
     op: Operation<'_>,
     completion: RawOp<'_>,
     model: ModelName,
 ) -> Option<(String, String)> {
-    use ModelName::{Broadcast, CasRegister, FifoQueue, GSet, Kv, Mutex, Register, Set};
+    use ModelName::{Broadcast, GSet, Set};
     let invoke = op.invoke();
-    let has_scalars = matches!(model, Register | CasRegister | Kv | FifoQueue);
-    let (invoked_key, argument) = invoke.keyed();
-    let key = match model {
-        _ if has_scalars => invoked_key,
-        Mutex => mutex_key(invoke),
-        _ => key_and_value(op).0,
-    };
+    let has_scalars = has_scalar_values(model);
+    let (_, argument) = invoke.keyed();
+    let invoked_key = invocation_key(op, model);
     // Two items are `[key value]` only if the invocation had that form, or if the result must be a
     // scalar. Otherwise they are a result, such as the elements of a set.
-    let was_invoked_with_pair = key.is_some() && invoke.key.is_none();
+    let was_invoked_with_pair = invoked_key.is_some() && invoke.key.is_none();
     let may_be_pair = was_invoked_with_pair || (has_scalars && is_query(invoke.f));
     let (completed_key, result) =
         if may_be_pair { completion.keyed() } else { (completion.key, completion.value) };
     if let Some(completed_key) = completed_key
-        && !key.is_some_and(|key| is_same_key(key, completed_key))
+        && !invoked_key.is_some_and(|key| is_same_key(key, completed_key))
     {
         let invoked =
-            key.map_or("no key".to_owned(), |key| format!("the key {}", abbreviated(key)));
+            invoked_key.map_or("no key".to_owned(), |key| format!("the key {}", abbreviated(key)));
         return Some((format!("has the key {}", abbreviated(completed_key)), invoked));
     }
     // Counters are left out, because an add may return the new sum.
@@ -90,6 +101,19 @@ fn difference(
         return None;
     }
     Some((format!("has the value {}", abbreviated(result)), abbreviated(argument)))
+}
+
+fn has_scalar_values(model: ModelName) -> bool {
+    use ModelName::{CasRegister, FifoQueue, Kv, Register};
+    matches!(model, Register | CasRegister | Kv | FifoQueue)
+}
+
+/// Returns the key of the invocation. Models differ in which values they read as `[key value]`.
+fn invocation_key(op: Operation<'_>, model: ModelName) -> Option<Value<'_>> {
+    if model == ModelName::Mutex {
+        return mutex_key(op.invoke());
+    }
+    if has_scalar_values(model) { op.invoke().keyed().0 } else { key_and_value(op).0 }
 }
 
 fn is_same_key(key: Value<'_>, other: Value<'_>) -> bool {
@@ -141,13 +165,13 @@ fn missing_write<'a>(mut invoked: Items<'a>, steps: Items<'_>) -> Option<Value<'
 }
 
 /// The `key` fields of transactions. The check ignores them, which is right only if transactions
-/// with different fields share no object.
+/// with different fields share no object. An *object* is what a step accesses: `x` in `[w x 1]`.
 #[derive(Default)]
 struct TransactionKeys {
     keys: NameTable,
     objects: NameTable,
-    /// For each object, the key and the line of the first transaction that uses it.
-    first: Vec<(u32, usize)>,
+    /// For each object, the id of the key and the line of the first transaction that uses it.
+    first_uses: Vec<(u32, usize)>,
 }
 
 impl TransactionKeys {
@@ -156,13 +180,13 @@ impl TransactionKeys {
         let (Some(key), Value::Seq(steps)) = (op.invoke().key.or(last.key), last.value) else {
             return Ok(());
         };
-        let key = self.keys.key(key);
+        let key = self.keys.intern_key(key);
         for step in steps {
             let Value::Seq(mut parts) = step else { continue };
             let Some(object) = parts.nth(1) else { continue };
             // Ids count up from 0, so a new object's id is the next index.
-            match self.first.get(self.objects.key(object) as usize) {
-                None => self.first.push((key, op.invoke_event().line)),
+            match self.first_uses.get(self.objects.intern_key(object) as usize) {
+                None => self.first_uses.push((key, op.invoke_event().line)),
                 Some(&(other, line)) if other != key => {
                     return Err(format!(
                         "this transaction and the one on line {line} both use {}, but their \

@@ -45,7 +45,7 @@ impl NameTable {
     }
 
     /// Returns the id of a key. Keys are compared by [`Value::key_name`].
-    pub(super) fn key(&mut self, key: Value<'_>) -> u32 {
+    pub(super) fn intern_key(&mut self, key: Value<'_>) -> u32 {
         match key {
             Value::Integer(number @ 0..DIRECT_MAX) => self.small_integer_id(number as usize),
             other => self.id(&other.key_name()),
@@ -53,7 +53,7 @@ impl NameTable {
     }
 
     /// Returns the id of a value. Values are compared by [`Value::canonical`].
-    pub(super) fn value(&mut self, value: Value<'_>) -> u32 {
+    pub(super) fn intern_value(&mut self, value: Value<'_>) -> u32 {
         match value {
             Value::Integer(number @ 0..DIRECT_MAX) => self.small_integer_id(number as usize),
             other => self.id(&other.canonical()),
@@ -131,17 +131,17 @@ pub(super) struct Interner {
 }
 
 impl Interner {
-    pub(super) fn key(&mut self, name: Option<Value<'_>>) -> u32 {
-        self.keys.key(name.unwrap_or(Value::Text("")))
+    pub(super) fn intern_key(&mut self, name: Option<Value<'_>>) -> u32 {
+        self.keys.intern_key(name.unwrap_or(Value::Text("")))
     }
 
-    pub(super) fn value(&mut self, value: Value<'_>) -> Result<u32, String> {
+    pub(super) fn intern_value(&mut self, value: Value<'_>) -> Result<u32, String> {
         match value {
             Value::Nil => Ok(0),
             Value::Seq(_) | Value::Set(_) | Value::Map(_) => {
                 Err(format!("expected a number, a string, a keyword or nil, found {value}"))
             }
-            _ => Ok(self.values.value(value) + 1),
+            _ => Ok(self.values.intern_value(value) + 1),
         }
     }
 
@@ -159,8 +159,8 @@ impl Interner {
         };
         let mut init = Vec::new();
         for (name, value) in items.pairs() {
-            let register = self.key(Some(name)) as usize;
-            let value = self.value(value)?;
+            let register = self.intern_key(Some(name)) as usize;
+            let value = self.intern_value(value)?;
             init.resize(init.len().max(register + 1), 0);
             init[register] = value;
             if value != 0 {

@@ -58,7 +58,7 @@ impl Converter {
         let (Some(f), Some(key), Some(value)) = (parts.next(), parts.next(), parts.next()) else {
             return Err(expected());
         };
-        let key = self.names.keys.key(key);
+        let key = self.names.keys.intern_key(key);
         let step = match (f.as_str(), self.is_list) {
             (Some("append"), true) => Step::Append(key, self.written(value)?),
             (Some("w" | "write"), false) => Step::Write(key, self.written(value)?),
@@ -80,7 +80,7 @@ impl Converter {
                 _ => return Err(expected()),
             },
             (Some("r" | "read"), false) => {
-                Step::Read(key, if has_returned { self.names.value(value)? } else { 0 })
+                Step::Read(key, if has_returned { self.names.intern_value(value)? } else { 0 })
             }
             _ => return Err(expected()),
         };
@@ -108,7 +108,7 @@ impl Converter {
     /// Returns the id of a value that a transaction wrote. Nil has the id 0.
     #[inline]
     fn written(&mut self, value: Value<'_>) -> Result<u32, String> {
-        match self.names.value(value)? {
+        match self.names.intern_value(value)? {
             0 => Err("a transaction cannot write nil".to_owned()),
             value => Ok(value),
         }
@@ -197,7 +197,9 @@ pub(super) fn model_of(loader: &mut Loader<'_, '_>) -> Result<ModelName, LoadErr
                 }
                 (Some("w" | "write"), Some(key), Some(value))
                     if event.kind == EventType::Invoke
-                        && written.insert((keys.key(key), values.value(value)), 0).is_some() =>
+                        && written
+                            .insert((keys.intern_key(key), values.intern_value(value)), 0)
+                            .is_some() =>
                 {
                     return Ok(ModelName::MultiRegister);
                 }

@@ -28,7 +28,7 @@ const SEARCHED_MAX: usize = 16;
 
 pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started {
     let mut names = Interner::default();
-    let init = names.value(loader.init).map_err(|message| invalid_init(&message))?;
+    let init = names.intern_value(loader.init).map_err(|message| invalid_init(&message))?;
     let convert = |op: Operation<'_>, names: &mut Interner| ops::register_op(op, allows_cas, names);
     let model = Register { init };
     let text = ops::keyed_text;

@@ -58,11 +58,11 @@ pub(super) fn register_op(
 ) -> ConvertedOp<RegisterOp> {
     let (key, value) = key_and_value(op);
     let data = match (op.f(), value) {
-        ("read", value) => RegisterOp::Read(names.value(value)?),
+        ("read", value) => RegisterOp::Read(names.intern_value(value)?),
         ("write", Value::Nil) => return Err("a write needs a value".into()),
-        ("write", value) => RegisterOp::Write(names.value(value)?),
+        ("write", value) => RegisterOp::Write(names.intern_value(value)?),
         ("cas", Value::Seq(pair)) if allows_cas && let Some([old, new]) = pair.exactly() => {
-            RegisterOp::Cas(names.value(old)?, names.value(new)?)
+            RegisterOp::Cas(names.intern_value(old)?, names.intern_value(new)?)
         }
         ("cas", other) if allows_cas => {
             return Err(format!("a cas needs the value [old new], found {other}"));
@@ -70,7 +70,7 @@ pub(super) fn register_op(
         _ if allows_cas => return Err(unknown(op, "read, write, cas")),
         _ => return Err(unknown(op, "read, write")),
     };
-    Ok((names.key(key), data))
+    Ok((names.intern_key(key), data))
 }
 
 /// Converts a transaction, and counts in `nil_reads` the reads that it leaves out.
@@ -90,7 +90,7 @@ pub(super) fn txn(
     for step in steps {
         let Value::Seq(parts) = step else { return Err(expected()) };
         let [f, name, value] = parts.exactly().ok_or_else(expected)?;
-        let (register, value) = (names.key(Some(name)), names.value(value)?);
+        let (register, value) = (names.intern_key(Some(name)), names.intern_value(value)?);
         match f.as_str() {
             // The result of a read is unknown if the transaction did not return.
             Some("r" | "read") if ok.is_none() => {}
@@ -128,7 +128,7 @@ pub(super) fn kv_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<KeyV
         "append" => KeyValueOp::Append(text(value)?),
         _ => return Err(unknown(op, "get, put, append")),
     };
-    Ok((names.key(key), data))
+    Ok((names.intern_key(key), data))
 }
 
 /// Returns the name of the lock, which is in the key or in the value `[key nil]`.
@@ -145,7 +145,7 @@ pub(super) fn mutex_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<M
         "release" => MutexOp::Release,
         _ => return Err(unknown(op, "acquire, release")),
     };
-    Ok((names.key(mutex_key(op.invoke())), data))
+    Ok((names.intern_key(mutex_key(op.invoke())), data))
 }
 
 pub(super) fn mutex_text(op: Operation<'_>) -> String {
@@ -166,22 +166,22 @@ pub(super) fn queue_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<Q
     let (key, value) = key_and_value(op);
     let data = match (op.f(), value) {
         ("enqueue", Value::Nil) => return Err("an enqueue needs a value".into()),
-        ("enqueue", value) => QueueOp::Enqueue(names.value(value)?),
-        ("dequeue", value) => QueueOp::Dequeue(names.value(value)?),
+        ("enqueue", value) => QueueOp::Enqueue(names.intern_value(value)?),
+        ("dequeue", value) => QueueOp::Dequeue(names.intern_value(value)?),
         _ => return Err(unknown(op, "enqueue, dequeue")),
     };
-    Ok((names.key(key), data))
+    Ok((names.intern_key(key), data))
 }
 
 pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<SetOp> {
     workload::require_same_key(op)?;
     let (key, value) = workload::key_and_value(op);
     let data = match (op.f(), value) {
-        (f, Some(element)) if is_add(f) => SetOp::Add(names.value(element)?),
+        (f, Some(element)) if is_add(f) => SetOp::Add(names.intern_value(element)?),
         ("read", None | Some(Value::Nil)) => SetOp::Read(Vec::new()),
         ("read", Some(Value::Seq(items) | Value::Set(items))) => {
             let mut elements =
-                items.map(|item| names.value(item)).collect::<Result<Vec<_>, _>>()?;
+                items.map(|item| names.intern_value(item)).collect::<Result<Vec<_>, _>>()?;
             elements.sort_unstable();
             SetOp::Read(elements)
         }
@@ -190,7 +190,7 @@ pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<Set
         }
         _ => return Err(unknown(op, "add, read")),
     };
-    Ok((names.key(key), data))
+    Ok((names.intern_key(key), data))
 }
 
 pub(super) fn set_text(op: Operation<'_>) -> String {

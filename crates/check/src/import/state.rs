@@ -28,7 +28,7 @@ pub fn describe_states<'a>(
     // A map gives the initial state of each key that it names, and all other keys start as nil.
     if let Value::Map(items) = Value::at(&objects.init) {
         for (key, value) in items.pairs() {
-            if objects.keys.key(key) as usize == objects.states.len() {
+            if objects.keys.intern_key(key) as usize == objects.states.len() {
                 objects.states.push(State::of(value));
             }
         }
@@ -62,7 +62,7 @@ impl Objects {
         // The order of a counterexample may start in the middle of a history, where only a read
         // reveals the value. A first read of a scalar therefore sets the state.
         let is_first_access =
-            self.keys.key(key.unwrap_or(Value::Text(""))) as usize == self.states.len();
+            self.keys.intern_key(key.unwrap_or(Value::Text(""))) as usize == self.states.len();
         if is_first_access
             && invoke.f == "read"
             && let (_, Some(result)) = key_and_value(op)
@@ -75,7 +75,7 @@ impl Objects {
 
     /// Applies the operation named `f` to one key, and describes that key's new state.
     fn step(&mut self, key: Option<Value<'_>>, f: &str, value: Value<'_>) -> String {
-        let id = self.keys.key(key.unwrap_or(Value::Text("")));
+        let id = self.keys.intern_key(key.unwrap_or(Value::Text("")));
         if id as usize == self.states.len() {
             self.states.push(State::of(Value::at(&self.init)));
         }

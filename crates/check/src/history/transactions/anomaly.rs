@@ -141,9 +141,12 @@ impl Facts<'_> {
 
     /// Merges consecutive edges of process order and real-time order, which are transitive. The
     /// result starts with the earliest transaction that has an anti-dependency, if there is one.
+    ///
+    /// For example, `A -process-> B -realtime-> C -rw-> A` becomes `C -rw-> A -realtime-> C`.
     fn simplified(&self, cycle: &[Link]) -> Cycle {
         let is_timing = |link: &Link| matches!(link.kind, Process | Realtime);
         let mut cycle = cycle.to_vec();
+        // `false` sorts first: anti-dependencies, then other data dependencies, then timing edges.
         let first = (0..cycle.len()).min_by_key(|&index| {
             (cycle[index].kind != Rw, is_timing(&cycle[index]), cycle[index].txn)
         });
@@ -193,10 +196,13 @@ impl Facts<'_> {
                         (true, true) if table.newer.get(before).contains(&after) => {
                             Precedence::Known
                         }
+                        // Two loose versions may be in either order, unless `to` wrote both.
                         (true, true) if table.version(before).txn != to => Precedence::Possible,
                         _ => Precedence::Unsupported,
                     };
-                    Some((written_key != key, precedence, after.abs_diff(before), after))
+                    let has_other_key = written_key != key;
+                    let distance = after.abs_diff(before);
+                    Some((has_other_key, precedence, distance, after))
                 };
                 table
                     .writes
@@ -221,7 +227,10 @@ impl Facts<'_> {
             let readers = table.readers.get(version);
             let mut first_update = None;
             meter.spend(1 + readers.len()).await?;
-            for &reader in readers.iter().filter(|_| readers.len() > 1) {
+            if readers.len() < 2 {
+                continue;
+            }
+            for &reader in readers {
                 let written = table.last_of_key(table.writes.get(reader), info.key);
                 let is_newer = |&written: &u32| written > version || table.is_loose(written);
                 let Some(written) = written.filter(is_newer) else { continue };
@@ -229,6 +238,7 @@ impl Facts<'_> {
                     first_update = Some(written);
                     continue;
                 };
+                // The table's order is only a guess for loose versions, so a known order wins.
                 let (mut older, mut newer) = (written.min(other), written.max(other));
                 if table.newer.get(newer).contains(&older) {
                     std::mem::swap(&mut older, &mut newer);

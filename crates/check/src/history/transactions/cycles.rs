@@ -1,11 +1,19 @@
 //! Finds short cycles in a dependency graph.
 //!
 //! Tarjan's algorithm finds the components that contain cycles, and breadth-first searches then
-//! look for the shortest one. Both follow edges backward between *states*. Node `n` has the states
-//! `2n` and `2n + 1`, with which a [`Rule`] restricts where anti-dependencies may occur in a cycle.
-//! Some nodes are not transactions but *auxiliary*: they only bundle edges.
+//! look for the shortest one. Both follow edges backward. A node is a transaction, or else it is
+//! *auxiliary* and only bundles edges.
+//!
+//! A [`Rule`] restricts where anti-dependencies (read-write edges) may occur in a cycle, so a search
+//! has to remember one bit about its path. A *state* is a node `n` with that bit: `2n` (even) or
+//! `2n + 1` (odd). The meaning of the bit depends on the rule's shape:
+//!
+//! - `Any` has no restriction, and uses only even states.
+//! - `Apart` and `AfterRead` *split* a transaction into its start (even) and its commit (odd).
+//! - `Single` requires exactly one anti-dependency, and a state is odd once the search has taken it.
+//!   The cycle `A -rw-> B -wr-> A`, followed backward, is the path: even A, even B, odd A.
 
-use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape};
+use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape, both_states, node_of};
 use super::meter::Meter;
 use super::tables::NONE;
 use machine::Limit;
@@ -24,6 +32,8 @@ pub(super) struct Components {
 
 impl Components {
     /// Computes the components (Tarjan 1972), without recursion.
+    ///
+    /// The shape must not be `Single`, whose paths never return from an odd state to an even one.
     pub(super) async fn of(graph: &Graph, rule: Rule, meter: &Meter) -> Result<Self, Limit> {
         // A state's index in `stack` serves as its depth-first number. `low` is the lowest index
         // that a state is known to reach, or `NONE` if it is unvisited.
@@ -34,8 +44,9 @@ impl Components {
         // The frames of the recursion: (state, edges done, index in `stack`).
         let mut path = Vec::new();
         let mut cyclic = Vec::new();
-        // Only a split rule uses the odd states.
-        for root in (0..2 * graph.txns).step_by(if rule.is_split() { 1 } else { 2 }) {
+        // A rule that is not split has the shape `Any` here, so its odd states are skipped.
+        let stride = if rule.is_split() { 1 } else { 2 };
+        for root in (0..2 * graph.txns).step_by(stride) {
             if low[root as usize] == NONE {
                 path.push((root, 0, 0));
             }
@@ -44,8 +55,9 @@ impl Components {
                     low[state as usize] = stack_index;
                     stack.push(state);
                 }
-                let (before, mut unvisited) = (*edges_done, None);
-                for edge in graph.edges(state / 2, before) {
+                let first_edge = *edges_done;
+                let mut unvisited = None;
+                for edge in graph.edges(node_of(state), first_edge) {
                     if let Some(next) = graph.follow(rule, state, edge) {
                         if low[next as usize] == NONE {
                             // The edge is not done: it updates `low` once `next` has been visited.
@@ -57,15 +69,19 @@ impl Components {
                     }
                     *edges_done += 1;
                 }
-                let steps = 1 + (*edges_done - before) as usize;
+                let steps = 1 + (*edges_done - first_edge) as usize;
                 if let Some(next) = unvisited {
                     path.push((next, 0, stack.len() as u32));
-                } else if path.pop().is_some() && low[state as usize] == stack_index {
-                    let size = stack.len() as u32 - stack_index;
-                    for member in stack.drain(stack_index as usize..) {
-                        component_of[member as usize] = state;
-                        if size > 1 && graph.is_txn_state(member) {
-                            cyclic.push((size, member));
+                } else {
+                    path.pop();
+                    let is_component_root = low[state as usize] == stack_index;
+                    if is_component_root {
+                        let size = stack.len() as u32 - stack_index;
+                        for member in stack.drain(stack_index as usize..) {
+                            component_of[member as usize] = state;
+                            if size > 1 && graph.is_txn_state(member) {
+                                cyclic.push((size, member));
+                            }
                         }
                     }
                 }
@@ -100,13 +116,13 @@ impl Components {
             Walk { graph, rule, components: &self.component_of, reached, queue: VecDeque::new() };
         let mut best: Option<Cycle> = None;
         let step_limit = meter.steps() + SHORTEST_STEPS_MAX;
-        for &(_, start) in &self.cyclic {
+        for &(_, seed) in &self.cyclic {
             let length_limit = best.as_ref().map_or(usize::MAX, Vec::len);
             // No cycle has fewer than two transactions.
             if length_limit <= 2 || meter.steps() > step_limit {
                 break;
             }
-            best = walk.around(start, length_limit, meter).await?.or(best);
+            best = walk.shortest_through(seed, length_limit, meter).await?.or(best);
         }
         Ok(best)
     }
@@ -120,7 +136,8 @@ pub(super) async fn find(graph: &Graph, rule: Rule, meter: &Meter) -> Result<Opt
 /// The arrival of a breadth-first search at a state, from `parent` over an edge of this `kind`.
 #[derive(Clone, Copy)]
 struct Visit {
-    /// The state that identifies the search, so that no search has to clear earlier visits.
+    /// The state that the search was started for. A visit with another seed is left over from an
+    /// earlier search, so visits never have to be cleared.
     seed: u32,
     parent: u32,
     kind: DependencyKind,
@@ -139,15 +156,19 @@ struct Walk<'a> {
 
 impl Walk<'_> {
     /// Returns the shortest cycle through `seed`, if it has fewer than `length_limit` transactions.
-    async fn around(
+    async fn shortest_through(
         &mut self,
         seed: u32,
         length_limit: usize,
         meter: &Meter,
     ) -> Result<Option<Cycle>, Limit> {
-        // Under `Single`, the one anti-dependency takes the walk from even states to odd ones.
-        let is_single = self.rule.shape == Shape::Single;
-        let (start, end) = if is_single { (seed & !1, seed | 1) } else { (seed, seed) };
+        // The walk leads from `seed` back to `seed`. Under `Single`, it leads from the even state
+        // of the seed's node to the odd one instead, which takes exactly one anti-dependency.
+        let [start, end] = if self.rule.shape == Shape::Single {
+            both_states(node_of(seed))
+        } else {
+            [seed, seed]
+        };
         let component = self.components[seed as usize];
         self.queue.clear();
         self.queue.push_back((start, 1));
@@ -155,19 +176,19 @@ impl Walk<'_> {
             if length as usize >= length_limit {
                 break;
             }
-            let edges = self.graph.edges(state / 2, 0);
+            let edges = self.graph.edges(node_of(state), 0);
             meter.spend(1 + edges.len()).await?;
             for edge in edges {
                 let Some(next) = self.graph.follow(self.rule, state, edge) else { continue };
                 if next == end {
-                    let first = Link { txn: start / 2, kind: edge.kind(), key: NONE };
+                    let first = Link { txn: node_of(start), kind: edge.kind(), key: NONE };
                     return Ok(Some(self.path(first, state, start)));
                 }
                 let is_inside = |state: u32| self.components[state as usize] == component;
-                // Either state of the node may be the one in the component.
-                if self.reached[next as usize].seed == seed
-                    || !(is_inside(next) || is_inside(next ^ 1))
-                {
+                let is_visited = self.reached[next as usize].seed == seed;
+                // Either state of the node counts, because `Single` borrows the components of
+                // `Apart`, where the bit means something else.
+                if is_visited || !both_states(node_of(next)).into_iter().any(is_inside) {
                     continue;
                 }
                 self.reached[next as usize] = Visit { seed, parent: state, kind: edge.kind() };
@@ -188,7 +209,7 @@ impl Walk<'_> {
         while state != start {
             let Visit { parent, kind, .. } = self.reached[state as usize];
             if self.graph.is_txn_state(state) {
-                cycle.push(Link { txn: state / 2, kind, key: NONE });
+                cycle.push(Link { txn: node_of(state), kind, key: NONE });
             }
             state = parent;
         }

@@ -41,6 +41,10 @@ pub(super) struct Link {
 /// The links of a cycle. The last one leads to the first transaction.
 pub(super) type Cycle = Vec<Link>;
 
+/// Up to this many writers, each reader of a version gets a direct edge to each of them. An
+/// auxiliary node would save few edges or none.
+const DIRECT_WRITERS_MAX: usize = 2;
+
 const KIND_BITS: u32 = 3;
 const KIND_MASK: u32 = (1 << KIND_BITS) - 1;
 
@@ -64,14 +68,26 @@ impl Edge {
 /// The constraint on the anti-dependencies in a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// There is no constraint.
+    /// There is no constraint. Serializability forbids these cycles.
     Any,
-    /// No two are adjacent.
+    /// No two are adjacent. Snapshot isolation forbids these cycles.
     Apart,
-    /// Each one follows a read dependency.
+    /// Each one follows a read dependency. Prefix consistency forbids these cycles.
     AfterRead,
     /// There is exactly one.
     Single,
+}
+
+/// Returns the node that a state belongs to. [`Rule`] defines states.
+#[inline]
+pub(super) fn node_of(state: u32) -> u32 {
+    state / 2
+}
+
+/// Returns the even and the odd state of a node.
+#[inline]
+pub(super) fn both_states(node: u32) -> [u32; 2] {
+    [2 * node, 2 * node + 1]
 }
 
 /// A class of cycles.
@@ -145,24 +161,40 @@ impl Graph {
     /// Returns true if a state belongs to a transaction and not to an auxiliary node.
     #[inline]
     pub(super) fn is_txn_state(&self, state: u32) -> bool {
-        state / 2 < self.txns
+        node_of(state) < self.txns
     }
 
-    /// Returns the state that a walk reaches by following an incoming edge of `state`, or `None` if
-    /// the rule forbids the edge there.
+    /// Walks backward from `state` over one of its incoming edges. Returns the state of the edge's
+    /// source, or `None` (a dash below) if the rule forbids the edge there.
+    ///
+    /// | Shape       | `state` | Over `Rw` | Over `Wr` | Over another kind |
+    /// |-------------|---------|-----------|-----------|-------------------|
+    /// | `Any`       | even    | even      | even      | even              |
+    /// | `Apart`     | even    | -         | odd       | odd               |
+    /// | `Apart`     | odd     | even      | odd       | odd               |
+    /// | `AfterRead` | even    | -         | odd       | -                 |
+    /// | `AfterRead` | odd     | even      | odd       | odd               |
+    /// | `Single`    | even    | odd       | even      | even              |
+    /// | `Single`    | odd     | -         | odd       | odd               |
+    ///
+    /// Under `Apart`, for example, `Rw` leads back to the reader's start (even), from which the walk
+    /// cannot take a second `Rw`.
     #[inline]
     pub(super) fn follow(&self, rule: Rule, state: u32, edge: Edge) -> Option<u32> {
         let is_odd = state % 2 == 1;
         // Leaving an auxiliary node continues the dependency that was checked on entering it.
         let is_auxiliary = !self.is_txn_state(state);
         let is_rw = edge.0 & KIND_MASK == Rw as u32;
-        let (fits_shape, next_is_odd) = match rule.shape {
-            Shape::Any => (true, false),
-            // An anti-dependency goes from a start (even) to a commit (odd), and every other edge
-            // comes from a commit.
-            Shape::Apart => (is_odd || !is_rw, !is_rw),
-            Shape::AfterRead => (is_odd || edge.kind() == Wr, !is_rw),
-            Shape::Single => (!(is_odd && is_rw), is_odd || is_rw),
+        let fits_shape = match rule.shape {
+            Shape::Any => true,
+            Shape::Apart => is_odd || !is_rw,
+            Shape::AfterRead => is_odd || edge.kind() == Wr,
+            Shape::Single => !(is_odd && is_rw),
+        };
+        let next_is_odd = match rule.shape {
+            Shape::Any => false,
+            Shape::Apart | Shape::AfterRead => !is_rw,
+            Shape::Single => is_odd || is_rw,
         };
         (rule.allows(edge) && (fits_shape || is_auxiliary))
             .then_some(2 * edge.source() + u32::from(next_is_odd))
@@ -238,6 +270,8 @@ impl Builder {
 
     /// Adds process order and real-time order. Real time is a chain of auxiliary nodes, one for each
     /// run of consecutive returns, so the number of edges does not depend on the concurrency.
+    ///
+    /// If A and B return and then C and D begin, the edges are `A, B -> moment -> C, D`.
     async fn add_time(
         &mut self,
         history: &History<Vec<Step>>,
@@ -252,7 +286,12 @@ impl Builder {
         for event in history.log() {
             meter.spend(2).await?;
             let (txn, op) = (table.txn_of[event.op as usize], history.op(event.op));
-            if txn != NONE && !event.end {
+            if txn == NONE {
+                // The operation is not known to have taken effect, so it has no node.
+                continue;
+            }
+            let is_invocation = !event.end;
+            if is_invocation {
                 self.add(moment, txn, Realtime);
                 self.add(last_of_process.get((0, op.process)).unwrap_or(NONE), txn, Process);
                 has_run_ended = true;
@@ -283,7 +322,8 @@ impl Builder {
             }
             meter.spend(1 + table.reads.get(reader).len()).await?;
         }
-        // The same buffer now removes duplicates among the writers of a version's successors.
+        // The buffer is reused for the latest version that each transaction was found to overwrite,
+        // which keeps duplicates out of `writers`.
         let mut last_overwritten = last_reader;
         last_overwritten.fill(NONE);
         let mut writers = Vec::new();
@@ -293,10 +333,10 @@ impl Builder {
             writers.clear();
             // An ordered version precedes the next one, and the last of them precedes all loose
             // versions. A loose version precedes only those that are known to be newer.
-            if version + 1 < key.loose {
+            if version + 1 < key.first_loose {
                 writers.push(writer(version + 1));
-            } else if version + 1 == key.loose {
-                writers.extend((key.loose..key.end).map(writer));
+            } else if version + 1 == key.first_loose {
+                writers.extend((key.first_loose..key.end).map(writer));
             } else {
                 writers.extend(table.newer.get(version).iter().copied().map(writer));
             }
@@ -314,8 +354,8 @@ impl Builder {
     /// Adds the anti-dependencies from the readers of a version to the writers of newer versions,
     /// with a linear number of edges.
     ///
-    /// Of the readers that are also writers, only the first gets all of its edges. A second one is a
-    /// lost update, which the checker reports without the graph.
+    /// An *updater* is a reader that is also one of the writers. Only the first gets all of its
+    /// edges. A second one is a lost update, which the checker reports without the graph.
     fn add_overwrites(
         &mut self,
         readers: &[u32],
@@ -324,10 +364,14 @@ impl Builder {
     ) {
         let (mut first_updater, mut hub) = (NONE, NONE);
         for &reader in readers {
-            if is_writer(reader) && first_updater != NONE {
+            let is_updater = is_writer(reader);
+            if is_updater && first_updater != NONE {
                 self.add(reader, first_updater, Rw);
-            } else if is_writer(reader) || writers.len() <= 2 {
-                first_updater = if is_writer(reader) { reader } else { first_updater };
+            } else if is_updater {
+                // Its edges are direct, because a path through the hub would lead back to itself.
+                first_updater = reader;
+                writers.iter().for_each(|&writer| self.add(reader, writer, Rw));
+            } else if writers.len() <= DIRECT_WRITERS_MAX {
                 writers.iter().for_each(|&writer| self.add(reader, writer, Rw));
             } else {
                 // One auxiliary node replaces the edges from each reader to each writer.

@@ -233,7 +233,7 @@ async fn search(
         Family::Atomic | Family::Causal => visibility::decide(facts, level, agenda, meter).await?,
         Family::ParallelSnapshot => {
             // The order matters only if some key has two or more versions of unknown order.
-            let has_choice = facts.table.keys.iter().any(|key| key.end > key.loose + 1);
+            let has_choice = facts.table.keys.iter().any(|key| key.end > key.first_loose + 1);
             let mut order = agenda.to_vec();
             if has_choice {
                 order = likely_order(facts, order, meter).await?;

@@ -10,12 +10,18 @@
 //! those choices. A wrong guess therefore costs work near the guess, and not a pass over the whole
 //! history. A deadlock that depends on no choice refutes the level.
 //!
-//! Node `n` of the graph starts with event `2n` and commits with event `2n + commit_offset`. The
-//! *agenda* is the order in which transactions are tried. All choices concern *loose* versions,
-//! whose order the history does not reveal.
+//! For example, A and B both write `x`, and R reads A's `x` but has an edge from B. If A runs first,
+//! B waits for R, whose version it would overwrite, and R waits for B. The only choice involved is
+//! "A before B", so the search undoes A and gives it the nogood "B must run first". It then runs B,
+//! A and R.
+//!
+//! Node `n` of the graph starts with event `2n`. It commits with event `2n + 1`, or under
+//! serializability with the same event `2n`. These numbers are the graph's *states*. The *agenda* is
+//! the order in which transactions are tried. All choices concern *loose* versions, whose order the
+//! history does not reveal.
 
 use super::anomaly::Violation;
-use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape};
+use super::graph::{Cycle, DependencyKind, Graph, Link, Rule, Shape, both_states, node_of};
 use super::meter::Meter;
 use super::tables::NONE;
 use super::version_table::VersionTable;
@@ -33,6 +39,10 @@ const LEARNING_STEPS: usize = 16;
 
 /// A choice of order: the first event ran before the second.
 type Choice = (u32, u32);
+
+fn start_event(txn: u32) -> u32 {
+    2 * txn
+}
 
 /// The treatment of reads in an execution.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,8 +76,11 @@ enum Wait {
     Reader(u32),
     /// A start waits for the commit of a running transaction that also writes this key.
     Writer(u32),
-    /// The event waits for one target of one of its nogoods, both given by index.
-    Learned(u32, u32),
+    /// The event waits for one target of one of its nogoods.
+    Nogood {
+        nogood_index: u32,
+        target_index: u32,
+    },
 }
 
 /// An event that is about to run, and the progress in finding what it waits for.
@@ -75,9 +88,9 @@ enum Wait {
 struct Frame {
     event: u32,
     /// The number of incoming edges that are satisfied.
-    edges: u32,
+    edges_done: u32,
     /// The next write or nogood to test. The tests go round until all of them pass in a row.
-    test: u32,
+    next_test: u32,
     /// The version that the event is about to overwrite, and the number of its readers that were
     /// already handled.
     overwritten: u32,
@@ -85,18 +98,22 @@ struct Frame {
     wait: Wait,
 }
 
-/// A set of events that cannot run, as long as the frames from `depth` upward have not run.
+/// Frames that wait for each other.
 struct Deadlock {
+    /// The position in the stack of the lowest of them.
     depth: usize,
+    /// The choices that make them wait.
     choices: Vec<Choice>,
 }
 
 /// The outcome of [`Schedule::unwind`].
 enum Unwound {
-    /// The stack is now empty, and these choices caused the deadlock.
-    Deadlock(Vec<Choice>),
-    /// The nogood of the top frame has another target, which is given unless it has already run.
-    Alternative(Option<u32>),
+    /// No frame had another target. The stack is now empty, and these choices caused the deadlock.
+    Exhausted(Vec<Choice>),
+    /// The top frame now waits for this event, the next target of its nogood.
+    NextTarget(u32),
+    /// The next target of the top frame's nogood has already run, so the frame can continue.
+    NogoodSatisfied,
 }
 
 pub(super) struct Schedule<'a> {
@@ -114,8 +131,12 @@ pub(super) struct Schedule<'a> {
     stack: Vec<Frame>,
     /// The position of each event in `stack`, or [`NONE`].
     depth: Vec<u32>,
-    /// The failed alternatives of frames that have several, each with its frame's position.
-    failures: Vec<(usize, Deadlock)>,
+    /// For each frame that is trying a later target of a nogood: its position in `stack`, and the
+    /// merged deadlocks of the earlier targets. The lowest frame comes first.
+    ///
+    /// `unwind` adds an entry when a target fails, and takes it back if the next one fails too.
+    /// Otherwise the entry is dropped: by `blocker` once a target has run, or with its frame.
+    failed_targets: Vec<(usize, Deadlock)>,
     /// The latest version of each key.
     current: Vec<u32>,
     /// For each version, the version that it replaced.
@@ -144,9 +165,9 @@ impl<'a> Schedule<'a> {
             trail: Vec::new(),
             stack: Vec::new(),
             depth: vec![NONE; 2 * graph.nodes()],
-            failures: Vec::new(),
+            failed_targets: Vec::new(),
             // Each key starts at its last version that is not loose.
-            current: table.keys.iter().map(|key| key.loose - 1).collect(),
+            current: table.keys.iter().map(|key| key.first_loose - 1).collect(),
             replaced: vec![NONE; table.versions.len()],
             running: vec![NONE; table.keys.len()],
             exempt: vec![false; table.txns.len()],
@@ -170,7 +191,7 @@ impl<'a> Schedule<'a> {
         let events = self.trail.iter().map(|&(event, _)| event);
         let commits =
             events.filter(|&event| self.graph.is_txn_state(event) && self.is_commit(event));
-        Ok(Ok(commits.map(|event| event / 2).collect()))
+        Ok(Ok(commits.map(node_of).collect()))
     }
 
     /// Looks for `width` consecutive transactions of the agenda that have no execution even without
@@ -185,8 +206,8 @@ impl<'a> Schedule<'a> {
         self.position.fill(0);
         for start in (0..agenda.len()).step_by(width / 2) {
             let part = &agenda[start..agenda.len().min(start + width)];
-            let events = || part.iter().flat_map(|&txn| [2 * txn as usize, 2 * txn as usize + 1]);
-            events().for_each(|event| self.position[event] = NONE);
+            let events = || part.iter().flat_map(|&txn| both_states(txn));
+            events().for_each(|event| self.position[event as usize] = NONE);
             let step_limit = meter.steps() + PART_STEPS_PER_TXN * width as u64;
             if let Some(violation) = self.search(part, step_limit, meter).await? {
                 return Ok(Some(violation));
@@ -194,7 +215,7 @@ impl<'a> Schedule<'a> {
             self.truncate(0);
             self.rewind(0);
             self.forget_nogoods();
-            events().for_each(|event| self.position[event] = 0);
+            events().for_each(|event| self.position[event as usize] = 0);
         }
         Ok(None)
     }
@@ -206,18 +227,19 @@ impl<'a> Schedule<'a> {
         step_limit: u64,
         meter: &Meter,
     ) -> Result<Option<Violation>, Limit> {
-        let (mut agenda_index, mut alternative) = (0, None);
+        let mut agenda_index = 0;
+        let mut next_target = None;
         while meter.steps() < step_limit {
             meter.spend(1 + std::mem::take(&mut self.work)).await?;
             if self.stack.is_empty() {
                 let Some(&txn) = agenda.get(agenda_index as usize) else { break };
-                if self.has_run(self.commit(txn)) {
+                if self.has_run(self.commit_event(txn)) {
                     agenda_index += 1;
                     continue;
                 }
-                self.push(self.commit(txn));
+                self.push(self.commit_event(txn));
             }
-            let Some(blocker) = alternative.take().or_else(|| self.blocker()) else {
+            let Some(blocker) = next_target.take().or_else(|| self.blocker()) else {
                 self.execute(agenda_index);
                 continue;
             };
@@ -228,12 +250,14 @@ impl<'a> Schedule<'a> {
             // The blocker is already on the stack, so events wait for each other.
             let (origin, is_certain) = self.explain(blocker);
             match self.unwind(blocker) {
-                Unwound::Alternative(target) => alternative = target,
-                Unwound::Deadlock(choices) if !choices.is_empty() => {
+                Unwound::NextTarget(target) => next_target = Some(target),
+                Unwound::NogoodSatisfied => {}
+                Unwound::Exhausted(choices) if !choices.is_empty() => {
                     agenda_index = self.learn(choices, origin);
                     meter.fits(self.nogood_bytes)?;
                 }
-                Unwound::Deadlock(_) => {
+                // No choice is involved, so every order has this deadlock.
+                Unwound::Exhausted(_) => {
                     let can_retry = self.reads == Reads::BestEffort && self.exempt_readers(&origin);
                     if !can_retry {
                         return Ok(Some(Violation { cycle: origin.to_vec(), is_certain }));
@@ -244,8 +268,8 @@ impl<'a> Schedule<'a> {
         Ok(None)
     }
 
-    fn commit(&self, txn: u32) -> u32 {
-        2 * txn + self.commit_offset
+    fn commit_event(&self, txn: u32) -> u32 {
+        start_event(txn) + self.commit_offset
     }
 
     fn is_commit(&self, event: u32) -> bool {
@@ -257,19 +281,21 @@ impl<'a> Schedule<'a> {
     }
 
     /// Returns the versions that an event has to test and record. They are those of its transaction,
-    /// if the event is a commit, or a start under snapshot isolation.
+    /// if the event is a commit, or a start under snapshot isolation, where two writers of a key
+    /// must not overlap.
     fn writes(&self, event: u32) -> &'a [u32] {
-        let matters = self.is_commit(event) || self.rule.shape == Shape::Apart;
+        let is_snapshot_isolation = self.rule.shape == Shape::Apart;
+        let matters = self.is_commit(event) || is_snapshot_isolation;
         let is_tracked = matters && self.graph.is_txn_state(event) && self.reads != Reads::Ignored;
-        if is_tracked { self.table.writes.get(event / 2) } else { &[] }
+        if is_tracked { self.table.writes.get(node_of(event)) } else { &[] }
     }
 
     fn push(&mut self, event: u32) {
         self.depth[event as usize] = self.stack.len() as u32;
         self.stack.push(Frame {
             event,
-            edges: 0,
-            test: 0,
+            edges_done: 0,
+            next_test: 0,
             overwritten: NONE,
             readers_done: 0,
             wait: Wait::Start,
@@ -279,13 +305,14 @@ impl<'a> Schedule<'a> {
     /// Removes the frames from `depth` upward.
     fn truncate(&mut self, depth: usize) {
         self.stack.drain(depth..).for_each(|frame| self.depth[frame.event as usize] = NONE);
-        while self.failures.pop_if(|(frame, _)| *frame >= depth).is_some() {}
+        while self.failed_targets.pop_if(|(frame_depth, _)| *frame_depth >= depth).is_some() {}
     }
 
     /// Returns an event that the top frame waits for, and records the reason in the frame.
     fn blocker(&mut self) -> Option<u32> {
         let top = self.stack.len() - 1;
-        self.failures.pop_if(|(frame, _)| *frame == top);
+        // The frame's previous wait is over, so the targets that failed during it no longer matter.
+        self.failed_targets.pop_if(|(frame_depth, _)| *frame_depth == top);
         let mut frame = self.stack[top];
         let (blocker, wait) =
             self.unmet_edge(&mut frame).or_else(|| self.unmet_test(&mut frame))?;
@@ -296,8 +323,8 @@ impl<'a> Schedule<'a> {
     /// Returns the next predecessor in the graph, or else the commit's own start, that has not run.
     fn unmet_edge(&mut self, frame: &mut Frame) -> Option<(u32, Wait)> {
         let (graph, event) = (self.graph, frame.event);
-        for edge in graph.edges(event / 2, frame.edges) {
-            frame.edges += 1;
+        for edge in graph.edges(node_of(event), frame.edges_done) {
+            frame.edges_done += 1;
             self.work += 1;
             if let Some(before) =
                 graph.follow(self.rule, event, edge).filter(|&before| !self.has_run(before))
@@ -312,14 +339,15 @@ impl<'a> Schedule<'a> {
     /// Tests each of the event's writes and nogoods once, and returns the first blocker.
     fn unmet_test(&mut self, frame: &mut Frame) -> Option<(u32, Wait)> {
         let writes = self.writes(frame.event);
-        let has_nogoods = !writes.is_empty() && !self.nogoods.is_empty();
-        let nogoods = has_nogoods.then(|| self.nogoods.get(&frame.event)).flatten();
+        // Every choice orders two writers, so an event without writes has no nogood to look up.
+        let may_have_nogoods = !writes.is_empty() && !self.nogoods.is_empty();
+        let nogoods = may_have_nogoods.then(|| self.nogoods.get(&frame.event)).flatten();
         let nogoods = nogoods.map_or(&[][..], Vec::as_slice);
         let tests = writes.len() + nogoods.len();
         let mut work = 0;
         let mut found = None;
         for _ in 0..tests {
-            let test = frame.test as usize;
+            let test = frame.next_test as usize;
             found = match writes.get(test) {
                 Some(&version) => self.unmet_write(frame, version, &mut work),
                 None => {
@@ -331,13 +359,14 @@ impl<'a> Schedule<'a> {
                         |&(a, b): &Choice| self.position[a as usize] < self.position[b as usize];
                     let applies = !targets.iter().any(|&target| self.has_run(target))
                         && conditions.iter().all(holds);
-                    applies.then(|| (targets[0], Wait::Learned(index as u32, 0)))
+                    let wait = Wait::Nogood { nogood_index: index as u32, target_index: 0 };
+                    applies.then(|| (targets[0], wait))
                 }
             };
             if found.is_some() {
                 break;
             }
-            frame.test = if test + 1 == tests { 0 } else { frame.test + 1 };
+            frame.next_test = if test + 1 == tests { 0 } else { frame.next_test + 1 };
         }
         self.work += work;
         found
@@ -359,7 +388,7 @@ impl<'a> Schedule<'a> {
         let key = self.table.version(version).key;
         if !self.is_commit(frame.event) {
             let other = self.running[key as usize];
-            return (other != NONE).then(|| (self.commit(other), Wait::Writer(key)));
+            return (other != NONE).then(|| (self.commit_event(other), Wait::Writer(key)));
         }
         let current = self.current[key as usize];
         if frame.overwritten != current {
@@ -369,11 +398,11 @@ impl<'a> Schedule<'a> {
         for &reader in &self.table.readers.get(current)[frame.readers_done as usize..] {
             frame.readers_done += 1;
             *work += 1;
-            if !self.has_run(2 * reader)
-                && reader != frame.event / 2
+            if !self.has_run(start_event(reader))
+                && reader != node_of(frame.event)
                 && !self.exempt[reader as usize]
             {
-                return Some((2 * reader, Wait::Reader(current)));
+                return Some((start_event(reader), Wait::Reader(current)));
             }
         }
         None
@@ -393,7 +422,7 @@ impl<'a> Schedule<'a> {
                     std::mem::replace(&mut self.current[key], version);
                 self.running[key] = NONE;
             } else {
-                self.running[key] = event / 2;
+                self.running[key] = node_of(event);
             }
         }
     }
@@ -420,7 +449,7 @@ impl<'a> Schedule<'a> {
             let key = table.version(version).key as usize;
             if self.is_commit(event) {
                 self.current[key] = self.replaced[version as usize];
-                self.running[key] = event / 2;
+                self.running[key] = node_of(event);
             } else {
                 self.running[key] = NONE;
             }
@@ -434,27 +463,28 @@ impl<'a> Schedule<'a> {
     /// Returns a cycle that explains why the top frame and `blocker` wait for each other, and true
     /// if that cycle uses no nogood.
     ///
-    /// A cycle that only shows that a learned order is impossible says little to a user, so the
-    /// cycle from which that order was learned replaces it.
+    /// If the cycle uses a nogood and no frame waits for a reader, it only shows that a learned
+    /// order is impossible. That says little to a user, so the cycle from which its latest nogood
+    /// was learned replaces it.
     fn explain(&mut self, blocker: u32) -> (Rc<Cycle>, bool) {
         let frames = &self.stack[self.depth[blocker as usize] as usize..];
         self.work += frames.len();
         let mut cycle = Cycle::new();
         let mut source = blocker;
         let mut latest_nogood: Option<&Nogood> = None;
-        let mut has_reader = false;
+        let mut waits_for_reader = false;
         for frame in frames.iter().rev() {
-            let txn = std::mem::replace(&mut source, frame.event) / 2;
+            let txn = node_of(std::mem::replace(&mut source, frame.event));
             let (kind, key) = match frame.wait {
                 Wait::Start => continue,
                 Wait::Edge(kind) => (kind, NONE),
                 Wait::Writer(key) => (DependencyKind::Ww, key),
                 Wait::Reader(version) => {
-                    has_reader = true;
+                    waits_for_reader = true;
                     (DependencyKind::Rw, self.table.version(version).key)
                 }
-                Wait::Learned(index, _) => {
-                    let nogood = self.nogood(frame.event, index);
+                Wait::Nogood { nogood_index, .. } => {
+                    let nogood = self.nogood(frame.event, nogood_index);
                     latest_nogood =
                         latest_nogood.filter(|other| other.serial > nogood.serial).or(Some(nogood));
                     (DependencyKind::Ww, NONE)
@@ -463,7 +493,7 @@ impl<'a> Schedule<'a> {
             cycle.extend((txn < self.graph.txns).then_some(Link { txn, kind, key }));
         }
         match latest_nogood {
-            Some(nogood) if !has_reader => (Rc::clone(&nogood.origin), false),
+            Some(nogood) if !waits_for_reader => (Rc::clone(&nogood.origin), false),
             _ => (Rc::new(cycle), latest_nogood.is_none()),
         }
     }
@@ -478,23 +508,34 @@ impl<'a> Schedule<'a> {
             let Frame { event, wait, .. } = self.stack[top];
             match wait {
                 Wait::Reader(version) if self.table.is_loose(version) => {
-                    deadlock.choices.push((self.commit(self.table.version(version).txn), event));
+                    // Had `event` run before this version was written, it would not overwrite it.
+                    let writer = self.table.version(version).txn;
+                    deadlock.choices.push((self.commit_event(writer), event));
                 }
-                Wait::Writer(key) => deadlock.choices.push((2 * self.running[key as usize], event)),
-                Wait::Learned(index, target) => {
+                Wait::Writer(key) => {
+                    deadlock.choices.push((start_event(self.running[key as usize]), event));
+                }
+                Wait::Nogood { nogood_index, target_index } => {
                     // A nogood is a dead end only if all its targets are, so merge their causes.
-                    if let Some((_, earlier)) = self.failures.pop_if(|(frame, _)| *frame == top) {
+                    if let Some((_, earlier)) =
+                        self.failed_targets.pop_if(|(frame_depth, _)| *frame_depth == top)
+                    {
                         deadlock.depth = deadlock.depth.min(earlier.depth);
                         deadlock.choices.extend(earlier.choices);
                         machine::sort(&mut deadlock.choices);
                         deadlock.choices.dedup();
                         self.work += deadlock.choices.len();
                     }
-                    let nogood = self.nogood(event, index);
-                    if let Some(&other) = nogood.targets.get(target as usize + 1) {
-                        self.stack[top].wait = Wait::Learned(index, target + 1);
-                        self.failures.push((top, deadlock));
-                        return Unwound::Alternative((!self.has_run(other)).then_some(other));
+                    let nogood = self.nogood(event, nogood_index);
+                    if let Some(&other) = nogood.targets.get(target_index as usize + 1) {
+                        self.stack[top].wait =
+                            Wait::Nogood { nogood_index, target_index: target_index + 1 };
+                        self.failed_targets.push((top, deadlock));
+                        return if self.has_run(other) {
+                            Unwound::NogoodSatisfied
+                        } else {
+                            Unwound::NextTarget(other)
+                        };
                     }
                     deadlock.choices.extend(&nogood.conditions);
                     self.work += nogood.conditions.len();
@@ -504,7 +545,7 @@ impl<'a> Schedule<'a> {
             }
             if top == deadlock.depth {
                 self.truncate(0);
-                return Unwound::Deadlock(deadlock.choices);
+                return Unwound::Exhausted(deadlock.choices);
             }
             self.truncate(top);
         }

@@ -19,6 +19,8 @@ pub(super) struct Lists {
 
 impl Lists {
     /// Groups pairs of index and item by their index, and keeps the order of the items.
+    ///
+    /// With a `count` of 3, `[(2, 7), (0, 8), (2, 9)]` gives the lists `[8]`, `[]` and `[7, 9]`.
     pub(super) async fn group(
         count: usize,
         pairs: &[(u32, u32)],

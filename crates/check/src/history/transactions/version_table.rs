@@ -5,6 +5,10 @@
 //! the longest list that was read, and `attribute_reads` maps each read to a version. On the way it
 //! records *flaws*: anomalies that are not cycles, such as a read of an aborted write.
 //!
+//! For example, if 1, 2, 3 and 4 were appended to a key and the longest read is `[2, 1]`, the key's
+//! versions are: initial, 2, 1, 3, 4. The last two are *loose*: they are newer than the others, but
+//! their own order is unknown.
+//!
 //! Operations, transactions, keys, writes and versions are all indices, with [`NONE`] for "none",
 //! so `get(NONE)` on a list finds nothing. A key's *name* is its number in the history.
 
@@ -46,7 +50,7 @@ impl Source {
                 let earlier = writes.insert((key, value), writers.len() as u32);
                 writers.push(op);
                 let Some(earlier) = earlier else { continue };
-                // A write that failed may be tried again.
+                // A write that failed may be tried again. The index keeps the one that did not fail.
                 let other = writers[earlier as usize];
                 if operation.end == OpStatus::Failed {
                     writes.insert((key, value), earlier);
@@ -108,7 +112,7 @@ pub(super) struct KeyRange {
     pub(super) first: u32,
     /// The start of the versions whose order is unknown. They are newer than all versions before
     /// this index.
-    pub(super) loose: u32,
+    pub(super) first_loose: u32,
     pub(super) end: u32,
 }
 
@@ -138,7 +142,7 @@ impl VersionTable {
     /// Returns true if the position of a version among those of its key is unknown.
     #[inline]
     pub(super) fn is_loose(&self, version: u32) -> bool {
-        self.keys[self.version(version).key as usize].loose <= version
+        self.keys[self.version(version).key as usize].first_loose <= version
     }
 
     /// Returns the last of some ascending versions that belongs to a key.
@@ -197,17 +201,20 @@ struct Builder<'a> {
 
 /// Returns the cost of processing one step of a transaction, in steps of the meter.
 fn cost(step: &Step) -> usize {
-    if let Step::List(_, list) = step { 2 + list.len() / 8 } else { 2 }
+    const BASE: usize = 2;
+    const ELEMENTS_PER_STEP: usize = 8;
+    if let Step::List(_, list) = step { BASE + list.len() / ELEMENTS_PER_STEP } else { BASE }
 }
 
 impl<'a> Builder<'a> {
-    fn flaw(&mut self, flaw: Flaw, ops: &[u32]) {
+    fn record_flaw(&mut self, flaw: Flaw, ops: &[u32]) {
         if self.table.flaws.iter().all(|(other, _)| *other != flaw) {
             self.table.flaws.push((flaw, ops.to_vec()));
         }
     }
 
-    fn key(&mut self, name: u32) -> usize {
+    /// Returns the index of the key with this name, and adds the key if it is new.
+    fn intern_key(&mut self, name: u32) -> usize {
         let known = self.key_index.get((0, name));
         known.map_or_else(|| self.add_key(name), |key| key as usize)
     }
@@ -220,7 +227,7 @@ impl<'a> Builder<'a> {
             write: NONE,
             read: (NONE, NONE),
         });
-        self.table.keys.push(KeyRange { name, first: 0, loose: 0, end: 0 });
+        self.table.keys.push(KeyRange { name, first: 0, first_loose: 0, end: 0 });
         self.keys.len() - 1
     }
 
@@ -255,7 +262,7 @@ impl<'a> Builder<'a> {
         for (op, operation) in (0..).zip(self.source.history.ops()) {
             let first_write = self.writes.len();
             for step in &operation.data {
-                let key = self.key(step.key());
+                let key = self.intern_key(step.key());
                 match *step {
                     Step::Append(_, value) | Step::Write(_, value) => {
                         let write = Write {
@@ -302,13 +309,13 @@ impl<'a> Builder<'a> {
     /// Records that the writer of a value took effect, because `reader` read the value.
     fn mark_observed(&mut self, reader: u32, name: u32, value: u32) {
         let Some(write) = self.source.writes.get((name, value)) else {
-            return self.flaw(Flaw::UnwrittenRead, &[reader]);
+            return self.record_flaw(Flaw::UnwrittenRead, &[reader]);
         };
         let writer = self.writer(write);
         if !std::mem::replace(&mut self.happened[writer as usize], true)
             && self.source.history.op(writer).end == OpStatus::Failed
         {
-            self.flaw(Flaw::AbortedRead, &[writer, reader]);
+            self.record_flaw(Flaw::AbortedRead, &[writer, reader]);
         }
     }
 
@@ -335,7 +342,7 @@ impl<'a> Builder<'a> {
                 self.add_element(key, self.keys[key].longest[index], &mut written);
                 self.meter.spend(2).await?;
             }
-            self.table.keys[key].loose = self.table.versions.len() as u32;
+            self.table.keys[key].first_loose = self.table.versions.len() as u32;
             for &write in by_key.get(key as u32) {
                 if self.writes[write as usize].version == NONE {
                     self.add_version(write, &mut written);
@@ -358,10 +365,11 @@ impl<'a> Builder<'a> {
         let Write { previous, version, .. } = self.writes[write as usize];
         let ops = [self.writer(write), self.keys[key].longest_reader];
         if version != NONE {
-            return self.flaw(Flaw::DuplicateElements, &ops);
+            return self.record_flaw(Flaw::DuplicateElements, &ops);
         }
+        // The writer's previous append to the key must come earlier in the list.
         if previous != NONE && self.writes[previous as usize].version == NONE {
-            self.flaw(Flaw::ReorderedAppends, &ops);
+            self.record_flaw(Flaw::ReorderedAppends, &ops);
         }
         self.add_version(write, written);
     }
@@ -390,7 +398,7 @@ impl<'a> Builder<'a> {
                     next_write += 1;
                     continue;
                 }
-                let key = self.key(step.key());
+                let key = self.intern_key(step.key());
                 let version = if operation.end == OpStatus::Ok {
                     self.external_version(op, key, step)
                 } else {
@@ -400,7 +408,7 @@ impl<'a> Builder<'a> {
                 // A transaction that reads a key again must get the same version.
                 match std::mem::replace(&mut self.keys[key].read, (txn, version)) {
                     before if before == (txn, version) => continue,
-                    (reader, _) if reader == txn => self.flaw(Flaw::Internal, &[op]),
+                    (reader, _) if reader == txn => self.record_flaw(Flaw::Internal, &[op]),
                     _ => {}
                 }
                 reads.push((txn, version));
@@ -418,6 +426,7 @@ impl<'a> Builder<'a> {
         reads.dedup();
         let (txns, versions) = (self.table.txns.len(), self.table.versions.len());
         self.table.reads = Lists::group(txns, &reads, self.meter).await?;
+        // The same pairs, reversed, give the readers of each version.
         reads.iter_mut().for_each(|(txn, version)| std::mem::swap(txn, version));
         self.table.readers = Lists::group(versions, &reads, self.meter).await?;
         self.table.newer = Lists::group(versions, &newer, self.meter).await?;
@@ -463,10 +472,10 @@ impl<'a> Builder<'a> {
             Step::Read(_, value) => {
                 match self.writes.get(own as usize) {
                     Some(own) if own.value == value => return None,
-                    Some(_) => self.flaw(Flaw::Internal, &[op]),
+                    Some(_) => self.record_flaw(Flaw::Internal, &[op]),
                     None => {}
                 }
-                self.version(op, key, value)
+                self.version_of_value(op, key, value)
             }
             Step::List(name, ref list) => {
                 let list = self.visible(name, list);
@@ -474,23 +483,23 @@ impl<'a> Builder<'a> {
                 let mut rest = &list[..];
                 while let Some(write) = self.writes.get(own as usize) {
                     let Some(shorter) = rest.strip_suffix(&[write.value]) else {
-                        self.flaw(Flaw::Internal, &[op]);
+                        self.record_flaw(Flaw::Internal, &[op]);
                         rest = &list;
                         break;
                     };
                     (rest, own) = (shorter, write.previous);
                 }
                 if !self.keys[key].longest.starts_with(&list) {
-                    self.flaw(Flaw::IncompatibleOrder, &[op, self.keys[key].longest_reader]);
+                    self.record_flaw(Flaw::IncompatibleOrder, &[op, self.keys[key].longest_reader]);
                     return None;
                 }
-                self.version(op, key, rest.last().copied().unwrap_or(INITIAL_VALUE))
+                self.version_of_value(op, key, rest.last().copied().unwrap_or(INITIAL_VALUE))
             }
         }
     }
 
     /// Returns the version that has a value which `op` read.
-    fn version(&mut self, op: u32, key: usize, value: u32) -> Option<u32> {
+    fn version_of_value(&mut self, op: u32, key: usize, value: u32) -> Option<u32> {
         let range = self.table.keys[key];
         if value == INITIAL_VALUE {
             return Some(range.first);
@@ -498,11 +507,11 @@ impl<'a> Builder<'a> {
         let index = self.source.writes.get((range.name, value))?;
         let (write, writer) = (self.writes[index as usize], self.writer(index));
         if writer == op {
-            self.flaw(Flaw::FutureRead, &[op]);
+            self.record_flaw(Flaw::FutureRead, &[op]);
             return None;
         }
         if write.last != index {
-            self.flaw(Flaw::IntermediateRead, &[writer, op]);
+            self.record_flaw(Flaw::IntermediateRead, &[writer, op]);
         }
         // The last write to a register represents the transaction's intermediate writes.
         let last = self.writes[write.last as usize];

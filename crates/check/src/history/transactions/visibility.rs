@@ -5,6 +5,9 @@
 //! newer in this order than the version that it read, then that write must be older after all. The
 //! search adds such constraints until none is missing or they form a cycle (Biswas and Enea 2019).
 //!
+//! For example, A and B both write `x`, and R reads A's `x` and B's `y`. R has *seen* B, so in the
+//! order A, B, R its read of `x` is *stale*. The search assumes "B before A" and sorts again.
+//!
 //! Under parallel snapshot isolation, a writer also sees the earlier writers of its keys. What a
 //! transaction sees then depends on the order, so the search may have to try both orders of a pair.
 //!
@@ -96,6 +99,7 @@ pub(super) async fn decide(
                 let assumed_before = assumed.pairs.len();
                 match scan.stale_reads(&graph, Some(&mut assumed), meter).await? {
                     Some(cycle) => cycle,
+                    // The scan added assumptions, so the order has to be computed again.
                     None if assumed.pairs.len() > assumed_before => continue,
                     None if !is_parallel => return Ok(None),
                     None => {
@@ -113,6 +117,7 @@ pub(super) async fn decide(
                 }
             }
         };
+        // The cycle refutes the current guesses, or the level itself if there are none.
         if !assumed.backtrack() {
             return Ok(Some(assumed.explain(cycle)));
         }
@@ -134,6 +139,7 @@ fn unknown_edge(graph: &Graph, cycle: &Cycle) -> Option<(u32, u32)> {
 /// The arrival at a transaction of the backward search from the readers of a version.
 #[derive(Clone, Copy)]
 struct Visit {
+    /// A visit for another version is left over from an earlier search.
     version: u32,
     /// The transaction that sees this one, or [`NONE`] for a reader at which the search started.
     parent: u32,
@@ -204,6 +210,7 @@ impl<'a> Scan<'a> {
         self.reached = vec![Visit { version: NONE, parent: NONE, kind: Ww }; self.positions.len()];
         for (version, info) in (0..).zip(&table.versions) {
             // Transactions before the overwrite cannot have seen it. All readers share one search.
+            // `NONE` is the greatest position, so a key's newest version queues no reader.
             let overwritten_at = self.overwritten_at[version as usize];
             let readers = table.readers.get(version);
             meter.spend(1 + readers.len()).await?;

@@ -41,7 +41,9 @@ fn convert(op: Operation<'_>, names: &mut Interner) -> Result<BankOp, String> {
     }
     match (invoke.f, op.ok()) {
         ("transfer", _) => match ["from", "to"].map(|name| invoke.value.get(name)) {
-            [from @ Some(_), to @ Some(_)] => Ok(BankOp::Transfer(names.key(from), names.key(to))),
+            [from @ Some(_), to @ Some(_)] => {
+                Ok(BankOp::Transfer(names.intern_key(from), names.intern_key(to)))
+            }
             _ => {
                 Err(format!("expected a map with from and to, found {}", abbreviated(invoke.value)))
             }
@@ -56,7 +58,7 @@ fn convert(op: Operation<'_>, names: &mut Interner) -> Result<BankOp, String> {
 fn balances(value: Value<'_>, names: &mut Interner) -> Result<Vec<(u32, Option<i64>)>, String> {
     let entry = |(account, balance): (Value<'_>, Value<'_>)| {
         let balance = (balance != Value::Nil).then(|| integer(balance, "a balance")).transpose()?;
-        Ok((names.key(Some(account)), balance))
+        Ok((names.intern_key(Some(account)), balance))
     };
     let balances: Vec<_> = match value {
         Value::Map(items) => items.pairs().map(entry).collect::<Result<_, String>>()?,

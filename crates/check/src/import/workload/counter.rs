@@ -34,7 +34,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
             },
             _ => return Err(ops::unknown(op, "add, read")),
         };
-        Ok((names.key(key), data))
+        Ok((names.intern_key(key), data))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     let criterion = match only_grows {

@@ -23,11 +23,11 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
         let (key, value) = key_and_value(op);
         let read = |elements| GSetOp::Read { elements, is_final: is_final(op) };
         let data = match (op.f(), value) {
-            (f, Some(element)) if ops::is_add(f) => GSetOp::Add(names.value(element)?),
+            (f, Some(element)) if ops::is_add(f) => GSetOp::Add(names.intern_value(element)?),
             // A node written in Go sends nil for an empty list.
             ("read", None | Some(Value::Nil)) => read(Vec::new()),
             ("read", Some(Value::Seq(items) | Value::Set(items))) => {
-                read(items.map(|item| names.value(item)).collect::<Result<_, _>>()?)
+                read(items.map(|item| names.intern_value(item)).collect::<Result<_, _>>()?)
             }
             ("read", Some(found)) => {
                 let found = abbreviated(found);
@@ -35,7 +35,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
             }
             _ => return Err(ops::unknown(op, operation_names)),
         };
-        Ok((names.key(key), data))
+        Ok((names.intern_key(key), data))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     Ok(WorkloadCheck::start((GSet::default(), history), context, criterion, explain))

@@ -14,7 +14,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>) -> Started {
         if op.f() != "generate" {
             return Err(ops::unknown(op, "generate"));
         }
-        Ok((names.key(op.invoke().key), op.ok().map_or(0, |ok| ids.id(&identity(ok.value)))))
+        Ok((names.intern_key(op.invoke().key), op.ok().map_or(0, |ok| ids.id(&identity(ok.value)))))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
     Ok(WorkloadCheck::start((UniqueIds::default(), history), context, "globally unique", explain))
