@@ -7,6 +7,7 @@
 //! the computed part can stay *pending* until the computation gets there. The run's *inputs* are
 //! the interventions, such as crashes, which a link lists under the key `ev`.
 
+mod pending_seek;
 mod script;
 mod settings;
 mod sliders;
@@ -33,9 +34,6 @@ use sim::INPUTS_MAX;
 
 /// The number of events in one slice of computation.
 const SLICE: u32 = 4_096;
-/// The maximum number of slices that [`LiveFigure::request_seek`] computes before it returns. They
-/// take about a tenth of a second.
-const EAGER_SLICES: u32 = 25;
 
 /// Returns the run as of the playhead. Unlike [`LiveFigure::at_playhead`], it does not borrow the
 /// whole figure, so the caller can still borrow the diagram mutably.
@@ -137,11 +135,6 @@ impl<D: Diagram> LiveFigure<D> {
         run_at_playhead(&self.params, &self.run)
     }
 
-    /// Returns the time of the pending seek, or else that of the playhead.
-    fn requested_time(&self) -> Time {
-        self.pending_seek.unwrap_or_else(|| self.run.now())
-    }
-
     fn sync_diagram(&mut self) {
         self.diagram.sync_to_playhead(&self.params, &mut self.run);
     }
@@ -158,37 +151,6 @@ impl<D: Diagram> LiveFigure<D> {
         marks.extend(self.diagram.intervention_marks(whole));
         machine::sort_by_key(&mut marks, |mark| mark.at);
         marks
-    }
-
-    /// Moves the playhead to `moment`, computing up to [`EAGER_SLICES`] slices to get there. If
-    /// they are not enough, the seek stays pending until later work reaches that time.
-    fn request_seek(&mut self, moment: Time) {
-        self.pending_seek = Some(moment);
-        self.finish_pending_seek();
-        for _ in 0..EAGER_SLICES {
-            if self.pending_seek.is_none() || !self.run.work(SLICE) {
-                break;
-            }
-            self.finish_pending_seek();
-        }
-        // The loop skips this call after the slice that ends the run.
-        self.finish_pending_seek();
-    }
-
-    /// Completes the pending seek if the run is computed that far, or if a limit has stopped it.
-    fn finish_pending_seek(&mut self) {
-        self.check_against_end();
-        // The seek waits for the check against the end, which may clamp it.
-        if let Some(pending_seek) = self.pending_seek
-            && self.is_end_checked
-            && (pending_seek <= self.run.computed_until() || self.run.hit_limit())
-        {
-            self.pending_seek = None;
-            self.run.seek(pending_seek);
-            // Restart the event log, so that it also covers the events before this time.
-            self.logged_until = Time::ZERO;
-            self.sync_diagram();
-        }
     }
 
     /// Warns about interventions and a link time after the end of the run, and clamps the pending
