@@ -380,7 +380,7 @@ export class Sweep {
      * # Errors
      * Fails in the same cases as [`Sweep::plot`].
      */
-    picture(of: string, worst: string, width: number, dark: boolean): string;
+    picture(quantity: string, worst: string, width: number, dark: boolean): string;
     /**
      * Plans a sweep and discards earlier outcomes. Every combination of the values in `vary` runs
      * with `seeds` seeds, from 0. `vary` has the syntax of `bivalent sweep --vary`.
@@ -394,9 +394,9 @@ export class Sweep {
      * Plots a metric's mean, or the share of runs in which a verdict holds, as inline SVG.
      *
      * # Errors
-     * Fails in the same cases as [`Sweep::rows`], or if `of` cannot be plotted.
+     * Fails in the same cases as [`Sweep::rows`], or if `quantity` cannot be plotted.
      */
-    plot(of: string, worst: string, width: number): string;
+    plot(quantity: string, worst: string, width: number): string;
     /**
      * Returns the result, as `bivalent sweep --json` prints it. `worst` has the syntax of
      * `--worst`.
