@@ -36,7 +36,7 @@ jobs:
         with:
           node-version: 22
       - run: rustup toolchain install
-      - run: cargo xtask test --only tests
+      - run: cargo xtask test --only tests --all-seeds
 
   # `cargo xtask` works only on Unix, so these builds use plain Cargo. The job `pack` adds the licences.
   commands:

@@ -12,7 +12,6 @@ pub mod interface;
 pub mod regions;
 pub mod runs;
 pub mod script;
-pub mod seeds;
 pub mod site;
 pub mod threads;
 pub mod txn;

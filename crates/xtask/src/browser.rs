@@ -1,10 +1,14 @@
 //! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
+use crate::test_programs::{self, TestRun};
 use anyhow::{Result, ensure};
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 use xtask::engine::{self, Engine};
 use xtask::site::{self, BuildMode};
 use xtask::tools::{self, Requirement};
+
+/// Selects the program of the browser tests.
+const PROGRAM: &[&str] = &["--test", "browser"];
 
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
@@ -31,13 +35,15 @@ pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
     // The caller has made the production build, but the tests also open a draft.
     site::build(BuildMode::TestedDraft)?;
     let filters = if all_tests { &[] } else { ENGINE_SPECIFIC_TESTS };
-    tools::run(tests(engine).args(filters))
+    run(engine, filters)
 }
 
 /// Builds a draft and runs the tests whose names contain `filter`.
 pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     let engine = Engine::selected();
-    let listed = tests(engine).args(["--list", filter]).stderr(Stdio::inherit()).output()?;
+    let mut list = tools::command("cargo");
+    list.arg("test").args(PROGRAM).args(["--", "--list", filter]);
+    let listed = list.stderr(Stdio::inherit()).output()?;
     ensure!(listed.status.success(), "the browser tests do not compile");
     let found = String::from_utf8_lossy(&listed.stdout).contains(": test");
     ensure!(found, "no test in tests/tests/browser has {filter:?} in its name");
@@ -48,13 +54,12 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }
-    tools::run(tests(engine).arg(filter))
+    run(engine, &[filter])
 }
 
-fn tests(engine: Engine) -> Command {
-    let mut cargo = tools::command("cargo");
+fn run(engine: Engine, filters: &[&str]) -> Result<()> {
     // Two browsers at once keep two cores busy without starving either.
-    cargo.args(["test", "--test", "browser", "--", "--include-ignored", "--test-threads=2"]);
-    cargo.env(engine::VARIABLE, engine.name());
-    cargo
+    let args = [&["--include-ignored", "--test-threads=2"], filters].concat();
+    let variables = &[(engine::VARIABLE, engine.name())];
+    TestRun { kind: engine.name(), args: &args, variables }.run(&test_programs::build(PROGRAM)?)
 }

@@ -1,6 +1,7 @@
 //! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at
 //! the first failure.
 
+use crate::test_programs::{self, TestRun};
 use crate::{browser, build_site, release, scripts, size};
 use anyhow::{Context, Result};
 use clap::ValueEnum;
@@ -22,7 +23,7 @@ pub(crate) enum Step {
     Licences,
     /// Clippy, for the native code and for the WebAssembly modules
     Lints,
-    /// The native tests, with all seeds
+    /// The native tests
     Tests,
     /// rustdoc and the examples in doc comments
     Docs,
@@ -49,7 +50,16 @@ pub(crate) enum Step {
 }
 
 /// Selects the native tests: everything but the browser tests and the doc tests.
-const NATIVE_TESTS: &str = "test --lib --bins --test all";
+const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
+
+/// The options that add slow checks to the steps.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Coverage {
+    /// True to run the seeded tests with all their seeds.
+    pub(crate) all_seeds: bool,
+    /// True to run all browser tests in every engine.
+    pub(crate) all_browsers: bool,
+}
 
 impl Step {
     fn name(self) -> String {
@@ -73,7 +83,7 @@ impl Step {
     }
 
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
-    fn run(self, all_browsers: bool) -> Result<()> {
+    fn run(self, Coverage { all_seeds, all_browsers }: Coverage) -> Result<()> {
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browser_tests = |engine, all_tests| {
             with_site(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
@@ -85,7 +95,7 @@ impl Step {
                 tools::run(command("cargo-deny").args(["check", "bans", "licenses", "sources"]))
             }
             Self::Lints => lint_native().and_then(|()| lint_modules()),
-            Self::Tests => tools::run(cargo(NATIVE_TESTS).args(["--", "--include-ignored"])),
+            Self::Tests => native_tests(&["--include-ignored"], all_seeds),
             Self::Docs => docs(),
             Self::Site => build_site(),
             Self::Size => with_site(&size::check),
@@ -102,7 +112,7 @@ impl Step {
 }
 
 /// Runs the steps in `only`, or all steps except `hosts` if it is empty.
-pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
+pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
     let mut steps = Step::value_variants().to_vec();
     if only.is_empty() {
         steps.retain(|step| *step != Step::Hosts);
@@ -110,12 +120,12 @@ pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
         steps.retain(|step| only.contains(step));
     }
     tools::install(
-        &steps.iter().flat_map(|step| step.requirements(all_browsers)).collect::<Vec<_>>(),
+        &steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect::<Vec<_>>(),
     )?;
     // The WebAssembly modules compile during the earlier steps. Dropping this stops the compilers.
     let _compilers = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
     let mut timer = StepTimer::default();
-    steps.iter().try_for_each(|step| timer.run(&step.name(), || step.run(all_browsers)))?;
+    steps.iter().try_for_each(|step| timer.run(&step.name(), || step.run(coverage)))?;
     timer.finish();
     Ok(())
 }
@@ -124,12 +134,10 @@ pub(crate) fn test(only: &[Step], all_browsers: bool) -> Result<()> {
 pub(crate) fn check() -> Result<()> {
     tools::install(&[Requirement::Npm])?;
     let mut timer = StepTimer::default();
-    timer.run("format", || Step::Format.run(false))?;
+    timer.run("format", || Step::Format.run(Coverage::default()))?;
     timer.run("scripts", scripts::check)?;
     timer.run("lints", lint_native)?;
-    timer.run("tests", || {
-        tools::run(cargo(NATIVE_TESTS).arg("-q").env("BIVALENT_FEW_SEEDS", "1"))
-    })?;
+    timer.run("tests", || native_tests(&[], false))?;
     timer.finish();
     Ok(())
 }
@@ -160,6 +168,11 @@ impl StepTimer {
     fn finish(self) {
         println!("\n{}\nall steps passed in {:.0} s", self.table, self.total_seconds);
     }
+}
+
+fn native_tests(args: &[&str], all_seeds: bool) -> Result<()> {
+    let variables: &[_] = if all_seeds { &[(seeds::VARIABLE, "1")] } else { &[] };
+    TestRun { kind: "native", args, variables }.run(&test_programs::build(NATIVE_TESTS)?)
 }
 
 fn lint_native() -> Result<()> {

@@ -17,6 +17,7 @@ mod release;
 mod scripts;
 mod serve;
 mod size;
+mod test_programs;
 
 /// Build, serve, test and benchmark Bivalent.
 ///
@@ -30,13 +31,16 @@ enum Task {
         #[arg(value_parser = diagram)]
         diagram: Option<String>,
     },
-    /// Run the quick checks: format, lints, and the native tests with few seeds
+    /// Run the quick checks: format, lints, and the native tests that are not slow
     Check,
     /// Run every check, cheapest first, as CI does
     Test {
         /// Run only these steps
         #[arg(long, value_name = "STEP", value_delimiter = ',')]
         only: Vec<checks::Step>,
+        /// Run the seeded tests with all their seeds, not with a fixed sample
+        #[arg(long)]
+        all_seeds: bool,
         /// Install Firefox and WebKit, and run all browser tests in them too
         #[arg(long)]
         all_browsers: bool,
@@ -86,9 +90,9 @@ fn main() -> ExitCode {
     let result = match Task::parse() {
         Task::Serve { diagram } => serve::run(diagram.as_deref()),
         Task::Check => checks::check(),
-        Task::Test { mut only, all_browsers, hosts } => {
+        Task::Test { mut only, all_seeds, all_browsers, hosts } => {
             only.extend(hosts.then_some(checks::Step::Hosts));
-            checks::test(&only, all_browsers)
+            checks::test(&only, checks::Coverage { all_seeds, all_browsers })
         }
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),

@@ -4,10 +4,10 @@
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::ben_or::{BenOr, Coin};
 use protocols::consensus::{Bit, Note, SafetyViolation, safety_violations};
+use seeds::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };
-use suite::seeds::{all_seeds, seeds};
 
 const COINS: [Coin; 7] =
     [Coin::Zero, Coin::Parity, Coin::Own, Coin::Pid, Coin::Local, Coin::Common, Coin::CommonEarly];
@@ -72,10 +72,8 @@ fn agreement_and_validity_hold_with_every_coin() {
         }
         terminated += u32::from(all_decided);
     }
-    if all_seeds() {
-        assert!(terminated > 70_000, "only {terminated} runs terminated");
-        assert!((3..60).contains(&longest), "the longest took {longest} rounds");
-    }
+    assert!(terminated > scaled(70_000), "only {terminated} runs terminated");
+    assert!((3..60).contains(&longest), "the longest took {longest} rounds");
 }
 
 /// Equal inputs are decided in the first round, whatever the coin.

@@ -14,9 +14,9 @@ use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, max_faulty};
 use protocols::consensus::{Bit, Note};
 use protocols::invariant::Invariants;
+use seeds::scaled;
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, STRATEGIES, trials};
-use suite::seeds::all_seeds;
 
 /// The global stabilization time. Delays are unbounded before it, and at most a second after it.
 const GST: Time = Time::s(20);
@@ -276,12 +276,10 @@ fn a_reliable_broadcast_reaches_all_or_nobody() {
         assert!(outcome.terminates() || none_delivered, "seed {seed}: {:?}", outcome.decided);
         undelivered += usize::from(none_delivered);
     }
-    if all_seeds() {
-        assert!(
-            (1..10_000).contains(&undelivered),
-            "only a Byzantine sender prevents delivery: {undelivered}"
-        );
-    }
+    assert!(
+        (1..scaled(10_000)).contains(&undelivered),
+        "only a Byzantine sender prevents delivery: {undelivered}"
+    );
     assert!(can_disagree(4, 2, broadcast), "f + 1 Byzantine nodes");
 }
 

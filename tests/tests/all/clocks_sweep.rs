@@ -2,8 +2,8 @@
 
 use check::analysis::clocks::{ClockComparison, MessageTimes, PairCounts, compare};
 use machine::{NodeId, Time};
+use seeds::seeds;
 use sim::Rng;
-use suite::seeds::seeds;
 
 /// The time between consecutive events.
 const EVENT_GAP: Time = Time::ms(10);

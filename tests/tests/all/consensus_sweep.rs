@@ -13,12 +13,12 @@ use protocols::consensus::rounds::{Faults, Rounds, SynchronousProtocol};
 use protocols::consensus::two_phase_commit::TwoPhaseCommit;
 use protocols::consensus::{Bit, Consensus, Note, SafetyViolation, safety_violations};
 use protocols::detector::{self, Detector};
+use seeds::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,
 };
 use suite::byzantine_support::pick_nodes;
-use suite::seeds::{all_seeds, seeds};
 
 /// The global stabilization time. Before it, messages are slow, lost and duplicated, and processes
 /// crash. After it, delays are bounded and no process crashes.
@@ -114,9 +114,7 @@ fn paxos_is_safe_with_any_proposers() {
         assert_eq!(recorder.violation, None, "seed {seed}: {:?}", recorder.decided);
         decided += u32::from(recorder.all_decided(up));
     }
-    if all_seeds() {
-        assert!(decided > 2_900, "only {decided} of 3000 runs terminated, despite random backoff");
-    }
+    assert!(decided > scaled(2_900), "only {decided} runs terminated, despite random backoff");
 }
 
 /// Phase 1 quorums must intersect phase 2 quorums. Majorities are only one way to ensure that.
@@ -160,9 +158,7 @@ fn paxos_with_a_leader_decides_after_gst() {
             slowest = slowest.max(recorder.last_decision);
         }
     }
-    if all_seeds() {
-        assert!(late > 100, "GST made no difference: {late}");
-    }
+    assert!(late > scaled(100), "GST made no difference: {late}");
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
@@ -309,9 +305,7 @@ fn chandra_toueg_is_safe_and_decides_after_gst() {
         late += u32::from(recorder.last_decision > Time::s(1));
         slowest = slowest.max(recorder.last_decision);
     }
-    if all_seeds() {
-        assert!(late > 20, "the adversary made no difference: {late}");
-    }
+    assert!(late > scaled(20), "the adversary made no difference: {late}");
     assert!(slowest < GST + Time::s(2), "the slowest decided at {slowest} s");
 }
 
@@ -500,7 +494,5 @@ fn two_phase_commit_is_atomic() {
         }
         if first == Some(1) { commits += 1 } else { aborts += 1 }
     }
-    if all_seeds() {
-        assert!(commits > 300 && aborts > 300, "{commits} commits, {aborts} aborts");
-    }
+    assert!(commits > scaled(300) && aborts > scaled(300), "{commits} commits, {aborts} aborts");
 }

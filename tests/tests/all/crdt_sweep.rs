@@ -7,8 +7,8 @@ use protocols::crdt::list::List;
 use protocols::crdt::operations::OperationBasedCrdt;
 use protocols::crdt::{Counts, CrdtValue, Join, Message, StateBasedCrdt};
 use protocols::invariant::Invariants;
+use seeds::seeds;
 use sim::{Delay, Network, ProcessState, RandomCrashes, Rng, Setup, World};
-use suite::seeds::seeds;
 
 fn types() -> [CrdtValue; 6] {
     [

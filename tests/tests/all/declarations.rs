@@ -76,6 +76,7 @@ fn page_types() -> String {
         declared::<wire::Value>(),
         declared::<params::Warning>(),
         declared::<figure::InterventionRecord>(),
+        declared::<figure::ActionId>(),
         declared::<figure::MenuItem>(),
         declared::<figure::Action>(),
         declared::<figure::PasteBox>(),

@@ -7,8 +7,8 @@ use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Process, System, Value, Workload,
 };
 use protocols::store::dynamo::{self, ConflictResolution, Dot, Dynamo, State};
+use seeds::{scaled, seeds};
 use sim::{Delay, Input, Intervention, Network, Observer, Rng, Setup, SimEvent, World};
-use suite::seeds::{all_seeds, seeds};
 
 const CLIENTS: u8 = 3;
 const KEYS: u8 = 3;
@@ -246,12 +246,10 @@ fn replicas_converge_and_keep_acknowledged_writes() {
         }
         assert!(recorder.counter_lost.is_empty(), "seed {seed}: no disk was lost");
     }
-    if all_seeds() {
-        assert!(
-            kept > 40_000 && refused > 400,
-            "{kept} kept, {refused} refused: too little coverage"
-        );
-    }
+    assert!(
+        kept > scaled(40_000) && refused > scaled(400),
+        "{kept} kept, {refused} refused: too little coverage"
+    );
 }
 
 /// Strict quorums on three owners of five servers.

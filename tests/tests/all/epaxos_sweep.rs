@@ -4,12 +4,12 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{ClientNote, Note, Outcome, Pace, Process, System, Workload};
 use protocols::store::epaxos::{self, EPaxos, State, invariants};
+use seeds::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };
 use std::sync::Mutex;
 use suite::clients::ClientHistory;
-use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 use xtask::tools::in_parallel;
 
@@ -117,9 +117,10 @@ fn conflicting_commands_have_one_order_despite_faults() {
     swept.expect("all runs complete");
     let (fast, slow, reproposed, late) = totals.into_inner().expect("no panic");
     let summary = format!("{fast} fast, {slow} slow, {reproposed} proposed again, {late} late");
-    if all_seeds() {
-        assert!(fast > slow && slow > 5_000 && reproposed > 500 && late < 20, "{summary}");
-    }
+    assert!(
+        fast > slow && slow > scaled(5_000) && reproposed > scaled(500) && late < scaled(20),
+        "{summary}"
+    );
 }
 
 /// EPaxos depends on stable storage: a server that loses its disk reuses command ids.

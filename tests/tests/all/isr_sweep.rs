@@ -4,12 +4,12 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, Process, System, Workload};
 use protocols::store::isr::{self, Acks, Disk, IsrLog};
+use seeds::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World,
 };
 use suite::clients::ClientHistory;
 use suite::faults;
-use suite::seeds::{all_seeds, seeds};
 
 /// The time at which faults and requests stop.
 const FAULTS_END: Time = Time::s(8);
@@ -119,10 +119,8 @@ fn the_safe_configuration_survives_the_loss_of_any_replicas_disk() {
         elections += result.recorder.elections;
         truncations += result.recorder.truncations;
     }
-    if all_seeds() {
-        assert!(answered > 100_000, "{answered} requests were answered");
-        assert!(elections > 4_000 && truncations > 500, "{elections}, {truncations}");
-    }
+    assert!(answered > scaled(100_000), "{answered} requests were answered");
+    assert!(elections > scaled(4_000) && truncations > scaled(500), "{elections}, {truncations}");
 }
 
 #[test]

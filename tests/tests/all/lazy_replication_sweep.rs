@@ -5,12 +5,12 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Pace, Process, System, Workload};
 use protocols::store::lazy::invariants::Ghost;
 use protocols::store::lazy::{LazyReplication, Mechanism};
+use seeds::seeds;
 use sim::{
     Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
     World,
 };
 use std::collections::BTreeMap;
-use suite::seeds::seeds;
 
 /// Checks the invariants after every step.
 struct Recorder {

@@ -7,13 +7,13 @@ use check::history::session::Guarantee;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, OpId, Pace, Process, System, Workload};
 use protocols::store::levels::{Level, Levels, WriteConcern};
+use seeds::{scaled, seeds};
 use sim::{
     Clock, Delay, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,
 };
 use suite::clients::ClientHistory;
 use suite::faults;
-use suite::seeds::{all_seeds, seeds};
 
 const SERVERS: u8 = 5;
 const CLIENTS: u8 = 4;
@@ -165,9 +165,7 @@ fn sweep(level: Level, holds: impl Fn(&Recorder) -> bool) {
         assert_eq!(recorder.lost(), 0, "seed {seed}: an acknowledged write is lost");
         answered += recorder.clients.success_count();
     }
-    if all_seeds() {
-        assert!(answered > 100_000, "{answered} operations: too little coverage");
-    }
+    assert!(answered > scaled(100_000), "{answered} operations: too little coverage");
 }
 
 /// Returns true if `holds` fails for one of the first 100 seeds.

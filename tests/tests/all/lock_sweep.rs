@@ -4,13 +4,13 @@
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{Note, Pace, System, Workload};
 use protocols::store::lock::{self, Lock};
+use seeds::{scaled, seeds};
 use sim::{
     Clock, Delay, Input, Intervention, Network, Observer, RandomCrashes, Rng, Setup, SimEvent,
     World,
 };
 use suite::clients::ClientHistory;
 use suite::faults;
-use suite::seeds::{all_seeds, seeds};
 
 const REPLICAS: u8 = 3;
 const MILLION: u64 = 1_000_000;
@@ -157,9 +157,7 @@ fn fencing_tokens_make_any_pause_and_any_clock_harmless() {
         assert!(holds, "seed {seed}: a stale lease holder was accepted");
         answered += count;
     }
-    if all_seeds() {
-        assert!(answered > 100_000, "{answered} operations: too little coverage");
-    }
+    assert!(answered > scaled(100_000), "{answered} operations: too little coverage");
 }
 
 #[test]
@@ -187,7 +185,5 @@ fn a_released_lock_is_free_at_once_and_never_held_twice() {
         assert!(recorder.max_holders <= 1, "seed {seed}: two holders at once");
         grants += recorder.grants;
     }
-    if all_seeds() {
-        assert!(grants > 10_000, "{grants} grants: a recall frees nothing");
-    }
+    assert!(grants > scaled(10_000), "{grants} grants: a recall frees nothing");
 }

@@ -7,9 +7,9 @@ use protocols::byzantine::pbft::log::{
 };
 use protocols::byzantine::pbft::{Pbft, ViewTimer};
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, max_faulty};
+use seeds::scaled;
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, STRATEGIES, trials};
-use suite::seeds::all_seeds;
 
 const REQUESTS: u32 = 7;
 
@@ -104,10 +104,8 @@ fn assert_safe_and_live(strategy: ByzantineStrategy) {
         (carried, max_log_len) =
             (carried + u32::from(recorder.carried), max_log_len.max(recorder.max_log_len));
     }
-    if all_seeds() {
-        assert_eq!(max_log_len, WINDOW, "the high water mark is reached and never passed");
-        assert!(carried > 100, "only {carried} view changes began from a checkpoint");
-    }
+    assert_eq!(max_log_len, WINDOW, "the high water mark is reached and never passed");
+    assert!(carried > scaled(100), "only {carried} view changes began from a checkpoint");
 }
 
 #[test]

@@ -7,6 +7,7 @@ use protocols::store::client::{
     ClientNote, Key, Note, Op, Outcome, Pace, Process, ProcessDisk, System, Value, Workload,
 };
 use protocols::store::pnuts::{self, Pnuts, ReadMode, Version};
+use seeds::{scaled, seeds};
 use sim::{
     Delay, Input, Intervention, Network, Observer, ProcessState, RandomCrashes, Rng, Setup,
     SimEvent, World,
@@ -14,7 +15,6 @@ use sim::{
 use std::collections::BTreeMap;
 use suite::clients::ClientHistory;
 use suite::faults;
-use suite::seeds::{all_seeds, seeds};
 
 const SERVERS: u8 = 5;
 const KEYS: u8 = 3;
@@ -145,12 +145,10 @@ fn sweep(read: ReadMode, holds: impl Fn(&Recorder) -> bool) {
         answered += recorder.clients.success_count();
         handovers += recorder.handovers;
     }
-    if all_seeds() {
-        assert!(
-            answered > 100_000 && handovers > 1_000,
-            "{answered}, {handovers}: too little coverage"
-        );
-    }
+    assert!(
+        answered > scaled(100_000) && handovers > scaled(1_000),
+        "{answered}, {handovers}: too little coverage"
+    );
 }
 
 fn can_violate(read: ReadMode, holds: impl Fn(&Recorder) -> bool) -> bool {

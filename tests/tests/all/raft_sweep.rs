@@ -10,11 +10,11 @@ use protocols::store::client::{
 };
 use protocols::store::raft::invariants::{Ghost, Servers, Violation};
 use protocols::store::raft::{self, AdminAction, AdminNote, AdminRequest, Raft, Role, State};
+use seeds::seeds;
 use sim::{
     Delay, Input, Intervention, Network, Observer, PlannedIntervention, RandomCrashes, Rng, Setup,
     SimEvent, World,
 };
-use suite::seeds::seeds;
 
 /// The time at which faults stop and all partitions heal.
 const FAULTS_END: Time = Time::s(8);

@@ -6,9 +6,9 @@ use protocols::quorum::QuorumSystem;
 use protocols::store::client::{Note, Op, Outcome, Pace, Process, System, Workload};
 use protocols::store::register::invariants::{self, Invariant};
 use protocols::store::register::{Abd, State, WriteBack};
+use seeds::{scaled, seeds};
 use sim::{Delay, Network, Observer, RandomCrashes, Rng, Setup, SimEvent, World};
 use suite::clients::ClientHistory;
-use suite::seeds::{all_seeds, seeds};
 use suite::{faults, regions};
 
 /// The time at which faults stop.
@@ -126,12 +126,10 @@ fn the_register_is_atomic_whatever_the_faults() {
         successes += recorder.clients.success_count();
         stalled += usize::from(recorder.clients.success_count() == 0);
     }
-    if all_seeds() {
-        assert!(
-            successes > 100_000 && stalled < 10,
-            "{successes} successes, {stalled} runs without one"
-        );
-    }
+    assert!(
+        successes > scaled(100_000) && stalled < scaled(10),
+        "{successes} successes, {stalled} runs without one"
+    );
 }
 
 /// Without write-back, a read can return a value that no quorum stores yet.

@@ -30,7 +30,7 @@ const CORE: [(&str, &str); 18] = [
 ];
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
-const PROGRAMS: [(&str, &str); 8] = [
+const PROGRAMS: [(&str, &str); 9] = [
     ("site", "check diagrams figure lab lessons mdbook-bivalent params reference scene svg"),
     (
         "bivalent",
@@ -43,12 +43,13 @@ const PROGRAMS: [(&str, &str); 8] = [
         "adversary check diagrams figure geo histories input lab machine models params scene svg",
     ),
     ("server", ""),
-    ("xtask", "server"),
+    ("seeds", ""),
+    ("xtask", "seeds server"),
     ("bindgen-command", ""),
     (
         "suite",
         "adversary check diagrams explore figure histories lab lessons machine \
-         models params protocols reference scene sim site svg xtask",
+         models params protocols reference scene seeds sim site svg xtask",
     ),
 ];
 

@@ -7,9 +7,9 @@ use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::{OpId, Pace};
 use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{Clocks, Outcome, Transactions};
+use seeds::seeds;
 use sim::{Clock, Delay, Input, Intervention, Network, RandomCrashes, Rng, Setup, World};
 use std::sync::Mutex;
-use suite::seeds::{all_seeds, seeds};
 use suite::txn::{TxnRecorder, between_regions, run, servers};
 use xtask::tools::in_parallel;
 
@@ -62,12 +62,7 @@ fn invariants_hold_and_every_history_is_serial_in_timestamp_order() {
     swept.expect("all runs complete");
     let totals = totals.into_inner().expect("no panic");
     println!("{totals:?}");
-    if all_seeds() {
-        assert!(
-            !totals.contains(&0),
-            "committed, aborted, unknown, wounded, restarted: {totals:?}"
-        );
-    }
+    assert!(!totals.contains(&0), "committed, aborted, unknown, wounded, restarted: {totals:?}");
 }
 
 /// A random system under random faults, with clocks that are wrong by at most 10 ms.

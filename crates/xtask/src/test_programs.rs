@@ -1,0 +1,135 @@
+//! Builds and runs test programs, and records the time of each test.
+//!
+//! A *test program* is one executable that Cargo builds from tests, such as a package's unit tests.
+
+use anyhow::{Context, Result, ensure};
+use serde_json::Value;
+use std::fmt::Write;
+use std::fs;
+use std::io::{BufRead, BufReader};
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use xtask::tools;
+
+/// The folder of the recorded times. It has one file for each kind of test.
+const TIMES_FOLDER: &str = "target/test-times";
+
+/// The number of slowest tests that are printed after a run.
+const SLOWEST_COUNT: usize = 10;
+
+/// A compiled test program.
+pub(crate) struct Program {
+    /// The package's folder and the name of the Cargo target, such as `crates/check all`.
+    name: String,
+    executable: PathBuf,
+    /// The package's folder, in which Cargo would run the program.
+    folder: PathBuf,
+}
+
+impl Program {
+    /// Returns the test program that a JSON message of Cargo describes, if it describes one.
+    fn from_message(message: &Value) -> Option<Self> {
+        let executable =
+            message["executable"].as_str().filter(|_| message["profile"]["test"] == true)?;
+        let folder = Path::new(message["manifest_path"].as_str()?).parent()?;
+        let package = folder.strip_prefix(xtask::root()).unwrap_or(folder).display();
+        let name = format!("{package} {}", message["target"]["name"].as_str()?);
+        Some(Self { name, executable: executable.into(), folder: folder.into() })
+    }
+}
+
+/// Compiles the test programs that the arguments of `cargo test` select.
+pub(crate) fn build(targets: &[&str]) -> Result<Vec<Program>> {
+    let mut cargo = tools::command("cargo");
+    cargo.args(["test", "--no-run", "--message-format", "json-render-diagnostics"]).args(targets);
+    let output = cargo.stderr(Stdio::inherit()).output().context("cannot start cargo")?;
+    ensure!(output.status.success(), "the tests do not compile: {}", output.status);
+    let lines = String::from_utf8(output.stdout)?;
+    let messages = lines.lines().filter_map(|line| serde_json::from_str(line).ok());
+    let mut programs: Vec<_> = messages.filter_map(|it| Program::from_message(&it)).collect();
+    programs.sort_by(|a, b| a.name.cmp(&b.name));
+    Ok(programs)
+}
+
+/// The settings of one run of test programs.
+pub(crate) struct TestRun<'a> {
+    /// The kind of test, which names the file of the recorded times.
+    pub(crate) kind: &'a str,
+    /// The arguments of each program.
+    pub(crate) args: &'a [&'a str],
+    /// The environment variables of each program.
+    pub(crate) variables: &'a [(&'a str, &'a str)],
+}
+
+impl TestRun<'_> {
+    /// Runs all programs, even after a failure, and then prints the slowest tests.
+    pub(crate) fn run(&self, programs: &[Program]) -> Result<()> {
+        let (mut times, mut failed) = (Vec::new(), Vec::new());
+        for program in programs {
+            println!("\n--- {}", program.name);
+            if !self.run_program(program, &mut times)? {
+                failed.push(program.name.as_str());
+            }
+        }
+        self.record(times)?;
+        ensure!(failed.is_empty(), "tests failed in: {}", failed.join(", "));
+        Ok(())
+    }
+
+    /// Runs one program, and adds the seconds and the name of each test to `times`. Returns true if
+    /// all tests passed.
+    fn run_program(&self, program: &Program, times: &mut Vec<(f32, String)>) -> Result<bool> {
+        let mut command = tools::command(&program.executable.to_string_lossy());
+        command.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder);
+        // The test harness counts `--report-time` as unstable, and this variable permits it. The
+        // programs are already compiled, so the variable allows no unstable code.
+        command.env("RUSTC_BOOTSTRAP", "1").args(["-Zunstable-options", "--report-time"]);
+        command.args(self.args).envs(self.variables.iter().copied()).stdout(Stdio::piped());
+        let mut child =
+            command.spawn().with_context(|| format!("cannot start {}", program.name))?;
+        let output = child.stdout.take().context("the program has no output")?;
+        for line in BufReader::new(output).split(b'\n') {
+            let line = String::from_utf8_lossy(&line?).into_owned();
+            println!("{line}");
+            if let Some((test, seconds)) = timed_test(&line) {
+                times.push((seconds, format!("{} {test}", program.name)));
+            }
+        }
+        Ok(child.wait()?.success())
+    }
+
+    /// Writes all times to a file, slowest first, and prints the first of them.
+    fn record(&self, mut times: Vec<(f32, String)>) -> Result<()> {
+        times.sort_by(|a, b| b.0.total_cmp(&a.0));
+        let mut table = String::new();
+        for (seconds, test) in &times {
+            writeln!(table, "{seconds:>8.2} s  {test}")?;
+        }
+        let file = format!("{TIMES_FOLDER}/{}.txt", self.kind);
+        fs::create_dir_all(xtask::root().join(TIMES_FOLDER)).context(TIMES_FOLDER)?;
+        fs::write(xtask::root().join(&file), &table).with_context(|| file.clone())?;
+        println!("\nThe slowest of {} tests ({file} lists all):", times.len());
+        table.lines().take(SLOWEST_COUNT).for_each(|line| println!("{line}"));
+        Ok(())
+    }
+}
+
+/// Returns the test's name and its seconds from a line such as `test a::b ... ok <0.25s>`.
+fn timed_test(line: &str) -> Option<(&str, f32)> {
+    let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
+    let (_, time) = result.rsplit_once('<')?;
+    Some((name, time.strip_suffix("s>")?.parse().ok()?))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_the_result_of_a_test_that_ran_has_a_time() {
+        assert_eq!(timed_test("test a::b ... ok <0.250s>"), Some(("a::b", 0.25)));
+        assert_eq!(timed_test("test c ... FAILED <12.000s>"), Some(("c", 12.0)));
+        assert_eq!(timed_test("test d ... ignored, slow"), None);
+        assert_eq!(timed_test("test result: ok. 2 passed; finished in 0.25s"), None);
+    }
+}
