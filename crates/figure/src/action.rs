@@ -61,6 +61,68 @@ pub struct Adjustment {
     pub moment: Option<Time>,
 }
 
+/// The stable name of an action on a whole figure, in kebab case.
+///
+/// Pages select buttons by these names, with the attribute `actions`, so a released name never
+/// changes. `web/js/element/actions.js` lists their aliases.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum ActionId {
+    /// Partitions the network.
+    Partition,
+    /// Heals all links.
+    Heal,
+    /// Clears the selection of replicas.
+    ClearSelection,
+    /// Restores all properties in `flp-triangle`.
+    RestoreProperties,
+    /// Lets the adversary choose the deliveries in `bivalence`.
+    LetAdversaryPlay,
+    /// Delivers the messages of `bivalence` in random order.
+    DeliverRandomly,
+    /// Takes the shortest path to a decision in `bivalence`.
+    TakeShortestPath,
+    /// Shows the alternatives in the tree of `bivalence`.
+    ShowAlternatives,
+    /// Hides the alternatives in the tree of `bivalence`.
+    HideAlternatives,
+    /// Shows more of the path in `bivalence`.
+    ShowMore,
+    /// Shows less of the path in `bivalence`.
+    ShowLess,
+    /// Adds a cache to the chain of `guarantees`.
+    AddCache,
+    /// Removes a service from the chain of `guarantees`.
+    RemoveService,
+    /// Switches the mechanism of `guardian` on.
+    SwitchOn,
+    /// Switches the mechanism of `guardian` off.
+    SwitchOff,
+    /// Searches more seeds in `guardian`.
+    SearchSeeds,
+    /// Opens the smallest counterexample in `guardian`.
+    OpenCounterexample,
+    /// Shows a read inversion in `quorums`.
+    ShowInversion,
+    /// Clears the custom quorums in `quorums`.
+    ClearQuorums,
+    /// Drops a packet in `hol`.
+    DropPacket,
+    /// Starts an outage of the busy server in `modes`.
+    StartOutage,
+    /// Ends the outage of the busy server in `modes`.
+    EndOutage,
+    /// Changes the load on the busy server in `modes`.
+    SetLoad,
+    /// Selects a search result on the map of `layers`.
+    GoToResult,
+    /// Runs the example of the selected item in `layers`.
+    RunExample,
+    /// Returns to the map of `layers`.
+    ReturnToMap,
+}
+
 /// An action that is available on a target in the picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Choice"))]
@@ -71,19 +133,29 @@ pub struct MenuItem {
     pub label: String,
     /// True if a click on the target applies the action at once. Other items appear in a menu.
     pub direct: bool,
+    /// The stable name of the action. Every action on the whole figure has one.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub id: Option<ActionId>,
 }
 
 impl MenuItem {
     /// Creates an item that appears in the target's menu.
     #[must_use]
     pub fn in_menu(action: Action, label: impl Into<String>) -> Self {
-        Self { action, label: label.into(), direct: false }
+        Self { action, label: label.into(), direct: false, id: None }
     }
 
     /// Creates an item that a click on the target applies at once.
     #[must_use]
     pub fn direct(action: Action, label: impl Into<String>) -> Self {
-        Self { action, label: label.into(), direct: true }
+        Self { action, label: label.into(), direct: true, id: None }
+    }
+
+    /// Gives the item its stable name.
+    #[must_use]
+    pub fn with_id(self, id: ActionId) -> Self {
+        Self { id: Some(id), ..self }
     }
 }
 

@@ -42,7 +42,7 @@ use machine::Time;
 use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
-pub use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
+pub use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem};
 pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, page_text};
 #[cfg(feature = "files")]
 pub use crate::export::{

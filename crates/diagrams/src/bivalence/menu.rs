@@ -8,7 +8,7 @@ use super::text;
 use crate::kit::parts::text::capitalize;
 use crate::kit::target::FigureTarget;
 use explore::valency::Valency;
-use figure::action::{Action, MenuItem};
+use figure::action::{Action, ActionId, MenuItem};
 use scene::Target;
 
 /// Returns the menu of a target. `levels` and `siblings` are the tree's view settings.
@@ -54,7 +54,10 @@ pub fn choices(
         // The empty target is the run as a whole.
         None if target.is_empty() && snapshot.levels.last().is_some_and(has_deliveries) => {
             let (adversary, random) = ("a", "c");
-            vec![choice_item(adversary), choice_item(random)]
+            vec![
+                choice_item(adversary).with_id(ActionId::LetAdversaryPlay),
+                choice_item(random).with_id(ActionId::DeliverRandomly),
+            ]
         }
         None if target.decode() == Some(FigureTarget::MoreActions) => {
             current_menu(snapshot, (levels, siblings))
@@ -80,21 +83,21 @@ fn current_menu(snapshot: &Snapshot, (levels, siblings): (u32, bool)) -> Vec<Men
                     && (level.status.valency == Valency::Bivalent || level.status.valency == only)
             });
             if is_reachable {
-                items.push(choice_item(&format!("d{value}")));
+                items.push(choice_item(&format!("d{value}")).with_id(ActionId::TakeShortestPath));
             }
         }
     }
-    let siblings_label = if siblings {
-        "Hide the alternatives in All branches"
+    let (siblings_id, siblings_label) = if siblings {
+        (ActionId::HideAlternatives, "Hide the alternatives in All branches")
     } else {
-        "Show the alternatives in All branches"
+        (ActionId::ShowAlternatives, "Show the alternatives in All branches")
     };
-    items.push(view_item("siblings", siblings_label));
+    items.push(view_item("siblings", siblings_label).with_id(siblings_id));
     if snapshot.step >= levels {
-        items.push(view_item("levels:more", "Show more of the path"));
+        items.push(view_item("levels:more", "Show more of the path").with_id(ActionId::ShowMore));
     }
     if levels > LEVELS {
-        items.push(view_item("levels:less", "Show less of the path"));
+        items.push(view_item("levels:less", "Show less of the path").with_id(ActionId::ShowLess));
     }
     items
 }

@@ -16,8 +16,8 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason,
-    RunTarget, TextAlternative, Verdict,
+    Action, ActionId, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric,
+    Reason, RunTarget, TextAlternative, Verdict,
 };
 use machine::{NodeId, Time};
 use params::{Parameters, Warning};
@@ -249,7 +249,9 @@ fn restore_all_item(params: &Params) -> Option<MenuItem> {
     let action = set(params, |params| {
         Assumption::ALL.into_iter().for_each(|assumption| assumption.set_kept(params, true));
     });
-    is_any_dropped.then(|| MenuItem::direct(action, "Restore all properties"))
+    is_any_dropped.then(|| {
+        MenuItem::direct(action, "Restore all properties").with_id(ActionId::RestoreProperties)
+    })
 }
 
 /// Offers to restart a crashed process, or to crash a process if none has crashed yet.

@@ -6,7 +6,7 @@
 
 use super::chain::{AVAILABILITY_SPEC, Chain, FLAGS, KINDS, ServiceKind, ServiceSpec};
 use super::compose::Graph;
-use figure::{Action, MenuItem};
+use figure::{Action, ActionId, MenuItem};
 use machine::Ratio;
 use protocols::store::services::SERVICES_MAX;
 
@@ -165,9 +165,11 @@ impl Graph {
             self.chain.apply(Tool::Cache, ROOT).filter(|_| self.standalone.len() < SERVICES_MAX);
         let remove = (0..self.standalone.len() as u8).find_map(|index| {
             let label = format!("Remove {}", self.noun(index));
-            Some(MenuItem::in_menu(self.chain.apply(Tool::Remove, index)?, label))
+            let action = self.chain.apply(Tool::Remove, index)?;
+            Some(MenuItem::in_menu(action, label).with_id(ActionId::RemoveService))
         });
-        add.map(|add| MenuItem::in_menu(add, "Add a cache")).into_iter().chain(remove).collect()
+        let add = add.map(|add| MenuItem::in_menu(add, "Add a cache").with_id(ActionId::AddCache));
+        add.into_iter().chain(remove).collect()
     }
 
     /// Returns a menu item for each service that a tool can be applied to.

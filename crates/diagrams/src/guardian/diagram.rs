@@ -27,7 +27,7 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{
-    Action, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Verdict, VerdictStatus,
+    Action, ActionId, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Verdict, VerdictStatus,
 };
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::{Parameters, Warning};
@@ -277,7 +277,8 @@ impl Guardian {
             Params { seed: counterexample.seed, seeds: params.seeds, ..search.stress.clone() };
         let interventions = cluster_config(&found).names().write_inputs(&counterexample.inputs);
         let query = found.diff_query(params) + "&ev=" + &interventions;
-        Some(MenuItem::in_menu(Action::Set(query), "Open the smallest counterexample"))
+        let item = MenuItem::in_menu(Action::Set(query), "Open the smallest counterexample");
+        Some(item.with_id(ActionId::OpenCounterexample))
     }
 }
 
@@ -515,16 +516,18 @@ impl ClusterDiagram for Guardian {
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
-        let new_state = if params.on { "off" } else { "on" };
+        let (id, new_state) =
+            if params.on { (ActionId::SwitchOff, "off") } else { (ActionId::SwitchOn, "on") };
         let toggle = Action::Set(format!("on={new_state}"));
         let label = format!("Switch the mechanism {new_state}");
         match target.decode() {
             Some(GuardianTarget::Switch) => vec![MenuItem::direct(toggle, label)],
             Some(GuardianTarget::Chain(MECHANISM)) => {
-                let mut items = vec![MenuItem::in_menu(toggle, label)];
+                let mut items = vec![MenuItem::in_menu(toggle, label).with_id(id)];
                 if params.seeds < MANY_SEEDS {
                     let more = Action::Set(format!("seeds={MANY_SEEDS}"));
-                    items.push(MenuItem::in_menu(more, format!("Search {MANY_SEEDS} seeds")));
+                    let label = format!("Search {MANY_SEEDS} seeds");
+                    items.push(MenuItem::in_menu(more, label).with_id(ActionId::SearchSeeds));
                 }
                 items
             }

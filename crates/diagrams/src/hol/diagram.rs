@@ -16,8 +16,8 @@ use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{
-    Action, Cue, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason, TextAlternative,
-    Verdict,
+    Action, ActionId, Cue, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason,
+    TextAlternative, Verdict,
 };
 use machine::Time;
 use scene::{Scene, Target};
@@ -170,7 +170,10 @@ impl Diagram for Hol {
             let is_new = at.run.inputs().iter().all(|input| input.intervention != intervention);
             let label = capitalize(&text::intervention(&intervention));
             let item = MenuItem::in_menu(Action::Intervene(NAMES.write(&intervention)), label);
-            is_new.then(|| MenuItem { direct: selected.is_some(), ..item })
+            is_new.then(|| MenuItem {
+                direct: selected.is_some(),
+                ..item.with_id(ActionId::DropPacket)
+            })
         };
         number.and_then(drop_item).into_iter().collect()
     }

@@ -9,7 +9,7 @@ use super::params::{RouteStart, Subject};
 use super::path::Path;
 use super::route::{applies, selects_weaker_problem};
 use super::target::LayersTarget;
-use figure::{Action, MenuItem};
+use figure::{Action, ActionId, MenuItem};
 use params::Parameters;
 use scene::Target;
 
@@ -92,7 +92,8 @@ impl Navigation {
         if target.is_empty() {
             let offered = params.values.show == Subject::Map && params.texts.search_text.is_empty();
             let node = params.texts.node().filter(|_| offered)?;
-            return Some(vec![MenuItem::in_menu(example_action(params, node), RUN_LABEL)]);
+            let item = MenuItem::in_menu(example_action(params, node), RUN_LABEL);
+            return Some(vec![item.with_id(ActionId::RunExample)]);
         }
         let action = match target.decode()? {
             LayersTarget::More(_) => {
@@ -125,7 +126,7 @@ impl Navigation {
 /// Returns a menu item for each of the first search results.
 pub fn search_results(params: &Settings) -> Vec<MenuItem> {
     let nodes = params.texts.search_results().into_iter().take(RESULTS_MAX);
-    nodes.map(go_to).collect()
+    nodes.map(|node| go_to(node).with_id(ActionId::GoToResult)).collect()
 }
 
 fn go_to(node: &MapNode) -> MenuItem {

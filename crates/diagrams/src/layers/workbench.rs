@@ -13,7 +13,7 @@ use super::setup::STEP;
 use crate::kit::agreement::{ConsensusRun, DECIDES, Lanes, Narrator, ObservableConsensus as _};
 use crate::kit::lanes::MessageStyle;
 use crate::kit::parts::menu;
-use figure::{Action, MenuItem, RunTarget, TextAlternative};
+use figure::{Action, ActionId, MenuItem, RunTarget, TextAlternative};
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::MessageClaim;
 use protocols::crdt::escrow;
@@ -215,10 +215,9 @@ impl<'a> Workbench<'a> {
                 }
             }
             _ if target.is_empty() => {
-                let mut items = vec![MenuItem::in_menu(
-                    Action::Set("show=map".to_owned()),
-                    "Return to the map",
-                )];
+                let back =
+                    MenuItem::in_menu(Action::Set("show=map".to_owned()), "Return to the map");
+                let mut items = vec![back.with_id(ActionId::ReturnToMap)];
                 items.extend(world.blocked_links().any().then(|| menu_item(Intervention::Heal)));
                 items
             }

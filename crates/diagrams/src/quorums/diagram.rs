@@ -17,7 +17,7 @@ use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
 use figure::metric::us;
 use figure::{
-    Action, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Tone, Verdict,
+    Action, ActionId, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Tone, Verdict,
     VerdictStatus,
 };
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -229,7 +229,10 @@ impl ClusterDiagram for Register {
         let mut items: Vec<MenuItem> = inversions::menu_item(params).into_iter().collect();
         if params.values.system == QuorumKind::Custom && params.texts.has_custom() {
             let clear = Action::Set("reads-of=&writes-of=".to_owned());
-            items.push(MenuItem::in_menu(clear, "Clear the custom quorums"));
+            items.push(
+                MenuItem::in_menu(clear, "Clear the custom quorums")
+                    .with_id(ActionId::ClearQuorums),
+            );
         }
         items
     }

@@ -5,7 +5,7 @@
 use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
 use crate::kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
-use figure::{Action, MenuItem, Metric};
+use figure::{Action, ActionId, MenuItem, Metric};
 use machine::{NodeId, NodeSet, Time};
 use params::Parameters;
 use protocols::store::client::{Op, Outcome, Value};
@@ -71,7 +71,7 @@ impl InversionSearch {
 /// Returns a menu item that opens a minimal run with an inversion, if these quorums allow one.
 pub fn menu_item(params: &Params) -> Option<MenuItem> {
     let open = |query| MenuItem::in_menu(Action::Set(query), "Show a read that goes back in time");
-    counterexample_query(params).map(open)
+    Some(open(counterexample_query(params)?).with_id(ActionId::ShowInversion))
 }
 
 /// Returns the link query of a minimal inversion: a write that only its coordinator stores, a read

@@ -5,7 +5,7 @@ use super::store::ObservableStore;
 use crate::kit::parts::menu;
 use crate::kit::target::FigureTarget;
 use figure::RunTarget;
-use figure::action::{Action, MenuItem};
+use figure::action::{Action, ActionId, MenuItem};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::Key;
 use scene::Target;
@@ -139,7 +139,9 @@ impl<S: ObservableStore> Menu<'_, S> {
         }
         if !self.selected.is_empty() && items.len() < 2 {
             let clear = Action::ChangeView("clear".to_owned());
-            items.push(MenuItem::in_menu(clear, "Clear the selection"));
+            items.push(
+                MenuItem::in_menu(clear, "Clear the selection").with_id(ActionId::ClearSelection),
+            );
         }
         items
     }

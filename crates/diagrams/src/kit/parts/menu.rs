@@ -2,7 +2,7 @@
 
 use super::text;
 use figure::ServerPair;
-use figure::action::{Action, MenuItem};
+use figure::action::{Action, ActionId, MenuItem};
 use machine::{Machine, NodeId};
 use sim::{Intervention, NodeNames, World};
 
@@ -14,7 +14,12 @@ pub fn process_named(names: NodeNames, name: &str) -> Option<NodeId> {
 /// Returns the menu entry for an intervention.
 pub fn intervention_item(names: NodeNames, intervention: &Intervention) -> MenuItem {
     let label = text::capitalize(&text::intervention(names, intervention));
-    MenuItem::in_menu(Action::Intervene(names.write(intervention)), label)
+    let item = MenuItem::in_menu(Action::Intervene(names.write(intervention)), label);
+    match intervention {
+        Intervention::Partition(_) => item.with_id(ActionId::Partition),
+        Intervention::Heal => item.with_id(ActionId::Heal),
+        _ => item,
+    }
 }
 
 /// Returns the interventions that apply to a process in its current state.

@@ -3,7 +3,7 @@
 use super::params::{Load, RATE_MAX};
 use super::sample::Conditions;
 use crate::kit::parts::text::capitalize;
-use figure::{Action, MenuItem, RunTarget};
+use figure::{Action, ActionId, MenuItem, RunTarget};
 use machine::NodeId;
 use scene::Target;
 use sim::{Intervention, NodeNames};
@@ -64,6 +64,16 @@ impl Change {
         }
     }
 
+    /// Returns the stable name of a change that the whole figure offers.
+    fn action_id(self) -> Option<ActionId> {
+        match self {
+            Self::Outage(true) => Some(ActionId::StartOutage),
+            Self::Outage(false) => Some(ActionId::EndOutage),
+            Self::Load(_) => Some(ActionId::SetLoad),
+            Self::Down(_) | Self::Capacity(_) => None,
+        }
+    }
+
     /// Describes the change as a command, such as `end the outage`.
     pub fn label(self) -> String {
         match self {
@@ -103,7 +113,8 @@ pub fn menu(params: &Load, current: Conditions, target: &Target) -> Vec<MenuItem
             Change::of(intervention).ok().filter(|change| change.applied_to(current) != current)
         {
             let action = Action::Intervene(NAMES.write(intervention));
-            items.push(MenuItem::in_menu(action, capitalize(&change.label())));
+            let item = MenuItem::in_menu(action, capitalize(&change.label()));
+            items.push(MenuItem { id: change.action_id(), ..item });
         }
     }
     items
