@@ -2,7 +2,10 @@
 //!
 //! It serves only the files below one folder, and only on the loopback interface. Bivalent's own
 //! site gets its content security policy, and tests can override its paths. A *preview* of an
-//! author's folder gets no policy, but may have a base path and exposes no hidden files.
+//! author's folder gets no policy, but may have a base path and exposes no hidden files. Like most
+//! hosts, a preview also serves `page.html` at `/page`, and `404.html` for a missing file.
+
+mod range;
 
 use anyhow::{Context, Result};
 use http_body_util::Full;
@@ -34,6 +37,13 @@ const ANY_PORT: u16 = 0;
 
 /// The characters that are percent-encoded in a folder's name.
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'~');
+
+/// The characters that are percent-encoded in the base path.
+const ESCAPED_IN_BASE: &AsciiSet =
+    &ESCAPED.remove(b'/').remove(b'+').remove(b'@').remove(b',').remove(b'=');
+
+/// The page that a preview shows for a missing file.
+const NOT_FOUND_PAGE: &str = "404.html";
 
 /// Paths with a fixed response, regardless of the folder's contents: a body, or `None` for 404.
 pub type Overrides = &'static [(&'static str, Option<&'static str>)];
@@ -80,7 +90,7 @@ impl Server {
     /// `root` cannot be read, or no port is free.
     pub fn start_preview(root: &Path, port: u16, base: &str) -> Result<Self> {
         let parts = base.split('/').filter(|part| !part.is_empty());
-        let base = parts.map(|part| format!("/{}", utf8_percent_encode(part, ESCAPED))).collect();
+        let base = parts.map(|part| format!("/{part}")).collect();
         Self::spawn(&root.canonicalize()?, port, Kind::Preview { base })
     }
 
@@ -98,7 +108,7 @@ impl Server {
         let listener = listen(port)?;
         let address = listener.local_addr()?;
         let served = Served::default();
-        let url = format!("http://{address}{}/", kind.base());
+        let url = format!("http://{address}{}", kind.base_address());
         let handler = Handler { root: root.to_path_buf(), kind, address, served: served.clone() };
         listener.set_nonblocking(true)?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
@@ -144,15 +154,16 @@ enum Reply {
 enum Kind {
     /// Bivalent's own site. The header `caching` determines how long a browser reuses a file.
     Site { overrides: Overrides, caching: Header },
-    /// An author's folder, under a path without a final slash.
+    /// An author's folder, under a path without a final slash and without percent-encoding.
     Preview { base: String },
 }
 
 impl Kind {
-    fn base(&self) -> &str {
+    /// Returns the path of the folder's address, with a final slash.
+    fn base_address(&self) -> String {
         match self {
-            Self::Site { .. } => "",
-            Self::Preview { base } => base,
+            Self::Site { .. } => "/".to_owned(),
+            Self::Preview { base } => format!("{}/", utf8_percent_encode(base, ESCAPED_IN_BASE)),
         }
     }
 }
@@ -189,14 +200,23 @@ impl Handler {
                     Some(bytes) => {
                         (builder.header(header::CONTENT_ENCODING, "gzip"), mime_type, bytes)
                     }
-                    None => (builder, mime_type, fs::read(file)?),
+                    None => {
+                        let (builder, bytes) = range::read(&file, request.headers(), builder)?;
+                        (builder, mime_type, bytes)
+                    }
                 }
             }
             Reply::Text(path, text) => (builder, content_type(Path::new(path)), text.into()),
             Reply::Redirect(to) => {
                 (builder.status(StatusCode::FOUND).header(header::LOCATION, to), plain, vec![])
             }
-            Reply::NotFound => (builder.status(StatusCode::NOT_FOUND), plain, "Not here.\n".into()),
+            Reply::NotFound => {
+                let builder = builder.status(StatusCode::NOT_FOUND);
+                match self.not_found_page() {
+                    Some(page) => (builder, content_type(Path::new(NOT_FOUND_PAGE)), page),
+                    None => (builder, plain, "Not here.\n".into()),
+                }
+            }
             Reply::MethodNotAllowed => {
                 (builder.status(StatusCode::METHOD_NOT_ALLOWED), plain, vec![])
             }
@@ -229,30 +249,53 @@ impl Handler {
         }
     }
 
+    /// Returns a preview's own page for missing files, if it has one.
+    fn not_found_page(&self) -> Option<Vec<u8>> {
+        let page = self.root.join(NOT_FOUND_PAGE);
+        let applies = matches!(self.kind, Kind::Preview { .. }) && self.is_public(&page);
+        applies.then(|| fs::read(page).ok())?
+    }
+
     /// Chooses the response. `target` is the request's path with its query.
     fn reply(&self, method: &str, target: &str) -> Reply {
         if !matches!(method, "GET" | "HEAD") {
             return Reply::MethodNotAllowed;
         }
-        let path = target.split('?').next();
+        let (path, query) = target.split_once('?').unwrap_or((target, ""));
+        let Ok(path) = percent_decode_str(path).decode_utf8() else { return Reply::NotFound };
         match &self.kind {
             Kind::Site { overrides, .. } => {
-                match overrides.iter().find(|(overridden, _)| path == Some(*overridden)) {
+                match overrides.iter().find(|(overridden, _)| path == *overridden) {
                     Some((path, Some(text))) => Reply::Text(path, text),
                     Some((_, None)) => Reply::NotFound,
-                    None => resolve(&self.root, target),
+                    None => resolve(&self.root, &path, query),
                 }
             }
-            Kind::Preview { base } => match target.strip_prefix(base.as_str()) {
-                Some(rest) if rest.starts_with('/') => match resolve(&self.root, rest) {
-                    Reply::File(file) if !self.is_public(&file) => Reply::NotFound,
-                    reply => reply,
-                },
+            Kind::Preview { base } => match path.strip_prefix(base.as_str()) {
+                Some(rest) if rest.starts_with('/') => self.preview(rest, query),
                 // The server's root, and the base without its final slash, lead to the preview.
-                _ if path == Some("/") || path == Some(base) => Reply::Redirect(format!("{base}/")),
+                _ if path == "/" || path == *base => Reply::Redirect(self.kind.base_address()),
                 _ => Reply::NotFound,
             },
         }
+    }
+
+    /// Chooses a preview's response to a decoded path below its base.
+    fn preview(&self, path: &str, query: &str) -> Reply {
+        let public_file = |path: &str| match resolve(&self.root, path, "") {
+            Reply::File(file) if self.is_public(&file) => Some(Reply::File(file)),
+            _ => None,
+        };
+        let page = || public_file(&format!("{path}.html"));
+        let reply = match resolve(&self.root, path, query) {
+            // A folder with an index page takes precedence over a page with the same name.
+            redirect @ Reply::Redirect(_) => {
+                public_file(&format!("{path}/")).map(|_| redirect).or_else(page)
+            }
+            Reply::File(file) if self.is_public(&file) => Some(Reply::File(file)),
+            _ => page(),
+        };
+        reply.unwrap_or(Reply::NotFound)
     }
 
     /// Returns true if a file is inside the root and not hidden, after following symbolic links.
@@ -263,13 +306,13 @@ impl Handler {
     }
 }
 
-/// Resolves a request's target to a file below `root`. A path that could leave `root` is not found.
-fn resolve(root: &Path, target: &str) -> Reply {
-    let (path, query) = target.split_once('?').unwrap_or((target, ""));
-    let Ok(path) = percent_decode_str(path).decode_utf8() else { return Reply::NotFound };
+/// Resolves a decoded path to a file below `root`. A path that could leave `root` is not found.
+fn resolve(root: &Path, path: &str, query: &str) -> Reply {
     let mut file = root.to_path_buf();
     for part in path.split('/').filter(|part| !part.is_empty()) {
-        if part == ".." || part == "." || part.contains(['\\', '\0', ':', '%']) {
+        // On Windows, a colon selects another drive or a hidden stream of a file.
+        let has_drive = cfg!(windows) && part.contains(':');
+        if part == ".." || part == "." || part.contains(['\\', '\0']) || has_drive {
             return Reply::NotFound;
         }
         file.push(part);
@@ -307,13 +350,20 @@ mod tests {
     #[test]
     fn an_override_replaces_or_hides_a_file() {
         let site = Folder::new("overrides");
-        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
-        let overrides: Overrides = &[("/cap/", None), ("/new.js", Some("text"))];
-        let kind = Kind::Site { overrides, caching: NO_CACHE };
-        let served = Handler { root: site.0.clone(), kind, address, served: Served::default() };
+        let served = handler(&site.0, &[("/cap/", None), ("/new.js", Some("text"))]);
         assert_eq!(served.reply("GET", "/cap/?n=5"), Reply::NotFound);
         assert_eq!(served.reply("GET", "/new.js"), Reply::Text("/new.js", "text"));
         assert_eq!(served.reply("POST", "/"), Reply::MethodNotAllowed);
+    }
+
+    fn handler(root: &Path, overrides: Overrides) -> Handler {
+        let address = SocketAddr::from((Ipv4Addr::LOCALHOST, 1));
+        let kind = Kind::Site { overrides, caching: NO_CACHE };
+        Handler { root: root.to_path_buf(), kind, address, served: Served::default() }
+    }
+
+    fn get(root: &Path, target: &str) -> Reply {
+        handler(root, &[]).reply("GET", target)
     }
 
     /// A folder with `index.html` and `cap/index.html`, removed when dropped.
@@ -338,19 +388,19 @@ mod tests {
     #[test]
     fn a_folder_resolves_to_its_index_page() {
         let site = Folder::new("index");
-        assert_eq!(resolve(&site.0, "/"), Reply::File(site.0.join("index.html")));
-        assert_eq!(resolve(&site.0, "/cap/?n=5"), Reply::File(site.0.join("cap/index.html")));
-        assert_eq!(resolve(&site.0, "/cap?n=5"), Reply::Redirect("cap/?n=5".into()));
-        assert_eq!(resolve(&site.0, "/cab/"), Reply::NotFound);
+        assert_eq!(get(&site.0, "/"), Reply::File(site.0.join("index.html")));
+        assert_eq!(get(&site.0, "/cap/?n=5"), Reply::File(site.0.join("cap/index.html")));
+        assert_eq!(get(&site.0, "/cap?n=5"), Reply::Redirect("cap/?n=5".into()));
+        assert_eq!(get(&site.0, "/cab/"), Reply::NotFound);
     }
 
     #[test]
     fn nothing_outside_the_root_is_served() {
         let site = Folder::new("outside");
         for target in ["/../index.html", "/cap/../../x", "/%2e%2e/x", "/..%2fx", "/%zz", "/a%00b"] {
-            assert_eq!(resolve(&site.0, target), Reply::NotFound, "{target}");
+            assert_eq!(get(&site.0, target), Reply::NotFound, "{target}");
         }
-        assert_eq!(resolve(&site.0.join("cap"), "/%2e%2e/index.html"), Reply::NotFound);
+        assert_eq!(get(&site.0.join("cap"), "/%2e%2e/index.html"), Reply::NotFound);
     }
 
     #[test]
