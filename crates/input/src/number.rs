@@ -54,12 +54,14 @@ const SECONDS: [&str; 10] = [
 ];
 
 /// The columns that curl, nginx and hey write in seconds.
-const COLUMNS_IN_SECONDS: [&str; 6] = [
+const COLUMNS_IN_SECONDS: [&str; 8] = [
     "time_total",
     "time_connect",
     "time_starttransfer",
     "request_time",
     "upstream_response_time",
+    "upstream_connect_time",
+    "upstream_header_time",
     "dns+dialup",
 ];
 

@@ -1,4 +1,5 @@
-//! Reads latency samples from the output of `ping`, from a list, or from one column of a table.
+//! Reads latency samples from the output of `ping`, from a list, from one column of a table, or
+//! from one field of a log.
 //!
 //! ```
 //! use input::samples::{Choices, read};
@@ -8,7 +9,9 @@
 //! ```
 
 mod cells;
+mod column;
 mod columns;
+mod fields;
 mod list;
 mod measurements;
 mod replies;
@@ -32,8 +35,8 @@ pub struct Choices {
 pub struct Reading {
     /// The samples, or the reason why the text is refused.
     pub samples: Result<Samples, String>,
-    /// The columns, or the measurements of one column, that could hold the latencies, if there are
-    /// several.
+    /// The columns, the fields or the measurements of one column that could hold the latencies, if
+    /// there are several.
     pub options: Vec<String>,
     /// The index of the option that was read.
     pub chosen: Option<usize>,
@@ -45,11 +48,16 @@ pub struct Reading {
 pub fn read(text: &str, choices: Choices) -> Reading {
     let text = crate::normalize(text);
     let (mut options, mut chosen) = (Vec::new(), None);
-    let cells = if let Some(replies) = replies::find(&text) {
+    let log = fields::Log::find(&text);
+    let durations: Vec<_> = log.iter().flat_map(fields::Log::durations).collect();
+    // A field that names a duration outranks a column of numbers that names nothing.
+    let outranks_log =
+        |table: &columns::Columns<'_>| durations.is_empty() || table.declares_times();
+    let cells = if let Some(replies) = replies::find(&text, &durations) {
         replies
     } else if let Some(reason) = summaries::rejection_reason(&text) {
         Err(reason)
-    } else if let Some(table) = columns::Columns::find(&text) {
+    } else if let Some(table) = columns::Columns::find(&text).filter(outranks_log) {
         // If the rows mix several measurements, the user chooses among those, not among columns.
         let measurements = table.measurements();
         options = measurements
@@ -67,6 +75,11 @@ pub fn read(text: &str, choices: Choices) -> Reading {
             chosen = chosen.or_else(|| table.likely_option());
             table.cells(chosen, |_| true)
         }
+    } else if let Some(log) = &log {
+        options = log.options();
+        chosen =
+            choices.column.filter(|index| *index < options.len()).or_else(|| log.likely_option());
+        log.cells(chosen)
     } else {
         list::cells(&text)
     };

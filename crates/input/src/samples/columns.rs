@@ -10,11 +10,12 @@
 //! Commas need care throughout, because `12,4` is either two columns or one decimal number.
 
 use super::cells::{Cells, lines};
+use super::column::{Column, preferred};
 use super::list;
 use super::measurements::Measurements;
 use super::summaries::{ADVICE, is_statistic};
 use super::vocabulary::{DISTRIBUTION, OTHER_QUANTITIES, TIME, has_word, is_among, names_latency};
-use crate::number::{Decimal, Number, Unit, is_missing, is_number};
+use crate::number::{Unit, is_missing, is_number};
 use crate::table::{Row, Separator, Table, unquote};
 use crate::{quote, words};
 
@@ -24,89 +25,6 @@ const INSPECTED_LINES: usize = 60;
 const COLUMNS_MAX: usize = 60;
 /// The largest number of rows in a header, which may have names in one row and units in the next.
 const HEADER_ROWS_MAX: usize = 3;
-/// The smallest number of values that can show an order.
-const SEQUENCE_MIN: usize = 3;
-
-/// A column of numbers.
-struct Column {
-    /// The position among all columns of the table.
-    index: usize,
-    /// The header, which is empty if the table has none.
-    name: String,
-    /// The words of the header, in lower case.
-    words: Vec<String>,
-    /// The first numbers of the column.
-    numbers: Vec<String>,
-}
-
-impl Column {
-    fn has_word(&self, words: &str) -> bool {
-        has_word(&self.words, words)
-    }
-
-    /// Returns the numbers in thousandths, for the tests of their order. Returns `None` if there
-    /// are too few, or if one has a unit. A negative or huge number becomes `u64::MAX`.
-    fn thousandths(&self) -> Option<Vec<u64>> {
-        let parse = |cell: &String| {
-            let number =
-                Number::parse(cell, Decimal::Point).or(Number::parse(cell, Decimal::Comma))?;
-            // The conversion from seconds to milliseconds only serves to multiply by 1,000.
-            let scaled = number.duration(Unit::Second, Unit::Millisecond).unwrap_or(u64::MAX);
-            number.unit.is_none().then_some(scaled)
-        };
-        let values: Vec<u64> = self.numbers.iter().map(parse).collect::<Option<_>>()?;
-        (values.len() >= SEQUENCE_MIN).then_some(values)
-    }
-
-    /// Returns true if the column counts the rows with consecutive integers.
-    fn is_counter(&self) -> bool {
-        const ONE: u64 = 1_000;
-        let are_consecutive =
-            |pair: &[u64]| pair[0].is_multiple_of(ONE) && pair[1].checked_sub(pair[0]) == Some(ONE);
-        self.thousandths().is_some_and(|values| values.windows(2).all(are_consecutive))
-    }
-
-    fn is_sorted(&self) -> bool {
-        self.thousandths().is_some_and(|values| values.is_sorted())
-    }
-
-    /// Returns true if the column seems to identify the rows, and not to measure them.
-    fn is_index(&self) -> bool {
-        let rises_strictly =
-            |values: Vec<u64>| values.len() > SEQUENCE_MIN && values.is_sorted_by(|a, b| a < b);
-        self.is_counter() || self.is_timestamp() || self.thousandths().is_some_and(rises_strictly)
-    }
-
-    /// Returns true if the column holds Unix times, which have ten or more digits.
-    fn is_timestamp(&self) -> bool {
-        let digits = |cell: &str| cell.bytes().take_while(u8::is_ascii_digit).count();
-        self.numbers.iter().all(|cell| digits(cell) >= 10 && cell.starts_with(['1', '2']))
-    }
-
-    fn is_statistic(&self) -> bool {
-        // `total` also names the sum of a request's phases.
-        self.words.iter().any(|word| word != "total" && is_statistic(word))
-    }
-
-    fn is_latency(&self) -> bool {
-        names_latency(&self.words)
-    }
-
-    /// Returns true if the header names a time or a unit, or if every number has a unit.
-    fn is_time(&self) -> bool {
-        self.has_word(TIME)
-            || Unit::in_label(&self.name).is_some()
-            || self.numbers.iter().all(|cell| cell.ends_with(char::is_alphabetic))
-    }
-
-    fn label(&self) -> String {
-        if self.name.is_empty() {
-            format!("column {}", self.index + 1)
-        } else {
-            format!("column \"{}\"", quote(&self.name))
-        }
-    }
-}
 
 /// A table with at least two columns, of which at least one holds numbers.
 pub(super) struct Columns<'a> {
@@ -146,9 +64,8 @@ impl<'a> Columns<'a> {
     /// a list.
     pub fn options(&self) -> Vec<String> {
         let describe = |column: &Column| {
-            let first: Vec<_> = column.numbers.iter().take(2).map(|cell| quote(cell)).collect();
             let capitalized_label = column.label().replacen('c', "C", 1);
-            format!("{capitalized_label}: {} …", first.join("; "))
+            format!("{capitalized_label}: {} …", column.preview())
         };
         let mut options: Vec<_> = self.numeric.iter().map(describe).collect();
         if self.rows_may_be_numbers {
@@ -162,10 +79,14 @@ impl<'a> Columns<'a> {
     /// Returns the option that holds the latencies, unless several could.
     pub fn likely_option(&self) -> Option<usize> {
         let mut candidates: Vec<_> = self.numeric.iter().enumerate().collect();
-        candidates.retain(|(_, column)| {
-            !column.has_word(OTHER_QUANTITIES) && !column.is_statistic() && !column.is_timestamp()
-        });
-        // Each preference narrows the candidates, unless it would leave none.
+        candidates.retain(|(_, column)| column.may_be_latency());
+        // In an access log, a bare number beside the status is often the size of the response.
+        let has_text = self.numeric.len() < width(self.table.header());
+        if has_text && self.numeric.iter().any(Column::may_be_status) {
+            candidates.retain(|(_, column)| {
+                !column.may_be_status() && (self.has_header || column.is_time())
+            });
+        }
         let preferences: [fn(&Column) -> bool; 4] = [
             |column| !column.is_counter(),
             |column| column.is_latency(),
@@ -173,15 +94,13 @@ impl<'a> Columns<'a> {
             |column| !(column.has_word(TIME) && column.is_sorted()),
             |column| column.is_time(),
         ];
-        for is_preferred in preferences {
-            if candidates.iter().any(|(_, column)| is_preferred(column)) {
-                candidates.retain(|(_, column)| is_preferred(column));
-            }
-        }
-        match candidates[..] {
-            [(option, _)] if !self.comma_may_be_decimal() => Some(option),
-            _ => None,
-        }
+        preferred(candidates, &preferences).filter(|_| !self.comma_may_be_decimal())
+    }
+
+    /// Returns true if a name or a unit shows that the likely option holds times.
+    pub fn declares_times(&self) -> bool {
+        let column = self.likely_option().map(|option| &self.numeric[option]);
+        column.is_some_and(|column| column.is_latency() || column.is_time())
     }
 
     /// Returns true if the separator could be a decimal comma instead, as in `12,4` or `a 12,4`.
@@ -259,9 +178,7 @@ impl<'a> Columns<'a> {
         let tool_default = is_hey.then_some(Unit::Second);
         let in_title =
             || self.table.titles().iter().rev().find_map(|(_, title)| Unit::in_label(title));
-        let last_word = column.words.last().filter(|word| word.len() > 1 && column.words.len() > 1);
-        let in_name = Unit::in_label(&column.name).or_else(|| Unit::parse(last_word?));
-        in_name.or_else(in_title).or(tool_default)
+        column.unit().or_else(in_title).or(tool_default)
     }
 
     /// Fails if the table is a histogram or a list of percentiles.

@@ -34,7 +34,8 @@ struct Reply<'a> {
 }
 
 /// Returns the times of the replies, or `None` if the text is not a log of replies.
-pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
+/// `durations` are the names of all fields that could be the latency, with or without a unit.
+pub(super) fn find<'a>(text: &'a str, durations: &[&str]) -> Option<Result<Cells<'a>, String>> {
     let parsed_lines: Vec<_> =
         lines(text).map(|(line_number, line)| (line_number, line, reply(line))).collect();
     let replies =
@@ -45,6 +46,9 @@ pub(super) fn find(text: &str) -> Option<Result<Cells<'_>, String>> {
             return fping_lists(text).or_else(|| psql_timings(text)).map(Ok);
         }
         let (_, first) = replies().next()?;
+        if durations.iter().any(|name| !first.field.ends_with(name)) {
+            return None;
+        }
         if let Some((line, other)) = replies().find(|(_, reply)| reply.field != first.field) {
             let [first, other] = [first.field, other.field].map(quote);
             return Some(Err(format!(

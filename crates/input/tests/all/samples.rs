@@ -222,3 +222,60 @@ fn psql_keeps_its_slow_queries() {
         ],
     );
 }
+
+#[test]
+fn a_log_gives_the_field_that_names_the_latency() {
+    let nginx = "192.0.2.7 - - [10/Oct/2024:13:55:36 +0000] \"GET /a?delay=5 HTTP/1.1\" STATUS 612 \"-\" \"curl/8.5\"";
+    let lines = [
+        "GET /a STATUS request_time=SECONDS",
+        "GET /a STATUS latency_ms=MILLIS",
+        "GET /a STATUS took=MILLIS",
+        "GET /a STATUS took:MILLIS",
+        "GET /a STATUS took: MILLIS ms",
+        "GET /a 512 duration_s=SECONDS",
+        "GET /a STATUS request_time=SECONDS timeout=30s",
+        "GET /a status=STATUS request_time=SECONDS upstream_response_time=0.009",
+        "method=GET response=STATUS bytes=512 db=3ms elapsed=MILLIS",
+        "time=1700000000 status=STATUS latency=\"MILLISms\"",
+        "{\"time\": \"2024-10-10T13:55:36Z\", \"status\": STATUS, \"latency_ms\": MILLIS}",
+        "{\"status\":STATUS,\"size\":512,\"request_time\":\"SECONDS\"}",
+        "GET /a STATUS MILLISms",
+        &format!("{nginx} request_time=SECONDS"),
+        &format!("{nginx} rt=SECONDS uct=\"0.001\" urt=\"0.009\""),
+    ];
+    let texts = lines.map(access_log);
+    assert_all(&[12_000, 14_000, 250_000], &texts.each_ref().map(String::as_str));
+    assert_eq!(samples(&texts[0]).source, "the field \"request_time\"");
+    assert_eq!(samples(&format!("{}GET /d 499 request_time=-", texts[0])).skipped, 1);
+}
+
+/// Returns three lines of a log, with the placeholders of `line` filled in.
+fn access_log(line: &str) -> String {
+    let fill = |[status, millis, seconds]: [&str; 3]| {
+        line.replace("STATUS", status).replace("MILLIS", millis).replace("SECONDS", seconds) + "\n"
+    };
+    [["200", "12", "0.012"], ["304", "14", "0.014"], ["404", "250", "0.250"]].map(fill).concat()
+}
+
+#[test]
+fn an_unclear_log_is_refused_until_the_user_chooses() {
+    let unclear = [
+        access_log("GET /a STATUS"),
+        access_log("GET /a STATUS 612"),
+        access_log("GET /a STATUS (MILLISms)"),
+        access_log("GET /a STATUS t=MILLIS"),
+        access_log("GET /a STATUS avg_latency=MILLIS"),
+        access_log("time=SECONDS value=7"),
+        "path,response\n".to_owned() + &access_log("/a,STATUS"),
+    ];
+    for text in unclear {
+        assert!(read(&text, Choices::default()).samples.is_err(), "{text}");
+    }
+    let text = access_log("status=STATUS db_latency=3 latency=MILLIS");
+    let reading = read(&text, Choices::default());
+    assert!(reading.samples.is_err());
+    assert_eq!(reading.options[2], "Field \"latency\": 12; 14 …");
+    let chosen = read(&text, Choices { column: Some(2), unit: None });
+    assert_eq!(chosen.samples.unwrap().micros(), [12_000, 14_000, 250_000]);
+    assert_all(&[200_000, 204_000], &["200\n204", "host,rtt\na,200\nb,204", "a 200ms\nb 204ms"]);
+}
