@@ -6,6 +6,8 @@ pub mod checker;
 pub mod linearization;
 pub mod model;
 #[cfg(feature = "import")]
+pub(crate) mod queues;
+#[cfg(feature = "import")]
 pub(crate) mod recent;
 pub mod session;
 pub mod staleness;

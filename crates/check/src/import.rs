@@ -32,8 +32,8 @@
 //! - list-append: `txn`, with a value such as `[["r", "x", [1, 2]], ["append", "y", 3]]`.
 //! - kv: `get`, `put` and `append`, on strings.
 //! - mutex: `acquire` and `release`.
-//! - fifo-queue: `enqueue` and `dequeue`.
-//! - set, g-set, g-counter and pn-counter: `add` and `read`.
+//! - fifo-queue and unordered-queue: `enqueue`, `dequeue` and `drain`.
+//! - set, g-set, counter, g-counter and pn-counter: `add` and `read`.
 //! - broadcast: `broadcast` and `read`.
 //! - unique-ids: `generate`.
 //! - bank and bank-overdraft: `transfer` and `read`.
@@ -71,9 +71,11 @@ mod log;
 mod maps;
 mod model_name;
 mod ops;
+mod outcome;
 mod packed;
 mod pairing;
 mod progress;
+mod queue;
 mod reader;
 mod result;
 mod state;

@@ -74,26 +74,28 @@ pub struct Args {
 
 const NOTES: &str = "\
 Models:
-  register        read, write
-  cas-register    read, write, cas
-  multi-register  transactions of reads and writes, checked for strict serializability
-  kv              get, put, append
-  mutex           acquire, release
-  fifo-queue      enqueue, dequeue
-  set             add, read; a linearizable set
-  g-set           add, read; an eventually consistent set, whose final read must have every element
-  g-counter       add, read; an eventually consistent counter, whose final reads must show the sum
-  pn-counter      like g-counter, but an add may be negative
-  broadcast       broadcast, read; like g-set, for Maelstrom's broadcast workload
-  unique-ids      generate; no two requests may return the same ID
-  bank            transfer, read; every read must show the same total, and no negative balance
-  bank-overdraft  like bank, but a balance may be negative
-  list-append     transactions that append to lists and read them
-  rw-register     transactions that write unique values and read them
+  register         read, write
+  cas-register     read, write, cas
+  multi-register   transactions of reads and writes, checked for strict serializability
+  kv               get, put, append
+  mutex            acquire, release
+  fifo-queue       enqueue, dequeue, drain
+  unordered-queue  like fifo-queue, but elements may leave in any order
+  set              add, read; a linearizable set
+  g-set            add, read; an eventually consistent set, whose final read has every element
+  counter          add, read; every read must include the adds that succeeded before it
+  g-counter        add, read; an eventually consistent counter, whose final reads show the sum
+  pn-counter       like g-counter, but an add may be negative
+  broadcast        broadcast, read; like g-set, for Maelstrom's broadcast workload
+  unique-ids       generate; no two requests may return the same ID
+  bank             transfer, read; every read must show the same total, and no negative balance
+  bank-overdraft   like bank, but a balance may be negative
+  list-append      transactions that append to lists and read them
+  rw-register      transactions that write unique values and read them
 
-A final read has :final? true, as in Maelstrom. For adds and reads, auto chooses a counter if the
-reads return numbers. Otherwise it chooses g-set, unless the history plainly passes the model set.
-Use --model set to require linearizability.
+A final read has :final? true, as in Maelstrom. For adds and reads, auto chooses g-counter or
+pn-counter if the reads return numbers. Otherwise it chooses g-set, unless the history plainly passes
+the model set. Use --model counter or --model set to forbid stale reads.
 
 A transaction is an operation named txn. The models list-append and rw-register are checked against
 these isolation levels, roughly from weak to strong: read-uncommitted, read-committed, read-atomic,

@@ -163,6 +163,10 @@ fn timeline(checked: &CheckedHistory<'_>) -> Timeline {
             end: operation.end().unwrap_or(events),
             outcome: match completion.map(|event| event.kind) {
                 None => Outcome::Pending,
+                // A refused `cas` has failed, although its event is `ok`.
+                Some(EventType::Ok) if operation.status() == check::OpStatus::Failed => {
+                    Outcome::Failed
+                }
                 Some(EventType::Ok) => Outcome::Succeeded,
                 Some(EventType::Fail) => Outcome::Failed,
                 Some(EventType::Info | EventType::Invoke) => Outcome::Unknown,

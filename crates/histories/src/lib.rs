@@ -144,6 +144,7 @@ impl ImportedHistory {
         let events = self.operations().events();
         result.notes.extend(hint::initial_value(self, &result));
         result.notes.extend(hint::nil_read(self, &result));
+        result.notes.extend(self.loaded.notes.iter().cloned());
         result.notes.extend(events.notes.iter().cloned());
         result.notes.extend(self.coverage.notes());
         if !events.has_invocations {
@@ -226,7 +227,13 @@ impl CheckedHistory<'_> {
             [placed @ .., _unplaced] if self.report.status == Status::Violated => placed,
             order => order,
         };
-        import::describe_states(self.history.operations(), self.history.init.as_deref(), placed)
+        let history = self.history;
+        import::describe_states(
+            history.operations(),
+            history.model(),
+            history.init.as_deref(),
+            placed,
+        )
     }
 }
 

@@ -1,6 +1,15 @@
 //! Sequential specifications of objects: their states, and the effect of each operation.
 
+#[cfg(feature = "import")]
+mod queue;
+#[cfg(feature = "import")]
+mod set;
+
 pub use crate::history::fingerprint::{PrefixSet, TextFingerprint};
+#[cfg(feature = "import")]
+pub use queue::{Queue, QueueOp, UnorderedQueue};
+#[cfg(feature = "import")]
+pub use set::{Set, SetOp, SetState};
 use std::hash::Hash;
 use std::rc::Rc;
 
@@ -292,85 +301,5 @@ impl Model for KeyValue {
             ops.filter_map(|op| if let KeyValueOp::Get(text) = op { Some(text) } else { None });
         let answers = self.answers.as_ref().map(|answers| Rc::new(answers.restricted_to(results)));
         Self { answers, ..*self }
-    }
-}
-
-/// A first-in, first-out queue.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Queue;
-
-/// An operation on a [`Queue`].
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum QueueOp {
-    /// An enqueue of this value at the back.
-    Enqueue(u32),
-    /// A dequeue of this value from the front. The value is 0 if the queue was empty.
-    Dequeue(u32),
-}
-
-impl Model for Queue {
-    type State = Vec<u32>;
-    type Op = QueueOp;
-
-    fn init(&self) -> Vec<u32> {
-        Vec::new()
-    }
-
-    fn step(&self, queue: &Vec<u32>, op: &QueueOp) -> Option<Vec<u32>> {
-        match *op {
-            QueueOp::Enqueue(value) => Some([queue, &[value][..]].concat()),
-            QueueOp::Dequeue(NIL) => queue.is_empty().then(Vec::new),
-            QueueOp::Dequeue(value) => queue.strip_prefix(&[value]).map(<[u32]>::to_vec),
-        }
-    }
-
-    fn is_read(&self, op: &QueueOp) -> bool {
-        matches!(op, QueueOp::Dequeue(NIL))
-    }
-
-    /// Returns the value, because a queue's history stays valid when one value is removed from it.
-    fn element(&self, op: &QueueOp) -> Option<u32> {
-        match *op {
-            QueueOp::Enqueue(value) | QueueOp::Dequeue(value) => (value != NIL).then_some(value),
-        }
-    }
-}
-
-/// A grow-only set.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Set;
-
-/// An operation on a [`Set`].
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum SetOp {
-    /// An insertion of this element.
-    Add(u32),
-    /// A read that returned these elements, in ascending order.
-    Read(Vec<u32>),
-}
-
-impl Model for Set {
-    type State = Vec<u32>;
-    type Op = SetOp;
-
-    fn init(&self) -> Vec<u32> {
-        Vec::new()
-    }
-
-    fn step(&self, set: &Vec<u32>, op: &SetOp) -> Option<Vec<u32>> {
-        match op {
-            SetOp::Add(element) => {
-                let mut next = set.clone();
-                if let Err(index) = next.binary_search(element) {
-                    next.insert(index, *element);
-                }
-                Some(next)
-            }
-            SetOp::Read(elements) => (elements == set).then(|| set.clone()),
-        }
-    }
-
-    fn is_read(&self, op: &SetOp) -> bool {
-        matches!(op, SetOp::Read(_))
     }
 }

@@ -10,6 +10,7 @@
 use super::interner::NameTable;
 use super::loader::Loader;
 use super::ops::{is_query, mutex_key};
+use super::outcome::{self, Assumptions, is_acknowledgement};
 use super::pairing::error_at;
 use super::workload::{abbreviated, key_and_value};
 use super::{EventType, Items, LoadError, ModelName, Operation, RawOp, Value};
@@ -18,11 +19,15 @@ use super::{EventType, Items, LoadError, ModelName, Operation, RawOp, Value};
 const WORK_PER_OP: usize = 2;
 const BYTES_PER_WORK_UNIT: usize = 16;
 
-/// Compares each completion with its invocation.
-pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(), LoadError> {
+/// Compares each completion with its invocation, and returns notes on the assumptions made.
+pub(super) fn check(
+    loader: &mut Loader<'_, '_>,
+    model: ModelName,
+) -> Result<Vec<String>, LoadError> {
     let events = loader.operations.events();
     let is_transactional = model.has_levels() || model == ModelName::MultiRegister;
     let mut transaction_keys = TransactionKeys::default();
+    let mut assumptions = Assumptions::default();
     for op in loader.operations.iter() {
         loader.progress.tick(WORK_PER_OP + op.result_size() / BYTES_PER_WORK_UNIT)?;
         if is_transactional {
@@ -33,6 +38,12 @@ pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(),
         if end.kind != EventType::Ok {
             // The value of such an event often describes an error.
             completion.value = Value::Nil;
+        } else if outcome::is_conditional(invoke.f) {
+            assumptions.add(op, completion, end.line);
+            outcome::require_success(op).map_err(|message| error_at(end, message))?;
+            if op.ok().is_none() || is_acknowledgement(outcome::result(invoke, completion)) {
+                completion.value = Value::Nil;
+            }
         }
         // A shortcut for identical events. Values that are only written differently fail this test,
         // and are compared by meaning below.
@@ -53,8 +64,11 @@ pub(super) fn check(loader: &mut Loader<'_, '_>, model: ModelName) -> Result<(),
                 format!("this completion {found}, but its invocation on line {line} has {invoked}");
             return Err(error_at(end, message).into());
         }
+        if !is_query(invoke.f) {
+            outcome::require_success(op).map_err(|message| error_at(end, message))?;
+        }
     }
-    Ok(())
+    Ok(assumptions.notes())
 }
 
 /// Returns descriptions of the completion and of the invocation, if their keys or values differ.
@@ -72,7 +86,7 @@ fn difference(
 ) -> Option<(String, String)> {
     use ModelName::{Broadcast, GSet, Set};
     let invoke = op.invoke();
-    let has_scalars = has_scalar_values(model);
+    let has_scalars = has_scalar_values(model) && invoke.f != "drain";
     let (_, argument) = invoke.keyed();
     let invoked_key = invocation_key(op, model);
     // Two items are `[key value]` only if the invocation had that form, or if the result must be a
@@ -104,8 +118,8 @@ fn difference(
 }
 
 fn has_scalar_values(model: ModelName) -> bool {
-    use ModelName::{CasRegister, FifoQueue, Kv, Register};
-    matches!(model, Register | CasRegister | Kv | FifoQueue)
+    use ModelName::{CasRegister, FifoQueue, Kv, Register, UnorderedQueue};
+    matches!(model, Register | CasRegister | Kv | FifoQueue | UnorderedQueue)
 }
 
 /// Returns the key of the invocation. Models differ in which values they read as `[key value]`.
@@ -123,11 +137,8 @@ fn is_same_key(key: Value<'_>, other: Value<'_>) -> bool {
 /// Returns true if `result` is another value of the same kind as `argument`. Anything else only
 /// acknowledges the write.
 fn contradicts(argument: Value<'_>, result: Value<'_>) -> bool {
-    const ACKNOWLEDGEMENTS: [&str; 6] = ["", "ok", "true", "done", "success", "written"];
-    let is_acknowledgement =
-        |word: &str| ACKNOWLEDGEMENTS.iter().any(|known| known.eq_ignore_ascii_case(word));
     match (argument, result) {
-        _ if argument == result || result.as_str().is_some_and(is_acknowledgement) => false,
+        _ if argument == result || is_acknowledgement(result) => false,
         (Value::Seq(old), Value::Seq(new)) => old.zip(new).any(|(old, new)| contradicts(old, new)),
         (Value::Integer(_) | Value::Symbol(_), Value::Integer(_) | Value::Symbol(_))
         | (Value::Text(_), Value::Text(_))

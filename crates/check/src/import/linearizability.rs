@@ -7,7 +7,7 @@ use super::interner::{Interner, NameTable};
 use super::linearizer::{Linearizer, Registers};
 use super::loader::{ConvertedOp, Loader, invalid_init};
 use super::{CheckResult, HistoryChecker, LoadError, OpDescription, Operation, Operations, ops};
-use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, PrefixSet, Queue, Set};
+use crate::history::model::{KeyValue, Model, MultiRegister, Mutex, PrefixSet, Set};
 use crate::history::witness::{EXPLAINED_MAX, explain};
 use crate::history::{NEVER, OpStatus};
 use crate::{LinearizabilityChecker, Op, Register, Status};
@@ -36,18 +36,19 @@ pub(super) fn register(loader: &mut Loader<'_, '_>, allows_cas: bool) -> Started
         return Ok(Box::new(start(loader, model, names, convert, text)?));
     }
     let history = loader.history(|op| convert(op, &mut names))?;
-    let slice_max = slice_max(loader.operations, |id| history.op(id).key);
     let checker = Box::new(Registers::new(model, history, loader.options.budget));
-    Ok(Box::new(LinearizabilityCheck {
-        model,
-        checker,
-        operations: Rc::clone(loader.operations),
-        keys: names.keys,
-        text,
-        criterion: "linearizable",
-        slice_max,
-        nil_reads: 0,
-    }))
+    Ok(complete(loader, model, checker, names.keys, text))
+}
+
+/// Completes a checker that already has its history. `text` describes an operation.
+pub(super) fn complete<M: Model + 'static>(
+    loader: &Loader<'_, '_>,
+    model: M,
+    checker: Box<dyn Linearizer<M::Op>>,
+    keys: NameTable,
+    text: fn(Operation<'_>) -> String,
+) -> Box<dyn HistoryChecker> {
+    Box::new(LinearizabilityCheck::new(loader, model, checker, keys, text))
 }
 
 pub(super) fn multi_register(loader: &mut Loader<'_, '_>) -> Started {
@@ -89,11 +90,6 @@ pub(super) fn mutex(loader: &mut Loader<'_, '_>) -> Started {
     Ok(Box::new(start(loader, model, Interner::default(), ops::mutex_op, ops::mutex_text)?))
 }
 
-pub(super) fn queue(loader: &mut Loader<'_, '_>) -> Started {
-    loader.refuse_init()?;
-    Ok(Box::new(start(loader, Queue, Interner::default(), ops::queue_op, ops::keyed_text)?))
-}
-
 pub(super) fn set(loader: &mut Loader<'_, '_>) -> Started {
     loader.refuse_init()?;
     Ok(Box::new(start(loader, Set, Interner::default(), ops::set_op, ops::set_text)?))
@@ -126,17 +122,7 @@ fn start<M: Model + 'static>(
     for op in loader.operations.iter().filter(|op| op.status() == OpStatus::Pending) {
         checker.info(op.index as u32, last);
     }
-    let slice_max = slice_max(loader.operations, |id| checker.op(id).key);
-    Ok(LinearizabilityCheck {
-        model,
-        checker: Box::new(checker),
-        operations: Rc::clone(loader.operations),
-        keys: names.keys,
-        text,
-        criterion: "linearizable",
-        slice_max,
-        nil_reads: 0,
-    })
+    Ok(LinearizabilityCheck::new(loader, model, Box::new(checker), names.keys, text))
 }
 
 /// Returns the number of steps that take a fraction of a second even at their most expensive. A
@@ -151,7 +137,7 @@ fn slice_max(operations: &Operations, key: impl Fn(u32) -> u32) -> u64 {
         if event == op.start() {
             open[key] += 1;
             peak_open = peak_open.max(open[key]);
-        } else if op.status() != OpStatus::Unknown || ops::is_query(op.f()) {
+        } else if op.status() != OpStatus::Unknown || matches!(op.f(), "read" | "get") {
             open[key] -= 1;
         }
     }
@@ -173,6 +159,19 @@ struct LinearizabilityCheck<M: Model> {
 }
 
 impl<M: Model> LinearizabilityCheck<M> {
+    fn new(
+        loader: &Loader<'_, '_>,
+        model: M,
+        checker: Box<dyn Linearizer<M::Op>>,
+        keys: NameTable,
+        text: fn(Operation<'_>) -> String,
+    ) -> Self {
+        let slice_max = slice_max(loader.operations, |id| checker.op(id).key);
+        let operations = Rc::clone(loader.operations);
+        let criterion = "linearizable";
+        Self { model, checker, operations, keys, text, criterion, slice_max, nil_reads: 0 }
+    }
+
     /// Returns a note if a read of the witness returned the value of a write that ended in `:fail`.
     fn failed_write_note(&self, witness: &[u32]) -> Option<String> {
         let initial_state = self.model.init();

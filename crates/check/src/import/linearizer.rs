@@ -1,6 +1,8 @@
-//! A common interface to the two linearizability checkers: the general search, and the faster check
-//! of registers. A *witness* is a set of operations that proves a violation.
+//! A common interface to the linearizability checkers: the general search, and the faster checks
+//! of registers and queues. A *witness* is a set of operations that proves a violation.
 
+use crate::history::model::QueueOp;
+use crate::history::queues::QueueChecker;
 use crate::history::recent::RecentWitness;
 use crate::history::zones::ZoneChecker;
 use crate::{Budget, History, LinearizabilityChecker, Model, Op, Register, RegisterOp};
@@ -53,6 +55,36 @@ impl<M: Model> Linearizer<M::Op> for LinearizabilityChecker<M> {
 
     fn op(&self, id: u32) -> &Op<M::Op> {
         self.op(id)
+    }
+}
+
+impl Linearizer<QueueOp> for QueueChecker {
+    fn advance(&mut self, steps: u64) -> Progress {
+        self.advance(steps)
+    }
+
+    fn steps(&self) -> u64 {
+        self.steps()
+    }
+
+    fn status(&self) -> Status {
+        self.status()
+    }
+
+    fn key_statuses(&self) -> Vec<(u32, Status)> {
+        self.key_statuses().collect()
+    }
+
+    fn witness(&self) -> Option<Witness> {
+        self.witness()
+    }
+
+    fn linearization(&self) -> Vec<u32> {
+        self.linearization()
+    }
+
+    fn op(&self, id: u32) -> &Op<QueueOp> {
+        self.history().op(id)
     }
 }
 

@@ -5,8 +5,9 @@ use super::progress::ProgressReporter;
 use super::reader::Reader;
 use super::{
     EventLog, Format, HistoryChecker, LoadError, ModelName, Operations, Value, completion, event,
-    isolation, linearizability, model_name, ops, workload,
+    isolation, linearizability, model_name, ops, queue, workload,
 };
+use crate::history::queues::Discipline;
 use crate::history::transactions::IsolationLevel;
 use crate::history::verdict::Budget;
 use std::ops::ControlFlow;
@@ -60,6 +61,8 @@ pub struct LoadedHistory {
     pub model: ModelName,
     /// The reason for the model if it was inferred, as a clause that follows "because".
     pub reason: Option<String>,
+    /// The assumptions about the results of operations, as clauses for the user.
+    pub notes: Vec<String>,
     /// The check.
     pub checker: Box<dyn HistoryChecker>,
 }
@@ -155,10 +158,9 @@ fn load_events(
         operations = Rc::new(Operations::pair(events, nil_is_unknown(model), progress)?);
     }
     let mut loader = Loader { operations: &operations, options, init, progress };
-    let started =
-        completion::check(&mut loader, model).and_then(|()| start_model(model, &mut loader));
+    let notes = completion::check(&mut loader, model)?;
     // If the detected model lacks an operation, tell the user why that model was chosen.
-    let checker = started.map_err(|mut error| {
+    let checker = start_model(model, &mut loader).map_err(|mut error| {
         if let (LoadError::At(parse_error), Some(reason)) = (&mut error, &reason)
             && parse_error.message.starts_with(ops::UNKNOWN)
         {
@@ -168,7 +170,7 @@ fn load_events(
         }
         error
     })?;
-    Ok(LoadedHistory { operations, model, reason, checker })
+    Ok(LoadedHistory { operations, model, reason, notes, checker })
 }
 
 /// Calls the loader of a model.
@@ -184,14 +186,15 @@ fn start_model(
         ModelName::MultiRegister => linearizability::multi_register(loader),
         ModelName::Kv => linearizability::key_value(loader),
         ModelName::Mutex => linearizability::mutex(loader),
-        ModelName::FifoQueue => linearizability::queue(loader),
+        ModelName::FifoQueue => queue::load(loader, Discipline::Fifo),
+        ModelName::UnorderedQueue => queue::load(loader, Discipline::Unordered),
         ModelName::Set => linearizability::set(loader),
         ModelName::GSet | ModelName::Broadcast => {
             workload::set(loader, model == ModelName::Broadcast)
         }
         ModelName::UniqueIds => workload::unique_ids(loader),
-        ModelName::GCounter | ModelName::PnCounter => {
-            workload::counter(loader, model == ModelName::GCounter)
+        ModelName::Counter | ModelName::GCounter | ModelName::PnCounter => {
+            workload::counter(loader, model)
         }
         ModelName::Bank | ModelName::BankOverdraft => {
             workload::bank(loader, model == ModelName::BankOverdraft)

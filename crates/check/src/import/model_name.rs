@@ -20,8 +20,10 @@ pub enum ModelName {
     Kv,
     /// Locks with `acquire` and `release`.
     Mutex,
-    /// First-in-first-out queues with `enqueue` and `dequeue`.
+    /// First-in-first-out queues with `enqueue`, `dequeue` and `drain`.
     FifoQueue,
+    /// Queues whose elements may leave in any order.
+    UnorderedQueue,
     /// Linearizable sets with `add` and `read`.
     Set,
     /// Eventually consistent grow-only sets with `add` and `read`.
@@ -30,6 +32,8 @@ pub enum ModelName {
     Broadcast,
     /// ID generators with `generate`. No ID may be returned twice.
     UniqueIds,
+    /// Counters with `add` and `read`. A read must include every add that succeeded before it.
+    Counter,
     /// Eventually consistent counters with `add` and `read`. No add is negative.
     GCounter,
     /// Eventually consistent counters with `add` and `read`. An add may be negative.
@@ -47,7 +51,7 @@ pub enum ModelName {
 
 impl ModelName {
     /// All models, with their names on the command line.
-    pub const ALL: [(&str, Self); 17] = [
+    pub const ALL: [(&str, Self); 19] = [
         ("auto", Self::Auto),
         ("register", Self::Register),
         ("cas-register", Self::CasRegister),
@@ -55,8 +59,10 @@ impl ModelName {
         ("kv", Self::Kv),
         ("mutex", Self::Mutex),
         ("fifo-queue", Self::FifoQueue),
+        ("unordered-queue", Self::UnorderedQueue),
         ("set", Self::Set),
         ("g-set", Self::GSet),
+        ("counter", Self::Counter),
         ("g-counter", Self::GCounter),
         ("pn-counter", Self::PnCounter),
         ("broadcast", Self::Broadcast),
@@ -87,6 +93,7 @@ impl ModelName {
             Self::GSet
                 | Self::Broadcast
                 | Self::UniqueIds
+                | Self::Counter
                 | Self::GCounter
                 | Self::PnCounter
                 | Self::Bank
@@ -105,6 +112,7 @@ impl ModelName {
                 | Self::Kv
                 | Self::Mutex
                 | Self::FifoQueue
+                | Self::UnorderedQueue
                 | Self::Set
         )
     }
@@ -112,7 +120,7 @@ impl ModelName {
 
 /// The operations of all models.
 const OPERATIONS: &str = "read, write, cas, txn, get, put, append, acquire, release, enqueue, \
-                          dequeue, add, broadcast, generate, transfer";
+                          dequeue, drain, add, broadcast, generate, transfer";
 
 /// Fails at the first operation that belongs to no model.
 fn require_known(operations: &Operations) -> Result<(), LoadError> {
@@ -140,7 +148,7 @@ pub(super) fn detect(loader: &mut Loader<'_, '_>) -> Result<(ModelName, String),
             "cas" => ModelName::CasRegister,
             "get" | "put" | "append" => ModelName::Kv,
             "acquire" | "release" => ModelName::Mutex,
-            "enqueue" | "dequeue" => ModelName::FifoQueue,
+            "enqueue" | "dequeue" | "drain" => ModelName::FifoQueue,
             "transfer" => ModelName::Bank,
             "broadcast" => ModelName::Broadcast,
             "generate" => ModelName::UniqueIds,

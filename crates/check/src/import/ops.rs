@@ -8,7 +8,7 @@ use super::interner::Interner;
 use super::loader::ConvertedOp;
 use super::{Operation, RawOp, Value, workload};
 use crate::RegisterOp;
-use crate::history::model::{KeyValueOp, MicroOp, MutexOp, QueueOp, SetOp, TextFingerprint};
+use crate::history::model::{KeyValueOp, MicroOp, MutexOp, SetOp, TextFingerprint};
 use std::cell::Cell;
 
 /// The start of the message for an operation that the model lacks.
@@ -27,7 +27,7 @@ pub(super) fn describe_parts(f: &str, key: Option<Value<'_>>, value: &str) -> St
 
 /// Returns true for the name of an operation whose value is its result.
 pub(super) fn is_query(f: &str) -> bool {
-    matches!(f, "read" | "get" | "dequeue")
+    matches!(f, "read" | "get" | "dequeue" | "drain")
 }
 
 /// Returns true for the name of an operation that adds to a set or a counter. Maelstrom checks a
@@ -160,17 +160,6 @@ pub(super) fn held(init: Value<'_>) -> Result<bool, String> {
         Some("held" | "locked" | "true") => Ok(true),
         _ => Err(format!("expected free or held, found {init}")),
     }
-}
-
-pub(super) fn queue_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<QueueOp> {
-    let (key, value) = key_and_value(op);
-    let data = match (op.f(), value) {
-        ("enqueue", Value::Nil) => return Err("an enqueue needs a value".into()),
-        ("enqueue", value) => QueueOp::Enqueue(names.intern_value(value)?),
-        ("dequeue", value) => QueueOp::Dequeue(names.intern_value(value)?),
-        _ => return Err(unknown(op, "enqueue, dequeue")),
-    };
-    Ok((names.intern_key(key), data))
 }
 
 pub(super) fn set_op(op: Operation<'_>, names: &mut Interner) -> ConvertedOp<SetOp> {

@@ -1,5 +1,6 @@
 //! Pairs each invocation with its completion.
 
+use super::outcome::{is_conditional, is_refused};
 use super::progress::ProgressReporter;
 use super::result::displayed;
 use super::{EventLog, EventType, LoadError, OpDescription, ParseError, RawEvent, RawOp, Value};
@@ -59,7 +60,8 @@ impl<'a> Operation<'a> {
     }
 
     /// Returns the outcome. A read of nil from a register with an initial value carries no result,
-    /// so its outcome is unknown. Knossos treats every read of nil this way.
+    /// so its outcome is unknown. Knossos treats every read of nil this way. A `cas`, an `acquire`
+    /// or a `release` that returned a refusal has failed.
     #[must_use]
     pub fn status(self) -> OpStatus {
         self.pair.status
@@ -168,7 +170,12 @@ impl Operations {
                 || events.f(event) == "read" && events.op(event).keyed().1 == Value::Nil;
             let pair = &mut pairs[op as usize];
             pair.end = index as u32;
+            let was_refused = || {
+                is_conditional(events.f(event))
+                    && is_refused(events.op(&events[pair.invoke as usize]), events.op(event))
+            };
             pair.status = match event.kind {
+                EventType::Ok if was_refused() => OpStatus::Failed,
                 EventType::Ok if !(nil_is_unknown && is_nil_read()) => OpStatus::Ok,
                 EventType::Fail => OpStatus::Failed,
                 EventType::Ok | EventType::Info | EventType::Invoke => OpStatus::Unknown,

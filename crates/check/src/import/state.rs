@@ -4,8 +4,8 @@ use super::interner::NameTable;
 use super::load::initial;
 use super::ops::is_add;
 use super::workload::key_and_value;
-use super::{Operation, Operations, Value};
-use std::collections::{BTreeMap, VecDeque};
+use super::{ModelName, Operation, Operations, Value};
+use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
 /// The maximum number of elements printed for a list or a set.
@@ -20,11 +20,12 @@ const TEXT_MAX: usize = 24;
 /// `init` is the initial state, as in [`super::CheckOptions::init`].
 pub fn describe_states<'a>(
     operations: &'a Operations,
+    model: ModelName,
     init: Option<&str>,
     order: &'a [u32],
 ) -> impl Iterator<Item = String> + use<'a> {
     let init = init.and_then(|init| initial(init).ok()).unwrap_or_default();
-    let mut objects = Objects { init, keys: NameTable::default(), states: Vec::new() };
+    let mut objects = Objects { model, init, keys: NameTable::default(), states: Vec::new() };
     // A map gives the initial state of each key that it names, and all other keys start as nil.
     if let Value::Map(items) = Value::at(&objects.init) {
         for (key, value) in items.pairs() {
@@ -39,6 +40,7 @@ pub fn describe_states<'a>(
 
 /// The states of all objects that have been accessed.
 struct Objects {
+    model: ModelName,
     /// The packed initial state of any other object.
     init: Vec<u8>,
     keys: NameTable,
@@ -59,6 +61,10 @@ impl Objects {
             return touched.into_values().collect::<Vec<_>>().join(", ");
         }
         let (key, value) = invoke.keyed();
+        if matches!(invoke.f, "enqueue" | "dequeue" | "drain") {
+            let is_fifo = self.model == ModelName::FifoQueue;
+            return self.update(key, |state| state.apply_to_queue(op, is_fifo));
+        }
         // The order of a counterexample may start in the middle of a history, where only a read
         // reveals the value. A first read of a scalar therefore sets the state.
         let is_first_access =
@@ -75,12 +81,16 @@ impl Objects {
 
     /// Applies the operation named `f` to one key, and describes that key's new state.
     fn step(&mut self, key: Option<Value<'_>>, f: &str, value: Value<'_>) -> String {
+        self.update(key, |state| state.apply(f, value))
+    }
+
+    fn update(&mut self, key: Option<Value<'_>>, change: impl FnOnce(&mut State)) -> String {
         let id = self.keys.intern_key(key.unwrap_or(Value::Text("")));
         if id as usize == self.states.len() {
             self.states.push(State::of(Value::at(&self.init)));
         }
         let state = &mut self.states[id as usize];
-        state.apply(f, value);
+        change(state);
         let mut text = self.keys.name(id).to_owned();
         _ = write!(text, "{}{state}", if text.is_empty() { "" } else { " = " });
         text
@@ -107,8 +117,47 @@ enum State {
         end: String,
         is_truncated: bool,
     },
-    Queue(VecDeque<String>),
+    Queue(QueueState),
     Set(NameTable),
+}
+
+/// The elements of a queue. Positions increase from the front to the back.
+#[derive(Default)]
+struct QueueState {
+    /// The canonical and the printed form of the element at each position.
+    elements: BTreeMap<usize, (String, String)>,
+    /// The canonical form of each element, with its position.
+    positions: BTreeSet<(String, usize)>,
+}
+
+impl QueueState {
+    fn push(&mut self, value: Value<'_>) {
+        let position = self.elements.last_key_value().map_or(0, |(last, _)| last + 1);
+        self.elements.insert(position, (value.canonical().into_owned(), value.to_string()));
+        self.positions.insert((value.canonical().into_owned(), position));
+    }
+
+    fn front(&self) -> Option<usize> {
+        self.elements.first_key_value().map(|(position, _)| *position)
+    }
+
+    fn remove(&mut self, position: usize) {
+        if let Some((canonical, _)) = self.elements.remove(&position) {
+            self.positions.remove(&(canonical, position));
+        }
+    }
+
+    /// Removes the first element that equals `value`. In a FIFO queue, the elements before it go
+    /// too: a drain has taken them, and the order lists that drain only at its last step.
+    fn take(&mut self, value: Value<'_>, is_fifo: bool) {
+        let canonical = value.canonical().into_owned();
+        let mut equal = self.positions.range((canonical.clone(), 0)..=(canonical, usize::MAX));
+        let Some(&(_, position)) = equal.next() else { return };
+        self.remove(position);
+        while let Some(front) = self.front().filter(|&front| is_fifo && front < position) {
+            self.remove(front);
+        }
+    }
 }
 
 impl State {
@@ -122,6 +171,19 @@ impl State {
     fn text(text: &str, is_truncated: bool) -> Self {
         let start = text.char_indices().nth_back(TEXT_MAX - 1).map_or(0, |(offset, _)| offset);
         Self::Text { end: text[start..].to_owned(), is_truncated: is_truncated || start > 0 }
+    }
+
+    fn apply_to_queue(&mut self, op: Operation<'_>, is_fifo: bool) {
+        let Self::Queue(queue) = self else {
+            *self = Self::Queue(QueueState::default());
+            return self.apply_to_queue(op, is_fifo);
+        };
+        match (op.f(), op.ok().map(|ok| ok.keyed().1)) {
+            ("enqueue", _) => queue.push(op.invoke().keyed().1),
+            (_, None) => queue.front().into_iter().for_each(|front| queue.remove(front)),
+            ("drain", _) | (_, Some(Value::Nil)) => *queue = QueueState::default(),
+            (_, Some(value)) => queue.take(value, is_fifo),
+        }
     }
 
     fn apply(&mut self, f: &str, value: Value<'_>) {
@@ -142,15 +204,10 @@ impl State {
             }
             ("acquire", ..) => *self = Self::of(Value::Symbol("held")),
             ("release", ..) => *self = Self::of(Value::Symbol("free")),
-            ("enqueue", Self::Queue(items), _) => items.push_back(value.to_string()),
-            ("dequeue", Self::Queue(items), _) => _ = items.pop_front(),
             ("add", Self::Set(items), _) => _ = items.id(&value.to_string()),
-            // The first use creates the collection. The call then matches one of the arms above.
-            ("enqueue" | "dequeue" | "add", ..) => {
-                *self = match f {
-                    "add" => Self::Set(NameTable::default()),
-                    _ => Self::Queue(VecDeque::new()),
-                };
+            // The first use creates the set. The call then matches the arm above.
+            ("add", ..) => {
+                *self = Self::Set(NameTable::default());
                 self.apply(f, value);
             }
             // Reads change nothing.
@@ -166,8 +223,9 @@ impl std::fmt::Display for State {
             Self::Text { end, is_truncated } => {
                 return write!(f, "{}{end:?}", if *is_truncated { "\u{2026}" } else { "" });
             }
-            Self::Queue(items) => {
-                (items.iter().take(ELEMENTS_MAX).map(String::as_str).collect(), items.len())
+            Self::Queue(QueueState { elements, .. }) => {
+                let printed = elements.values().map(|(_, printed)| printed.as_str());
+                (printed.take(ELEMENTS_MAX).collect(), elements.len())
             }
             Self::Set(items) => (items.names().take(ELEMENTS_MAX).collect(), items.len()),
         };

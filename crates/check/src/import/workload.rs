@@ -159,10 +159,10 @@ pub(super) fn key_and_value(op: Operation<'_>) -> (Option<Value<'_>>, Option<Val
     let invoke = op.invoke();
     let (key, argument) = invoke.keyed();
     match invoke.f {
-        "read" if invoke.key.is_none() && key.is_some() && argument == Value::Nil => {
+        "read" | "drain" if invoke.key.is_none() && key.is_some() && argument == Value::Nil => {
             (key, op.ok().map(|ok| ok.keyed().1))
         }
-        "read" | "generate" => (invoke.key, op.ok().map(|ok| ok.value)),
+        "read" | "drain" | "generate" => (invoke.key, op.ok().map(|ok| ok.value)),
         f if is_add(f) => (key, Some(argument)),
         _ => (invoke.key, Some(invoke.value)),
     }
@@ -171,7 +171,7 @@ pub(super) fn key_and_value(op: Operation<'_>) -> (Option<Value<'_>>, Option<Val
 /// Fails if a read was invoked with `[key nil]` but returned a pair with another key. A result that
 /// is not a pair keeps the key of its invocation.
 pub(super) fn require_same_key(op: Operation<'_>) -> Result<(), String> {
-    let is_paired = op.f() == "read" && op.invoke().key.is_none();
+    let is_paired = matches!(op.f(), "read" | "drain") && op.invoke().key.is_none();
     if is_paired
         && let (Some(key), _) = key_and_value(op)
         && let Some(ok) = op.ok()
@@ -179,7 +179,10 @@ pub(super) fn require_same_key(op: Operation<'_>) -> Result<(), String> {
         && returned_key.key_name() != key.key_name()
     {
         let (key, found) = (abbreviated(key), abbreviated(ok.value));
-        return Err(format!("a read of [{key} nil] must return [{key} result], found {found}"));
+        return Err(format!(
+            "a {f} of [{key} nil] must return [{key} result], found {found}",
+            f = op.f()
+        ));
     }
     Ok(())
 }
@@ -218,7 +221,7 @@ fn is_plainly_linearizable(loader: &mut Loader<'_, '_>) -> Result<bool, LoadErro
         Ok(trial) => trial,
     };
     while trial.advance(1_000) == Progress::Working && trial.steps() < TRIAL_STEPS_MAX {
-        // A step copies the set, so its cost grows with the history.
+        // A step may compare a read with the set, so its cost grows with the history.
         loader.progress.tick(1_000 + loader.operations.len())?;
     }
     Ok(trial.report().status == Status::Holds)

@@ -1,6 +1,7 @@
 //! Tests the checkers against oracles and example histories.
 
 mod cycle;
+mod every_model;
 mod import;
 mod oracle;
 mod session;

@@ -1,7 +1,11 @@
 //! Imported histories, from their text to the result.
 
 mod ambiguity;
+mod counters_and_sets;
 mod display;
+mod queues;
 mod reading;
 mod real_histories;
+mod refusals;
 mod results;
+mod sequence;

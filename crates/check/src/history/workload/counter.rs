@@ -1,4 +1,5 @@
-//! An eventually consistent counter, as in Maelstrom's `g-counter` and `pn-counter`.
+//! An eventually consistent counter, as in Maelstrom's `g-counter` and `pn-counter`, or a strict
+//! one, as in Jepsen's `counter` checker.
 //!
 //! A *final* read must return the sum of all successful adds and of any subset of the adds with an
 //! unknown outcome. Any other read may miss adds, but must lie between the smallest and the largest
@@ -7,6 +8,9 @@
 //! A read is final if the test marked it so and it began after the last successful add. Without
 //! marks, the last read of each process can show that the counter converged, but not that it failed
 //! to converge.
+//!
+//! A read is *stale* if its value is out of bounds once it must include the adds that had succeeded
+//! when it began. A strict counter allows no stale read, and has no final reads.
 
 use super::Workload;
 use crate::history::checker::Status;
@@ -48,6 +52,10 @@ pub struct WrongValue {
 #[derive(Default)]
 pub struct Counter {
     init: i64,
+    /// True if a stale read is a violation.
+    pub is_strict: bool,
+    /// For each pending read, the adds that had succeeded when it began.
+    pending: BTreeMap<u32, SignedSums>,
     counters: BTreeMap<u32, Totals>,
     /// The counter whose possible sums are being computed.
     current: Option<(Totals, SubsetSums)>,
@@ -63,10 +71,18 @@ pub struct Counter {
     pub final_reads: usize,
     /// True if some counter has no read that is marked as final.
     pub is_unmarked: bool,
+    /// The number of successful reads.
+    pub reads: usize,
+    /// The number of stale reads.
+    pub stale_reads: usize,
+    /// The first stale read.
+    pub first_stale: Option<WrongValue>,
+    /// Two final reads of one counter that returned different values.
+    pub disagreement: Option<[u32; 2]>,
 }
 
 /// The separate sums of the negative and of the positive amounts of some adds.
-#[derive(Default)]
+#[derive(Clone, Copy, Default)]
 struct SignedSums {
     negative: i128,
     positive: i128,
@@ -89,6 +105,8 @@ impl SignedSums {
 struct Totals {
     /// The adds that have begun and did not fail.
     begun: SignedSums,
+    /// The successful adds that have returned.
+    acknowledged: SignedSums,
     /// The sum of the successful adds.
     certain: i128,
     /// The adds with an unknown outcome.
@@ -186,6 +204,39 @@ impl Counter {
         Self { init, ..Self::default() }
     }
 
+    /// Creates a check of strict counters that start at `init`.
+    #[must_use]
+    pub fn strict(init: i64) -> Self {
+        Self { is_strict: true, ..Self::new(init) }
+    }
+
+    /// Compares a successful read with the adds that have `begun`.
+    fn check_bounds(
+        &mut self,
+        history: &History<CounterOp>,
+        read: u32,
+        value: i64,
+        begun: SignedSums,
+    ) {
+        let required = self.pending.remove(&read).unwrap_or_default();
+        let (low, high) = begun.bounds(self.init.into());
+        let strict = (low + required.positive, high + required.negative);
+        let outside = |bounds @ (low, high): (i128, i128)| {
+            (!(low..=high).contains(&value.into())).then_some(WrongValue {
+                read,
+                bounds,
+                expected: None,
+            })
+        };
+        self.reads += 1;
+        if let Some(wrong) = outside(if self.is_strict { strict } else { (low, high) }) {
+            self.report(history, wrong);
+        } else if let Some(stale) = outside(strict) {
+            self.stale_reads += 1;
+            self.first_stale.get_or_insert(stale);
+        }
+    }
+
     fn report(&mut self, history: &History<CounterOp>, wrong: WrongValue) {
         let returned = |wrong: WrongValue| history.op(wrong.read).ret;
         if self.violation.is_none_or(|other| returned(wrong) <= returned(other)) {
@@ -203,11 +254,13 @@ impl Counter {
         let (low, high) = totals.uncertain.bounds(certain);
         let expected = Some((certain, totals.amounts.values().sum()));
         let is_marked = totals.has_marked_read;
-        let reads =
+        let reads: Vec<_> =
             if is_marked { totals.marked } else { totals.last_reads.into_values().collect() };
         self.is_unmarked |= !is_marked;
         self.lacks_final_read |= reads.is_empty();
         self.final_reads += reads.len();
+        let differing = reads.windows(2).find(|pair| pair[0].1 != pair[1].1);
+        self.disagreement = self.disagreement.or(differing.map(|pair| [pair[0].0, pair[1].0]));
         for (read, value) in reads {
             // Leaving out a negative add has the effect of adding its absolute amount, so the
             // distance from `low` must be a subset sum. The other amounts then sum to the distance
@@ -236,9 +289,14 @@ impl Workload for Counter {
         match op.data {
             // The history is complete, so an add's outcome is known at its invocation.
             CounterOp::Add(amount) if !event.end => totals.add(amount, op.end),
-            CounterOp::Read { is_final, .. } if !event.end => totals.has_marked_read |= is_final,
+            CounterOp::Read { is_final, .. } if !event.end => {
+                totals.has_marked_read |= is_final;
+                self.pending
+                    .extend((op.end == OpStatus::Ok).then_some((event.op, totals.acknowledged)));
+            }
             _ if op.end != OpStatus::Ok => {}
-            CounterOp::Add(_) => {
+            CounterOp::Add(amount) => {
+                totals.acknowledged.add(amount);
                 totals.last_add = op.ret;
                 totals.marked.clear();
                 totals.last_reads.clear();
@@ -248,13 +306,8 @@ impl Workload for Counter {
                     totals.marked.extend(is_final.then_some((event.op, value)));
                     totals.last_reads.insert(op.process, (event.op, value));
                 }
-                let (low, high) = totals.begun.bounds(self.init.into());
-                if !(low..=high).contains(&value.into()) {
-                    self.report(
-                        history,
-                        WrongValue { read: event.op, bounds: (low, high), expected: None },
-                    );
-                }
+                let begun = totals.begun;
+                self.check_bounds(history, event.op, value, begun);
             }
         }
         1
@@ -263,6 +316,9 @@ impl Workload for Counter {
     /// Does one piece of work: takes the next counter, includes one more amount in its possible
     /// sums, or checks its final reads.
     fn conclude(&mut self, history: &History<CounterOp>) -> Option<u64> {
+        if self.is_strict {
+            return None;
+        }
         let Some((totals, mut sums)) = self.current.take() else {
             let (_, totals) = self.counters.pop_first()?;
             let sums = SubsetSums::new(&totals.amounts);
@@ -281,6 +337,8 @@ impl Workload for Counter {
     fn status(&self) -> Status {
         if self.violation.is_some() {
             Status::Violated
+        } else if self.is_strict && self.reads > 0 {
+            Status::Holds
         } else if self.is_too_hard {
             Status::Unknown(Limit::Memory)
         } else if self.lacks_final_read || self.undecided.is_some() || self.final_reads == 0 {

@@ -63,6 +63,8 @@ pub struct GSet {
     sets: BTreeMap<u32, Set>,
     /// The violation whose read returned first.
     pub violation: Option<BadRead>,
+    /// A read that returned the element of the violation, and ended after the violating read.
+    pub later_read: Option<u32>,
     /// The last read of a set without a final read, if it lacks a known element.
     pub undecided: Option<BadRead>,
     /// True if all reads of some set that are marked as final failed or timed out, and the other
@@ -206,7 +208,7 @@ impl Workload for GSet {
     }
 
     fn conclude(&mut self, history: &History<GSetOp>) -> Option<u64> {
-        let (_, set) = self.sets.pop_first()?;
+        let (key, set) = self.sets.pop_first()?;
         let is_unread = |state: &&Element| state.position.is_some() && state.read_by.is_none();
         self.known += set.known.len();
         let stale = set.known.len() - set.fresh.len();
@@ -224,6 +226,10 @@ impl Workload for GSet {
             }
             let lagging = reads().filter_map(|(_, bad)| *bad).filter(follows_adds);
             self.lagging = lagging.chain(self.lagging).max_by_key(|bad| bad.read);
+        }
+        if let Some(bad) = self.violation.filter(|bad| history.op(bad.read).key == key) {
+            let is_later = |read: &u32| history.op(*read).ret > history.op(bad.read).ret;
+            self.later_read = set.elements[&bad.element].read_by.filter(is_later);
         }
         Some(1 + set.elements.len() as u64)
     }

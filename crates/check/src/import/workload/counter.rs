@@ -1,4 +1,4 @@
-//! Loads the history of an eventually consistent counter, and describes the findings.
+//! Loads the history of a counter, and describes the findings.
 
 use super::{Context, Findings, Started, WorkloadCheck, counted, integer, is_final, key_and_value};
 use crate::Status;
@@ -6,11 +6,11 @@ use crate::history::workload::Workload;
 use crate::history::workload::counter::{Counter, CounterOp, WrongValue};
 use crate::import::interner::Interner;
 use crate::import::loader::{Loader, invalid_init};
-use crate::import::{Value, ops};
+use crate::import::{ModelName, Value, ops};
 use std::rc::Rc;
 
-/// Loads a counter. A counter that `only_grows` accepts no negative add.
-pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> Started {
+/// Loads a counter of one of the three models. A g-counter accepts no negative add.
+pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> Started {
     let init = match loader.init {
         Value::Nil => 0,
         init => integer(init, "the counter's value").map_err(|message| invalid_init(&message))?,
@@ -21,7 +21,7 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
         let (key, value) = key_and_value(op);
         let data = match (op.f(), value) {
             ("add", Some(amount)) => match integer(amount, "the amount of an add")? {
-                ..0 if only_grows => {
+                ..0 if model == ModelName::GCounter => {
                     return Err(format!(
                         "a g-counter cannot add {amount}; use the model pn-counter"
                     ));
@@ -37,11 +37,64 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, only_grows: bool) -> 
         Ok((names.intern_key(key), data))
     })?;
     let context = Context { operations: Rc::clone(loader.operations), names };
-    let criterion = match only_grows {
-        true => "eventually consistent (g-counter)",
-        false => "eventually consistent (pn-counter)",
+    let (counter, criterion) = match model {
+        ModelName::Counter => (Counter::strict(init), "within bounds (counter)"),
+        ModelName::GCounter => (Counter::new(init), "eventually consistent (g-counter)"),
+        _ => (Counter::new(init), "eventually consistent (pn-counter)"),
     };
-    Ok(WorkloadCheck::start((Counter::new(init), history), context, criterion, explain))
+    let explain = if counter.is_strict { explain_strict } else { explain };
+    Ok(WorkloadCheck::start((counter, history), context, criterion, explain))
+}
+
+fn explain_strict(counter: &Counter, context: &Context) -> Findings {
+    let (witness, explanation) = match counter.violation {
+        Some(wrong) => (vec![wrong.read], strict_mismatch(wrong, context)),
+        None if counter.reads == 0 => (Vec::new(), "no read succeeded".to_owned()),
+        None => return Findings::default(),
+    };
+    Findings { witness, explanation, notes: Vec::new() }
+}
+
+fn strict_mismatch(
+    WrongValue { read, bounds: (low, high), .. }: WrongValue,
+    context: &Context,
+) -> String {
+    let (reader, value) = (context.mention(read), result(read, context));
+    if low == high {
+        return format!(
+            "{reader} returned {value}, but the adds before it bring the counter to {low}"
+        );
+    }
+    format!(
+        "{reader} returned {value}, but the adds that had succeeded before it, and those that may \
+         have taken effect, allow only values from {low} to {high}"
+    )
+}
+
+fn result(read: u32, context: &Context) -> Value<'_> {
+    key_and_value(context.operations.get(read as usize)).1.unwrap_or(Value::Nil)
+}
+
+/// Returns the notes on results that only an eventually consistent counter may have.
+fn leniency_notes(counter: &Counter, context: &Context) -> Vec<String> {
+    let stale = counter.first_stale.map(|stale| {
+        format!(
+            "some reads were stale ({count} in all): {example}; eventual consistency allows this, \
+             but Jepsen's counter test (--model counter) does not",
+            count = counter.stale_reads,
+            example = strict_mismatch(stale, context),
+        )
+    });
+    let disagreement = counter.disagreement.filter(|_| counter.status() == Status::Holds);
+    let disagreement = disagreement.map(|reads| {
+        let [first, second] = reads.map(|read| context.mention(read));
+        let [first_value, second_value] = reads.map(|read| result(read, context));
+        format!(
+            "the counter had not converged: {first} returned {first_value}, but {second} returned \
+             {second_value}; both values are possible, because some adds have an unknown outcome"
+        )
+    });
+    stale.into_iter().chain(disagreement).collect()
 }
 
 fn explain(counter: &Counter, context: &Context) -> Findings {
@@ -61,13 +114,16 @@ fn explain(counter: &Counter, context: &Context) -> Findings {
                     final";
         findings.notes.push(note.to_owned());
     }
+    if counter.violation.is_none() {
+        findings.notes.extend(leniency_notes(counter, context));
+    }
     findings
 }
 
 /// Compares the value of a read with the values that it could have returned.
 fn mismatch(wrong: WrongValue, context: &Context) -> String {
     let (low, high) = wrong.bounds;
-    let value = key_and_value(context.operations.get(wrong.read as usize)).1.unwrap_or(Value::Nil);
+    let value = result(wrong.read, context);
     let expected = match wrong.expected {
         None => format!("the adds that had begun allow only values from {low} to {high}"),
         Some((sum, 0)) => format!("the successful adds bring the counter to {sum}"),

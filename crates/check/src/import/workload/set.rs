@@ -43,7 +43,15 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, is_broadcast: bool) -
 
 fn explain(set: &GSet, context: &Context) -> Findings {
     if let Some(bad) = set.violation {
-        return violation(bad, context);
+        let mut findings = violation(bad, context);
+        if let (ElementFault::Missing { .. }, Some(read)) = (bad.fault, set.later_read) {
+            findings.notes.push(format!(
+                "Maelstrom's own checker may accept this history, because {reader} returned the \
+                 element later; this check requires the element in every final read",
+                reader = context.mention(read)
+            ));
+        }
+        return findings;
     }
     let lacks = |bad: BadRead| {
         let element = abbreviated(context.names.value_name(bad.element));

@@ -1,0 +1,80 @@
+//! An operation whose result denies success never counts as a success.
+
+use crate::sequence::{error, notes};
+use check::Status::{Holds, Violated};
+
+#[test]
+fn a_refused_cas_has_no_effect() {
+    for result in ["false", ":fail", "\"False\"", "[1 3 false]"] {
+        let ops = |read| format!("ok write 1; ok cas [1 3] -> {result}; ok read nil -> {read}");
+        notes("auto", &ops(3), Violated);
+        assert!(notes("auto", &ops(1), Holds).contains("on line 4, count as failed (1 in all)"));
+    }
+    let keyed = |result, read| {
+        format!("ok write [:x 1]; ok cas [:x [1 3]] -> {result}; ok read [:x nil] -> [:x {read}]")
+    };
+    for result in ["false", "[:x false]", "[:x [1 3 false]]"] {
+        notes("auto", &keyed(result, 1), Holds);
+    }
+    for result in ["true", "[:x true]", "[:x [1 3]]", "nil"] {
+        assert_eq!(notes("auto", &keyed(result, 3), Holds), "");
+    }
+    assert_eq!(
+        notes("auto", "ok write true; ok cas [true false]; ok read nil -> false", Holds),
+        ""
+    );
+}
+
+#[test]
+fn a_refused_acquire_or_release_has_no_effect() {
+    notes("auto", "ok acquire nil -> true; ok acquire nil -> false", Holds);
+    notes("auto", "ok acquire [1 nil] -> [1 true]; ok acquire [1 nil] -> [1 false]", Holds);
+    notes("auto", "ok acquire nil; ok release nil -> false; ok acquire nil", Violated);
+}
+
+#[test]
+fn ignored_values_get_a_note() {
+    let locks = notes("auto", "ok acquire \"a\"; ok acquire \"b\"", Violated);
+    assert!(locks.contains("such as \"a\" on line 1, were ignored"), "{locks}");
+    for result in ["0", "{:applied false}"] {
+        let found = notes("auto", &format!("ok write 1; ok cas [1 3] -> {result}"), Holds);
+        assert!(found.contains(&format!("such as {result} on line 4, count as successful")));
+    }
+}
+
+#[test]
+fn an_ambiguous_failure_is_an_error_in_every_model() {
+    let conditional = [("auto", "cas [1 3]"), ("auto", "acquire nil"), ("auto", "release nil")];
+    let unconditional = [
+        ("register", "write \"a\""),
+        ("register", "write [:x \"a\"]"),
+        ("kv", "put \"a\""),
+        ("kv", "append \"a\""),
+        ("fifo-queue", "enqueue \"a\""),
+        ("unordered-queue", "enqueue :a"),
+        ("set", "add \"a\""),
+        ("g-set", "add 1"),
+        ("broadcast", "broadcast \"a\""),
+        ("counter", "add 1"),
+        ("g-counter", "add 1"),
+        ("pn-counter", "add -1"),
+        ("unique-ids", "generate nil"),
+        ("bank", "transfer {:from 0 :to 1 :amount 1}"),
+        ("multi-register", "txn [[:w :x 1]]"),
+        ("rw-register", "txn [[:w :x 1]]"),
+        ("list-append", "txn [[:append :x 1]]"),
+    ];
+    for (cases, results) in [
+        (&conditional[..], &[":timeout", "\"error\""][..]),
+        (&unconditional, &["false", ":fail", ":timeout", "\"error\""]),
+    ] {
+        for ((model, op), result) in
+            cases.iter().flat_map(|case| results.iter().map(move |it| (case, it)))
+        {
+            let message = error(model, &format!("ok {op} -> {result}"));
+            assert!(message.starts_with("line 2") && message.contains(result), "{op}: {message}");
+        }
+    }
+    notes("register", "ok write :error -> \"error\"; ok read nil -> :error", Holds);
+    notes("kv", "ok put \"err\"; ok append \"or\" -> \"error\"; ok get nil -> \"error\"", Holds);
+}
