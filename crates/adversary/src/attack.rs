@@ -12,7 +12,7 @@ use crate::protocol::Protocol;
 use crate::random;
 use crate::replay::Replay;
 use crate::report::{Coverage, Report};
-use crate::script::ScriptError;
+use crate::script::{Meter, ScriptError};
 use crate::shrink::shrink;
 use crate::world::World;
 use machine::Progress;
@@ -57,7 +57,21 @@ impl Attack {
     /// # Errors
     /// Fails if the script does not compile.
     pub fn new(challenge: Challenge, source: &str) -> Result<Self, ScriptError> {
-        let mut protocol = Protocol::compile(source)?;
+        Self::with_deadline(challenge, source, || false)
+    }
+
+    /// Like [`Attack::new`], but the search ends as soon as `has_passed` returns true, even in the
+    /// middle of a handler. One call of [`Attack::work`] can otherwise take minutes, because one
+    /// operation may copy or compare a thousand items.
+    ///
+    /// # Errors
+    /// Fails if the script does not compile.
+    pub fn with_deadline(
+        challenge: Challenge,
+        source: &str,
+        has_passed: impl Fn() -> bool + 'static,
+    ) -> Result<Self, ScriptError> {
+        let mut protocol = Protocol::compile(source, Meter::with_deadline(Box::new(has_passed)))?;
         let start = World::new(challenge, &mut protocol);
         let error = start.violation.clone();
         let mut attack = Self {
@@ -84,7 +98,7 @@ impl Attack {
         let has_states =
             !self.remaining_bounds.is_empty() && self.exhaustive_work < EXHAUSTIVE_WORK;
         let has_runs = self.random_work < RANDOM_WORK && self.coverage.runs < RANDOM_RUNS;
-        let is_exhausted = !has_states && !has_runs;
+        let is_exhausted = (!has_states && !has_runs) || self.is_interrupted();
         if work_before >= self.work_limit || self.has_script_error() || is_exhausted {
             self.end_model_check();
             return Progress::Done;
@@ -123,6 +137,7 @@ impl Attack {
             "every run replays"
         );
         self.coverage.is_finished = self.counterexamples.is_empty()
+            && !self.is_interrupted()
             && self.remaining_bounds.is_empty()
             && self.progress() >= 1.0
             && self.coverage.runs >= RANDOM_RUNS_MIN;
@@ -131,6 +146,11 @@ impl Attack {
 
     fn has_script_error(&self) -> bool {
         self.counterexamples.contains_key(&None)
+    }
+
+    /// Returns true if the deadline has stopped a handler. Later results are then meaningless.
+    fn is_interrupted(&self) -> bool {
+        self.protocol.borrow().script.is_interrupted()
     }
 
     fn total_work(&self) -> u64 {
@@ -151,6 +171,9 @@ impl Attack {
     fn end_model_check(&mut self) {
         let Some(model_check) = self.model_check.take() else { return };
         self.coverage.states += model_check.states();
+        if self.is_interrupted() {
+            return;
+        }
         self.coverage.is_unresolved |= model_check.is_unresolved();
         if model_check.is_complete() {
             self.coverage
@@ -168,6 +191,9 @@ impl Attack {
     fn search_run(&mut self) {
         let seed = self.coverage.runs;
         let ending = random::run(&mut self.protocol.borrow_mut(), &self.start, seed);
+        if self.is_interrupted() {
+            return;
+        }
         self.coverage.runs += 1;
         match ending {
             Ending::Correct => {}
@@ -178,6 +204,9 @@ impl Attack {
 
     /// Shortens and keeps a counterexample, unless a shorter one is known.
     fn record_counterexample(&mut self, run: Counterexample) {
+        if self.is_interrupted() {
+            return;
+        }
         let goal = run.violation.goal(self.start.challenge);
         if self.counterexamples.get(&goal).is_none_or(|known| run.steps.len() < known.steps.len()) {
             let run = shrink(&mut self.protocol.borrow_mut(), &self.start, run);

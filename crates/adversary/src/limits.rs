@@ -2,16 +2,19 @@
 
 /// The length of a script, in bytes.
 pub const SOURCE_BYTES: usize = 20_000;
-/// The operations of one call of a handler.
+/// The operations of one call of a handler, including those of its callbacks.
 pub const OPERATIONS: u64 = 10_000;
 /// The depth of nested function calls.
 pub const CALL_DEPTH: usize = 12;
-/// The depth of nested blocks and expressions.
+/// The depth of nested blocks and expressions, in the parser's levels. A pair of parentheses
+/// takes two levels.
 pub const EXPRESSION_DEPTH: usize = 48;
-/// The items of one array or map with everything inside it, and the bytes of one text.
+/// The items of one array or map with everything inside it, and the bytes of all its texts.
 pub const ITEMS: usize = 1_000;
 /// The depth of nested arrays and maps in a state or a message.
 pub const VALUE_DEPTH: usize = 16;
+/// The depth of nested arrays and maps in a variable.
+pub const VARIABLE_DEPTH: usize = 100;
 /// The calls of `send`, `reply`, `decide` and `set_timer` in one call of a handler.
 pub const EFFECTS: usize = 50;
 /// The messages in flight and the running timers together.

@@ -1,6 +1,6 @@
 //! A script as a state machine over interned values. Each transition is computed only once.
 
-use crate::script::{Effect, Effects, Script, ScriptError};
+use crate::script::{Effect, Effects, Meter, Script, ScriptError};
 use crate::value::Value;
 use explore::Interner;
 use rhai::Dynamic;
@@ -62,11 +62,12 @@ impl Protocol {
     /// The state that a node has before `start`: an empty map.
     pub const EMPTY: ValueId = 0;
 
-    pub fn compile(source: &str) -> Result<Self, ScriptError> {
+    pub fn compile(source: &str, meter: Meter) -> Result<Self, ScriptError> {
         let mut values = Interner::default();
         // The first interned value gets the id `EMPTY`.
         values.number(Value::Map(Vec::new()));
-        Ok(Self { script: Script::compile(source)?, values, transitions: BTreeMap::new(), cost: 0 })
+        let script = Script::compile(source, meter)?;
+        Ok(Self { script, values, transitions: BTreeMap::new(), cost: 0 })
     }
 
     pub fn value(&self, id: ValueId) -> &Value {

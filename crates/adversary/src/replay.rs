@@ -8,7 +8,7 @@ use crate::execution::Execution;
 use crate::explanation;
 use crate::link::ScriptLink;
 use crate::protocol::{Input, Protocol, Transition};
-use crate::script::{Effect, ScriptError};
+use crate::script::{Effect, Meter, ScriptError};
 use crate::step::{Origin, Step};
 use crate::world::{Event, Violation, World};
 use serde::Serialize;
@@ -73,7 +73,7 @@ impl Replay {
 
     /// Replays `steps`. Returns `None` unless they are legal and end in a violation.
     pub(crate) fn of(challenge: Challenge, source: &str, steps: &[Step]) -> Option<Self> {
-        let mut protocol = Protocol::compile(source).ok()?;
+        let mut protocol = Protocol::compile(source, Meter::default()).ok()?;
         let mut run = Execution::new(World::new(challenge, &mut protocol));
         let mut recorder = Recorder::default();
         // `World::new` has started the nodes, but does not return their effects, so the same

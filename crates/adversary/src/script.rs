@@ -2,12 +2,20 @@
 //!
 //! A *script* is a reader's protocol in the language Rhai. A *handler* is a function that the
 //! script defines for one kind of event. It sees its node's state as `this`.
+//!
+//! Some functions of Rhai's library evade its limits, so `collections` and `sizes` replace them.
+//! The test `library.rs` names the version of Rhai whose functions were checked.
 
+mod callback;
 mod calls;
+mod collections;
 mod errors;
+mod meter;
+mod sizes;
 
 pub use calls::{Effect, Effects};
 pub use errors::ScriptError;
+pub use meter::Meter;
 
 use crate::limits;
 use crate::value::Value;
@@ -16,8 +24,8 @@ use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, BasicMathPackage, CorePackage, LogicPackage,
     MoreStringPackage, Package,
 };
-use rhai::{AST, CallFnOptions, Dynamic, Engine, Scope};
-use std::cell::{Cell, RefCell};
+use rhai::{AST, CallFnOptions, Dynamic, Engine, EvalAltResult, Scope};
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The handlers and their parameters.
@@ -30,6 +38,9 @@ const HANDLERS: [(&str, &[&str]); 6] = [
     ("on_timer", &["name"]),
 ];
 
+/// The result of a function that a script calls.
+type Outcome<T> = Result<T, Box<EvalAltResult>>;
+
 /// A compiled script.
 pub struct Script {
     source: String,
@@ -37,12 +48,12 @@ pub struct Script {
     ast: AST,
     /// The running handler's node and effects, shared with the functions that a script calls.
     context: Rc<RefCell<Context>>,
-    operations: Rc<Cell<u64>>,
+    meter: Rc<Meter>,
 }
 
 impl Script {
     /// Compiles a script, and checks the names and parameters of its handlers.
-    pub fn compile(source: &str) -> Result<Self, ScriptError> {
+    pub fn compile(source: &str, meter: Meter) -> Result<Self, ScriptError> {
         if source.len() > limits::SOURCE_BYTES {
             let limit = limits::SOURCE_BYTES;
             return Err(ScriptError::new(
@@ -50,11 +61,11 @@ impl Script {
                 format!("The script exceeds the limit of {limit} bytes."),
             ));
         }
-        let (context, operations) = (Rc::default(), Rc::default());
-        let engine = engine(&context, Rc::clone(&operations));
+        let (context, meter) = (Rc::default(), Rc::new(meter));
+        let engine = engine(&context, &meter);
         let ast =
             engine.compile(source).map_err(|error| errors::from_parse_error(&error, source))?;
-        let script = Self { source: source.to_owned(), engine, ast, context, operations };
+        let script = Self { source: source.to_owned(), engine, ast, context, meter };
         script.check_handlers()?;
         Ok(script)
     }
@@ -90,7 +101,13 @@ impl Script {
 
     /// Returns the number of operations that all calls have performed.
     pub fn operations(&self) -> u64 {
-        self.operations.get()
+        self.meter.total()
+    }
+
+    /// Returns true if the deadline has stopped a handler. From then on, every call fails, and its
+    /// error is not the script's fault.
+    pub fn is_interrupted(&self) -> bool {
+        self.meter.is_interrupted()
     }
 
     /// Calls a handler of a node. Returns the node's next state, and each effect with its line. A
@@ -105,6 +122,7 @@ impl Script {
             return Ok((state.clone(), Vec::new()));
         }
         self.context.replace(Context { node, effects: Vec::new() });
+        self.meter.start_handler();
         let mut this = state.to_dynamic();
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
         let scope = &mut Scope::new();
@@ -123,14 +141,40 @@ impl Script {
     }
 }
 
-fn engine(context: &Rc<RefCell<Context>>, operations: Rc<Cell<u64>>) -> Engine {
-    let mut engine = Engine::new_raw();
+fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>) -> Engine {
+    let mut engine = engine_without_functions();
     CorePackage::new().register_into_engine(&mut engine);
     LogicPackage::new().register_into_engine(&mut engine);
     BasicMathPackage::new().register_into_engine(&mut engine);
     BasicArrayPackage::new().register_into_engine(&mut engine);
     BasicMapPackage::new().register_into_engine(&mut engine);
     MoreStringPackage::new().register_into_engine(&mut engine);
+    // The interpreter calls this once per operation. Returning `None` lets the script continue.
+    let shared = Rc::clone(meter);
+    engine.on_progress(move |count| (!shared.record(count)).then_some(Dynamic::UNIT));
+    calls::register(&mut engine, context);
+    collections::register(&mut engine, meter);
+    sizes::register(&mut engine, meter);
+
+    // Rhai evaluates JSON as an expression, with a new count of operations and of nested calls.
+    // Without functions, that expression can neither loop nor recurse.
+    let (mut json_engine, shared) = (engine_without_functions(), Rc::clone(meter));
+    json_engine.on_progress(move |_| {
+        shared.record_work();
+        None
+    });
+    engine.register_fn("parse_json", move |json: &str| {
+        // A position in the JSON text is not a line of the script.
+        json_engine.parse_json(json, true).map_err(|mut error| {
+            error.clear_position();
+            error
+        })
+    });
+    engine
+}
+
+fn engine_without_functions() -> Engine {
+    let mut engine = Engine::new_raw();
     engine
         .set_strict_variables(true)
         .set_max_operations(limits::OPERATIONS)
@@ -141,11 +185,5 @@ fn engine(context: &Rc<RefCell<Context>>, operations: Rc<Cell<u64>>) -> Engine {
         .set_max_string_size(limits::ITEMS);
     // The size limits do not count the arguments that `curry` stores in a function pointer.
     engine.disable_symbol("eval").disable_symbol("curry");
-    // The interpreter calls this once per operation. Returning `None` lets the script continue.
-    engine.on_progress(move |_| {
-        operations.set(operations.get() + 1);
-        None
-    });
-    calls::register(&mut engine, context);
     engine
 }

@@ -71,7 +71,10 @@ fn replay(
         }));
     }
     match run.finish(protocol) {
-        Ending::Violated(counterexample) => Some(counterexample),
+        // After an interruption, the violation is an error that the script did not cause.
+        Ending::Violated(counterexample) if !protocol.script.is_interrupted() => {
+            Some(counterexample)
+        }
         _ => None,
     }
 }

@@ -36,13 +36,17 @@ Examples:
   bivalent try cap store.rhai
   bivalent try register abd.rhai --json";
 
+/// The time after the timeout in which the search may still finish its current run.
+const GRACE_PERIOD: Duration = Duration::from_millis(500);
+
 /// Runs the search, and prints its result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let source = read_input(&args.file, &args.file)?;
-    let report = match Attack::new(args.challenge, &source) {
+    let start = Instant::now();
+    let timeout = Duration::from_micros(args.timeout.as_us());
+    let is_overdue = move || start.elapsed() > timeout + GRACE_PERIOD;
+    let report = match Attack::with_deadline(args.challenge, &source, is_overdue) {
         Ok(mut attack) => {
-            let start = Instant::now();
-            let timeout = Duration::from_micros(args.timeout.as_us());
             while attack.work() == Progress::Working && start.elapsed() < timeout {}
             let (report, _) = attack.finish();
             report

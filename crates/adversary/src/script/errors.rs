@@ -1,6 +1,7 @@
 //! Turns the interpreter's errors into plain sentences, with advice for habits from other
 //! languages.
 
+use super::sizes;
 use crate::limits;
 use rhai::{EvalAltResult, ParseError, ParseErrorType, Position};
 use serde::Serialize;
@@ -90,7 +91,11 @@ pub fn from_parse_error(error: &ParseError, source: &str) -> ScriptError {
     let message = match error.err_type() {
         ParseErrorType::VariableUndefined(name) => unknown_variable(name),
         ParseErrorType::ExprTooDeep => {
-            format!("The code is nested beyond the limit of {} levels.", limits::EXPRESSION_DEPTH)
+            format!(
+                "The code is nested beyond the limit of {} levels. A pair of parentheses or a \
+                 block takes two or three levels. Move a part into a variable or a function.",
+                limits::EXPRESSION_DEPTH
+            )
         }
         other => sentence(&other.to_string()),
     };
@@ -105,15 +110,24 @@ pub fn from_call_error(error: &EvalAltResult, function_line: u32, source: &str) 
         EvalAltResult::ErrorInFunctionCall(_, _, inner, _) => {
             return from_call_error(inner, error_line, source);
         }
-        EvalAltResult::ErrorTooManyOperations(_) => format!(
+        EvalAltResult::ErrorTooManyOperations(_) | EvalAltResult::ErrorTerminated(..) => format!(
             "One handler exceeds the limit of {} operations. Does a loop never end?",
             limits::OPERATIONS
         ),
         EvalAltResult::ErrorStackOverflow(_) => {
             format!("Calls are nested beyond the limit of {} levels.", limits::CALL_DEPTH)
         }
+        EvalAltResult::ErrorDataTooLarge(subject, _) if subject == sizes::TEXT => format!(
+            "A text has grown beyond the limit of {} bytes. All texts inside one array or map, \
+             such as the node's state, count together.",
+            limits::ITEMS
+        ),
+        EvalAltResult::ErrorDataTooLarge(subject, _) if subject == sizes::NESTING => format!(
+            "Arrays and maps are nested beyond the limit of {} levels.",
+            limits::VARIABLE_DEPTH
+        ),
         EvalAltResult::ErrorDataTooLarge(..) => {
-            format!("An array, map or text has grown beyond the limit of {} items.", limits::ITEMS)
+            format!("An array or map has grown beyond the limit of {} items.", limits::ITEMS)
         }
         EvalAltResult::ErrorRuntime(text, _) => sentence(&text.to_string()),
         EvalAltResult::ErrorVariableNotFound(name, _) => unknown_variable(name),

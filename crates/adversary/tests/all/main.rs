@@ -1,6 +1,7 @@
 //! The adversary, through its public interface.
 
 mod challenges;
+mod library;
 mod links;
 mod scripts;
 

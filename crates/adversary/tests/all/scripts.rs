@@ -31,7 +31,7 @@ fn a_runaway_script_ends_with_its_limit_and_its_line() {
         ("loop { }", 1, "limit of 10000 operations"),
         ("deep(0);", 1, "limit of 12 levels"),
         ("let a = [1]; loop { a += a; }", 1, "limit of 1000 items"),
-        ("let a = \"a\"; loop { a += a; }", 1, "limit of 1000 items"),
+        ("let a = \"a\"; loop { a += a; }", 1, "limit of 1000 bytes"),
         ("for i in 0..20 { this = [this]; }", 1, "limit of 16 levels"),
         ("loop { send(0, 1); }", 2, "limit of 50 messages"),
         ("broadcast(1);", 6, "limit of 200"),
