@@ -113,7 +113,7 @@ struct Arc {
 }
 
 /// Returns the distance in kilometres by Vincenty's inverse formula, or `None` if it does not
-/// converge.
+/// converge or the points determine no arc.
 fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
     let reduced_latitude =
         |point: Coordinates| atan((1.0 - FLATTENING) * tan(point.latitude.to_radians()));
@@ -121,7 +121,7 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
     let longitude_difference = (to.longitude - from.longitude).to_radians();
     let mut lambda = longitude_difference;
     for _ in 0..ITERATIONS_MAX {
-        let Some((arc, sin_alpha)) = arc(u1, u2, lambda) else { return Some(0.0) };
+        let (arc, sin_alpha) = arc(u1, u2, lambda)?;
         let c =
             FLATTENING / 16.0 * arc.cos2_alpha * (4.0 + FLATTENING * (4.0 - 3.0 * arc.cos2_alpha));
         let cos_4_sigma_m = 2.0 * arc.cos_2_sigma_m * arc.cos_2_sigma_m - 1.0;
@@ -138,7 +138,7 @@ fn vincenty(from: Coordinates, to: Coordinates) -> Option<f64> {
 }
 
 /// Returns the arc on the auxiliary sphere and the sine of its azimuth at the equator, or `None` if
-/// its ends coincide. `u1` and `u2` are the latitudes of the ends on that sphere.
+/// its ends are identical or antipodal. `u1` and `u2` are the latitudes of the ends on that sphere.
 fn arc(u1: f64, u2: f64, lambda: f64) -> Option<(Arc, f64)> {
     let (sin1, cos1, sin2, cos2) = (sin(u1), cos(u1), sin(u2), cos(u2));
     let sin_sigma = hypot(cos2 * sin(lambda), cos1 * sin2 - sin1 * cos2 * cos(lambda));
@@ -232,6 +232,10 @@ mod tests {
         // These points are nearly antipodal: the longest possible geodesic is 20,004 km.
         let opposite = origin.km_to(Coordinates::new(0.5, 179.7));
         assert!((opposite / 19_936.3 - 1.0).abs() < 0.006, "{opposite}");
+        for point in [origin, here, pole] {
+            let km = point.km_to(Coordinates::new(-point.latitude, point.longitude - 180.0));
+            assert!((km / 20_003.9 - 1.0).abs() < 0.006, "{point:?}: {km} km to its antipode");
+        }
     }
 
     #[test]

@@ -39,9 +39,7 @@ pub const ALL: [&Invariant; 3] = [&ATOMIC_COMMIT, &EXCLUSION, &CLOSED_TIMESTAMP]
 /// a transaction.
 #[must_use]
 pub fn atomic_commit(server: &Server, others: &[&Server]) -> Option<String> {
-    // Checking only the highest ids bounds the cost of a step.
-    let recent = server.store().decisions().iter().rev().take(RECENT);
-    for (id, mine) in recent {
+    for (id, mine) in server.store().decisions().iter().rev() {
         for other in others {
             let theirs = other.store().decision(*id).filter(|theirs| theirs != mine);
             if let Some(theirs) = theirs {
@@ -54,9 +52,6 @@ pub fn atomic_commit(server: &Server, others: &[&Server]) -> Option<String> {
     }
     None
 }
-
-/// The number of decisions, those with the highest ids, that are checked again after each step.
-const RECENT: usize = 64;
 
 /// Checks [`EXCLUSION`]. Returns an explanation if two prepared transactions conflict.
 #[must_use]
@@ -188,6 +183,14 @@ mod tests {
             check(Record::Abort(other.id)).expect("aborted at one, committed at the other");
         assert_eq!(violation, "C#1 is aborted at B and committed at 5 at A");
         assert!(check(Record::Commit(other, at(6))).is_some(), "two timestamps");
+    }
+
+    #[test]
+    fn atomic_commit_checks_every_decision() {
+        let disputed = part(1, Op::Write(0, 1));
+        let aborts: Vec<_> = (1..200).map(|n| Record::Abort(part(n, Op::Read(0)).id)).collect();
+        let (a, b) = (server(0, &[Record::Commit(disputed, at(5))]), server(1, &aborts));
+        assert!(atomic_commit(&b, &[&a, &b]).is_some(), "the lowest of 199 ids differs");
     }
 
     #[test]
