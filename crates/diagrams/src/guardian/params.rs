@@ -88,5 +88,8 @@ params! {
         "len" length: Duration = secs(3), in secs(1)..=secs(20), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// A Byzantine replica keeps its forged version above every write that it has seen. When
+        /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
+        "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery", when ("guard", "masking"), group "Faults";
     }
 }

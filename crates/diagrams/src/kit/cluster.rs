@@ -24,6 +24,7 @@ mod analysis;
 mod detection;
 mod elections;
 pub mod explanation;
+mod forgery;
 #[cfg(feature = "files")]
 mod history;
 mod invariants;

@@ -7,7 +7,7 @@ use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use crate::kit::parts::text::list;
 use crate::kit::request_cues;
-use figure::{Cue, Headline, Reason};
+use figure::{Cue, Headline, Reason, Tone};
 use machine::{NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::register::Abd;
@@ -112,7 +112,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) 
              would miss the write, and return an old value.",
             &["rule"],
         ),
-        "nothing-forged" => (
+        "nothing-forged" if headline.tone == Tone::Violated => (
             "Byzantine replicas reported a value that no client wrote. The quorum had too few \
              honest replicas to outvote them.",
             &["read-quorum"],

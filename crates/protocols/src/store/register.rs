@@ -53,6 +53,9 @@ pub struct Abd {
     /// True if writers sign their values. A Byzantine server can then hide a value but not forge
     /// one.
     pub signed: bool,
+    /// True if a Byzantine server raises its forged version above the version that it stores.
+    /// Otherwise, a single write can outrank the forgery forever: see [`FORGED`].
+    pub adaptive_forgery: bool,
 }
 
 /// The policy for when a read writes its value back before it responds.
@@ -83,7 +86,27 @@ impl Abd {
             byzantine: NodeSet::default(),
             tolerates: 0,
             signed: false,
+            adaptive_forgery: false,
         }
+    }
+
+    /// Returns true if some server reports forged values.
+    #[must_use]
+    pub fn has_forger(&self) -> bool {
+        !self.byzantine.is_empty() && !self.signed
+    }
+
+    /// Returns the value that a Byzantine server reports instead of the value that it stores.
+    fn forgery(&self, stored: VersionedValue) -> VersionedValue {
+        if self.signed {
+            // It cannot forge a signature, so it claims that the key was never written.
+            return VersionedValue::default();
+        }
+        let mut forged = FORGED;
+        if self.adaptive_forgery {
+            forged.version.counter = forged.version.counter.max(stored.version.counter + 1);
+        }
+        forged
     }
 
     /// Returns the read latency of a coordinator with the given round trips to the servers. A read
@@ -136,8 +159,16 @@ pub struct VersionedValue {
     pub value: Value,
 }
 
-/// The value that Byzantine servers report. No client wrote it, and its version is newer than any
-/// real one.
+impl VersionedValue {
+    /// Returns true if a Byzantine server made up this value.
+    #[must_use]
+    pub fn is_forged(self) -> bool {
+        self.value == FORGED.value && self.version >= FORGED.version
+    }
+}
+
+/// The value that Byzantine servers report, with its lowest version. No client wrote it. The
+/// version is newer than any real one, until a write believes it and picks the next version.
 pub const FORGED: VersionedValue =
     VersionedValue { version: Version { counter: 999_999, writer: NodeId(0) }, value: 999_999 };
 
@@ -190,6 +221,17 @@ pub enum Note {
     },
     /// All servers have replied to a read, but no value has enough support to be accepted.
     Inconclusive(OpId),
+    /// A read has chosen its value from replies that include a forgery.
+    ReadForgery(Forgery),
+}
+
+/// The threat that a forged reply posed to a read. Only observers know that a reply is forged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Forgery {
+    /// The forged version was the newest, so the read had to outvote it.
+    Newest,
+    /// A real version was newer. The forged version is fixed, so it can never catch up.
+    Outranked,
 }
 
 /// The state that survives a crash.
@@ -341,13 +383,10 @@ impl StepContext<'_> {
     fn handle_message(&mut self, from: NodeId, peer: PeerMessage) {
         match peer {
             PeerMessage::Query { op, key } => {
-                let is_byzantine = self.server.byzantine.contains(self.me);
-                let copy = match (is_byzantine, self.server.signed) {
-                    (false, _) => self.state.versioned_value(key),
-                    (true, false) => FORGED,
-                    // It cannot forge a signature, so it claims that the key was never written.
-                    (true, true) => VersionedValue::default(),
-                };
+                let mut copy = self.state.versioned_value(key);
+                if self.server.byzantine.contains(self.me) {
+                    copy = self.server.forgery(copy);
+                }
                 self.out.send(from, PeerMessage::Answer { op, copy });
             }
             PeerMessage::Store { op, key, copy } => {

@@ -70,7 +70,10 @@ impl ClusterReport<'_> {
             let decided = self.events().any(|(_, kind)| matches!(kind, EventKind::Decided(_)));
             (decided, "No replica has decided yet.")
         } else if id == NOTHING_FORGED.id {
-            (self.has_answered_read(), "No read has returned a value yet.")
+            match self.untested_forgery() {
+                Some(missing) => (false, missing),
+                None => (self.has_answered_read(), "No read has returned a value yet."),
+            }
         } else if id == CAUSAL_ORDER.id || id == TIMESTAMP_ORDER.id {
             (self.total().writes > 1, "Fewer than two writes have been acknowledged so far.")
         } else {

@@ -136,6 +136,7 @@ impl ClusterMonitor {
                 NodeSet::default()
             },
             discards_concurrent_writes: store.discards_concurrent_writes(),
+            has_forger: store.has_forger(),
             timeout: run.setup().machine.workload.timeout,
             record: &run.record().record,
             analysis: &self.analysis,

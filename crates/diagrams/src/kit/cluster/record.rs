@@ -11,6 +11,7 @@ use protocols::consensus::Bit;
 use protocols::store::client::{ClientNote, OpId, Value};
 use protocols::store::modes::Mode;
 use protocols::store::modes::breaker::CallOutcome;
+use protocols::store::register::Forgery;
 
 pub use writer::{HISTORY_MAX, RecordWriter};
 
@@ -19,6 +20,8 @@ pub use writer::{HISTORY_MAX, RecordWriter};
 pub struct Record {
     /// The values of each read that returned several siblings (concurrent values).
     pub siblings: Vec<(OpId, [Value; 4])>,
+    /// The time of each read whose replies included a forgery, and the threat that it posed.
+    pub forgeries: Vec<(Time, Forgery)>,
     /// The clients' invocations and returns.
     pub history: Vec<(Time, ClientNote)>,
     /// All other events, such as crashes and elections.
@@ -141,6 +144,8 @@ pub enum EventKind {
     Deposed(NodeId, u32),
     /// The server answered a read with several siblings.
     Siblings(OpId, [Value; 4]),
+    /// The server chose a read's value from replies that include a forgery.
+    ReadForgery(Forgery),
     /// A link was cut or healed.
     ConnectivityChanged,
     /// The server changed its mode, based on the set of servers that it had recently heard from.

@@ -36,6 +36,8 @@ pub struct ClusterReport<'a> {
     pub(super) leaders: NodeSet,
     /// True if the store discards one of two concurrent writes by design.
     pub(super) discards_concurrent_writes: bool,
+    /// True if a Byzantine server answers reads with forged values.
+    pub(super) has_forger: bool,
     /// The time that a client waits for a response before it retries or gives up.
     pub(super) timeout: Time,
     /// The record of the run.

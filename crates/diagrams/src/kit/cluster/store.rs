@@ -78,6 +78,10 @@ pub trait ObservableStore: Server + 'static {
     fn discards_concurrent_writes(&self) -> bool {
         false
     }
+    /// Returns true if a Byzantine server answers reads with forged values.
+    fn has_forger(&self) -> bool {
+        false
+    }
     /// Returns the timer that expires when a server hears from no leader, and its longest timeout.
     fn election_timer(&self) -> Option<(Self::Timer, Time)> {
         None

@@ -92,6 +92,7 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
             format!("{name} steps down, because {} has a higher term ({term})", names.name(*by))
         }
         EventKind::Siblings(..) => format!("{name} returns conflicting values"),
+        EventKind::ReadForgery(_) => format!("{name} has a forged value among a read's replies"),
         EventKind::ModeChanged(mode, reachable) => {
             let reachable = list(names, *reachable);
             let behaviour = match mode {

@@ -39,6 +39,10 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
             }
             SimEvent::Noted(node, client::Note::Server(note)) => {
                 let Some(kind) = S::event_kind(note) else { return };
+                // The server does not know of the forgery, so this is no event of its own.
+                if matches!(kind, EventKind::ReadForgery(_)) {
+                    return;
+                }
                 let text = server_event(self.names, node, &kind);
                 convert(text).with_header("server ").with_details(S::fact(note))
             }

@@ -9,8 +9,8 @@
 //! position in the pending list, and f is the number of Byzantine servers that are tolerated.
 
 use super::{
-    Abd, Note, PeerMessage, PendingOp, Phase, Session, StepContext, Version, VersionedValue,
-    WriteBack,
+    Abd, Forgery, Note, PeerMessage, PendingOp, Phase, Session, StepContext, Version,
+    VersionedValue, WriteBack,
 };
 use crate::store::client::{Key, Op, OpId, Outcome};
 use machine::{NodeId, NodeSet};
@@ -135,6 +135,9 @@ impl StepContext<'_> {
                     }
                     return;
                 };
+                if let Some(forgery) = self.server.forgery_among(answers) {
+                    self.out.note(Note::ReadForgery(forgery));
+                }
                 let holders = answers.iter().filter(|(_, theirs)| *theirs == copy);
                 if self.server.writes_back(holders.map(|(from, _)| *from).collect()) {
                     self.out.note(Note::WritesBack { op, copy });
@@ -208,6 +211,17 @@ impl Abd {
             count(&|other| other == copy) > f && newer <= f
         };
         copies.clone().filter(is_acceptable).max()
+    }
+
+    /// Classifies the forgery among a read's replies. Returns `None` if there is no forgery, or if
+    /// an adaptive forgery has fallen behind for a moment.
+    fn forgery_among(&self, answers: &[(NodeId, VersionedValue)]) -> Option<Forgery> {
+        let mut copies = answers.iter().map(|(_, copy)| *copy);
+        if copies.clone().max()?.is_forged() {
+            return Some(Forgery::Newest);
+        }
+        let is_outranked = !self.adaptive_forgery && copies.any(VersionedValue::is_forged);
+        is_outranked.then_some(Forgery::Outranked)
     }
 
     /// Returns the (f + 1)-th highest counter. It is at least the counter of every completed write,

@@ -37,6 +37,7 @@ impl Display for Note {
             Self::Refused(op) => write!(f, "refuses {op}: only one server may write"),
             Self::WritesBack { op, copy } => write!(f, "stores {copy} before it answers {op}"),
             Self::Inconclusive(op) => write!(f, "can believe no answer to {op}"),
+            Self::ReadForgery(_) => f.write_str("has a forged answer"),
         }
     }
 }

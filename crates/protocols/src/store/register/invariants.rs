@@ -3,7 +3,7 @@
 //!
 //! The disk of a server that is down is not visible, so such a server is assumed to satisfy them.
 
-use super::{Abd, FORGED, State};
+use super::{Abd, State};
 use machine::{NodeId, NodeSet};
 
 /// An invariant over the states of all servers. `None` represents a server that is down.
@@ -81,8 +81,9 @@ pub fn nothing_forged(_: &Abd, servers: &[Option<&State>]) -> Option<String> {
     let mut all =
         (0..).map(NodeId).zip(servers).filter_map(|(server, state)| Some((server, (*state)?)));
     all.find_map(|(server, state)| {
-        let held = state.keys().any(|key| state.versioned_value(key) == FORGED);
-        let returned = state.disk.sessions.iter().any(|session| session.copy == Some(FORGED));
-        (held || returned).then(|| format!("{server} believes {FORGED}"))
+        let held = state.keys().map(|key| state.versioned_value(key));
+        let returned = state.disk.sessions.iter().filter_map(|session| session.copy);
+        let forged = held.chain(returned).find(|copy| copy.is_forged())?;
+        Some(format!("{server} believes {forged}"))
     })
 }

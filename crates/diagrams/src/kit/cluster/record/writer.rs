@@ -282,6 +282,9 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                     Some(EventKind::Siblings(op, values)) => {
                         self.record.siblings.push((op, values));
                     }
+                    Some(EventKind::ReadForgery(forgery)) => {
+                        self.record.forgeries.push((at, forgery));
+                    }
                     Some(kind) => self.record_event(at, *node, kind),
                     None => {}
                 }
@@ -341,6 +344,7 @@ pub struct RecordPosition<S: ObservableStore> {
     lost_writes_len: usize,
     violations_len: usize,
     siblings_len: usize,
+    forgeries_len: usize,
     lost_in_network_len: usize,
     evidence_len: usize,
     /// True if the last heal had no convergence time yet. That time is filled in later, so
@@ -366,6 +370,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
             lost_writes_len: record.lost_writes.len(),
             violations_len: record.violations.len(),
             siblings_len: record.siblings.len(),
+            forgeries_len: record.forgeries.len(),
             lost_in_network_len: record.lost_in_network.len(),
             evidence_len: record.evidence.len(),
             is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
@@ -382,6 +387,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         record.lost_writes.truncate(position.lost_writes_len);
         record.violations.truncate(position.violations_len);
         record.siblings.truncate(position.siblings_len);
+        record.forgeries.truncate(position.forgeries_len);
         record.lost_in_network.truncate(position.lost_in_network_len);
         record.evidence.truncate(position.evidence_len);
         if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {

@@ -108,6 +108,12 @@ macro_rules! impl_observable_store {
                 }
             }
 
+            fn has_forger(&self) -> bool {
+                match self {
+                    $(Self::$variant(store) => store.has_forger(),)+
+                }
+            }
+
             fn election_timer(&self) -> Option<(Self::Timer, Time)> {
                 match self {
                     $(Self::$variant(store) => {

@@ -54,6 +54,10 @@ impl ObservableStore for Abd {
         &INVARIANTS
     }
 
+    fn has_forger(&self) -> bool {
+        Abd::has_forger(self)
+    }
+
     fn ghost(&self) -> Vec<(Key, VersionedValue)> {
         Vec::new()
     }
@@ -136,6 +140,7 @@ impl ObservableStore for Abd {
 
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(EventKind::Notable(match note {
+            Note::ReadForgery(forgery) => return Some(EventKind::ReadForgery(*forgery)),
             Note::Refused(_) => "refuses a write: only one replica accepts writes".to_owned(),
             Note::WritesBack { copy, .. } => {
                 format!("writes back {} before it replies", text::value(copy.value))
