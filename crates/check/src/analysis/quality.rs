@@ -27,8 +27,8 @@ pub struct QualityOfService {
     pub mistakes: u32,
     /// The mistake durations T_M: the time from each mistake to the T-transition that corrects it.
     pub durations: Vec<Time>,
-    /// The detection times T_D: the time from each crash to the final S-transition. The time is 0
-    /// if the process was already wrongly suspected when it crashed.
+    /// The detection times T_D: the time from each crash to the final S-transition. A suspicion
+    /// that began before the crash detected nothing, so it has no entry. The paper counts it as 0.
     pub detections: Vec<Time>,
     /// The number of crashes that were not suspected in the end.
     pub missed: u32,
@@ -64,7 +64,7 @@ impl QualityOfService {
         self.uptime += to.saturating_sub(from);
         let mut suspected_since = is_suspected_at(transitions, from).then_some(from);
         let mut began_while_up = false;
-        for &(at, suspects) in transitions.iter().filter(|(at, _)| *at > from && *at < to) {
+        for &(at, suspects) in transitions.iter().filter(|(at, _)| *at > from && *at <= to) {
             match (suspects, suspected_since) {
                 (true, None) => {
                     self.mistakes += 1;
@@ -85,11 +85,11 @@ impl QualityOfService {
         debug_assert!(self.falsely_suspected <= self.uptime, "mistakes lie within the uptime");
     }
 
-    /// Accounts for a crash, given the detector's last output before `to`.
+    /// Accounts for a crash, given the detector's output at `to`.
     fn add_crash(&mut self, transitions: &[(Time, bool)], crash: Time, to: Time) {
         debug_assert!(transitions.is_sorted_by_key(|(at, _)| *at), "transitions are in order");
-        match transitions.iter().rev().find(|(at, _)| *at < to) {
-            Some((at, true)) => self.detections.push(at.saturating_sub(crash)),
+        match transitions.iter().rev().find(|(at, _)| *at <= to) {
+            Some(&(at, true)) => self.detections.extend((at > crash).then(|| at - crash)),
             _ => self.missed += 1,
         }
     }
@@ -181,9 +181,15 @@ mod tests {
     }
 
     #[test]
-    fn a_crash_during_a_mistake_has_zero_detection_time() {
+    fn a_transition_at_the_end_of_the_observation_counts() {
+        assert_eq!(measured(&[(18, true)], &[(0, None)], 18).mistakes, 1);
+        assert_eq!(measured(&[(22, true)], &[(0, Some(20))], 22).detections, s(&[2]));
+    }
+
+    #[test]
+    fn a_crash_during_a_mistake_is_neither_detected_nor_missed() {
         let quality = measured(&[(18, true)], &[(0, Some(20))], 60);
-        assert_eq!((quality.detections, quality.mistakes), (s(&[0]), 1));
+        assert_eq!((quality.detections, quality.missed, quality.mistakes), (vec![], 0, 1));
         assert_eq!((quality.falsely_suspected, quality.durations), (Time::s(2), vec![]));
     }
 

@@ -20,6 +20,14 @@ impl ReportInput<'_> {
         if let Some((by, of)) = self.false_suspicion() {
             return Some(self.false_suspicion_reason(by, of));
         }
+        if let Some((by, of)) = self.unnoticed_restart() {
+            let text = format!(
+                "The suspicion was correct while {of} was down. Node {by} can learn of the restart \
+                 only from messages, so it keeps suspecting {of} until they convince it."
+            );
+            let suspicion = DetectorTarget::Suspicion(ServerPair(by, of)).into();
+            return Some(Reason::new(text, vec![process(of), suspicion]));
+        }
         let detector = DetectorTarget::Detector(self.params.method() as usize).into();
         let Some(crashed) = self.truth.down(self.now).iter().next() else {
             let text = "The detector suspects a node only after a long silence. No node has been \

@@ -6,7 +6,7 @@
 use super::ground_truth::{FaultKind, GroundTruth, LinkState};
 use super::params::Params;
 use super::record::{ProcessEventKind, Record};
-use check::analysis::quality::{DetectorTrace, QualityOfService};
+use check::analysis::quality::{DetectorTrace, QualityOfService, is_suspected_at};
 use check::analysis::statistics::mean;
 use figure::metric::us;
 use figure::{Claim, Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
@@ -69,6 +69,14 @@ impl ReportInput<'_> {
                 format!("Node {by} believes that {of} has crashed, but {of} is up.{others}");
             return Headline::of(accurate, "A live node is suspected", sentence);
         }
+        if let Some((by, of)) = self.unnoticed_restart() {
+            let sentence = format!(
+                "Node {by} began to suspect {of} while {of} was down, and has not yet learned of \
+                 its restart."
+            );
+            return Headline::new(Tone::Waiting, "A restart is not yet noticed", sentence)
+                .explained_by(accurate.id);
+        }
         if complete.status == VerdictStatus::Holds {
             let (live, all) = (up.iter().count(), self.nodes());
             let sentence =
@@ -78,9 +86,14 @@ impl ReportInput<'_> {
         if !down.is_empty() {
             return Headline::of(complete, "A crash is not yet detected", &complete.explanation);
         }
-        let mistakes = self.record.quality(self.nodes(), self.params.method(), self.now).mistakes;
+        let QualityOfService { mistakes, falsely_suspected, .. } =
+            self.record.quality(self.nodes(), self.params.method(), self.now);
         if mistakes == 0 {
-            let sentence = "No live node has been suspected so far.".to_owned();
+            let sentence = if falsely_suspected == Time::ZERO {
+                "No live node has been suspected so far."
+            } else {
+                "Every suspicion began while its node was down, and ended after the restart."
+            };
             return Headline::of(accurate, "No false suspicions", sentence);
         }
         let plural = if mistakes == 1 { "" } else { "s" };
@@ -92,12 +105,36 @@ impl ReportInput<'_> {
         Headline::new(Tone::Measured, title, sentence).explained_by(accurate.id)
     }
 
-    /// Returns the first live node that suspects a live node, and that suspect. The monitored node
-    /// of the main picture comes before other suspects.
+    /// Returns a pair whose current suspicion began while the suspect was up.
     pub fn false_suspicion(&self) -> Option<(NodeId, NodeId)> {
+        self.suspicion_of_live_node(|pair| !self.predates_restart(pair))
+    }
+
+    /// Returns a pair whose suspicion began while the suspect was down, and outlasts its restart.
+    pub fn unnoticed_restart(&self) -> Option<(NodeId, NodeId)> {
+        self.suspicion_of_live_node(|pair| self.predates_restart(pair))
+    }
+
+    /// Returns the time at which the current suspicion of a pair began.
+    fn suspected_since(&self, pair: (NodeId, NodeId)) -> Option<Time> {
+        self.record.outputs(pair, self.params.method(), self.now).last().map(|(at, _)| *at)
+    }
+
+    /// Returns true if the current suspicion of a pair began while the suspect was down.
+    fn predates_restart(&self, (by, of): (NodeId, NodeId)) -> bool {
+        self.suspected_since((by, of)).is_some_and(|at| self.truth.down(at).contains(of))
+    }
+
+    /// Returns the first pair of live nodes that has a suspicion and passes `filter`. The monitored
+    /// node of the main picture comes before other suspects.
+    fn suspicion_of_live_node(
+        &self,
+        filter: impl Fn((NodeId, NodeId)) -> bool,
+    ) -> Option<(NodeId, NodeId)> {
         let (down, suspects) = (self.truth.down(self.now), self.suspects());
         NodeSet::first(self.nodes()).minus(down).iter().find_map(|by| {
-            let wrong = suspects[by.index()].minus(down);
+            let live = suspects[by.index()].minus(down).iter();
+            let wrong: NodeSet = live.filter(|&of| filter((by, of))).collect();
             let (_, monitored) = self.params.pair();
             let first = wrong.iter().next()?;
             Some((by, if wrong.contains(monitored) { monitored } else { first }))
@@ -162,9 +199,10 @@ impl ReportInput<'_> {
         let wrong = up
             .iter()
             .flat_map(|by| suspects[by.index()].minus(down).iter().map(move |of| (by, of)));
-        let since = |pair| {
-            let outputs = self.record.outputs(pair, self.params.method(), self.now);
-            outputs.last().map(|(at, _)| *at)
+        // A suspicion is not false before its suspect has started.
+        let since = |(by, of)| {
+            let starts = self.record.up_periods(of).into_iter().map(|(start, _)| start);
+            self.suspected_since((by, of)).max(starts.filter(|start| *start <= self.now).max())
         };
         // Report the oldest false suspicion.
         match wrong.min_by_key(|pair| since(*pair)) {
@@ -181,6 +219,7 @@ impl ReportInput<'_> {
             Some((by, of)) => {
                 let truth = match self.truth.link_state((of, by), self.now) {
                     LinkState::Dead => "up, but its messages do not arrive",
+                    _ if self.predates_restart((by, of)) => "up again after a crash",
                     _ => "up, and its messages arrive",
                 };
                 Verdict::new(
@@ -266,9 +305,10 @@ impl ReportInput<'_> {
         out
     }
 
-    /// Returns the time that the selected monitoring node, or the next live node, took to detect
-    /// the first crash. A run gives only one sample, because detections of the same crash are
-    /// correlated and percentiles over them would overstate the evidence.
+    /// Returns the time that one live node took to detect the first crash: the selected monitoring
+    /// node, or the next that did not suspect the victim already. A run gives only one sample,
+    /// because detections of the same crash are correlated and percentiles over them would
+    /// overstate the evidence.
     fn detection(&self) -> Option<Time> {
         let crashed =
             |event: &&super::record::ProcessEvent| event.kind == ProcessEventKind::Crashed;
@@ -278,14 +318,16 @@ impl ReportInput<'_> {
         let down = self.truth.down(self.now);
         let mut candidates = (0..self.nodes() as u8)
             .map(|offset| NodeId((selected.0 + offset) % self.nodes() as u8));
-        let by = candidates.find(|by| *by != of && !down.contains(*by))?;
+        let outputs = |by| self.record.outputs((by, of), self.params.method(), self.now);
+        let by = candidates.find(|&by| {
+            by != of && !down.contains(by) && !is_suspected_at(&outputs(by), crash.at)
+        })?;
         // Only the first crash counts, so the trace ends when the node restarts.
         let up_periods = self.record.up_periods(of);
         let until = up_periods.get(1).map_or(self.now, |(restart, _)| self.now.min(*restart));
-        let outputs = self.record.outputs((by, of), self.params.method(), self.now);
         let mut quality = QualityOfService::default();
         quality.add(&DetectorTrace {
-            transitions: &outputs,
+            transitions: &outputs(by),
             up_intervals: &up_periods[..1],
             until,
         });
