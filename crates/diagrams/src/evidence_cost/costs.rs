@@ -106,14 +106,23 @@ impl Cost {
             * SECONDS_PER_YEAR
     }
 
+    /// Returns the yearly cost of the false suspicions, in dollars.
+    pub fn suspicion_cost(&self, params: &Params) -> f64 {
+        self.suspicions(params) * params.suspicion_price as f64
+    }
+
+    /// Returns the yearly cost of the messages, in dollars.
+    pub fn message_cost(&self, params: &Params) -> f64 {
+        self.rate * SECONDS_PER_YEAR / 1e6 * params.message_price as f64
+    }
+
     /// Returns the yearly cost of renewals and of downtime, in dollars. Renewals cost messages, and
     /// false suspicions if they fail. Returns `None` if the lifetime is unusable, the crash was
     /// never detected, or no message arrives.
     pub fn yearly(&self, params: &Params) -> Option<[f64; 2]> {
         let works = self.usable && params.network.loss < Ratio::ONE;
         let minutes = self.downtime.filter(|_| works)?.as_s_f64() / 60.0;
-        let message_cost = self.rate * SECONDS_PER_YEAR / 1e6 * params.message_price as f64;
-        let renewal_cost = message_cost + self.suspicions(params) * params.suspicion_price as f64;
+        let renewal_cost = self.message_cost(params) + self.suspicion_cost(params);
         let downtime_cost = params.crashes as f64 * minutes * params.downtime_price as f64;
         Some([renewal_cost, downtime_cost])
     }

@@ -8,11 +8,11 @@ use super::draw::Charts;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
-use super::{ENTRY, measure, reason};
+use super::{ENTRY, measure, reason, suspicions};
 use crate::kit::cluster::{
     ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
 };
-use figure::curves::{Measure, Sample};
+use figure::curves::{Measure, Sample, Unit};
 use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::{
@@ -37,6 +37,10 @@ const DRIFT: Ratio = Ratio::percent(1);
 
 /// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
 const NEAR_CHEAPEST: f64 = 0.2;
+
+/// The share of the time under false suspicion from which the cost is no guide. Slightly above it,
+/// suspicions start to merge, so that more loss gives fewer of them.
+const SUSPECTED_MAX: f64 = 1.0 / 3.0;
 
 /// The servers that follow the replicas: the lock service and the storage.
 const SERVICE_NODES: u64 = 2;
@@ -184,6 +188,16 @@ impl ClusterDiagram for EvidenceCost {
                 format!("The run with a lifetime of {lifetime} never recovered from its crash.");
             return Headline::new(Tone::Violated, "Crash not detected", sentence);
         };
+        let suspected = suspicions::suspected_share(params, params.kind);
+        if suspected > SUSPECTED_MAX {
+            let sentence = format!(
+                "A live node is suspected {} of the time. The yearly cost of {} counts each \
+                 suspicion once, however long it lasts.",
+                Unit::Percent.format(suspected * 100.0),
+                costs::dollars(total)
+            );
+            return Headline::new(Tone::Violated, "Too many renewals are lost", sentence);
+        }
         let cost =
             format!("A lifetime of {lifetime} costs about {} a year.", costs::dollars(total));
         let Some((cheapest_seconds, _)) = self.costs.cheapest(params, params.kind) else {

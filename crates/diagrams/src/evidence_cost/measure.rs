@@ -57,7 +57,7 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
         return Some(Explanation { cause, cure });
     }
     let total = selected.total(params)?;
-    let suspicion_cost = selected.suspicions(params) * params.suspicion_price as f64;
+    let suspicion_cost = selected.suspicion_cost(params);
     if suspicion_cost < total / 4.0 {
         return None;
     }

@@ -8,15 +8,23 @@ use super::params::{EvidenceKind, Params};
 /// The number of nodes that SWIM asks to probe an unresponsive node.
 pub const PROXIES: u8 = 3;
 
-/// Returns the false suspicions per second of one observer, for the lifetime in `params`. Each
-/// renewal interval in which the evidence has lapsed counts once.
+/// Returns the false suspicions per second of one observer, for the lifetime in `params`. A
+/// suspicion counts once, however long it lasts, so a successful renewal must precede each.
 pub fn rate(params: &Params, kind: EvidenceKind) -> f64 {
-    lapse_probability(params, kind) * params.renewals as f64 / params.lifetime.as_s_f64()
+    let renewals_per_second = params.renewals as f64 / params.lifetime.as_s_f64();
+    renewals_per_second * (1.0 - failure_probability(params, kind)) * suspected_share(params, kind)
 }
 
-/// Returns the probability that every renewal within one lifetime fails, if messages are lost
-/// independently of each other.
-fn lapse_probability(params: &Params, kind: EvidenceKind) -> f64 {
+/// Returns the share of the time for which one observer suspects the live node. It is the
+/// probability that every renewal within the last lifetime has failed.
+pub fn suspected_share(params: &Params, kind: EvidenceKind) -> f64 {
+    // In SWIM, one failed probe raises a suspicion.
+    let failures = if kind == EvidenceKind::Swim { 1 } else { params.renewals };
+    power(failure_probability(params, kind), failures)
+}
+
+/// Returns the probability that one renewal fails, if messages are lost independently.
+fn failure_probability(params: &Params, kind: EvidenceKind) -> f64 {
     let arrives = 1.0 - params.network.loss.as_f64();
     let answered = arrives * arrives;
     let renewed = match kind {
@@ -24,13 +32,13 @@ fn lapse_probability(params: &Params, kind: EvidenceKind) -> f64 {
         EvidenceKind::Lease => answered,
         EvidenceKind::Reads => majority_probability(params.replicas, answered),
         EvidenceKind::Certificate => majority_probability(params.replicas, answered) * arrives,
-        // One probe raises a suspicion, if it fails both directly and through every proxy.
+        // A probe fails only if it fails both directly and through every proxy.
         EvidenceKind::Swim => {
             let proxies = u64::from(PROXIES).min(params.replicas - 2);
             return (1.0 - answered) * power(1.0 - answered * answered, proxies);
         }
     };
-    power((1.0 - renewed).max(0.0), params.renewals)
+    (1.0 - renewed).max(0.0)
 }
 
 /// Returns the probability that enough of a node's peers answer to form a majority with it.

@@ -275,8 +275,7 @@ impl<'a> Chart<'a> {
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
     fn label_curves(&mut self, scene: &mut Scene, [messages, downtime, total]: &[Vec<Point>; 3]) {
         let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT);
-        let has_suspicion_cost = self.costs.selected(self.params).suspicions(self.params) > 0.0
-            && self.params.suspicion_price > 0;
+        let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0;
         let renewals = match (has_suspicion_cost, is_wide) {
             (false, true) => "Renewal messages\nshort lifetimes cost more",
             (false, false) => "Messages\nto renew",
