@@ -5,7 +5,7 @@
 //! The reader's *prices* turn those measurements into a yearly cost, and affect no run.
 
 use super::auxiliary::Auxiliary;
-use super::class::{self, PA_EC, PA_EL, PC_EL};
+use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
 use super::measurements::{Measurement, ShownRun};
 use super::network::Network;
@@ -60,6 +60,21 @@ pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterCo
         begin: setups::client_start_time(sites),
         length: settings.length,
         seed: settings.seed,
+    }
+}
+
+/// Returns true if the selected store discards one of two concurrent writes by design.
+fn discards_writes(params: &Params) -> bool {
+    Pacelc::config(params).server.discards_concurrent_writes()
+}
+
+impl Pacelc {
+    /// Returns the first half of the selected store's class: as measured, or else as designed.
+    fn choice_in_partition(&self, params: &Params) -> DuringPartition {
+        let store = params.values.store;
+        let measured = self.auxiliary.of(store).map(Measurement::class_or_design);
+        let (choice, _) = measured.unwrap_or_else(|| class::intended(store));
+        choice
     }
 }
 
@@ -141,7 +156,7 @@ impl ClusterDiagram for Pacelc {
         report: &ClusterReport<'_>,
         result: &Headline,
     ) -> Option<Reason> {
-        narration::reason(params, report, result)
+        narration::reason(params, report, result, self.choice_in_partition(params))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -186,17 +201,18 @@ impl ClusterDiagram for Pacelc {
         _: &[Metric],
     ) -> Headline {
         let durability = report.durability();
-        if params.values.store == Setup::Kafka && durability.status == VerdictStatus::Violated {
+        if durability.status == VerdictStatus::Violated && !discards_writes(params) {
             return headline::lost_writes(&durability);
         }
         let requests = self.phases.requests(report.operations());
-        headline::headline(&requests, report, report.now >= params.values.length)
+        let is_over = report.now >= params.values.length;
+        headline::headline(&requests, report, self.choice_in_partition(params), is_over)
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
         let shown = ShownRun {
             report,
-            discards: Self::config(params).server.discards_concurrent_writes(),
+            discards: discards_writes(params),
             has_faults: report.was_partitioned()
                 || report.has_crash_or_pause()
                 || params.values.network.loss > Ratio::ZERO,

@@ -1,8 +1,10 @@
 //! The diagram's main result: the measured price of the two choices.
 //!
 //! The first finding that applies is the result: failed requests or stale reads during a partition,
-//! another anomaly, failed requests on a healthy network, and finally the latency of reads.
+//! another anomaly, failed requests on a healthy network, and finally the latency of reads. The
+//! diagram puts lost writes before all these, unless the store discards writes by design.
 
+use super::class::DuringPartition;
 use super::requests::{Request, Tally};
 use crate::kit::cluster::ClusterReport;
 use figure::{Headline, Tone, Verdict, VerdictStatus};
@@ -14,8 +16,14 @@ pub fn lost_writes(durability: &Verdict) -> Headline {
     Headline::of(durability, "Acknowledged writes lost", sentence)
 }
 
-/// Returns the result for the requests that have ended. `is_over` is true at the end of the run.
-pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool) -> Headline {
+/// Returns the result for the requests that have ended. `choice` is the first half of the store's
+/// class, and `is_over` is true at the end of the run.
+pub fn headline(
+    requests: &[Request],
+    report: &ClusterReport<'_>,
+    choice: DuringPartition,
+    is_over: bool,
+) -> Headline {
     let [healthy, partitioned] =
         [false, true].map(|partitioned| Tally::of(requests, partitioned, report.now));
     let is_unavailable = report.availability().status == VerdictStatus::Violated;
@@ -29,7 +37,12 @@ pub fn headline(requests: &[Request], report: &ClusterReport<'_>, is_over: bool)
     if partitioned.failed > 0 && is_unavailable {
         let title =
             if partitioned.stale > 0 { "Not available, stale reads" } else { "Not available" };
-        return partition_result(title, failed_clause(partitioned), "available");
+        let mut result = partition_result(title, failed_clause(partitioned), "available");
+        if choice == DuringPartition::Available {
+            result.sentence +=
+                " The store is still PA, because a partition can weaken its consistency.";
+        }
+        return result;
     }
     if partitioned.stale > 0 {
         return partition_result("Not consistent", stale_clause(partitioned), "linearizable");

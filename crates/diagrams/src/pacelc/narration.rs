@@ -3,7 +3,7 @@
 //! The picture *follows* a few example requests down the decision tree. Each normally gets two
 //! *cues* (timed sentences): one for its start and one for its outcome.
 
-use super::class::Otherwise;
+use super::class::{DuringPartition, Otherwise};
 use super::followed::{self, has_failed, latency};
 use super::params::Params;
 use super::requests::{Phase, Phases};
@@ -103,7 +103,13 @@ fn narrate_request(
 }
 
 /// Returns the reason for the price that the result names, and highlights that price's leaf.
-pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) -> Option<Reason> {
+/// `choice` is the first half of the store's class.
+pub fn reason(
+    params: &Params,
+    report: &ClusterReport<'_>,
+    result: &Headline,
+    choice: DuringPartition,
+) -> Option<Reason> {
     let phases = Phases::of(report.record);
     let is_partitioned =
         |request: &&ClientOperation| phases.at(request.invoked) == Phase::Partitioned;
@@ -118,9 +124,14 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, result: &Headline) ->
         "available" => {
             let last_failure = ended().filter(is_partitioned).rfind(|request| has_failed(request))?;
             let (reachable, total) = side_size(report, last_failure);
-            let text = format!(
-                "A client whose request failed could reach {reachable} of the {total} replicas. Its side could not rule out a conflict with the others, so the store gave up the request to stay consistent."
-            );
+            let text = match choice {
+                DuringPartition::Consistent => format!(
+                    "A client whose request failed could reach {reachable} of the {total} replicas. Its side could not rule out a conflict with the others, so the store gave up the request to stay consistent."
+                ),
+                DuringPartition::Available => format!(
+                    "A client whose request failed could reach {reachable} of the {total} replicas. PA does not promise that every request succeeds. It means that a partition can also cause lost writes, conflicting writes or stale reads."
+                ),
+            };
             (true, (reachable < total).then_some(text)?)
         }
         "linearizable" if ended().filter(is_partitioned).any(|request| request.stale.is_some()) => {
