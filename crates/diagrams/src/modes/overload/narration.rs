@@ -47,7 +47,11 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
             let has_recovered = follows_outage && !sample.is_failing();
             if recent.iter().all(has_flipped) || has_recovered {
                 is_reported_failing = sample.is_failing();
-                let name = if is_reported_failing { "requests fail" } else { "recovered" };
+                let name = match is_reported_failing {
+                    true => "requests fail",
+                    false if sample.has_many_retrying(params) => "goodput returns",
+                    false => "recovered",
+                };
                 let (state, cause) = diagnosis(params, so_far);
                 cues.push(Cue::new(sample.at, format!("{state} {cause}")).named(name).outcome());
             }
@@ -120,6 +124,11 @@ fn diagnosis(params: &Load, samples: &[Sample]) -> (&'static str, &'static str) 
         ("No new requests arrive.", "Only retries of earlier requests can add to the queue.")
     } else if conditions.load == 0 {
         ("No new requests arrive.", "The server can therefore drain its queue.")
+    } else if !last.is_failing() && last.has_many_retrying(params) {
+        (
+            "Some requests succeed.",
+            "Many other clients have had no answer yet, and are still retrying.",
+        )
     } else if !last.is_failing() && is_newest_first {
         (
             "Requests succeed.",

@@ -171,6 +171,11 @@ pub fn headline(run: &LoadRun, now: Time) -> Headline {
         (Tone::Violated, title, format!("{cause} {rates}."))
     } else if last.total(Total::Succeeded) == 0 {
         (Tone::Waiting, "No answer yet", "The server has not answered a request yet.".to_owned())
+    } else if last.has_many_retrying(params) {
+        let retrying = last.retrying;
+        let sentence =
+            format!("Goodput is {goodput}/s, but {retrying} clients are still retrying.");
+        (Tone::Measured, "Many clients still wait", sentence)
     } else if let Some(time) = recovery_time(samples).filter(|time| *time > Time::ZERO) {
         let time = number::duration(time.as_us());
         let sentence = if params.order == QueueOrder::Newest {

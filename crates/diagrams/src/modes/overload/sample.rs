@@ -64,6 +64,8 @@ pub struct Sample {
     pub conditions: Conditions,
     /// The number of requests at the server.
     pub queued: u64,
+    /// The number of unfinished requests whose first attempt has failed.
+    pub retrying: u64,
     /// True if the circuit breaker is open or half-open.
     pub breaker_open: bool,
     /// The last time at which the server became reachable again.
@@ -95,6 +97,13 @@ impl Sample {
     /// Returns the number of requests that have neither succeeded nor been given up.
     pub fn unfinished(&self) -> u64 {
         self.total(Total::Requests) - self.total(Total::Succeeded) - self.total(Total::Failed)
+    }
+
+    /// Returns true if many clients are still retrying: more than start a request in one second,
+    /// or more than a tenth of a fixed population. Backoff hides them from the rates.
+    pub fn has_many_retrying(&self, params: &Load) -> bool {
+        self.retrying as f64 > per_second(self.conditions.load)
+            || (params.has_fixed_population() && self.retrying * 10 > params.population)
     }
 
     /// Returns true if a request behind the whole queue would wait for longer than the timeout.

@@ -353,7 +353,7 @@ impl Simulation {
     fn send(&mut self, start: Time, retries: u8) {
         if self.breaker_policy().is_some_and(|policy| !self.breaker.allow_call(policy)) {
             self.state.add(Total::Stopped, 1);
-            return self.give_up();
+            return self.give_up(retries);
         }
         let id = self.attempts.len() as AttemptId;
         let breaker_changes = self.breaker_changes;
@@ -391,23 +391,30 @@ impl Simulation {
         }
         let has_retry_budget = self.params.budget != Ratio::ONE;
         if success {
-            self.state.add(Total::Succeeded, 1);
+            self.end_request(Total::Succeeded, attempt.retries);
             self.state.add(Total::ResponseTime, (now - attempt.start).as_us());
             self.fingerprint.add(now, ObservedEvent::Written { client: CLIENTS });
         } else if u64::from(attempt.retries) >= self.params.retries {
-            self.give_up();
+            self.give_up(attempt.retries);
         } else if has_retry_budget && !self.budget.spend() {
             self.state.add(Total::OverBudget, 1);
-            self.give_up();
+            self.give_up(attempt.retries);
         } else {
+            self.state.retrying += u64::from(attempt.retries == 0);
             let full = self.params.full_backoff(attempt.retries.into());
             let delay = self.jitter_rng.time(&(full - self.params.jitter.of(full)..=full));
             self.timers.push(Reverse((now + delay, id, Timer::Retry)));
         }
     }
 
-    fn give_up(&mut self) {
-        self.state.add(Total::Failed, 1);
+    /// Counts a request that ends with this outcome after `retries` retries.
+    fn end_request(&mut self, outcome: Total, retries: u8) {
+        self.state.add(outcome, 1);
+        self.state.retrying -= u64::from(retries > 0);
+    }
+
+    fn give_up(&mut self, retries: u8) {
+        self.end_request(Total::Failed, retries);
         self.fingerprint.add(self.now(), ObservedEvent::Unknown { client: CLIENTS });
     }
 
