@@ -93,7 +93,7 @@ params! {
         /// The one property to give up. If several are switched off, this shows the one that determines the protocol.
         "give" given_up: Choice(GivenUp) = GivenUp::Nothing, label "property to give up", group "Properties";
         /// The share of messages that are lost. Any loss is outside the theorem's model, in which every message arrives.
-        "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults";
+        "loss" loss: Share = 0, in 0..=percent(50), label "message loss", group "Faults", fault;
         /// Processes that crash in addition to the example's own crash, if it has one. The theorem's model allows one crash in total.
         "down" extra_crashes: Count("") = 0, in 0..=2, label "additional crashes", group "Faults";
         /// The additional crashes happen at the start, before those processes have sent a message.

@@ -106,6 +106,7 @@ impl ReportInput<'_> {
                 let plural = if rounds == 1 { "" } else { "s" };
                 format!("{rounds} round{plural}, no decision")
             }
+            _ if record.running(self.now).is_empty() => "Every process has crashed".to_owned(),
             _ if self.is_stalled() => "Stalled: no message is in flight".to_owned(),
             (Some(_), None) => "Not all processes have decided yet".to_owned(),
             (None, _) => "No decision yet".to_owned(),
@@ -142,6 +143,9 @@ impl ReportInput<'_> {
             let sentence = format!("Every running process decided within {}.{note}", text::ms(at));
             return Headline::of(termination, "Consensus in this run", sentence);
         }
+        if let Some(headline) = self.record().headline_without_survivors(self.now) {
+            return headline;
+        }
         let waiting = self.record().undecided(self.now).iter().count();
         let subject = if waiting == 1 { "process is" } else { "processes are" };
         let sentence = format!("{waiting} {subject} undecided after {arrived}.{note}");
@@ -163,6 +167,9 @@ impl ReportInput<'_> {
         if let Some(at) = self.record().last_decision_time(self.now) {
             let reason = "Every process that has not crashed has decided.".to_owned();
             return verdict(decided_label.to_owned(), VerdictStatus::Holds, reason, Some(at));
+        }
+        if let Some(verdict) = self.record().termination_without_survivors(self.now) {
+            return verdict;
         }
         let delivered = self.record().arrivals_until(self.now).len();
         let messages = if delivered == 1 { "message" } else { "messages" };

@@ -22,7 +22,7 @@ pub use super::parts::symbols::horizontal_line;
 pub use lanes::Lanes;
 pub use legend::LEGEND;
 pub use narrator::{DECIDES, Narrator};
-pub use record::{ConsensusRun, DECIDED, EventKind, Record, RecordWriter, VALID};
+pub use record::{ConsensusRun, DECIDED, EventKind, Record, RecordWriter, RecordedEvent, VALID};
 #[cfg(feature = "files")]
 pub use trace::Tracer;
 

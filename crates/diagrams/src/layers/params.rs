@@ -325,7 +325,7 @@ params! {
         /// and PBFT and HotStuff try again in the next view. Two-phase commit repeats yes votes, and
         /// aborts after a timeout. The other protocols assume reliable
         /// channels, and may stall or disagree.
-        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when ANY_PROTOCOL, group "Faults";
+        "drop" loss: Share = 0, in 0..=percent(50), label "message loss", when ANY_PROTOCOL, group "Faults", fault;
         /// The number of honest processes that crash, starting with the first. They count against
         /// the same fault bound as Byzantine nodes.
         "down" down: Count("processes") = 0, in 0..=6, link 99,

@@ -1,14 +1,18 @@
-//! The cues that narrate any consensus run: its message kinds, rounds, crashes and decisions.
+//! The cues that narrate any consensus run: its message kinds, rounds, faults and decisions.
 
 use super::{EventKind, Narrator, ObservableConsensus};
+use crate::kit::parts::text::list;
 use figure::Cue;
-use machine::{NodeId, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
+use sim::NodeNames;
 
 /// The number of new rounds that are narrated.
 const ROUNDS_MAX: usize = 3;
-/// The number of crashes and restarts that are narrated.
+/// The number of faults of each kind that are narrated.
 const FAULTS_MAX: usize = 6;
+/// The size of the largest side of a partition whose members are named.
+const LISTED_MAX: usize = 6;
 
 impl<P: ObservableConsensus> Narrator<'_, P> {
     /// Returns a cue for the first message of each kind up to `now`, with the message's purpose.
@@ -21,7 +25,32 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
         cues.collect()
     }
 
-    /// Returns the cues for the crashes, restarts, first rounds and decisions up to `now`.
+    /// Returns the cues for the changes of the network and for the pauses up to `now`.
+    pub fn disruption_cues(self, now: Time) -> Vec<Cue> {
+        let record = self.record();
+        let count = record.proposals.len();
+        let names = NodeNames { servers: count as u8, nodes: count as u8 };
+        let links = record.blocked_links.iter().map(|(at, blocked)| {
+            let groups = blocked.components(NodeSet::first(count));
+            let (text, name) = match groups.iter().min_by_key(|group| group.len()) {
+                _ if !blocked.any() => ("The network heals.".to_owned(), "healed"),
+                Some(&side) if groups.len() > 1 && side.len() <= LISTED_MAX => {
+                    let side = list(names, side);
+                    (format!("A partition separates {side} from the others."), "partition")
+                }
+                _ => ("Some links are cut, and lose every message.".to_owned(), "links cut"),
+            };
+            Cue::new(*at, text).named(name)
+        });
+        let pauses = record.pauses.iter().map(|&(at, node, is_paused)| match is_paused {
+            true => Cue::new(at, format!("{node} is paused, and falls silent.")).named("pause"),
+            false => Cue::new(at, format!("{node} resumes.")),
+        });
+        let cues = links.take(FAULTS_MAX).chain(pauses.take(FAULTS_MAX));
+        cues.filter(|cue| cue.at <= now).collect()
+    }
+
+    /// Returns the cues for the faults, first rounds and decisions up to `now`.
     pub fn event_cues(self, now: Time) -> Vec<Cue> {
         let record = self.record();
         let events = record.events_until(record.end_time().map_or(now, |end| end.min(now)));
@@ -48,7 +77,7 @@ impl<P: ObservableConsensus> Narrator<'_, P> {
                 _ => {}
             }
         }
-        [faults, rounds, self.decision_cues(now)].concat()
+        [faults, self.disruption_cues(now), rounds, self.decision_cues(now)].concat()
     }
 
     /// Narrates the first decision, the first that contradicts it, and the last decision.

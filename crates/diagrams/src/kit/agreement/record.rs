@@ -3,10 +3,10 @@
 use super::ObservableConsensus;
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::run::SimRun;
-use figure::{Claim, Verdict, VerdictStatus};
+use figure::{Claim, Headline, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Note};
-use sim::{InFlightMessage, Observer, Recorder, SimEvent, World};
+use sim::{BlockedLinks, InFlightMessage, Observer, Recorder, SimEvent, World};
 
 /// The validity property: every decided value was proposed.
 pub const VALID: Claim = ("validity", "validity");
@@ -26,6 +26,10 @@ pub struct Record {
     pub byzantine: NodeSet,
     /// The events at all processes.
     pub events: Vec<RecordedEvent>,
+    /// The blocked links after each change of the network.
+    pub blocked_links: Vec<(Time, BlockedLinks)>,
+    /// Each pause (true) and each resumption (false) of a process. A crash also ends a pause.
+    pub pauses: Vec<(Time, NodeId, bool)>,
     /// The first message with each purpose.
     pub first_messages: Vec<FirstMessage>,
     /// The arrival time and the delay of each delivered message, except heartbeats.
@@ -86,6 +90,8 @@ pub enum EventKind {
 
 /// The explanation of a verdict that waits for the first decision.
 const NO_DECISION: &str = "No process has decided yet.";
+/// The explanation of a run in which every honest process is down.
+const NO_SURVIVOR: &str = "Every honest process has crashed, so none is left to finish.";
 
 impl Record {
     /// Returns the events up to and including `now`.
@@ -120,11 +126,30 @@ impl Record {
         down
     }
 
+    /// Returns the honest processes that are up at `now`.
+    pub fn running(&self, now: Time) -> NodeSet {
+        NodeSet::first(self.proposals.len()).minus(self.byzantine).minus(self.down_at(now))
+    }
+
     /// Returns the honest processes that are up at `now` and have not decided.
     pub fn undecided(&self, now: Time) -> NodeSet {
-        let decided = self.decisions(now).map(|(_, node, _)| node).collect();
-        let honest = NodeSet::first(self.proposals.len()).minus(self.byzantine);
-        honest.minus(self.down_at(now)).minus(decided)
+        self.running(now).minus(self.decisions(now).map(|(_, node, _)| node).collect())
+    }
+
+    /// Returns the verdict on termination if every honest process is down at `now`. Only running
+    /// processes must decide, so the property holds without having been tested.
+    pub fn termination_without_survivors(&self, now: Time) -> Option<Verdict> {
+        self.running(now).is_empty().then(|| {
+            Verdict::new(DECIDED.0, "no process left to decide", VerdictStatus::Holds, "")
+                .waiting_unless(false, NO_SURVIVOR)
+        })
+    }
+
+    /// Returns the main result if every honest process is down at `now`.
+    pub fn headline_without_survivors(&self, now: Time) -> Option<Headline> {
+        self.running(now).is_empty().then(|| {
+            Headline::new(Tone::Measured, "All have crashed", NO_SURVIVOR).explained_by(DECIDED.0)
+        })
     }
 
     /// Returns the time of the last decision by a process that is up at `now`, or `None` while an
@@ -265,6 +290,11 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
             SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
             SimEvent::Restarted(node, _) => self.record_event(at, *node, EventKind::Restarted),
+            SimEvent::Paused(node) => self.record.pauses.push((at, *node, true)),
+            SimEvent::Resumed(node) => self.record.pauses.push((at, *node, false)),
+            SimEvent::ConnectivityChanged(blocked) => {
+                self.record.blocked_links.push((at, (*blocked).clone()));
+            }
             SimEvent::Sent(flight) => self.record_sent(at, flight),
             SimEvent::Arrived(flight) if !P::is_heartbeat(&flight.msg) => {
                 self.record.arrivals.push((at, at - flight.sent));
@@ -298,6 +328,8 @@ impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
 #[derive(Clone)]
 pub struct RecordPosition {
     events_len: usize,
+    blocked_links_len: usize,
+    pauses_len: usize,
     arrivals_len: usize,
     sent_len: usize,
     first_messages_len: usize,
@@ -312,6 +344,8 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
         let record = &self.record;
         RecordPosition {
             events_len: record.events.len(),
+            blocked_links_len: record.blocked_links.len(),
+            pauses_len: record.pauses.len(),
             arrivals_len: record.arrivals.len(),
             sent_len: record.sent.len(),
             first_messages_len: record.first_messages.len(),
@@ -322,6 +356,8 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
 
     fn rewind_to(&mut self, position: &RecordPosition) {
         self.record.events.truncate(position.events_len);
+        self.record.blocked_links.truncate(position.blocked_links_len);
+        self.record.pauses.truncate(position.pauses_len);
         self.record.arrivals.truncate(position.arrivals_len);
         self.record.sent.truncate(position.sent_len);
         self.record.first_messages.truncate(position.first_messages_len);

@@ -37,8 +37,13 @@ impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
             SimEvent::Ineffective(missed) => {
                 format!("not possible then: {}", common::intervention(self.names, missed))
             }
-            // Pauses and connectivity changes are not traced.
-            SimEvent::Paused(_) | SimEvent::Resumed(_) | SimEvent::ConnectivityChanged(_) => return,
+            SimEvent::Paused(node) => format!("{node} is paused"),
+            SimEvent::Resumed(node) => format!("{node} resumes"),
+            SimEvent::ConnectivityChanged(blocked) => {
+                fact = Some(facts::network(self.names, blocked));
+                if blocked.any() { "the network is partitioned" } else { "the network is healed" }
+                    .to_owned()
+            }
         };
         (self.each)(&trace::convert(at, event, text, &|node| node.to_string()).with_details(fact));
     }

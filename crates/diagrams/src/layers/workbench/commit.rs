@@ -1,7 +1,8 @@
 //! Two-phase commit on the workbench: its verdicts, result, metrics and picture.
 //!
-//! A participant is *blocked* if it has voted yes, the coordinator is down, and no decision is on
-//! its way. A [`Period`] is the time that one process spends in one phase, such as being blocked.
+//! A participant is *blocked* if it has voted yes, cannot reach the coordinator, and no decision is
+//! on its way. Participants never ask each other, so another's knowledge does not help it. A
+//! [`Period`] is the time that one process spends in one phase, such as being blocked.
 
 mod cues;
 mod phases;
@@ -12,7 +13,7 @@ use crate::kit::sequence::Band;
 use crate::layers::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use machine::{NodeId, NodeSet, Time};
-use phases::Period;
+use phases::{Obstacle, Period};
 use protocols::consensus::{Bit, Note};
 use scene::{Hit, Rect};
 
@@ -20,6 +21,10 @@ pub use phases::Phase;
 
 /// The explanation of a verdict that waits for the first decision.
 const NO_DECISION: &str = "No process has committed or aborted yet.";
+
+/// The reason why a participant stays blocked although another knows the outcome.
+const NO_PEER_QUERY: &str =
+    "Another participant knows the outcome, but these participants do not ask each other.";
 
 /// Lists a few participants by name, and counts many.
 fn list(nodes: NodeSet) -> String {
@@ -60,6 +65,13 @@ impl Workbench<'_> {
         let mut periods = phases::periods(self.run);
         periods.retain(|period| period.phase == Phase::Blocked && period.contains(self.now));
         periods
+    }
+
+    /// Returns true if a running participant has committed or aborted by the time `at`.
+    fn is_outcome_known(self, at: Time) -> bool {
+        let record = self.narrator().record();
+        let participants = record.running(at).without(COORDINATOR);
+        record.decisions(at).any(|(_, node, _)| participants.contains(node))
     }
 
     /// Returns the time and the process of the first decision for `outcome` so far.
@@ -115,7 +127,8 @@ impl Workbench<'_> {
         Verdict::new(VALID.0, "not valid", VerdictStatus::Violated, explanation).since(Some(at))
     }
 
-    /// Checks that every running process decides. A participant that stays blocked never does.
+    /// Checks that every running process decides. A participant never does if the coordinator stays
+    /// down. A pause or a partition is assumed to end some time after the run.
     fn commit_termination(self) -> Verdict {
         let verdict =
             |label, status, explanation: &str| Verdict::new(DECIDED.0, label, status, explanation);
@@ -130,13 +143,14 @@ impl Workbench<'_> {
             return verdict("not all have decided", VerdictStatus::Unknown, &explanation);
         }
         let explanation = format!(
-            "{} voted yes, and cannot commit or abort without the crashed coordinator. Only its \
-             restart can end the wait.",
+            "{} voted yes, and cannot commit or abort without hearing from the coordinator. These \
+             participants do not ask each other.",
             list(nodes_of(&blocked))
         );
         // The periods cover the whole computed run, so one without an end is never resolved in it.
-        match blocked.iter().filter(|period| period.end.is_none()).map(|period| period.start).min()
-        {
+        let is_final =
+            |period: &&Period| period.end.is_none() && period.obstacle == Some(Obstacle::Crash);
+        match blocked.iter().filter(is_final).map(|period| period.start).min() {
             None => verdict("blocked for now", VerdictStatus::Unknown, &explanation),
             since => {
                 verdict("participants blocked", VerdictStatus::Violated, &explanation).since(since)
@@ -151,23 +165,26 @@ impl Workbench<'_> {
         if let Some(verdict) = [agreement, validity].into_iter().find(is_violated) {
             return Headline::of(verdict, "Not atomic", verdict.explanation.clone());
         }
-        let (record, blocked) = (self.narrator().record(), self.blocked().len());
-        if blocked > 0 {
-            let noun = if blocked == 1 { "participant" } else { "participants" };
-            let sentence = format!(
-                "The coordinator has crashed, so {blocked} prepared {noun} can neither commit nor \
-                 abort."
-            );
-            return Headline::of(termination, "Blocked", sentence);
+        let record = self.narrator().record();
+        let unfinished = record.headline_without_survivors(self.now);
+        if let Some(headline) = unfinished.or_else(|| self.blocked_headline(termination)) {
+            return headline;
         }
         let (Some(end), Some((.., value))) =
             (record.last_decision_time(self.now), record.decisions(self.now).next())
         else {
-            let (waiting, all) = (record.undecided(self.now).len(), self.params.processes);
+            let (waiting, all) = (record.undecided(self.now).len(), record.running(self.now).len());
             let elapsed = steps(self.now);
-            let sentence = format!(
-                "After {elapsed}, {waiting} of {all} processes have yet to commit or abort."
-            );
+            let sentence = if record.down_at(self.now).is_empty() {
+                format!(
+                    "After {elapsed}, {waiting} of {all} processes have yet to commit or abort."
+                )
+            } else {
+                format!(
+                    "After {elapsed}, {waiting} of {all} running processes have yet to commit or \
+                     abort."
+                )
+            };
             return Headline::new(Tone::Waiting, "Not finished", sentence).explained_by(DECIDED.0);
         };
         let time = steps(end);
@@ -181,6 +198,38 @@ impl Workbench<'_> {
         };
         let sentence = format!("{cause}, and all running processes {outcome} within {time}.");
         Headline::of(agreement, title, sentence)
+    }
+
+    /// Returns the result if participants are blocked, given the verdict on termination.
+    fn blocked_headline(self, termination: &Verdict) -> Option<Headline> {
+        let blocked = self.blocked();
+        let count = blocked.len();
+        let who = match count {
+            1 => "1 prepared participant".to_owned(),
+            _ => format!("{count} prepared participants"),
+        };
+        let mut sentence = match blocked.iter().filter_map(|period| period.obstacle).min()? {
+            Obstacle::Crash => {
+                format!("The coordinator has crashed, so {who} can neither commit nor abort.")
+            }
+            Obstacle::Pause => {
+                format!("The coordinator is paused, so {who} can neither commit nor abort.")
+            }
+            Obstacle::Partition => format!(
+                "Messages to or from the coordinator are lost, so {who} can neither commit nor \
+                 abort."
+            ),
+        };
+        if self.is_outcome_known(self.now) {
+            sentence = format!("{sentence} {NO_PEER_QUERY}");
+        }
+        let headline = Headline::of(termination, "Blocked", sentence);
+        // A wait that outlasts the run is that run's result, even if it violates nothing.
+        let outlasts_run = blocked.iter().any(|period| period.end.is_none());
+        Some(match headline.tone {
+            Tone::Waiting if outlasts_run => Headline { tone: Tone::Measured, ..headline },
+            _ => headline,
+        })
     }
 
     /// Returns the number of blocked participants, and the cost of a run without faults.
@@ -197,7 +246,7 @@ impl Workbench<'_> {
     /// Returns a band for each phase of each process so far.
     pub(super) fn commit_bands(self) -> Vec<Band> {
         let now = self.run.playhead().now();
-        let band = |Period { node, phase, start, end }| {
+        let band = |Period { node, phase, start, end, .. }| {
             let (name, texts) = (node.to_string(), phase.labels());
             let label = format!("{node}: {}", texts[0]);
             let hit = Hit::pointer_only(RunTarget::Process(&name), label, Rect::default());

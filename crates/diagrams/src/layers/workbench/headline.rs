@@ -50,6 +50,9 @@ impl Workbench<'_> {
             };
             return Headline::of(verdict, capitalized(&verdict.label), sentence);
         }
+        if let Some(headline) = record.headline_without_survivors(self.now) {
+            return headline;
+        }
         let (title, done) = match show {
             Subject::Gossip => ("All informed", "had the rumour"),
             Subject::Data => ("Replicas converged", "had all updates"),
@@ -62,9 +65,12 @@ impl Workbench<'_> {
         let processes = if record.byzantine.is_empty() { "processes" } else { "honest processes" };
         let Some(end) = record.last_decision_time(self.now) else {
             let waiting = record.undecided(self.now).iter().count();
-            let all = record.proposals.len() - record.byzantine.iter().count();
-            let sentence =
-                format!("After {elapsed}, {waiting} of {all} {processes} are not done yet.");
+            let all = record.running(self.now).len();
+            let sentence = if record.down_at(self.now).is_empty() {
+                format!("After {elapsed}, {waiting} of {all} {processes} are not done yet.")
+            } else {
+                format!("After {elapsed}, {waiting} of {all} running {processes} are not done yet.")
+            };
             return Headline::new(Tone::Waiting, "Not finished", sentence).explained_by(DECIDED.0);
         };
         let (time, messages) = (steps(end), metric_text("messages"));

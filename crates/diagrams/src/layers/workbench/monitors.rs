@@ -27,6 +27,16 @@ pub const COVERED: Claim = ("covered", "not overdrawn");
 impl Workbench<'_> {
     /// Returns the verdicts for the protocol's properties.
     pub fn verdicts(self) -> Vec<Verdict> {
+        let mut verdicts = self.protocol_verdicts();
+        if let Some(vacuous) = self.narrator().record().termination_without_survivors(self.now)
+            && let Some(termination) = verdicts.iter_mut().find(|verdict| verdict.id == DECIDED.0)
+        {
+            *termination = vacuous;
+        }
+        verdicts
+    }
+
+    fn protocol_verdicts(self) -> Vec<Verdict> {
         let record = self.narrator().record();
         if matches!(self.params.show, Subject::Gossip | Subject::Data) {
             let (label, status, since) = match record.last_decision_time(self.now) {

@@ -1,7 +1,7 @@
 //! The narration of two-phase commit.
 
 use super::phases::{Phase, periods};
-use super::{list, nodes_of, subject};
+use super::{NO_PEER_QUERY, list, nodes_of, subject};
 use crate::kit::agreement::EventKind;
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::layers::setup::STEP;
@@ -31,7 +31,8 @@ impl Workbench<'_> {
             let voters = subject(self.voters(NO, at), "votes no and aborts", "vote no and abort");
             cues.push(Cue::new(at, format!("{voters}.")).until(at + STEP));
         }
-        [cues, self.fault_cues(), self.blocking_cues(), self.outcome_cues()].concat()
+        let disruptions = self.narrator().disruption_cues(self.now);
+        [cues, self.fault_cues(), disruptions, self.blocking_cues(), self.outcome_cues()].concat()
     }
 
     fn fault_cues(self) -> Vec<Cue> {
@@ -55,10 +56,12 @@ impl Workbench<'_> {
         blocked.retain(|period| period.phase == Phase::Blocked && period.start <= self.now);
         let Some(at) = blocked.iter().map(|period| period.start).min() else { return Vec::new() };
         blocked.retain(|period| period.start == at);
-        let text = format!(
-            "{} blocked: after a yes vote, only the coordinator can choose commit or abort.",
-            subject(nodes_of(&blocked), "is", "are")
-        );
+        let who = subject(nodes_of(&blocked), "is", "are");
+        let text = if self.is_outcome_known(at) {
+            format!("{who} blocked. {NO_PEER_QUERY}")
+        } else {
+            format!("{who} blocked: after a yes vote, a participant may not decide on its own.")
+        };
         vec![Cue::new(at, text).until(at + STEP * 4).named("blocked").outcome()]
     }
 

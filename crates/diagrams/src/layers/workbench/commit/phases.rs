@@ -1,6 +1,6 @@
 //! The phases that the processes of two-phase commit pass through, derived from the run's record.
 
-use crate::kit::agreement::{ConsensusRun, EventKind};
+use crate::kit::agreement::{ConsensusRun, EventKind, Record, RecordedEvent};
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, Message, YES};
 use crate::layers::protocol::{Msg, Protocol};
 use machine::{NodeId, NodeSet, Time};
@@ -14,7 +14,7 @@ pub enum Phase {
     Collecting,
     /// A participant has voted yes, and waits for the decision.
     Prepared,
-    /// A participant is prepared, the coordinator is down, and no decision is on its way.
+    /// A participant is prepared, cannot reach the coordinator, and no decision is on its way.
     Blocked,
     /// The process has committed.
     Committed,
@@ -57,6 +57,17 @@ impl Phase {
     }
 }
 
+/// The reason why a participant cannot reach the coordinator. An earlier variant takes precedence.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Obstacle {
+    /// The coordinator is down.
+    Crash,
+    /// The coordinator is paused.
+    Pause,
+    /// The link between the two is cut, in one direction or in both.
+    Partition,
+}
+
 /// The time that a process spends in one phase.
 #[derive(Clone, Copy)]
 pub struct Period {
@@ -64,6 +75,8 @@ pub struct Period {
     pub node: NodeId,
     /// The phase.
     pub phase: Phase,
+    /// The cause of the phase [`Phase::Blocked`]. A new cause starts a new period.
+    pub obstacle: Option<Obstacle>,
     /// The time at which the process enters the phase.
     pub start: Time,
     /// The time at which it leaves the phase or crashes, if it ever does.
@@ -83,40 +96,75 @@ pub fn periods(run: &ConsensusRun<Protocol>) -> Vec<Period> {
     all.iter().flat_map(|node| periods_of(run, node)).collect()
 }
 
-/// Replays the events of `node` and of the coordinator. A prepared participant is first taken to be
-/// blocked whenever the coordinator is down. [`unblock`] corrects that if it learns the decision
+/// A change that can affect the phase of a process.
+enum Change<'a> {
+    /// An event at the process or at the coordinator.
+    Event(&'a RecordedEvent),
+    /// The coordinator is paused (true) or resumes.
+    Pause(bool),
+    /// The link to the coordinator is cut (true) or works.
+    Cut(bool),
+}
+
+/// Returns the changes that concern `node`, in time order.
+fn changes(record: &Record, node: NodeId) -> Vec<(Time, Change<'_>)> {
+    let events = record.events.iter().filter(|event| [node, COORDINATOR].contains(&event.node));
+    let pauses = record.pauses.iter().filter(|(_, paused, _)| *paused == COORDINATOR);
+    let cuts = record.blocked_links.iter().map(|(at, links)| {
+        let is_cut = links.is_blocked(node, COORDINATOR) || links.is_blocked(COORDINATOR, node);
+        (*at, Change::Cut(is_cut))
+    });
+    let mut changes: Vec<_> = events.map(|event| (event.at, Change::Event(event))).collect();
+    changes.extend(pauses.map(|&(at, _, is_paused)| (at, Change::Pause(is_paused))).chain(cuts));
+    machine::sort_by_key(&mut changes, |(at, _)| *at);
+    changes
+}
+
+/// Replays the changes that concern `node`. A prepared participant is first taken to be blocked
+/// whenever it cannot reach the coordinator. [`unblock`] corrects that if it learns the decision
 /// anyway.
 fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
-    let record = &run.record().record;
     // The phase that the process keeps across a crash. It is never `Blocked`.
     let mut stored = (node == COORDINATOR).then_some(Phase::Collecting);
-    let open = |phase, start| Period { node, phase, start, end: None };
+    let open = |(phase, obstacle), start| Period { node, phase, obstacle, start, end: None };
     let mut periods: Vec<Period> =
-        stored.map(|phase| open(phase, Time::ZERO)).into_iter().collect();
-    let mut down = NodeSet::default();
-    for event in record.events.iter().filter(|event| [node, COORDINATOR].contains(&event.node)) {
-        match event.kind {
-            EventKind::Crashed => _ = down.insert(event.node),
-            EventKind::Restarted => down.remove(event.node),
-            EventKind::Noted(_) if event.node != node => {}
-            EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
-            EventKind::Noted(Note::Decided(value)) => {
-                unblock(&mut periods);
-                stored = Some(if value == COMMIT { Phase::Committed } else { Phase::Aborted });
-            }
-            EventKind::Noted(_) => {}
+        stored.map(|phase| open((phase, None), Time::ZERO)).into_iter().collect();
+    let (mut down, mut is_paused, mut is_cut) = (NodeSet::default(), false, false);
+    for (at, change) in changes(&run.record().record, node) {
+        match change {
+            Change::Pause(paused) => is_paused = paused,
+            Change::Cut(cut) => is_cut = cut,
+            Change::Event(event) => match event.kind {
+                EventKind::Crashed => _ = down.insert(event.node),
+                EventKind::Restarted => {
+                    down.remove(event.node);
+                    is_paused &= event.node != COORDINATOR;
+                }
+                EventKind::Noted(_) if event.node != node => {}
+                EventKind::Noted(Note::Adopted(YES)) => stored = Some(Phase::Prepared),
+                EventKind::Noted(Note::Decided(value)) => {
+                    unblock(&mut periods);
+                    stored = Some(if value == COMMIT { Phase::Committed } else { Phase::Aborted });
+                }
+                EventKind::Noted(_) => {}
+            },
         }
-        let phase = match stored {
+        let obstacle = down
+            .contains(COORDINATOR)
+            .then_some(Obstacle::Crash)
+            .or(is_paused.then_some(Obstacle::Pause))
+            .or(is_cut.then_some(Obstacle::Partition));
+        let state = match stored {
             _ if down.contains(node) => None,
-            Some(Phase::Prepared) if down.contains(COORDINATOR) => Some(Phase::Blocked),
-            phase => phase,
+            Some(Phase::Prepared) if obstacle.is_some() => Some((Phase::Blocked, obstacle)),
+            phase => phase.map(|phase| (phase, None)),
         };
         let current = periods.last_mut().filter(|period| period.end.is_none());
-        if current.as_ref().map(|period| period.phase) != phase {
+        if current.as_ref().map(|period| (period.phase, period.obstacle)) != state {
             if let Some(period) = current {
-                period.end = Some(event.at);
+                period.end = Some(at);
             }
-            periods.extend(phase.map(|phase| open(phase, event.at)));
+            periods.extend(state.map(|state| open(state, at)));
         }
     }
     if may_still_learn(run, node) {
@@ -128,15 +176,14 @@ fn periods_of(run: &ConsensusRun<Protocol>, node: NodeId) -> Vec<Period> {
 /// Corrects the current period of a participant that seemed blocked, although the decision was on
 /// its way.
 fn unblock(periods: &mut Vec<Period>) {
-    let Some(last) =
+    while let Some(last) =
         periods.pop_if(|period| period.phase == Phase::Blocked && period.end.is_none())
-    else {
-        return;
-    };
-    // The period is merged into the one that it directly follows, if there is one.
-    match periods.last_mut().filter(|before| before.end == Some(last.start)) {
-        Some(before) => before.end = None,
-        None => periods.push(Period { phase: Phase::Prepared, ..last }),
+    {
+        // The period is merged into the one that it directly follows, if there is one.
+        match periods.last_mut().filter(|before| before.end == Some(last.start)) {
+            Some(before) => before.end = None,
+            None => periods.push(Period { phase: Phase::Prepared, obstacle: None, ..last }),
+        }
     }
 }
 
@@ -146,7 +193,9 @@ fn may_still_learn(run: &ConsensusRun<Protocol>, node: NodeId) -> bool {
     let has_decided =
         run.record().record.decisions(Time::MAX).any(|(_, decider, _)| decider == COORDINATOR);
     let is_in_flight = world.in_flight_messages().any(|flight| {
-        flight.to == node && matches!(flight.msg, Msg::Commit(Message::Commit | Message::Abort))
+        let is_decision = matches!(flight.msg, Msg::Commit(Message::Commit | Message::Abort));
+        let is_lost = flight.loss.is_some() || world.blocked_links().is_blocked(flight.from, node);
+        flight.to == node && is_decision && !is_lost
     });
     // A paused process may have the decision among its queued messages.
     is_in_flight || (has_decided && world.paused(node))
