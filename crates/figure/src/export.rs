@@ -28,8 +28,11 @@ pub struct TraceEvent {
     pub targets: Vec<Target>,
     /// For a timeout, the time at which its timer was set.
     pub timer_set_at: Option<Time>,
-    /// For a lost message, the reason, if the diagram's trace reports reasons.
+    /// For a lost message, the reason.
     pub loss_reason: Option<LossReason>,
+    /// For a lost message, the number by which the intervention `dNUMBER` would drop it. It may
+    /// differ from the message's id in the trace.
+    pub drop_id: Option<u32>,
     /// The facts that only the protocol knows. [`TraceEvent::facts`] completes them.
     pub details: Vec<Fact>,
 }
@@ -50,6 +53,7 @@ impl TraceEvent {
             targets: Vec::new(),
             timer_set_at: None,
             loss_reason: None,
+            drop_id: None,
             details: Vec::new(),
         }
     }

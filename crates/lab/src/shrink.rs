@@ -16,12 +16,15 @@ use crate::open::{self, UnknownDiagram};
 use figure::export::LossReason;
 use figure::{Clock, TraceKind, Verdict, VerdictStatus};
 use figure::{Figure, image};
-use machine::Time;
+use machine::{Ratio, Time};
 use params::{Kind, Link, Spec, Warning};
 use std::collections::BTreeMap;
 
 /// The number of seeds that are tried after a fault type is disabled.
 pub const SEEDS: u64 = 40;
+
+/// The ids of the fault types that are probabilities of message loss.
+const LOSS_PARAMS: [&str; 3] = ["loss", "base", "drop"];
 
 /// The smallest positive loss probability, in millionths. It counts as no loss.
 const NEGLIGIBLE_LOSS: u64 = 1;
@@ -205,7 +208,7 @@ impl Shrinker {
         }
         let mut accepted = self.try_candidate(self.open(&link));
         let is_last_attempt = accepted || seed_spec.is_none() || attempt + 1 == SEEDS;
-        if is_last_attempt && !accepted && spec.id == "loss" {
+        if is_last_attempt && !accepted && LOSS_PARAMS.contains(&spec.id) {
             accepted = self.replace_random_losses(spec);
         }
         let (index, attempt) = if is_last_attempt { (index + 1, 0) } else { (index, attempt + 1) };
@@ -215,19 +218,48 @@ impl Shrinker {
     /// Tries to replace each random message loss with an intervention that drops the message. The
     /// loss probability stays positive, so that the simulator draws the same random numbers.
     fn replace_random_losses(&mut self, spec: &Spec) -> bool {
-        let (mut send_times, mut codes) = (BTreeMap::new(), Vec::new());
+        // A link that loses every message draws no random numbers.
+        let certain = spec.text(Ratio::ONE.as_ppm().into());
+        if self.best.figure.param_value(spec.id) == Some(certain) {
+            return false;
+        }
+        self.end_at_first_violation();
+        // Two transports can lose the same packet, which takes only one intervention.
+        let (mut send_times, mut drops) = (BTreeMap::new(), BTreeMap::new());
         self.best.figure.trace(&mut |event| match (event.kind, &event.message) {
             (TraceKind::Sent, Some(message)) => _ = send_times.insert(message.id, event.at),
             (TraceKind::Lost, Some(message)) if event.loss_reason == Some(LossReason::Random) => {
-                codes.extend(send_times.get(&message.id).map(|at| format!("d{}@{at}", message.id)));
+                if let Some((id, at)) = event.drop_id.zip(send_times.get(&message.id)) {
+                    drops.entry(id).or_insert(*at);
+                }
             }
             _ => {}
         });
         let mut link = self.link();
         set_param(&mut link, spec, NEGLIGIBLE_LOSS);
-        codes.extend(Some(link.ev).filter(|ev| !ev.is_empty()));
+        let drops = drops.iter().map(|(id, at)| format!("d{id}@{at}"));
+        let codes: Vec<String> = drops.chain(Some(link.ev).filter(|ev| !ev.is_empty())).collect();
         link.ev = codes.join(",");
         self.try_candidate(self.open(&link))
+    }
+
+    /// Shortens the run to the first time that the verdict is violated. A verdict about the present,
+    /// such as a detector's accuracy, may have been violated long before its last change. The run
+    /// could then have more losses than a link has room for.
+    fn end_at_first_violation(&mut self) {
+        let Some(spec) = self.length_spec() else { return };
+        let figure = self.best.figure.as_mut();
+        let mut times = (spec.min..self.best.since.as_us()).step_by(LENGTH_STEP_US as usize);
+        let first = times.find(|&time| {
+            figure.seek(Time::us(time));
+            figure.report().verdicts.iter().any(|verdict| {
+                verdict.id == self.verdict && verdict.status == VerdictStatus::Violated
+            })
+        });
+        figure.seek(figure.end());
+        if let Some(end) = first {
+            self.try_length(spec, end);
+        }
     }
 
     fn remove_interventions(&mut self, from: usize, count: usize, progressed: bool) {
@@ -268,12 +300,20 @@ impl Shrinker {
     /// Ends the run soon after the violation, provided that the shorter run still violates the
     /// verdict.
     fn shorten(&mut self) {
-        let ViolatingRun { figure, since } = &self.best;
-        let mut specs = figure.entry().specs.iter();
-        let length = specs.find(|spec| spec.id == "len" && spec.kind == Kind::Duration);
-        let Some(spec) = length else { return };
-        let end = spec.clamp((since.as_us() / LENGTH_STEP_US + 1) * LENGTH_STEP_US);
-        if end >= figure.end().as_us() {
+        let Some(spec) = self.length_spec() else { return };
+        let steps = self.best.since.as_us() / LENGTH_STEP_US + 1;
+        self.try_length(spec, spec.clamp(steps * LENGTH_STEP_US));
+    }
+
+    /// Returns the parameter for the length of the run, if the diagram has one.
+    fn length_spec(&self) -> Option<&'static Spec> {
+        let mut specs = self.best.figure.entry().specs.iter();
+        specs.find(|spec| spec.id == "len" && spec.kind == Kind::Duration)
+    }
+
+    /// Keeps the run that ends at `end` microseconds, if it is shorter and violates the verdict.
+    fn try_length(&mut self, spec: &Spec, end: u64) {
+        if end >= self.best.figure.end().as_us() {
             return;
         }
         let mut link = self.link();
@@ -314,7 +354,7 @@ fn set_param(link: &mut Link, spec: &Spec, value: u64) {
 fn enabled_faults(figure: &dyn Figure) -> Vec<&'static Spec> {
     let is_enabled = |spec: &&Spec| {
         let Some(value) = figure.param_value(spec.id) else { return false };
-        let is_negligible = spec.id == "loss" && value == spec.text(NEGLIGIBLE_LOSS);
+        let is_negligible = LOSS_PARAMS.contains(&spec.id) && value == spec.text(NEGLIGIBLE_LOSS);
         value != spec.text(spec.min) && !is_negligible
     };
     figure.entry().specs.iter().filter(|spec| spec.fault).filter(is_enabled).collect()

@@ -62,7 +62,9 @@ impl Tracer<'_> {
         let fact =
             lost.map(|index| Fact::new("lost").with("packet", text::number(&transmissions[index])));
         let message = TraceMessage { id, from, to };
-        TraceEvent::of_message(at, kind, message, payload).with_targets(targets).with_details(fact)
+        let mut traced = TraceEvent::of_message(at, kind, message, payload);
+        traced.drop_id = lost.and_then(|index| transmissions[index].number);
+        traced.with_targets(targets).with_details(fact)
     }
 
     /// Returns the targets that a packet event causes. A frame can go missing after its first

@@ -23,7 +23,11 @@ pub fn convert<M: Machine>(
     match *event {
         SimEvent::Sent(flight) => of_message(TraceKind::Sent, flight, text),
         SimEvent::Arrived(flight) => of_message(TraceKind::Arrived, flight, text),
-        SimEvent::Lost(flight, _) => of_message(TraceKind::Lost, flight, text),
+        SimEvent::Lost(flight, reason) => {
+            let mut lost = of_message(TraceKind::Lost, flight, text);
+            (lost.loss_reason, lost.drop_id) = (Some(reason), Some(flight.id.0));
+            lost
+        }
         SimEvent::TimedOut(node, _, set_at) => {
             let mut timeout = of_process(TraceKind::Timeout, node, text);
             timeout.timer_set_at = Some(set_at);

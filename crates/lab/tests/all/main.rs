@@ -4,3 +4,4 @@ mod compare;
 mod exports;
 mod metrics;
 mod shrink;
+mod shrink_losses;
