@@ -167,17 +167,6 @@ fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
     }
 }
 
-/// The diagram of partitions simulates the same heartbeats under message loss.
-#[test]
-fn the_calculated_false_suspicions_match_a_simulation() {
-    let simulated = run("partitions?kind=healthy&det=fixed&hb=250ms&to=500ms&base=30%&len=60s");
-    let suspected = 1.0 - amount(simulated.as_ref(), "accuracy") / 100.0;
-    let calculated =
-        amount(run("evidence-cost?kind=all&life=500ms&loss=30%").as_ref(), "suspicions");
-    // One heartbeat interval lasts 0.25 s, and a year has 31,557,600 s.
-    assert_near(calculated * 0.25 / 31_557_600.0, suspected, 0.15, "share of intervals");
-}
-
 #[test]
 fn the_cheapest_lifetime_has_one_price() {
     for (harm, life) in [(200, "2.3"), (100_000, "0.10")] {

@@ -122,7 +122,7 @@ fn a_fixed_population_matches_the_finite_source_formula() {
 #[test]
 fn backoff_ends_the_storm_only_for_a_fixed_population() {
     let retrying = |settings: &str| format!("retries=100&queue-full=drop&{settings}");
-    for mut figure in with_seeds(&retrying("population=2800&backoff=2s")) {
+    for mut figure in with_seeds(&retrying("population=2800&backoff=2s&duration=120s")) {
         assert_eq!(figure.report().headline.title, "Recovered");
         let recovery = amount(figure.as_ref(), "recovery");
         assert!((15.0..30.0).contains(&recovery), "{recovery}");

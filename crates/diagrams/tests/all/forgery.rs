@@ -1,0 +1,48 @@
+//! Byzantine replicas in `quorums` and `guardian`: a forgery is either tested, or reported as not
+//! tested.
+
+use crate::helpers::{run, violated};
+use crate::slider_helpers::apply_cure;
+use figure::{Figure, Tone, Verdict};
+
+fn nothing_forged(figure: &dyn Figure) -> Verdict {
+    let mut verdicts = figure.report().verdicts.into_iter();
+    verdicts.find(|verdict| verdict.id == "nothing-forged").expect("the verdict")
+}
+
+#[test]
+fn an_outranked_forgery_is_not_tested_until_it_is_adaptive() {
+    for link in ["quorums?liars=1", "quorums?system=masking&liars=2", "guardian?guard=masking"] {
+        let mut figure = run(link);
+        let result = figure.report().headline;
+        assert_eq!(
+            (result.tone, result.verdict),
+            (Tone::Measured, Some("nothing-forged")),
+            "{link}"
+        );
+        assert!(nothing_forged(figure.as_ref()).waiting, "{link}");
+        apply_cure(figure.as_mut(), "forged version is fixed");
+        assert!(violated(figure.as_ref()).contains(&"nothing-forged"), "{link}");
+    }
+}
+
+#[test]
+fn a_forgery_that_no_read_hears_is_not_tested() {
+    // Without jitter, the Byzantine replica E always answers last.
+    let figure = run("quorums?liars=1&adaptive=on&jitter=0%&len=1s");
+    assert!(nothing_forged(figure.as_ref()).waiting);
+    assert_eq!(figure.report().headline.tone, Tone::Measured);
+}
+
+#[test]
+fn only_masking_quorums_outvote_an_adaptive_forgery() {
+    let seeds = if std::env::var_os("BIVALENT_ALL_SEEDS").is_some() { 100 } else { 8 };
+    for seed in 0..seeds {
+        let with =
+            |system| run(&format!("quorums?system={system}&liars=1&adaptive=on&seed={seed}"));
+        assert!(violated(with("counts").as_ref()).contains(&"nothing-forged"), "seed {seed}");
+        let masking = with("masking");
+        assert!(!violated(masking.as_ref()).contains(&"nothing-forged"), "seed {seed}");
+        assert!(!nothing_forged(masking.as_ref()).waiting, "seed {seed}");
+    }
+}

@@ -1,0 +1,28 @@
+//! The result of `pacelc` and its "Why?" agree with the store's class.
+
+use crate::helpers::{measured, run};
+use figure::Figure;
+
+fn reason(figure: &dyn Figure) -> String {
+    figure.reason().map(|reason| reason.text).unwrap_or_default()
+}
+
+#[test]
+fn lost_writes_come_before_failed_requests() {
+    let figure = run("pacelc?store=leader&lead=iad");
+    assert_eq!(figure.report().headline.verdict, Some("no-lost-write"));
+    assert!(!reason(figure.as_ref()).contains("to stay consistent"));
+}
+
+#[test]
+fn only_a_pc_store_fails_requests_to_stay_consistent() {
+    let pc = run("pacelc?store=kafka");
+    assert!(reason(pc.as_ref()).contains("to stay consistent"));
+    assert!(!pc.report().headline.sentence.contains("PA"));
+
+    let pa = measured("pacelc?store=kafka&min-isr=1&unclean=on");
+    let report = pa.report();
+    assert_eq!(report.verdicts[0].label, "behaved as PA/EC");
+    assert!(report.headline.sentence.contains("still PA"), "{:?}", report.headline);
+    assert!(reason(pa.as_ref()).contains("PA does not promise"));
+}
