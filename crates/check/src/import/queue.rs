@@ -138,16 +138,19 @@ impl QueueCheck {
         if self.undelivered == 0 {
             return Vec::new();
         }
-        let mut notes = vec![format!(
-            "some enqueued elements were never dequeued ({count} in all); they may be lost, or \
-             still in the queue, and only a final drain or an empty dequeue can tell",
-            count = self.undelivered
-        )];
-        if self.operations.iter().any(is_unknown_removal) {
-            notes.push(
-                "a dequeue or a drain with an unknown outcome may also have removed them".into(),
-            );
-        }
+        let count = self.undelivered;
+        let mut notes = vec![if self.operations.iter().any(is_unknown_removal) {
+            format!(
+                "no operation returned some of the enqueued elements ({count} in all); a dequeue or \
+                 a drain with an unknown outcome may have removed them, so the check cannot tell \
+                 whether they were lost"
+            )
+        } else {
+            format!(
+                "some enqueued elements were never dequeued ({count} in all); they may be lost, or \
+                 still in the queue, and only a final drain or an empty dequeue can tell"
+            )
+        }];
         if self.operations.iter().any(|op| op.f() == "dequeue" && op.status() == OpStatus::Failed) {
             notes.push(
                 "a dequeue that ends in :fail does not show that the queue was empty; record an \
@@ -238,11 +241,13 @@ impl HistoryChecker for QueueCheck {
         for id in found {
             let op = self.operations.get(id as usize);
             let key = || op.invoke().keyed().0.map(Value::key_name);
-            if is_unknown_removal(op) {
+            if op.f() == "dequeue" && is_unknown_removal(op) {
                 postponed.entry(key()).or_default().push(id);
                 continue;
             }
-            if op.f() == "drain" || (op.f() == "dequeue" && finds_only_emptiness(op)) {
+            if op.ok().is_some()
+                && (op.f() == "drain" || finds_only_emptiness(op) && op.f() == "dequeue")
+            {
                 order.extend(postponed.remove(&key()).into_iter().flatten());
             }
             order.push(id);

@@ -180,6 +180,8 @@ impl State {
         };
         match (op.f(), op.ok().map(|ok| ok.keyed().1)) {
             ("enqueue", _) => queue.push(op.invoke().keyed().1),
+            // The elements that this drain took are unknown, and stay until the queue is empty.
+            ("drain", None) if !is_fifo => {}
             (_, None) => queue.front().into_iter().for_each(|front| queue.remove(front)),
             ("drain", _) | (_, Some(Value::Nil)) => *queue = QueueState::default(),
             (_, Some(value)) => queue.take(value, is_fifo),

@@ -98,7 +98,7 @@ fn assert_witness(model: ModelName, ops: &[Op], result: &CheckResult, line: usiz
     let mut relaxed: Vec<Op> = ops.iter().filter(|op| is_member(op)).cloned().collect();
     let is_helpful = |op: &&Op| match op.call {
         _ if is_member(op) || op.end == End::Fail => false,
-        Call::Enqueue(_) => true,
+        Call::Enqueue(value) => ops.iter().any(|it| is_member(it) && it.result.contains(&value)),
         _ => op.end != End::Ok,
     };
     relaxed.extend(earlier().filter(is_helpful).map(|op| Op {

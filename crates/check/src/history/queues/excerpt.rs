@@ -12,11 +12,17 @@ pub(super) struct QueueIndex {
     pub(super) ops: Vec<u32>,
     /// Each enqueued value with its operation, in ascending order.
     enqueues: Vec<(u32, u32)>,
-    /// Each returned value with its dequeue or drain, in ascending order.
-    removals: Vec<(u32, u32)>,
+    /// Each returned value, in ascending order, with the place at which it was returned.
+    removals: Vec<(u32, Removal)>,
+    /// The removals that may be wrong whatever their enqueue's timing: the value was returned more
+    /// than once, or nobody had begun to enqueue it.
+    doubtful: Vec<(Removal, u32)>,
     /// The dequeues and drains with an unknown outcome.
     unknown: Vec<u32>,
 }
+
+/// A dequeue or a drain, and a position in its result.
+type Removal = (u32, u32);
 
 impl QueueIndex {
     /// Returns the index of each key.
@@ -28,7 +34,9 @@ impl QueueIndex {
             match op.data {
                 _ if op.end == OpStatus::Failed => continue,
                 QueueOp::Enqueue(value) => queue.enqueues.push((value, id)),
-                QueueOp::Dequeue(_) => queue.removals.extend(source.returned(id).map(|v| (v, id))),
+                QueueOp::Dequeue(_) => {
+                    queue.removals.extend(source.returned(id).zip((0..).map(|index| (id, index))));
+                }
                 QueueOp::UnknownDequeue => queue.unknown.push(id),
             }
             queue.ops.push(id);
@@ -36,6 +44,14 @@ impl QueueIndex {
         for queue in &mut queues {
             queue.enqueues.sort_unstable();
             queue.removals.sort_unstable();
+            for same in queue.removals.chunk_by(|a, b| a.0 == b.0) {
+                let (value, (op, _)) = same[0];
+                let has_begun =
+                    |enqueue| source.history.op(enqueue).call < source.history.op(op).ret;
+                if same.len() > 1 || !with_value(&queue.enqueues, value).any(has_begun) {
+                    queue.doubtful.extend(same.iter().map(|&(value, removal)| (removal, value)));
+                }
+            }
         }
         queues
     }
@@ -46,14 +62,14 @@ impl QueueIndex {
 
     /// Returns the dequeues and drains that returned a value.
     pub(super) fn removals_of(&self, value: u32) -> impl Iterator<Item = u32> {
-        with_value(&self.removals, value)
+        with_value(&self.removals, value).map(|(op, _)| op)
     }
 }
 
 /// Returns the second parts of the sorted `entries` whose first part is `value`.
-fn with_value(entries: &[(u32, u32)], value: u32) -> impl Iterator<Item = u32> {
+fn with_value<T: Copy>(entries: &[(u32, T)], value: u32) -> impl Iterator<Item = T> {
     let first = entries.partition_point(|&(other, _)| other < value);
-    entries[first..].iter().take_while(move |(other, _)| *other == value).map(|&(_, op)| op)
+    entries[first..].iter().take_while(move |(other, _)| *other == value).map(|&(_, part)| part)
 }
 
 /// A prefix of one queue's history, in which only some operations keep their constraints. Every
@@ -71,8 +87,10 @@ impl Excerpt<'_> {
     /// Linearizes the excerpt, like [`schedule`].
     pub(super) fn linearize(&self) -> Result<Vec<Point>, u32> {
         let (mut items, mut returned) = (Vec::new(), Vec::new());
-        for dequeue in self.completed().filter(|span| !self.is_enqueue(span.op)) {
-            self.add_dequeue(dequeue, &mut items, &mut returned);
+        let removals = self.constrained_removals();
+        for dequeue in self.completed().filter(|span| self.enqueued(span.op).is_none()) {
+            let elements = self.elements(dequeue.op, &removals);
+            self.add_dequeue(dequeue, elements, &mut items, &mut returned);
         }
         returned.sort_unstable();
         for pair in returned.windows(2).filter(|pair| pair[0].0 == pair[1].0) {
@@ -81,7 +99,7 @@ impl Excerpt<'_> {
         }
         let mut unclaimed = Vec::new();
         for enqueue in self.completed() {
-            let QueueOp::Enqueue(value) = self.source.history.op(enqueue.op).data else { continue };
+            let Some(value) = self.enqueued(enqueue.op) else { continue };
             if returned.binary_search_by_key(&value, |&(value, ..)| value).is_ok() {
                 continue;
             }
@@ -95,8 +113,43 @@ impl Excerpt<'_> {
         schedule(&items, self.source.discipline)
     }
 
-    fn is_enqueue(&self, op: u32) -> bool {
-        matches!(self.source.history.op(op).data, QueueOp::Enqueue(_))
+    fn enqueued(&self, op: u32) -> Option<u32> {
+        if let QueueOp::Enqueue(value) = self.source.history.op(op).data {
+            Some(value)
+        } else {
+            None
+        }
+    }
+
+    /// Returns the removals that can be part of a contradiction, with their values, in ascending
+    /// order. Any other element has a relaxed enqueue, which can put it wherever it is needed.
+    fn constrained_removals(&self) -> Vec<(Removal, u32)> {
+        if self.source.drains.is_empty() {
+            return Vec::new();
+        }
+        let mut removals = self.queue.doubtful.clone();
+        for value in self.kept.iter().filter_map(|&op| self.enqueued(op)) {
+            removals
+                .extend(with_value(&self.queue.removals, value).map(|removal| (removal, value)));
+        }
+        removals.sort_unstable();
+        removals.dedup();
+        removals
+    }
+
+    /// Returns the values that an operation returned, each with its enqueue. A drain may be very
+    /// long, so it gets only its constrained `removals`.
+    fn elements(&self, op: u32, removals: &[(Removal, u32)]) -> Vec<(u32, Span)> {
+        let with_enqueue = |value| {
+            let enqueue = with_value(&self.queue.enqueues, value).find_map(|op| self.span(op));
+            (value, enqueue.unwrap_or(Span::MISSING))
+        };
+        if !self.source.drains.contains_key(&op) {
+            return self.source.returned(op).map(with_enqueue).collect();
+        }
+        let first = removals.partition_point(|&((other, _), _)| other < op);
+        let own = removals[first..].iter().take_while(|&&((other, _), _)| other == op);
+        own.map(|&(_, value)| with_enqueue(value)).collect()
     }
 
     /// Returns the kept operations that returned within the prefix.
@@ -123,14 +176,10 @@ impl Excerpt<'_> {
     fn add_dequeue(
         &self,
         dequeue: Span,
+        mut elements: Vec<(u32, Span)>,
         items: &mut Vec<Item>,
         returned: &mut Vec<(u32, u32, u32)>,
     ) {
-        let with_enqueue = |value| {
-            let enqueue = with_value(&self.queue.enqueues, value).find_map(|op| self.span(op));
-            (value, enqueue.unwrap_or(Span::MISSING))
-        };
-        let mut elements: Vec<_> = self.source.returned(dequeue.op).map(with_enqueue).collect();
         if self.source.discipline == Discipline::Unordered {
             // The order of a drain's result means nothing, and this order constrains it least.
             elements.sort_unstable_by_key(|(_, enqueue)| enqueue.start);
