@@ -94,8 +94,8 @@ Models:
   rw-register      transactions that write unique values and read them
 
 A final read has :final? true, as in Maelstrom. For adds and reads, auto chooses g-counter or
-pn-counter if the reads return numbers. Otherwise it chooses g-set, unless the history plainly passes
-the model set. Use --model counter or --model set to forbid stale reads.
+pn-counter if the reads return numbers. Otherwise it chooses g-set, unless the history plainly
+passes the model set. Use --model counter or --model set to forbid stale reads.
 
 A transaction is an operation named txn. The models list-append and rw-register are checked against
 these isolation levels, roughly from weak to strong: read-uncommitted, read-committed, read-atomic,
