@@ -14,7 +14,9 @@ export function h(tag, props, ...children) {
   const el = document.createElement(name);
   if (classes.length) el.className = classes.join(" ");
   for (const [key, value] of Object.entries(props ?? {})) {
-    if (key in el) el[key] = value;
+    // A handler in a property such as `onkeydown` would cancel its event by returning false.
+    if (key.startsWith("on")) el.addEventListener(key.slice(2), value);
+    else if (key in el) el[key] = value;
     else if (value != null) el.setAttribute(key, value);
   }
   el.append(...children.filter((child) => child != null));
