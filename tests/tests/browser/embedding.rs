@@ -62,7 +62,7 @@ fn an_embedded_figure_shares_links_to_the_site() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn an_embedded_figure_saves_files_only_if_the_policy_allows_workers() {
+fn an_embedded_figure_saves_files_with_or_without_workers() {
     let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
     let save_svg = |extra_policy: &str| {
         let browser = Browser::start(Screen::DESKTOP, Theme::Light);
@@ -87,12 +87,10 @@ fn an_embedded_figure_saves_files_only_if_the_policy_allows_workers() {
     assert!(drawn.as_str().is_some_and(|svg| svg.starts_with("<svg")), "{drawn}");
     assert_eq!(browser.console_errors(), Vec::<String>::new());
 
-    // If the policy blocks workers, the figure reports that and suggests the run's own page.
+    // If the policy blocks workers, the page's thread writes the same file.
     let browser = save_svg("");
-    browser.wait_for(
-        "the reason",
-        &status_matches("cannot start a Web Worker; open the run on its own"),
-    );
+    browser.wait_for("the file", &status_matches("^Saved cap.svg"));
+    assert_eq!(browser.run_async("return files['cap.svg'].text()", &[]), drawn);
 }
 
 #[test]

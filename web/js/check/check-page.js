@@ -115,7 +115,7 @@ async function check(file) {
  * @param {CheckJob} own
  */
 async function search(own) {
-  own.worker?.addEventListener("message", ({ data }) => {
+  /** @type {Worker | null} */ (own.worker)?.addEventListener("message", ({ data }) => {
     if (own === job && "fraction" in data) showProgress("The page is reading the history.", data.fraction);
   });
   const { model, init, isolation } = options();

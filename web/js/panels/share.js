@@ -166,7 +166,12 @@ class Files {
     try {
       const [blob, note] = await make(await this.compute());
       save(name, blob);
-      text(this.status, `Saved ${name}: ${size(blob.size)}.${note ? ` ${note}` : ""}`);
+      // A sandboxed frame, whose origin is "null", may block the download without an error.
+      const result =
+        origin === "null"
+          ? `Created ${name}: ${size(blob.size)}. If no download starts, open the run on its own page.`
+          : `Saved ${name}: ${size(blob.size)}.`;
+      text(this.status, note ? `${result} ${note}` : result);
     } catch (error) {
       this.cancel();
       text(this.status, `${what}: ${error.message}.`);

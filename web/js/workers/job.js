@@ -1,7 +1,10 @@
 // Work that is too long for a frame, in a worker of its own.
+//
+// A sandbox or a content security policy may forbid workers. A job of the module `lab` then runs on the
+// page's thread. Other jobs fail, because their callers have a fallback of their own or must be able to stop them.
 
-import { trusted } from "../figure/shell.js";
-import { asset } from "../site/addresses.js";
+import { module, trusted } from "../figure/shell.js";
+import { asset, isStandalone } from "../site/addresses.js";
 
 /** A worker may start from its page's own site alone: elsewhere a script of that page's loads ours. */
 function begin(script) {
@@ -9,6 +12,43 @@ function begin(script) {
     script.origin === origin ? script : URL.createObjectURL(new Blob([`import ${JSON.stringify(script)}`], { type: "text/javascript" }));
   return new Worker(trusted.createScriptURL(own), { type: "module" });
 }
+
+/**
+ * Returns a substitute for a worker, which handles one message in each task of the page's thread.
+ * @param {(reply: { number: number, answer?: any, error?: string }) => void} reply
+ */
+function onPageThread(reply) {
+  /** @type {any} */
+  let object;
+  let isTerminated = false;
+  /** @param {JobRequest} request */
+  const handle = async ({ number, from, kind, method = "", args }) => {
+    try {
+      /** @type {any} */
+      const classes = await module(from);
+      if (isTerminated) return;
+      if (kind) release();
+      reply({ number, answer: kind ? void (object = new classes[kind](...args)) : object[method](...args) });
+    } catch (error) {
+      reply({ number, error: String(error.message ?? error) });
+    }
+  };
+  const release = () => {
+    object?.free();
+    object = null;
+  };
+  return {
+    /** @param {JobRequest} request */
+    postMessage: (request) => void setTimeout(handle, 0, request),
+    terminate() {
+      isTerminated = true;
+      // An object that has panicked cannot be freed, and that error must not reach the caller.
+      setTimeout(release);
+    },
+  };
+}
+
+/** @typedef {{ number: number, from: string, kind?: string, method?: string, args: any[] }} JobRequest */
 
 /** Who waits for an answer that nobody waits for. */
 const NOBODY = { resolve() {}, reject() {} };
@@ -19,10 +59,12 @@ const NONE = "this page cannot start a Web Worker; open the run on its own page 
 
 /** @template {keyof Lab} K */
 export class Job {
-  /** @type {Worker | null} */
+  /** @type {Worker | ReturnType<typeof onPageThread> | null} */
   worker = null;
   why = "";
   number = 0;
+  /** True while the page's thread can take over, which is until the worker's first message. */
+  #canFallBack;
 
   /**
    * Starts a worker with an object of the class `kind` of the module `lab`, or of the module that is named with it.
@@ -32,16 +74,28 @@ export class Job {
   constructor(kind, ...args) {
     this.kind = Array.isArray(kind) ? kind[0] : kind;
     this.from = Array.isArray(kind) ? kind[1] : "lab";
-    /** @type {Map<number, { resolve: (answer: any) => void, reject: (error: Error) => void }>} */
+    this.#canFallBack = !Array.isArray(kind) && !isStandalone;
+    /** @type {Map<number, { request: JobRequest, resolve: (answer: any) => void, reject: (error: Error) => void }>} */
     this.waiting = new Map();
     try {
-      this.worker = begin(asset("worker.js"));
-      this.worker.addEventListener("message", ({ data }) => this.answered(data));
-      this.worker.addEventListener("error", ({ message }) => this.end(message || NONE));
+      const worker = (this.worker = begin(asset("worker.js")));
+      worker.addEventListener("message", ({ data }) => this.answered(data));
+      worker.addEventListener("error", ({ message }) => worker === this.worker && this.#failed(message || NONE));
     } catch {
-      this.end(NONE);
+      this.#failed(NONE);
     }
     this.open(...args);
+  }
+
+  /**
+   * Moves the job to the page's thread if its worker could not start, and otherwise ends the job.
+   * @param {string} reason
+   */
+  #failed(reason) {
+    if (!this.#canFallBack) return this.end(reason);
+    this.worker?.terminate();
+    this.worker = onPageThread((reply) => this.answered(reply));
+    for (const { request } of this.waiting.values()) this.worker.postMessage(request);
   }
 
   /** Has the worker make its object, in place of the one that it has. */
@@ -72,13 +126,17 @@ export class Job {
     const { worker } = this;
     if (!worker) return Promise.reject(new Error(this.why));
     return new Promise((resolve, reject) => {
-      const number = ++this.number;
-      this.waiting.set(number, { resolve, reject });
-      worker.postMessage({ number, from: this.from, ...message });
+      const request = { number: ++this.number, from: this.from, ...message };
+      this.waiting.set(request.number, { request, resolve, reject });
+      worker.postMessage(request);
     });
   }
 
-  answered({ number, answer, error }) {
+  /** @param {{ number: number, answer?: any, error?: string, loaded?: string[] }} message */
+  answered({ number, answer, error, loaded }) {
+    this.#canFallBack = false;
+    // pages/offline.js reads this mark, even if it starts later.
+    if (loaded) return void performance.mark("bivalent:loaded", { detail: loaded });
     const { resolve, reject } = this.waiting.get(number) ?? NOBODY;
     this.waiting.delete(number);
     if (error == null) resolve(answer);

@@ -25,6 +25,7 @@ addEventListener("fetch", (event) => {
 addEventListener("message", (event) => {
   if (event.data === "check") event.waitUntil(discardDamagedFiles());
   else if (event.data?.loaded) event.waitUntil(storeExtras(event.data.loaded));
+  else if (event.data?.used) event.waitUntil(storeUsed(event.data.used));
 });
 
 /** Stores all of FILES, or fails if one is missing or differs from its digest. */
@@ -105,9 +106,17 @@ async function stored(file) {
  * @param {string[]} loaded the addresses of the page's files
  */
 async function storeExtras(loaded) {
-  const used = Object.keys(DIGESTS).filter((file) => loaded.includes(SCOPE + file));
+  await storeUsed(loaded);
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  for (const file of connection?.saveData ? used : [...used, ...Object.keys(EXTRAS)]) await stored(file).catch(() => {});
+  if (!connection?.saveData) for (const file of Object.keys(EXTRAS)) await stored(file).catch(() => {});
+}
+
+/**
+ * Stores the files that a page or its Web Workers have loaded.
+ * @param {string[]} addresses
+ */
+async function storeUsed(addresses) {
+  for (const file of Object.keys(DIGESTS)) if (addresses.includes(SCOPE + file)) await stored(file).catch(() => {});
 }
 
 /** Deletes each stored file that differs from its digest, so that the next request downloads it again. */

@@ -9,6 +9,9 @@ function missing(error) {
   throw new Error(`this feature needs the network on first use, and its code could not be loaded (${error.message})`);
 }
 
+// The page cannot see a worker's downloads, but needs them for offline use.
+new PerformanceObserver((list) => postMessage({ loaded: list.getEntries().map(({ name }) => name) })).observe({ type: "resource" });
+
 addEventListener("message", async ({ data: { number, from, kind, method, args } }) => {
   try {
     /** @type {any} */
