@@ -8,7 +8,7 @@ import { dirname, join, relative, resolve } from "node:path";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
 const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment"];
-const SWITCHES = ["autoplay", "controls"];
+const SWITCHES = ["autoplay", "controls", "compact"];
 
 /** The folder for generated files, in the project's folder. */
 const OUTPUT = resolve("_build", "bivalent");
@@ -163,17 +163,26 @@ const idsOf = (value) => value.split(/[\s,]+/).filter((word) => word && word !==
 /**
  * Runs the command, and returns its output, or null if it is not installed.
  * @param {string[]} args
- * @param {string} [input]
+ * @param {string} [input] a story file
+ * @param {(message: string) => void} [warn] receives each warning about that file
  */
-function command(args, input) {
+function command(args, input, warn) {
   const { error, status, stdout, stderr } = spawnSync("bivalent", args, { input, encoding: "utf8" });
   if (error?.code === "ENOENT") return null;
   if (error || status !== 0) {
-    const message = error?.message ?? stderr.trim();
-    throw new Error(message.replace(/^.*?standard input:(\d+): /, (_, line) => (line > HEAD_LINES ? `step ${line - HEAD_LINES}: ` : "")));
+    // The command also prints the warnings that precede an error.
+    const message = error?.message ?? stderr.replace(STORY_WARNING, "").trim();
+    throw new Error(withStepNumber(message));
   }
+  for (const warning of stderr.match(STORY_WARNING) ?? []) warn?.(`bivalent: ${withStepNumber(warning)}`);
   return stdout;
 }
+
+const STORY_WARNING = /^warning: standard input:\d+: .*$/gm;
+
+/** Replaces the place in the result of `storyFile` with the number of its step. @param {string} message */
+const withStepNumber = (message) =>
+  message.replace(/^.*?standard input:(\d+): /, (_, line) => (line > HEAD_LINES ? `step ${line - HEAD_LINES}: ` : ""));
 
 /** Creates a folder whose name depends on `key`. @param {unknown} key */
 function folderFor(key) {
@@ -186,9 +195,10 @@ function folderFor(key) {
  * Checks a figure and draws its steps, or else its runs.
  * @param {{ src: string, against?: string, view?: string, names?: string }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string }} story
+ * @param {(message: string) => void} warn
  * @returns {string[] | null} the image files, or null if the command is not installed
  */
-function draw({ src, against, view: views, names }, { steps, ...choices }) {
+function draw({ src, against, view: views, names }, { steps, ...choices }, warn) {
   const view = idsOf(views ?? "")[0];
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
@@ -199,7 +209,7 @@ function draw({ src, against, view: views, names }, { steps, ...choices }) {
     const ownView = view ?? /[?&]view=([^&#]+)/.exec(src)?.[1];
     const viewed = steps.map((step) => ({ ...step, view: step.view ?? ownView, link: step.link && named(step.link) }));
     const input = storyFile({ link: named(src), ...choices }, viewed);
-    const files = command(["story", "render", "-", "--png", "--no-animation", "-o", folder], input);
+    const files = command(["story", "render", "-", "--png", "--no-animation", "-o", folder], input, warn);
     return files?.trim().split(/\r?\n/) ?? null;
   }
   const files = [src, against].filter(Boolean).map((link, index) => {
@@ -220,7 +230,7 @@ function draw({ src, against, view: views, names }, { steps, ...choices }) {
 function drawOrWarn(model, story, warn) {
   let reason = "the command bivalent is not on the PATH";
   try {
-    const files = draw(model, story);
+    const files = draw(model, story, warn);
     if (files) return files;
   } catch (error) {
     if (story.steps.length) throw error;
@@ -236,6 +246,8 @@ function readStory(name, folder) {
   const html = command(["story", "embed", resolve(folder, file), ...(id ? [`--example=${id}`] : [])]);
   if (html === null) throw new Error("the option story needs the command bivalent on the PATH");
   const { src, ...attributes } = attributesOf(/<bivalent-figure([^>]*)>/.exec(html)[1]);
+  // The directive chooses the figure's form.
+  delete attributes.compact;
   return { src, attributes, title: decode(/slot="caption">([^<]*)/.exec(html)[1]), list: /<ol[^]*<\/ol>/.exec(html)[0] };
 }
 

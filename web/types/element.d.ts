@@ -37,11 +37,13 @@ export interface BivalentProperties {
   verdicts: string | null;
   /** The ids of the parameters whose controls are shown, separated by commas, or "none". */
   params: string | null;
-  /** The names of the buttons to show, separated by commas, or "none". */
+  /** The ids of the actions to show as buttons, separated by commas, or "none". */
   actions: string | null;
   transport: "full" | "play" | "none" | null;
   autoplay: boolean;
   controls: boolean;
+  /** Leaves out the action buttons and the full playback controls, unless `actions` or `transport` selects them. */
+  compact: boolean;
 }
 
 export interface BivalentMethods {

@@ -186,6 +186,10 @@ export type Texts = {
  */
 examples: Array<Example>,
 /**
+ * The opening moments of the examples that only earlier releases had, by link.
+ */
+openings: Record<string, number>,
+/**
  * The name of the file with a run's precomputed results, by link.
  */
 precomputed: Record<string, string>,
@@ -585,6 +589,14 @@ code: string,
 label: string, };
 
 /**
+ * The stable name of an action on a whole figure, in kebab case.
+ *
+ * Pages select buttons by these names, with the attribute `actions`, so a released name never
+ * changes. `web/js/element/actions.js` lists their aliases.
+ */
+export type ActionId = "partition" | "heal" | "clear-selection" | "restore-properties" | "let-adversary-play" | "deliver-randomly" | "take-shortest-path" | "show-alternatives" | "hide-alternatives" | "show-more" | "show-less" | "add-cache" | "remove-service" | "switch-on" | "switch-off" | "search-seeds" | "open-counterexample" | "show-inversion" | "clear-quorums" | "drop-packet" | "start-outage" | "end-outage" | "set-load" | "go-to-result" | "run-example" | "return-to-map";
+
+/**
  * An action that is available on a target in the picture.
  */
 export type Choice = {
@@ -599,7 +611,11 @@ label: string,
 /**
  * True if a click on the target applies the action at once. Other items appear in a menu.
  */
-direct: boolean, };
+direct: boolean,
+/**
+ * The stable name of the action. Every action on the whole figure has one.
+ */
+id?: ActionId, };
 
 /**
  * A reader's action, which changes either the run or the view of it.

@@ -15,7 +15,7 @@ use anyhow::{Result, anyhow, bail};
 use diagrams::ENTRIES;
 use figure::{Report, Verdict};
 use lessons::Observed;
-use lessons::story::{self, ReachedStep, Story};
+use lessons::story::{self, ProblemKind, ReachedStep, Story};
 use std::io::Write;
 use std::path::Path;
 
@@ -45,7 +45,8 @@ const NOTES: &str = "\
 A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
 one. An invalid file gives status 3, with the file and the line. An expected fact that is false
 gives status 1. Expected wording that is not found, and a likely mistake such as an unused name,
-give a warning, or status 1 with --strict.
+give a warning, or status 1 with --strict. A highlight that is not drawn gives a warning, or status 1
+with --strict-highlights.
 Run `bivalent story ACTION --help` for the options of an action.
 
 Examples:
@@ -62,9 +63,12 @@ struct StoryFile {
     /// The id of the story to use, if the file has several
     #[arg(long, value_name = "ID")]
     example: Option<String>,
-    /// Treat warnings as failures
+    /// Treat warnings as failures, except those about highlights
     #[arg(long)]
     strict: bool,
+    /// Treat a highlight that is not drawn as a failure
+    #[arg(long)]
+    strict_highlights: bool,
 }
 
 #[derive(clap::Args)]
@@ -207,7 +211,11 @@ impl StoryFile {
         let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
         let mut worst = Outcome::Met;
         for problem in unmet {
-            let is_tolerated = problem.is_warning && !self.strict;
+            let is_tolerated = match problem.kind {
+                ProblemKind::Error => false,
+                ProblemKind::Warning => !self.strict,
+                ProblemKind::Highlight => !self.strict_highlights,
+            };
             let (outcome, prefix) =
                 if is_tolerated { (Outcome::Warned, "warning: ") } else { (Outcome::Failed, "") };
             terminal::print_stderr(&format!("{prefix}{name}:{problem}\n"));

@@ -9,15 +9,15 @@
 
 mod event;
 mod metric;
+mod verdict;
 
 pub use event::EventPattern;
 
-use figure::{Figure, LogLine, Report, Tone, Verdict};
+use figure::{Figure, LogLine, Report, Tone};
 use machine::Time;
 use serde::{Deserialize, Deserializer, de};
 use std::collections::BTreeMap;
-
-const STATUSES: [&str; 4] = ["holds", "violated", "unknown", "waiting"];
+use verdict::{STATUSES, status};
 
 const TONES: [(&str, Tone); 4] = [
     ("holds", Tone::Holds),
@@ -147,20 +147,27 @@ impl Expectations {
     /// Returns each expectation that the run does not meet.
     #[must_use]
     pub fn unmet(&self, observed: Observed<'_>) -> Vec<Unmet> {
-        let mut unmet = self.unmet_except_events(&observed.figure.report(), observed.log);
+        let Observed { figure, log, .. } = observed;
+        let label_when_holding = |id: &str| verdict::label_when_holding(figure, id);
+        let mut unmet = self.unmet_except_events(&figure.report(), log, &label_when_holding);
         // Finding the events replays the run, so skip that unless an event is expected.
         if !self.event.is_empty() {
-            let events = event::between(observed.figure, observed.since);
+            let events = event::between(figure, observed.since);
             unmet.extend(self.event.iter().filter_map(|it| it.failure(&events)).map(Unmet::from));
         }
         unmet
     }
 
-    fn unmet_except_events(&self, report: &Report, log: &[LogLine]) -> Vec<Unmet> {
+    fn unmet_except_events(
+        &self,
+        report: &Report,
+        log: &[LogLine],
+        label_when_holding: &dyn Fn(&str) -> Option<String>,
+    ) -> Vec<Unmet> {
         let mut unmet = Vec::new();
         for (id, expected) in &self.verdict {
             unmet.extend(match report.verdicts.iter().find(|verdict| verdict.id == id) {
-                Some(verdict) => unmet_verdict(verdict, expected),
+                Some(verdict) => verdict::unmet(verdict, expected, || label_when_holding(id)),
                 None => {
                     let ids: Vec<_> = report.verdicts.iter().map(|verdict| verdict.id).collect();
                     let ids = ids.join(", ");
@@ -194,24 +201,6 @@ impl Expectations {
     }
 }
 
-/// Compares a verdict with `expected`, which is either a status (a fact) or a label (wording).
-fn unmet_verdict(verdict: &Verdict, expected: &str) -> Option<Unmet> {
-    let Verdict { id, label, .. } = verdict;
-    let found = status(verdict);
-    let message = format!("verdict {id}: expected {expected}, found {found} ({label})");
-    if [found, label].contains(&expected) {
-        None
-    } else if STATUSES.contains(&expected) {
-        Some(Unmet::from(message))
-    } else {
-        Some(Unmet::wording(&message, &format!("one of {}", STATUSES.join(", "))))
-    }
-}
-
-fn status(verdict: &Verdict) -> &'static str {
-    if verdict.waiting { "waiting" } else { verdict.status.as_str() }
-}
-
 fn tone_name(tone: Tone) -> &'static str {
     TONES.iter().find(|(_, known)| *known == tone).map_or("", |(name, _)| name)
 }
@@ -225,8 +214,8 @@ fn deserialize_tone<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option
 #[cfg(test)]
 mod tests {
     use super::*;
-    use figure::Metric;
     use figure::VerdictStatus::Holds;
+    use figure::{Metric, Verdict};
 
     /// Returns `is_warning` of each expectation that is not met.
     fn unmet(expectations: &str) -> Vec<bool> {
@@ -237,8 +226,11 @@ mod tests {
             ..Report::default()
         };
         let expectations: Expectations = toml::from_str(expectations).expect("valid TOML");
-        let unmet =
-            expectations.unmet_except_events(&report, &[LogLine::new(Time::ZERO, "A crashes")]);
+        let unmet = expectations.unmet_except_events(
+            &report,
+            &[LogLine::new(Time::ZERO, "A crashes")],
+            &|_| None,
+        );
         unmet.iter().map(|it| it.is_warning).collect()
     }
 

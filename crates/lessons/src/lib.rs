@@ -9,6 +9,7 @@ pub mod challenges;
 mod example;
 mod expectations;
 pub mod incidents;
+pub mod released;
 pub mod story;
 mod task;
 mod texts;
@@ -19,7 +20,7 @@ pub use expectations::{EventPattern, Expectations, Observed, Unmet};
 pub use task::{Move, Task};
 pub use texts::{ExampleText, Texts};
 
-use figure::Figure;
+use figure::{Entry, Figure};
 use machine::Time;
 use params::Link;
 use serde::de::DeserializeOwned;
@@ -132,20 +133,25 @@ pub fn of(id: &str) -> &'static Lesson {
     LESSONS[index].get_or_init(|| parse(&format!("lessons/{id}.toml"), text))
 }
 
-/// Returns the moment at which to show a computed run. If one of the lesson's examples is the same
-/// run, this is that example's opening moment. Otherwise it is [`Figure::representative_time`].
+/// Returns the moment at which to show a computed run. If a current or a released example is the
+/// same run, this is that example's opening moment. Otherwise it is
+/// [`Figure::representative_time`].
 #[must_use]
 pub fn opening_time(figure: &dyn Figure) -> Time {
     let entry = figure.entry();
     // Display names do not affect a run.
-    let run_link = Link { names: String::new(), ..figure.link(false) };
-    let is_same_run = |example: &&Example| {
-        let (link, _warnings) = Link::parse(&example.link);
-        // Opening a link normalizes it, so that equal runs have equal links.
-        entry.open(&link).link(false) == run_link
-    };
-    let example = of(entry.id).examples.iter().find(is_same_run);
-    example.map_or_else(|| figure.representative_time(), |example| example.at)
+    let run = Link { names: String::new(), ..figure.link(false) };
+    let current = of(entry.id).examples.iter().map(|example| (&*example.link, example.at));
+    let released = released::examples(entry.id).rev().filter_map(|it| Some((it.link, it.at?)));
+    let example = current.chain(released).find(|(link, _)| run_of(entry, link) == run);
+    example.map_or_else(|| figure.representative_time(), |(_, at)| at)
+}
+
+/// Returns a link as a figure writes it, without a moment. Equal runs then have equal links.
+#[must_use]
+pub fn run_of(entry: &Entry, link: &str) -> Link {
+    let (link, _warnings) = Link::parse(link);
+    entry.open(&link).link(false)
 }
 
 /// Returns the ids of all lessons, in alphabetical order.

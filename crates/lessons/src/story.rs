@@ -65,18 +65,30 @@ pub struct Problem {
     pub line: usize,
     /// The description of the problem.
     pub message: String,
-    /// True if the story still works: it has a likely mistake, or only the wording of a result
-    /// differs from the expected text.
-    pub is_warning: bool,
+    /// The kind of the problem, which decides whether a check fails.
+    pub kind: ProblemKind,
+}
+
+/// The kinds of problem in a story.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ProblemKind {
+    /// The story is invalid, or an expected fact is false.
+    Error,
+    /// The story still works: it has a likely mistake, or only the wording of a result differs
+    /// from the expected text.
+    Warning,
+    /// A highlighted item is not shown. Any release may redraw a picture, so even a strict check
+    /// passes, unless its author has asked for strict highlights.
+    Highlight,
 }
 
 impl Problem {
     fn new(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into(), is_warning: false }
+        Self { line, message: message.into(), kind: ProblemKind::Error }
     }
 
     fn warning(line: usize, message: impl Into<String>) -> Self {
-        Self { is_warning: true, ..Self::new(line, message) }
+        Self { kind: ProblemKind::Warning, ..Self::new(line, message) }
     }
 }
 
@@ -235,6 +247,12 @@ impl Story {
     #[must_use]
     pub fn control_ids(&self) -> Option<Vec<&str>> {
         self.controls.as_deref().map(ids_in)
+    }
+
+    /// Returns the index of the step that contains a line of the file.
+    #[must_use]
+    pub fn step_index_at(&self, line: usize) -> usize {
+        self.lines.iter().rposition(|start| *start <= line).unwrap_or(0)
     }
 
     /// Returns the line of a key in `key_lines`, or else that of the first step.

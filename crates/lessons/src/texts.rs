@@ -3,7 +3,7 @@
 use crate::{Erratum, Example, Step, Task};
 use figure::Entry;
 use figure::wire::SEARCH;
-use params::Link;
+use machine::Time;
 use serde::Serialize;
 use std::collections::BTreeMap;
 
@@ -13,6 +13,9 @@ use std::collections::BTreeMap;
 pub struct Texts {
     /// The examples, with their captions and questions.
     examples: Vec<ExampleText>,
+    /// The opening moments of the examples that only earlier releases had, by link.
+    #[cfg_attr(feature = "types", ts(type = "Record<string, number>"))]
+    openings: BTreeMap<String, Time>,
     /// The name of the file with a run's precomputed results, by link.
     #[cfg_attr(feature = "types", ts(type = "Record<string, string>"))]
     precomputed: BTreeMap<String, String>,
@@ -51,8 +54,10 @@ impl Texts {
     #[must_use]
     pub fn of(entry: &Entry, precomputed: BTreeMap<String, String>) -> Self {
         let lesson = crate::of(entry.id);
+        let retired = crate::released::retired(entry).into_iter();
         Self {
             examples: lesson.examples.iter().map(|it| ExampleText::of(entry, it)).collect(),
+            openings: retired.filter_map(|(run, it)| Some((run.to_string(), it.at?))).collect(),
             precomputed,
             causal: entry.causal,
             prompt: &lesson.prompt,
@@ -83,7 +88,7 @@ pub struct ExampleText {
 impl ExampleText {
     fn of(entry: &Entry, example: &'static Example) -> Self {
         let normalized = |step: Step| {
-            let link = entry.open(&Link::parse(&step.link).0).link(false).to_string();
+            let link = crate::run_of(entry, &step.link).to_string();
             Step { link, ..step }
         };
         let steps = example.opening_and_steps().into_iter().map(normalized).collect();

@@ -41,7 +41,7 @@ const PREPROCESSOR_OPTIONS: [&str; 6] =
     ["caption", "instruction", "expect", "label", "alt", "story"];
 
 /// The attributes that are on or off.
-const SWITCHES: [&str; 2] = ["autoplay", "controls"];
+const SWITCHES: [&str; 3] = ["autoplay", "controls", "compact"];
 
 /// The attributes that take one of a few values.
 const CHOICES: [(&str, &[&str]); 3] = [

@@ -202,6 +202,7 @@ mod tests {
         figure_count: None,
         page: None,
         warnings: None,
+        highlight_warnings: None,
     };
     pub(super) const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 

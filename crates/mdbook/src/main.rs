@@ -58,8 +58,10 @@ struct Settings {
     /// True if a relative link that leaves the book leads to the site.
     site_links: bool,
     number_figures: bool,
-    /// True if a warning about a block fails the build.
+    /// True if a warning about a block fails the build, unless it is about a highlight.
     strict: bool,
+    /// True if a highlight that is not drawn fails the build.
+    strict_highlights: bool,
 }
 
 impl Settings {
@@ -81,10 +83,11 @@ impl Settings {
         let site_links = is_on("site-links")?;
         let number_figures = is_on("number-figures")?;
         let strict = is_on("strict")?;
+        let strict_highlights = is_on("strict-highlights")?;
         if site_links && base.is_none() {
             bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
         }
-        Ok(Self { base, site_links, number_figures, strict })
+        Ok(Self { base, site_links, number_figures, strict, strict_highlights })
     }
 }
 
@@ -92,7 +95,8 @@ fn run() -> Result<()> {
     let input = parse_input(io::stdin());
     let (context, mut book) =
         input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
-    let Settings { base, site_links, number_figures, strict } = Settings::read(&context)?;
+    let Settings { base, site_links, number_figures, strict, strict_highlights } =
+        Settings::read(&context)?;
     let source_dir = context.root.join(&context.config.book.src);
     // `expand` updates both cells. Figure numbers continue from one chapter to the next.
     let figure_count = Cell::new(0);
@@ -113,6 +117,7 @@ fn run() -> Result<()> {
             page: None,
             // Without a list to collect them in, `expand` returns warnings as errors.
             warnings: if strict { None } else { Some(&warnings) },
+            highlight_warnings: if strict_highlights { None } else { Some(&warnings) },
         };
         let expanded = expand(&chapter.content, target);
         let with_location = |BlockError { line, message }: &BlockError| {

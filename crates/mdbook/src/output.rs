@@ -21,6 +21,8 @@ pub struct OutputTarget<'a> {
     pub page: Option<&'a dyn HostPage>,
     /// Collects the problems that still allow a figure. Without a collector, they are errors.
     pub warnings: Option<&'a RefCell<Vec<BlockError>>>,
+    /// Collects the highlights that are not drawn. Without a collector, they are errors.
+    pub highlight_warnings: Option<&'a RefCell<Vec<BlockError>>>,
 }
 
 /// A page that loads the element's script itself, and serves the static images as files.

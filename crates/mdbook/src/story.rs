@@ -2,12 +2,11 @@
 //! or from the block's own list of steps.
 
 use crate::block::{Block, BlockOption, link_from_address};
-use crate::claim;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
 use crate::steps::BlockStep;
 use diagrams::ENTRIES;
-use lessons::story::{self, Problem, ReachedStep, Story};
+use lessons::story::{self, Problem, ProblemKind, ReachedStep, Story};
 use serde_json::json;
 use std::fs;
 use std::io::{self, Write as _};
@@ -42,28 +41,30 @@ pub fn load(block: &mut Block, folder: Option<&Path>) -> Result<Option<Story>, B
 ///
 /// # Errors
 /// Fails at the first step that does not fit its run, or whose expectation is not met.
-/// Expected wording is only a warning, unless the book is strict.
+/// Expected wording and a highlight that is not drawn are only warnings, if the book collects them.
 pub fn play(
     story: &Story,
     block: &Block,
     book: OutputTarget<'_>,
-    mut visit: impl FnMut(ReachedStep<'_>),
+    visit: impl FnMut(ReachedStep<'_>),
 ) -> Result<(), BlockError> {
-    let mut steps_reached = 0;
-    let played = story.play(ENTRIES, |step| {
-        steps_reached = step.number;
-        visit(step);
-    });
     let located = |problem: &Problem| match block.option("story") {
         Some(file) => BlockError::new(file.line, in_file(&file.value, problem)),
-        // Steps in a block have no expectations, so the problem is in the first step not reached.
         None => {
-            let line = block.steps.get(steps_reached).map_or(block.line, |step| step.line);
-            BlockError::new(line, format!("step {}: {}", steps_reached + 1, problem.message))
+            let index = story.step_index_at(problem.line);
+            let line = block.steps.get(index).map_or(block.line, |step| step.line);
+            BlockError::new(line, format!("step {}: {}", index + 1, problem.message))
         }
     };
-    let problems = played.unwrap_or_else(|problem| vec![problem]);
-    problems.iter().try_for_each(|it| claim::report(located(it), it.is_warning, book))
+    for problem in story.play(ENTRIES, visit).unwrap_or_else(|problem| vec![problem]) {
+        let warnings = match problem.kind {
+            ProblemKind::Error => None,
+            ProblemKind::Warning => book.warnings,
+            ProblemKind::Highlight => book.highlight_warnings,
+        };
+        warnings.ok_or_else(|| located(&problem))?.borrow_mut().push(located(&problem));
+    }
+    Ok(())
 }
 
 /// Reads the story that `FILE` or `FILE#ID` names.

@@ -7,13 +7,12 @@ use diagrams::ENTRIES;
 use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
 use lessons::Example;
-use params::Link;
 use std::path::Path;
 
 /// The folder that holds an unchanging copy of each release.
 pub const RELEASES_FOLDER: &str = "v";
 
-/// Returns every example with its diagram.
+/// Returns every current example with its diagram.
 pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
     let of_entry = |entry: &&'static Entry| {
         let entry = *entry;
@@ -29,10 +28,10 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
     let names = if modules::is_draft(assets) { Vec::new() } else { modules::names(assets) };
     let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(assets, name)?)));
     // Images are listed by their run's link, in the form in which a figure writes it.
-    let normalized = |entry: &Entry, link| entry.open(&Link::parse(link).0).link(false).to_string();
+    let normalized = |entry: &Entry, link| lessons::run_of(entry, link).to_string();
     let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
-    let examples = examples()
-        .map(|(entry, it)| (normalized(entry, &it.link), images::example_path(entry, it)));
+    let examples = ENTRIES.iter().flat_map(|entry| images::of_examples(entry));
+    let examples = examples.map(|image| (normalized(image.entry, image.link), image.path));
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {

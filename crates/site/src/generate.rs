@@ -6,6 +6,7 @@
 
 use crate::assets::Assets;
 use crate::files::write;
+use crate::images::ExampleImage;
 use crate::pages::{self, Site, manual};
 use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
@@ -178,13 +179,16 @@ impl Builder<'_> {
         self.write(&file("oembed.json"), metadata::oembed(&self.site, entry)?)
     }
 
-    /// Writes a static image of every example.
+    /// Writes a static image of every current and retired example.
     fn write_example_images(&self) -> Result<()> {
-        let wanted = catalogue::examples().filter(|(entry, _)| self.wants_all_images(entry));
-        in_parallel(&wanted.collect::<Vec<_>>(), |(entry, example)| {
-            let view = example.opening().view;
-            let image = images::poster(self.example_run(entry, example).as_mut(), view.as_deref());
-            self.write(&images::example_path(entry, example), image)
+        let entries = ENTRIES.iter().filter(|entry| self.wants_all_images(entry));
+        let wanted: Vec<_> = entries.flat_map(|entry| images::of_examples(entry)).collect();
+        in_parallel(&wanted, |ExampleImage { entry, link, at, view, path }| {
+            let mut figure = self.complete_run(entry, link);
+            if let Some(at) = at {
+                figure.seek(*at);
+            }
+            self.write(path, images::poster(figure.as_mut(), view.as_deref()))
         })
     }
 

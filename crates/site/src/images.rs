@@ -2,8 +2,9 @@
 
 use figure::image::render_svg;
 use figure::{Entry, Figure, Frame};
-use lessons::Example;
+use lessons::released;
 use lessons::tours::TourStep;
+use machine::Time;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
 
@@ -13,9 +14,39 @@ pub const POSTER_SIZE: (u16, u16) = (816, 459);
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
 
-/// Returns the path of an example's image within the site.
-pub fn example_path(entry: &Entry, example: &Example) -> String {
-    format!("{}/{FOLDER}/{}.svg", entry.id, example.id)
+/// The static image of a current or a retired example.
+pub struct ExampleImage {
+    /// The example's diagram.
+    pub entry: &'static Entry,
+    /// The link to the run.
+    pub link: &'static str,
+    /// The moment. The default is a representative time.
+    pub at: Option<Time>,
+    /// The id of the view. The default is the main picture.
+    pub view: Option<String>,
+    /// The path within the site.
+    pub path: String,
+}
+
+/// Returns the images of a diagram's current examples, followed by those of its retired examples.
+pub fn of_examples(entry: &'static Entry) -> Vec<ExampleImage> {
+    let path = |name: &str| format!("{}/{FOLDER}/{name}.svg", entry.id);
+    let current = lessons::of(entry.id).examples.iter().map(|example| ExampleImage {
+        entry,
+        link: &example.link,
+        at: Some(example.at),
+        view: example.opening().view,
+        path: path(&example.id),
+    });
+    let mut images: Vec<_> = current.collect();
+    for (_, example) in released::retired(entry) {
+        let released::ReleasedExample { release, id, at, view, link } = *example;
+        // An example that has been removed keeps the address of its image.
+        let is_taken = images.iter().any(|image| image.path == path(id));
+        let path = if is_taken { path(&format!("{id}-{release}")) } else { path(id) };
+        images.push(ExampleImage { entry, link, at, view: view.map(str::to_owned), path });
+    }
+    images
 }
 
 /// Returns the path of the image of a diagram's default run within the site.

@@ -31,7 +31,10 @@ const CORE: [(&str, &str); 18] = [
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
 const PROGRAMS: [(&str, &str); 9] = [
-    ("site", "check diagrams figure lab lessons mdbook-bivalent params reference scene svg"),
+    (
+        "site",
+        "check diagrams figure lab lessons machine mdbook-bivalent params reference scene svg",
+    ),
     (
         "bivalent",
         "adversary check diagrams explore figure geo histories input lab lessons machine \

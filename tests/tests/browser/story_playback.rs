@@ -142,9 +142,9 @@ fn a_linked_story_chooses_its_verdicts_and_controls() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn verdicts_add_no_buttons_to_a_story_and_no_task_is_reported() {
+fn a_compact_story_has_no_buttons_and_no_task_is_reported() {
     let browser = open_host_page(
-        "<bivalent-figure src=cap verdicts=linearizable params=mode><ol slot=steps>\
+        "<bivalent-figure src=cap verdicts=linearizable params=mode compact><ol slot=steps>\
          <li data-t=3>One.</li></ol></bivalent-figure>",
     );
     wait_until_true(&browser, "shown('.caption').length && shown('.chip').length === 1");
@@ -174,17 +174,15 @@ fn mistakes_are_reported_and_the_story_still_plays() {
     for cause in [
         "Step 1: Its time, 700.000 s, is after the end of the run at 3.000 s.",
         "Step 2: The attribute data-at is unknown. Write data-t.",
-        "Step 3: It cannot highlight \"n:Paris\". The items are:",
-        " n:B ",
         "Step 4: The view is unknown. The views are: cluster",
         "Steps 4, 5: ",
     ] {
         assert!(message.contains(cause), "{cause} is not in: {message}");
     }
-    assert!(!message.contains("data-v-"), "{message}");
+    assert!(!message.contains("data-v-") && !message.contains("n:Paris"), "{message}");
     wait_until_true(
         &browser,
-        "shown('.notice li').length === 5 && /One/.test(shown('.caption')[0].innerText)",
+        "shown('.notice li').length === 4 && /One/.test(shown('.caption')[0].innerText)",
     );
     eval_on_figure(&browser, "figure.querySelector('ol').innerHTML = '<li data-t=1>Fixed.</li>'");
     wait_until_true(

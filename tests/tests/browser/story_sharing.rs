@@ -89,7 +89,7 @@ fn share_carries_a_linked_story_with_its_title_and_step() {
     Reader::on_desktop(relative(&start)).wait_for_text(".caption .serif", "First.");
     wait_for_caption(&open_host_page(&element), "Second.");
     let source = frame.split('"').nth(1).expect("an address").replace("&amp;", "&");
-    assert_eq!(source, link.replace('#', "?embed#"));
+    assert_eq!(source, link.replace('#', "?embed&compact#"));
     teacher.open(&source);
     teacher.wait_for(
         "the second step in the frame",

@@ -1,56 +1,62 @@
 // Selects the buttons that the attribute `actions` names.
 
 /** @import { Choice } from "../../types/page.d.ts" */
+/** @import { ActionId } from "../../types/wire.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
 /**
- * The names of release 0.1.0 whose buttons now have other labels. Each name maps to a pattern for
- * the action's kind, its code and its label, separated by spaces.
- * @type {Map<string, RegExp>}
+ * The id of each action, with its aliases. Pages for earlier releases select buttons by the aliases, so
+ * none may be removed. A new action needs no alias.
+ * @type {Record<ActionId, string[]>}
  */
-const EARLIER_NAMES = new Map([
-  ["part", /^intervene \S+ Partition /],
-  ["switch", / Restore /],
-  ["let", /^intervene \S+ Deliver /],
-  ["take", /^intervene d[01] /],
-  ["hide", /^look siblings Hide /],
-  ["more", /^look levels:more /],
-  ["less", /^look levels:less /],
-  ["put", /^set on=on /],
-  ["leave", /^set on=off /],
-  ["search", /^set seeds=/],
-  ["open", /^(set|open) \S+ Show /],
-  ["back", / Return /],
-]);
+const ALIASES = {
+  "add-cache": ["add"],
+  "clear-quorums": ["clear"],
+  "clear-selection": ["clear"],
+  "deliver-randomly": ["deliver", "let"],
+  "drop-packet": ["drop"],
+  "end-outage": ["end"],
+  "go-to-result": ["go"],
+  heal: [],
+  "hide-alternatives": ["hide"],
+  "let-adversary-play": ["let"],
+  "open-counterexample": ["open"],
+  partition: ["part"],
+  "remove-service": ["remove"],
+  "restore-properties": ["restore", "switch"],
+  "return-to-map": ["return", "back"],
+  "run-example": ["run"],
+  "search-seeds": ["search"],
+  "set-load": ["set"],
+  "show-alternatives": ["show"],
+  "show-inversion": ["show", "open"],
+  "show-less": ["show", "less"],
+  "show-more": ["show", "more"],
+  "start-outage": ["start"],
+  "switch-off": ["switch", "leave"],
+  "switch-on": ["switch", "put"],
+  "take-shortest-path": ["take"],
+};
 
-/** The first words of the labels of all diagrams' actions. A run offers only some of them at a time. */
-const NAMES = "add clear deliver drop heal hide let open partition remove restore return search set show start switch take".split(" ");
+/** The name of the button that lets the reader draw a partition, which is not an action. */
+export const DRAW = "draw";
+
+/** The names that an error message offers for the attribute. */
+export const ACTION_IDS = [DRAW, ...Object.keys(ALIASES)].sort();
+
+/** @param {string} word */
+export const isActionAlias = (word) => Object.values(ALIASES).some((aliases) => aliases.includes(word));
 
 /**
- * @param {Figure} figure
- * @returns {Choice[]}
- */
-const offered = (figure) => ["", "more-actions"].flatMap((target) => figure.call("menu", target) ?? []);
-
-/** @param {{ label: string }} choice */
-const nameOf = ({ label }) => label.split(" ")[0].toLowerCase();
-
-/**
- * Returns the valid words of the attribute `actions`.
- * @param {Figure} figure
- */
-export const actionNames = (figure) => [...new Set(["draw", ...NAMES, ...EARLIER_NAMES.keys(), ...offered(figure).map(nameOf)])].sort();
-
-/**
- * Returns the actions on the whole figure that have one of the names. An action's name is the first
- * word of its label.
- * @param {Figure} figure
+ * Returns the actions on the whole figure that have one of the names as their id or as an alias.
+ * @param {Pick<Figure, "call">} figure
  * @param {string[]} names
  * @returns {Choice[]}
  */
 export function namedActions(figure, names) {
-  /** @param {Choice} choice */
-  const isNamed = ({ action, label }) =>
-    names.some((name) => name === nameOf({ label }) || EARLIER_NAMES.get(name)?.test(`${action.kind} ${action.code} ${label}`));
-  return offered(figure).filter(isNamed);
+  /** @type {Choice[]} */
+  const offered = ["", "more-actions"].flatMap((target) => figure.call("menu", target) ?? []);
+  const named = offered.filter(({ id }) => id && [id, ...ALIASES[id]].some((name) => names.includes(name)));
+  // Some diagrams offer the same action for both targets.
+  return [...new Map(named.map((choice) => [JSON.stringify(choice.action), choice])).values()];
 }

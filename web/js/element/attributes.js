@@ -6,7 +6,7 @@ import { withData } from "../figure/fragment.js";
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
 /** The attributes that are either on or off. */
-const SWITCHES = ["autoplay", "controls"];
+const SWITCHES = ["autoplay", "controls", "compact"];
 
 export const ATTRIBUTES = ["src", "against", "names", "theme", "reveal", "steps", "clock", "moment", ...PARTS, ...SWITCHES];
 

@@ -23,7 +23,7 @@ import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { Selection } from "./selection.js";
-import { hasStory, hasStrayStep, isPlainStory, stepElements, stepSources } from "./story-source.js";
+import { hasStory, hasStrayStep, stepElements, stepSources } from "./story-source.js";
 import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { site } from "../site/addresses.js";
 
@@ -36,7 +36,7 @@ import { site } from "../site/addresses.js";
 const LOAD_MARGIN = "50%";
 
 /** The attributes that an element with `against` passes on to its two figures. */
-const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "clock"];
+const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock"];
 
 /** @implements {BivalentMethods} */
 class BivalentFigure extends HTMLElement {
@@ -128,7 +128,7 @@ class BivalentFigure extends HTMLElement {
     if (!this.#starting && this.#connected && (name === "reveal" || PARTS.includes(name))) this.#wait();
     const figure = this.#figure;
     if (!figure?.player) return;
-    if (PARTS.includes(name)) this.#selection?.apply();
+    if (PARTS.includes(name) || name === "compact") this.#selection?.apply();
     if (!isSmall(this)) figure.loadDeferredTexts();
     if (name === "view") figure.stage.lookAt(viewOf(this));
     if (name === "clock") setClock(figure, now);
@@ -390,7 +390,7 @@ class BivalentFigure extends HTMLElement {
     classList.toggle("small", isSmall(this));
     classList.toggle("guided", hasStory(this));
     classList.toggle("illustrated", illustrated);
-    dataset.transport = this.getAttribute("transport") ?? (isPlainStory(this) ? "play" : "full");
+    dataset.transport = this.getAttribute("transport") ?? (isOn(this, "compact") ? "play" : "full");
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);
   }

@@ -25,7 +25,7 @@ export async function openAt(figure, moment) {
   if (moment !== "poster" || !isUnmoved()) return;
   await figure.texts?.catch(() => {});
   const run = withKey(figure.plain, "names", null).replace(/\?v=1$/, "");
-  const opening = figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at;
+  const opening = figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at ?? figure.openings[run];
   // A figure computes nothing by itself while it is out of view, but it may be printed.
   let pause = performance.now() + PAUSE_AFTER;
   while (isUnmoved() && !figure.call("has_fingerprint") && figure.call("work", SLICE)) {

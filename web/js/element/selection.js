@@ -1,8 +1,7 @@
 // Reduces a live figure to the parts that the element's attributes or its story select, and reports invalid attributes.
 
-import { actionNames, namedActions } from "./actions.js";
-import { isSmall, wordsIn, wordsOf } from "./attributes.js";
-import { isPlainStory } from "./story-source.js";
+import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
+import { isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 
@@ -29,7 +28,7 @@ export class Selection {
     for (const undo of this.#undo.splice(0).reverse()) undo();
     if (small) {
       // The check updates the results, which would show the default actions if they were still selected.
-      this.#selectActions(isPlainStory(this.#host) ? [] : wordsOf(this.#host, "actions"));
+      this.#selectActions(wordsOf(this.#host, "actions") ?? (isOn(this.#host, "compact") ? [] : null));
       this.#check();
       this.#selectControls(controls ?? []);
     } else if (controls) this.#promoteControls(controls);
@@ -68,7 +67,7 @@ export class Selection {
   #selectActions(names) {
     const { stage } = this.#figure;
     if (names) this.#set(stage, "actions", () => namedActions(this.#figure, names));
-    if (names && !names.includes("draw")) this.#set(stage.part, "hidden", true);
+    if (names && !names.includes(DRAW)) this.#set(stage.part, "hidden", true);
     stage.deeds.prepend(this.#take(stage.part));
   }
 
@@ -92,11 +91,13 @@ export class Selection {
       params: figure.entry.specs.map(({ id }) => id),
       transport: ["full", "play", "none"],
       verdicts: figure.report.verdicts.map(({ id }) => id),
-      actions: actionNames(figure),
+      actions: ACTION_IDS,
     };
+    /** @param {string} key @param {string} word */
+    const isAlias = (key, word) => (key === "view" && figure.stage.tabs.retired.has(word)) || (key === "actions" && isActionAlias(word));
     const issues = Object.entries(valid).flatMap(([key, all]) =>
       (wordsOf(this.#host, key) ?? [])
-        .filter((word) => !all.includes(word) && !(key === "view" && figure.stage.tabs.retired.has(word)))
+        .filter((word) => !all.includes(word) && !isAlias(key, word))
         .map((word) => ({ key, message: `unknown value "${word}"; the valid values are ${all.join(", ")}` })),
     );
     if (!issues.length) return;

@@ -18,12 +18,6 @@ const storyFragment = (host) => (storyIn(fragmentOf(host)) ? fragmentOf(host) : 
 export const hasStory = (host) => stepElements(host).length > 0 || Boolean(storyFragment(host));
 
 /**
- * Returns true if a story leaves out the actions and the full playback bar, as it does without any attribute.
- * @param {Element} host
- */
-export const isPlainStory = (host) => hasStory(host) && !["view", "actions", "transport"].some((name) => host.hasAttribute(name));
-
-/**
  * Returns true if an element looks like a step, but is not in the slot `steps`.
  * @param {Element} host
  */

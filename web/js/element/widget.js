@@ -2,7 +2,8 @@
 // so it has no static imports. The model's `src` is the full address of a run, which also locates the site.
 
 /** The same list as in attributes.js. */
-const ATTRIBUTES = "src against names theme reveal steps clock moment view verdicts params transport actions autoplay controls".split(" ");
+const ATTRIBUTES =
+  "src against names theme reveal steps clock moment view verdicts params transport actions autoplay controls compact".split(" ");
 
 /** Shows the figure in `el`, and keeps it in step with the model. Returns a function that removes it. */
 function render({ model, el }) {

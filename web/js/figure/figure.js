@@ -66,8 +66,8 @@ export class Figure extends EventTarget {
   #asked = null;
   /** @type {import("./notes.js").Notes | null} */
   #notes = null;
-  /** @type {Pick<Texts, "examples" | "precomputed">} */
-  #lesson = { examples: [], precomputed: {} };
+  /** @type {Pick<Texts, "examples" | "openings" | "precomputed">} */
+  #lesson = { examples: [], openings: {}, precomputed: {} };
   #textsDeferred = false;
   #shortcutsEnabled = true;
 
@@ -169,6 +169,11 @@ export class Figure extends EventTarget {
     return this.#lesson.examples;
   }
 
+  /** The opening moments of the examples that only earlier releases had, by link. */
+  get openings() {
+    return this.#lesson.openings;
+  }
+
   /** The name of the file with the precomputed results of a link, by link. */
   get precomputed() {
     return this.#lesson.precomputed;
@@ -214,8 +219,8 @@ export class Figure extends EventTarget {
   }
 
   /** @param {Texts} texts */
-  setLesson({ examples, precomputed }) {
-    this.#lesson = { examples, precomputed };
+  setLesson({ examples, openings, precomputed }) {
+    this.#lesson = { examples, openings, precomputed };
   }
 
   /** @param {import("./notes.js").Notes} notes */

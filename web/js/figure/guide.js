@@ -100,7 +100,7 @@ export class Guide {
    * method when it has opened a link, and when the examples have arrived.
    */
   recognize() {
-    const { examples, plain, playback, touched } = this.figure;
+    const { examples, openings, plain, playback, touched } = this.figure;
     const moment = playback.linkedMoment;
     /** @param {Step} step */
     const isShown = ({ link, at }) => link === plain && at === moment;
@@ -113,6 +113,10 @@ export class Guide {
     this.figure.notes?.tasks?.leave();
     this.#commentary.setSubject(this.figure.playing ? "playhead" : "run");
     if (exact && this.index === OPENING && !touched) playback.startPreview();
+    if (plain in openings && playback.isDefaultMoment) {
+      this.showMoment(plain, openings[plain]);
+      playback.startPreview();
+    }
     if (this.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
     else this.render();
   }

@@ -5,7 +5,7 @@
 /** @import { Figure } from "./figure.js" */
 
 /**
- * What can be done to the figure as a whole, by the first letter that is free.
+ * What can be done to the figure as a whole, by the first free letter of its id.
  * @param {Figure} figure
  * @returns {Record<string, Choice>}
  */
@@ -13,7 +13,7 @@ export function acts(figure) {
   /** @type {Record<string, Choice>} */
   const found = {};
   for (const choice of figure.call("menu", "") ?? []) {
-    const key = [...choice.label.toLowerCase()].find((letter) => /[a-z]/.test(letter) && !found[letter]);
+    const key = [...(choice.id ?? "")].find((letter) => /[a-z]/.test(letter) && !found[letter]);
     if (key) found[key] = choice;
   }
   return found;

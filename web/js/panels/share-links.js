@@ -129,7 +129,7 @@ async function storySnippets(figure, story, step, base) {
   try {
     const [here, start] = [await storyAddress(story, page, step), await storyAddress(story, page)];
     return {
-      values: [here, start, html, iframe(here.replace("#", "?embed#"), story.title || figure.entry.title, 700), block],
+      values: [here, start, html, iframe(here.replace("#", "?embed&compact#"), story.title || figure.entry.title, 700), block],
       problem: "",
     };
   } catch (error) {

@@ -137,7 +137,7 @@ class Editor {
     show(this.bar, !on);
     show(figure.guide.el, on);
     if (on) {
-      showStory(figure, namedStory(this.draft));
+      showStory(figure, namedStory(this.draft), { isPreview: true });
       figure.root.scrollIntoView({ block: "start" });
     } else {
       this.showNames();

@@ -1,11 +1,14 @@
 // Compares an author's steps with their runs, as `bivalent story check` does, and reports the mistakes.
+// A highlight that is not drawn is only a warning for the author, because any release may redraw a picture.
 
 import { wordsIn } from "../element/attributes.js";
 
 /** @import { Issue, Player, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
-/** A highlight must be in the picture at one of these sizes: on a desktop, on a phone or on a projector. */
+/** @typedef {Issue & { isWarning?: boolean }} Finding a mistake, or a warning that readers must not see */
+
+/** A highlight is drawn if it is in the picture at one of these sizes: on a desktop, on a phone or on a projector. */
 const SIZES = [
   [902, 460],
   [360, 330],
@@ -43,15 +46,21 @@ export function report(figure, head, issues = []) {
  * @param {string} subject the name of the steps in the notice
  * @param {Omit<Story, "title">} story
  * @param {Issue[]} known the mistakes that were found without computing a run
+ * @param {boolean} [isPreview] true if the author is looking, so that the notice also has the warnings. Otherwise they
+ *   go to the console.
  */
-export async function checkSteps(figure, subject, story, known) {
+export async function checkSteps(figure, subject, story, known, isPreview = false) {
   const shown = notices.get(figure);
   if (shown?.subject === subject && shown.node === figure.notice.el.firstChild) figure.notice.show("", []);
   const checks = latest.get(figure) ?? new Map();
   latest.set(figure, checks.set(subject, story));
   const isWanted = () => Boolean(figure.player) && checks.get(subject) === story;
-  const all = [...known, ...(await findMistakes(figure, story, isWanted))];
-  if (!isWanted() || !all.length) return;
+  const found = await findMistakes(figure, story, isWanted);
+  if (!isWanted()) return;
+  const hidden = isPreview ? [] : found.filter(({ isWarning }) => isWarning);
+  for (const { key, message } of hidden) console.warn(`Bivalent, ${figure.entry.id}: ${key} ${message}`);
+  const all = [...known, ...found.filter((finding) => !hidden.includes(finding))];
+  if (!all.length) return;
   all.sort((a, b) => a.key.localeCompare(b.key, "en", { numeric: true }));
   // All steps of a run share the mistakes in its link.
   const issues = [...new Set(all.map(({ message }) => message))].map((message) => {
@@ -67,7 +76,7 @@ export async function checkSteps(figure, subject, story, known) {
  * @param {Figure} figure
  * @param {Omit<Story, "title">} story
  * @param {() => boolean} isWanted
- * @returns {Promise<Issue[]>}
+ * @returns {Promise<Finding[]>}
  */
 async function findMistakes(figure, { steps, verdicts, controls }, isWanted) {
   const issues = [];
@@ -78,8 +87,10 @@ async function findMistakes(figure, { steps, verdicts, controls }, isWanted) {
     try {
       for (const [index, step] of steps.entries()) {
         if (step.link !== link) continue;
-        const messages = await run.mistakesOf(step, elsewhere);
-        issues.push(...messages.map((message) => ({ key: `Step ${index + 1}:`, message })));
+        const key = `Step ${index + 1}:`;
+        issues.push(...(await run.mistakesOf(step)).map((message) => ({ key, message })));
+        const warning = await run.highlightWarning(step, elsewhere);
+        if (warning) issues.push({ key, message: warning, isWarning: true });
         for (const { id } of (verdicts && run.player.report()?.verdicts) || []) verdictIds.add(id);
       }
     } finally {
@@ -117,25 +128,34 @@ class TrialRun {
   }
 
   /**
+   * Computes the run up to a step, and returns the mistakes in its link and its time.
    * @param {Step} step
-   * @param {string[]} elsewhere the items outside the picture that can be highlighted
    * @returns {Promise<string[]>}
    */
-  async mistakesOf({ at, view, highlight }, elsewhere) {
+  async mistakesOf({ at }) {
     const [figure, player] = [this.#figure, this.player];
     await this.#computeUntil(() => player.computed() > at || player.has_fingerprint());
     const messages = player.issues().map(({ message }) => message);
     if (at > player.end()) messages.push(`Its time, ${figure.says(at)}, is after the end of the run at ${figure.says(player.end())}.`);
+    return messages;
+  }
+
+  /**
+   * Returns the warning about a step's highlights that are not drawn, or "".
+   * @param {Step} step
+   * @param {string[]} elsewhere the items outside the picture that can be highlighted
+   */
+  async highlightWarning({ at, view, highlight }, elsewhere) {
+    const [figure, player] = [this.#figure, this.player];
     const items = highlight.filter((item) => !elsewhere.includes(item));
     const missing = () => this.#missing(items, at, figure.stage.tabs.indexOf(view) ?? 0);
-    if (!missing().items.length) return messages;
+    if (!this.#isWanted() || !missing().items.length) return "";
     // Some charts appear only when their auxiliary runs are computed.
     await this.#computeUntil(() => player.has_fingerprint() && ++this.#auxiliarySlices > AUXILIARY_SLICES);
-    if (!this.#isComplete) return messages;
+    if (!this.#isComplete) return "";
     const { items: absent, drawn } = missing();
     const valid = [...drawn, ...elsewhere].join(" ");
-    if (absent.length) messages.push(`It cannot highlight ${absent.map((item) => `"${item}"`).join(" or ")}. The items are: ${valid}.`);
-    return messages;
+    return absent.length ? `It cannot highlight ${absent.map((item) => `"${item}"`).join(" or ")}. The items are: ${valid}.` : "";
   }
 
   /**

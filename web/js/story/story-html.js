@@ -96,7 +96,7 @@ export function storyHtml(story, base, start = 1) {
   return [
     "<div>",
     `<script type="module" src="${new URL("bivalent.js", base)}"></script>`,
-    `<bivalent-figure${attributes([["src", src], ...options])}>`,
+    `<bivalent-figure${attributes([["src", src], ...options])} compact="">`,
     `<span slot="caption">${literal(story.title)}</span>`,
     ...list,
     "</bivalent-figure>",
@@ -114,5 +114,5 @@ export function storyBlock(story, start) {
   /** @param {string} value */
   const quoted = (value) => `"${value.replace(/\s+/g, " ").replace(/["\\]/g, "\\$&")}"`;
   const lines = [...options, ["caption", story.title]].flatMap(([key, value]) => (value ? [`${key} = ${quoted(value)}`] : []));
-  return ["```bivalent", src, ...lines, ...list, "```"].join("\n");
+  return ["```bivalent", src, ...lines, "compact", ...list, "```"].join("\n");
 }

@@ -20,12 +20,17 @@ const selections = new WeakMap();
  * Makes the figure's guide lead through a story, and shows one of its steps.
  * @param {Figure} figure
  * @param {Story} story
- * @param {{ untrusted?: boolean, step?: number, mistakes?: Issue[] }} [options] `untrusted` marks the story as written
- *   by a link's author. `step` is the number of the step to show, from 1. If the story has no such step, the first is
- *   shown. `mistakes` are those in the story's source, which are reported together with those in its steps.
+ * @param {{ untrusted?: boolean, step?: number, mistakes?: Issue[], isPreview?: boolean }} [options] `untrusted` marks
+ *   the story as written by a link's author. `step` is the number of the step to show, from 1. If the story has no such
+ *   step, the first is shown. `mistakes` are those in the story's source, which are reported together with those in its
+ *   steps. `isPreview` shows the warnings for the author too.
  * @throws {Error} if the story has no step, or a step opens another diagram
  */
-export function showStory(figure, { title, steps, verdicts, controls }, { untrusted = false, step: number = 1, mistakes = [] } = {}) {
+export function showStory(
+  figure,
+  { title, steps, verdicts, controls },
+  { untrusted = false, step: number = 1, mistakes = [], isPreview = false } = {},
+) {
   if (!steps.length) throw new Error("the story has no step");
   const issues = [...mistakes];
   const resolved = resolveAll(figure, steps, issues);
@@ -34,7 +39,7 @@ export function showStory(figure, { title, steps, verdicts, controls }, { untrus
   // A story that is too large for a link leaves the page with the run alone.
   const data = encodeStory(story).catch(() => "");
   if (figure.host === figure.root && !selections.has(figure)) selections.set(figure, new Selection(figure, figure.host));
-  checkSteps(figure, "This story", story, issues);
+  checkSteps(figure, "This story", story, issues, isPreview);
   figure.guide.startStory(story, { byline, data, step: resolved[number - 1] ? number : 1 });
 }
 

@@ -103,8 +103,9 @@ fn assert_reference_is_valid(dir: &Path) {
     }
 }
 
-/// Checks that the catalogue maps the link of each example and of each default run to an image of
-/// that run. An example's image takes precedence if the example is the default run.
+/// Checks that the catalogue maps the link of each current or retired example, and of each default
+/// run, to an image of that run.
+/// An example's image takes precedence if the example is the default run.
 fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
     let catalogue = fs::read_to_string(dir.join("catalogue.json")).expect("the catalogue");
     let catalogue: Value = serde_json::from_str(&catalogue).expect("JSON");
@@ -114,19 +115,22 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
         let id = entry.id;
         let examples = lessons::of(id).examples.iter();
         let examples = examples
-            .map(|example| (&*example.link, format!("stills/{}", example.id), Some(example)));
-        for (link, name, example) in [(id, "default".to_owned(), None)].into_iter().chain(examples)
-        {
+            .map(|it| (&*it.link, format!("stills/{}", it.id), Some(it.at), it.opening().view));
+        let retired = lessons::released::retired(entry).into_iter().map(|(_, example)| {
+            let is_removed = lessons::of(id).example(example.id).is_none();
+            let release = if is_removed { String::new() } else { format!("-{}", example.release) };
+            let name = format!("stills/{}{release}", example.id);
+            (example.link, name, example.at, example.view.map(str::to_owned))
+        });
+        let default_run = [(id, "default".to_owned(), None, None)];
+        for (link, name, at, view) in default_run.into_iter().chain(examples).chain(retired) {
             let path = format!("{id}/{name}.svg");
             let file = fs::read_to_string(dir.join(&path)).expect(&path);
             let mut figure = open(link);
             expected.insert(figure.link(false).to_string(), path.into());
             if id == "cap" {
                 image::run_to_end(figure.as_mut());
-                figure.seek(
-                    example.map_or_else(|| figure.representative_time(), |example| example.at),
-                );
-                let view = example.and_then(|example| example.opening().view);
+                figure.seek(at.unwrap_or_else(|| figure.representative_time()));
                 let view = entry.view_index(view.as_deref()).expect("a known view");
                 let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
                 let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
@@ -135,11 +139,18 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
         }
     }
     assert_eq!(catalogue["stills"], Value::Object(expected));
-    let count = |entry: &&figure::Entry| lessons::of(entry.id).examples.len();
-    let files = catalogue["stills"].as_object().expect("a map").values();
-    let of_examples =
-        files.filter(|file| file.as_str().is_some_and(|path| path.contains("/stills/")));
-    assert_eq!(of_examples.count(), diagrams::ENTRIES.iter().map(count).sum::<usize>());
+    let count = |entry: &&figure::Entry| {
+        lessons::of(entry.id).examples.len() + lessons::released::retired(entry).len()
+    };
+    let files = catalogue["stills"].as_object().expect("a map").values().filter_map(Value::as_str);
+    let of_examples: BTreeSet<_> = files.filter(|path| path.contains("/stills/")).collect();
+    assert_eq!(of_examples.len(), diagrams::ENTRIES.iter().map(count).sum::<usize>());
+    for entry in diagrams::ENTRIES {
+        for example in lessons::released::examples(entry.id) {
+            let run = lessons::run_of(entry, example.link).to_string();
+            assert!(catalogue["stills"][&run].is_string(), "{run} has lost its image");
+        }
+    }
 }
 
 /// Returns the first attribute value that follows `marker` in `page`.

@@ -51,7 +51,7 @@ fn a_problem_has_its_status_file_and_line() {
         ("highlight =", "hilight =", 3, "raft.toml:9: unknown field `hilight`"),
         ("\"0.9s\"", "0.9", 3, "raft.toml:13: expected a time with its unit"),
         ("\"2.9s\"", "\"9s\"", 3, "raft.toml:19: at: 9 s is after the end"),
-        ("n:B", "n:Paris", 3, "raft.toml:6: highlight: \"n:Paris\" is not in this picture"),
+        ("n:B", "n:Paris", 0, "raft.toml:6: highlight: this picture does not have \"n:Paris\""),
         ("correct = \"No", "correct = \"Never", 3, "raft.toml:12: question.correct"),
         ("at = \"0.9s\"", "link = \"hol\"", 3, "raft.toml:12: this step opens \"hol\""),
         ("at = \"0.9s\"", "view = \"map\"", 3, "raft.toml:12: view: cap has only"),
@@ -137,7 +137,7 @@ fn embed_writes_captions_as_text() {
     let (status, out, _) = story(&folder("story-embed"), file, &["embed", "--images", "img/"]);
     assert_eq!(status, 0);
     for part in [
-        " names=\"A:Oslo,B:Paris,C:Rome,c1:Alice,c2:Bob,x:balance\">",
+        " names=\"A:Oslo,B:Paris,C:Rome,c1:Alice,c2:Bob,x:balance\" compact=\"\">",
         "<li data-t=\"0.7s\" data-highlight=\"n:B\">&lt;b&gt;Paris&lt;/b&gt; &amp; Alice's",
         "<img src=\"img/raft-2.svg\" alt=",
         "<ul><li>Yes</li><li data-correct>No</li></ul>",

@@ -22,7 +22,7 @@ fn assert_has(args: &[&str], parts: &[&str]) -> String {
 #[test]
 fn html_has_every_field_and_no_mdx_syntax() {
     let parts = [
-        " verdicts=\"linearizable\" params=\"none\">",
+        " verdicts=\"linearizable\" params=\"none\" compact=\"\">",
         "= &#123;Two&#125; &#42;stars&#42; &amp; &#36;1 or &#36;2</span>",
         "<em>very </em><strong><em>bold</em></strong> <code>&#96;x&#96;</code>",
         "<a href=\"https://example.org/?a=1&amp;b=@2\">",

@@ -128,11 +128,6 @@ fn an_error_names_its_cause_and_what_to_write() {
         ),
         ("\"mode\", \"lat\"", "\"mode, lat\"", "6: controls: \"mode, lat\" is not one id"),
         (
-            "n:B",
-            "control:n",
-            "9: highlight: \"control:n\" is not shown; the controls are mode, lat",
-        ),
-        (
             "{ \"No\"",
             "{ \"no\"",
             "9: question.feedback: \"no\" is not one of the answers [\"Yes\", \"No\"]",

@@ -44,7 +44,7 @@ impl Story {
             attribute("params", self.controls.as_deref().unwrap_or_default()),
         ];
         format!(
-            "<bivalent-figure{}>\n<span slot=\"caption\"{caption_attributes}>{}</span>\n{}\n\
+            "<bivalent-figure{} compact=\"\">\n<span slot=\"caption\"{caption_attributes}>{}</span>\n{}\n\
              </bivalent-figure>",
             attributes.concat(),
             syntax.text(self.title.trim()),

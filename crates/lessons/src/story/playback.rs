@@ -3,14 +3,14 @@
 //! A story is a list of steps, each a captioned moment in the run that its link identifies.
 //! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
-use super::{EVENTS_PER_SLICE, Problem, Story};
+use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story};
 use crate::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
 use params::Link;
 use scene::{Scene, Target};
 
-/// The size of the picture in which a step's highlights must appear, as on a desktop.
+/// The size of the picture in which a step's highlights are looked for, as on a desktop.
 const PICTURE_SIZE: (f32, f32) = (902.0, 460.0);
 
 /// A step, and its figure at the step's moment.
@@ -34,7 +34,7 @@ impl Story {
     /// the expectations that are not met and the warnings, in the order of their lines.
     ///
     /// # Errors
-    /// Fails at the first step whose link, moment, view or highlight is invalid.
+    /// Fails at the first step whose link, moment or view is invalid.
     pub fn play(
         &self,
         entries: &[&Entry],
@@ -58,11 +58,22 @@ impl Story {
                 // Discard the log up to `since`, so that `log` has only this step's events.
                 figure.seek(since);
                 figure.take_log_lines();
-                let view =
-                    self.show(figure, step).map_err(|message| Problem::new(line, message))?;
+                let view = show(figure, step).map_err(|message| Problem::new(line, message))?;
+                let unshown = self.highlight(figure, step, view).into_iter();
+                problems.extend(unshown.map(|message| Problem {
+                    line,
+                    message,
+                    kind: ProblemKind::Highlight,
+                }));
                 let log = figure.take_log_lines();
                 let unmet = step.expect.unmet(Observed { figure, since, log: &log }).into_iter();
-                let problem = |Unmet { message, is_warning }| Problem { line, message, is_warning };
+                let problem = |Unmet { message, is_warning }| {
+                    if is_warning {
+                        Problem::warning(line, message)
+                    } else {
+                        Problem::new(line, message)
+                    }
+                };
                 problems.extend(unmet.map(problem));
                 visit(ReachedStep { number: step_index + 1, step, figure, view, since, log });
                 previous_time = step.at;
@@ -110,51 +121,55 @@ impl Story {
         Ok(())
     }
 
-    /// Moves a figure to a step's moment and highlights its objects. Returns the step's view.
-    fn show(&self, figure: &mut dyn Figure, step: &Step) -> Result<Option<usize>, String> {
-        if step.at > figure.end() {
-            return Err(format!(
-                "at: {} s is after the end of the run at {} s",
-                step.at,
-                figure.end()
-            ));
-        }
-        let entry = figure.entry();
-        let view = entry.view_index(step.view.as_deref()).map_err(|_| {
-            let ids = entry.view_ids().collect::<Vec<_>>().join(", ");
-            format!("view: {} has only the views {ids}", entry.id)
-        })?;
-        figure.seek(step.at);
+    /// Highlights a step's items. Returns messages about the items that are not shown.
+    fn highlight(&self, figure: &mut dyn Figure, step: &Step, view: Option<usize>) -> Vec<String> {
         let mut scene = Scene::default();
         let (width, height) = PICTURE_SIZE;
         figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
-        let controls = self.control_ids().unwrap_or_else(|| entry.controls.to_vec());
-        let mut targets = Vec::new();
-        // A highlight names the result, which is always valid, or an object that was just drawn
+        let controls = self.control_ids().unwrap_or_else(|| figure.entry().controls.to_vec());
+        let (mut targets, mut undrawn, mut messages) = (Vec::new(), Vec::new(), Vec::new());
+        // A highlight names the result, which is always shown, or an object that was just drawn
         // (a hit region of the scene), or a visible control.
         for item in step.highlight.iter().filter(|item| *item != "result") {
             let target = Target::parse(item);
-            if scene.hits.iter().any(|hit| hit.matches(&target)) {
-                targets.push(FocusTarget::Focus(target).into());
-            } else if let Some(id) = item.strip_prefix("control:") {
-                if !controls.contains(&id) {
+            match item.strip_prefix("control:") {
+                _ if scene.hits.iter().any(|hit| hit.matches(&target)) => {
+                    targets.push(FocusTarget::Focus(target).into());
+                }
+                Some(id) if controls.contains(&id) => {}
+                Some(_) => {
                     let shown =
                         if controls.is_empty() { "none".to_owned() } else { controls.join(", ") };
-                    return Err(format!(
+                    messages.push(format!(
                         "highlight: {item:?} is not shown; the controls are {shown}"
                     ));
                 }
-            } else {
-                let mut drawn: Vec<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
-                drawn.sort_unstable();
-                drawn.dedup();
-                let drawn = drawn.join(" ");
-                return Err(format!(
-                    "highlight: {item:?} is not in this picture, which has: {drawn}"
-                ));
+                None => undrawn.push(format!("{item:?}")),
             }
         }
+        if !undrawn.is_empty() {
+            let mut drawn: Vec<_> = scene.hits.iter().map(|hit| hit.target.as_str()).collect();
+            drawn.sort_unstable();
+            drawn.dedup();
+            let (undrawn, drawn) = (undrawn.join(", "), drawn.join(" "));
+            messages
+                .push(format!("highlight: this picture does not have {undrawn}; it has: {drawn}"));
+        }
         figure.set_highlights(targets);
-        Ok(view)
+        messages
     }
+}
+
+/// Moves a figure to a step's moment, and returns the step's view.
+fn show(figure: &mut dyn Figure, step: &Step) -> Result<Option<usize>, String> {
+    if step.at > figure.end() {
+        return Err(format!("at: {} s is after the end of the run at {} s", step.at, figure.end()));
+    }
+    let entry = figure.entry();
+    let view = entry.view_index(step.view.as_deref()).map_err(|_| {
+        let ids = entry.view_ids().collect::<Vec<_>>().join(", ");
+        format!("view: {} has only the views {ids}", entry.id)
+    })?;
+    figure.seek(step.at);
+    Ok(view)
 }

@@ -2,9 +2,10 @@
 
 use mdbook_bivalent::{OutputTarget, Site, expand};
 use pulldown_cmark::{Event, Parser, Tag};
+use std::cell::RefCell;
 
-fn expanded(body: &str, html: bool) -> String {
-    let book = OutputTarget {
+fn strict_book(html: bool) -> OutputTarget<'static> {
+    OutputTarget {
         html,
         site: Some(Site { from_root: "https://example.org/atlas/", depth: 0 }),
         folder: Some(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests").as_ref()),
@@ -12,8 +13,12 @@ fn expanded(body: &str, html: bool) -> String {
         figure_count: None,
         page: None,
         warnings: None,
-    };
-    expand(&format!("```bivalent\n{body}\n```\n"), book).expect("a valid block")
+        highlight_warnings: None,
+    }
+}
+
+fn expanded(body: &str, html: bool) -> String {
+    expand(&format!("```bivalent\n{body}\n```\n"), strict_book(html)).expect("a valid block")
 }
 
 const STORY: &str = "story = \"awkward-story.toml\"";
@@ -72,4 +77,30 @@ fn mdbook_draws_the_moment_at_which_the_figure_opens() {
     let image = |html: &str| html.split(";base64,").nth(1).map(str::to_owned);
     assert!(poster.contains(" moment=\"poster\"><img"));
     assert!(image(&poster).is_some() && image(&poster) == image(&timed));
+}
+
+#[test]
+fn mdbook_warns_of_a_highlight_that_is_not_drawn_even_in_a_strict_book() {
+    let chapter = "```bivalent\ncap?len=1s\ncompact\n<ol slot=\"steps\">\n\
+                   <li data-highlight=\"n:A n:Z\">One.</li>\n<li>Two.</li>\n</ol>\n```\n\n\
+                   ```bivalent\nstory = \"compatibility/files-0.2.0/stories/redrawn.toml#operation\"\n```\n";
+    let warnings = RefCell::default();
+    let book = OutputTarget { highlight_warnings: Some(&warnings), ..strict_book(true) };
+    let html = expand(chapter, book).expect("a valid chapter");
+    assert_eq!(html.matches(" compact=\"\"").count(), 1, "only the first block asks for it");
+    let warnings = warnings.take();
+    assert_eq!(warnings.iter().map(|warning| warning.line).collect::<Vec<_>>(), [5, 11]);
+    assert!(warnings[0].message.starts_with("step 1: highlight: "), "{warnings:?}");
+    assert_eq!(expand(chapter, strict_book(true)).expect_err("strict highlights").len(), 2);
+}
+
+#[test]
+fn mdbook_accepts_no_other_spelling_of_a_status() {
+    let warnings = RefCell::default();
+    let book = OutputTarget { warnings: Some(&warnings), ..strict_book(true) };
+    for claim in ["linearizable: Holds", "linearizable: linearizable", "tone: Holds"] {
+        let chapter = format!("```bivalent\ncap?len=1s\nexpect = \"{claim}\"\n```\n");
+        let errors = expand(&chapter, book).expect_err(claim);
+        assert!(errors[0].message.contains("expected one of holds, "), "{errors:?}");
+    }
 }

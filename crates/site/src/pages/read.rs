@@ -59,6 +59,7 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
         page: Some(&images),
         // Without a list to collect them in, warnings are errors.
         warnings: None,
+        highlight_warnings: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
     for (name, text) in sources() {
