@@ -4,6 +4,7 @@
 //! outcomes. The caller distributes the runs, and the result does not depend on that distribution.
 
 mod chart;
+mod csv;
 mod plan;
 mod results;
 mod run;
@@ -11,6 +12,7 @@ mod shard;
 mod suggestions;
 mod summary;
 
+pub use self::csv::released_column_rank;
 pub use chart::{PlotOptions, plot};
 pub use check::analysis::statistics::Summary;
 pub use plan::{ChartSummary, Column, Plan, PlanSummary, Setting, SweepRequest};

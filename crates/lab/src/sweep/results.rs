@@ -1,11 +1,11 @@
-//! The result of a sweep, with one row per setting, and its JSON and CSV forms.
+//! The result of a sweep, with one row per setting, and its JSON form.
 //!
 //! A sweep runs each *setting* (a combination of parameter values) under many seeds. A [`Row`] has
 //! the statistics of those runs, and [`SweepRow`] is its JSON form. The JSON field names are a
 //! public interface: `readout` holds the metrics, and `says` a summary sentence.
 
-use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun, format_exact};
-use crate::{csv, open};
+use super::{Column, Error, Outcomes, Plan, WorstCriterion, WorstRun};
+use crate::open;
 use check::analysis::statistics::{SampleStatistics, Summary};
 use figure::VerdictStatus;
 use figure::metric::Amount;
@@ -122,7 +122,7 @@ impl ResultOptions {
         })
     }
 
-    fn includes_metric(&self, id: &String) -> bool {
+    pub(super) fn includes_metric(&self, id: &String) -> bool {
         self.metrics.as_ref().is_none_or(|ids| ids.contains(id))
     }
 
@@ -136,28 +136,6 @@ impl ResultOptions {
             rows: rows.iter().map(|row| SweepRow::of(plan, row)).collect(),
         }
     }
-
-    /// Returns the result as CSV, with a header line and one line per setting.
-    #[must_use]
-    pub fn csv(&self, plan: &Plan, rows: &[Row<'_>]) -> String {
-        let metrics = plan.columns().into_iter().filter(|column| self.includes_metric(&column.id));
-        let metrics: Vec<&str> = metrics.map(|column| column.id.as_str()).collect();
-        let verdicts: Vec<&str> =
-            plan.verdicts().into_iter().map(|column| column.id.as_str()).collect();
-        let mut header: Vec<String> = plan.vary.iter().map(|(key, _)| key.clone()).collect();
-        header.push("n".to_owned());
-        for id in &metrics {
-            header.extend(
-                ["n", "mean", "ci95", "p50", "p99"].map(|statistic| format!("{id}.{statistic}")),
-            );
-        }
-        for id in &verdicts {
-            header.extend(STATUSES.map(|status| format!("{id}.{}", status.as_str())));
-        }
-        header.push("worst".to_owned());
-        let lines = rows.iter().map(|row| row.cells(&metrics, &verdicts));
-        [header].into_iter().chain(lines).map(|cells| csv(cells) + "\n").collect()
-    }
 }
 
 impl Row<'_> {
@@ -170,25 +148,6 @@ impl Row<'_> {
             let found = self.metrics.iter().find(|(column, _)| column.id == id);
             found.map(|(_, summary)| *summary)
         })
-    }
-
-    /// Returns the row's CSV cells. A cell is empty if the setting lacks its metric or verdict.
-    fn cells(&self, metrics: &[&str], verdicts: &[&str]) -> Vec<String> {
-        let mut cells = self.values.to_vec();
-        cells.push(self.n.to_string());
-        for id in metrics {
-            let found = self.metrics.iter().find(|(column, _)| column.id == *id);
-            let n = found.map(|(_, summary)| summary.n.to_string()).unwrap_or_default();
-            cells.push(n);
-            cells.extend(format_exact(found.and_then(|(_, summary)| summary.statistics)));
-        }
-        for id in verdicts {
-            let found = self.verdicts.iter().find(|(column, _)| column.id == *id);
-            let counts = found.map(|(_, counts)| counts.map(|count| count.to_string()));
-            cells.extend(counts.unwrap_or_default());
-        }
-        cells.push(self.worst.as_ref().map(|worst| worst.link.clone()).unwrap_or_default());
-        cells
     }
 }
 
