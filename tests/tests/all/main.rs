@@ -1,5 +1,6 @@
 //! Native tests that need more than one crate.
 
+mod action_ids;
 mod approximate_sweep;
 mod ben_or_sweep;
 mod byzantine_models;
@@ -12,6 +13,7 @@ mod consensus_scripts;
 mod consensus_sweep;
 mod corpus;
 mod crdt_sweep;
+mod csv_columns;
 mod declarations;
 mod determinism;
 mod dynamo_sweep;
@@ -33,6 +35,7 @@ mod quorum_load;
 mod raft_sweep;
 mod register_sweep;
 mod release_workflow;
+mod released_examples;
 mod store_models;
 mod store_scripts;
 mod store_wrapper;

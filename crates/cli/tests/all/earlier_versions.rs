@@ -66,28 +66,12 @@ fn shards_in_the_first_format_merge() {
 
 #[test]
 fn shards_in_the_second_format_merge_to_the_recorded_csv() {
-    for version in ["1d4fb72", "bca6c739"] {
+    for version in ["1d4fb72", "bca6c739", "a10dfd56"] {
         let merged =
             bivalent(&format!("merge {} {} --csv", shard_path(version, 0), shard_path(version, 1)));
         let before = read(&format!("tests/compatibility/sweeps/merged-{version}.csv"));
         let [now, before] = [merged.out, before].map(|csv| csv.replace("%25", "%"));
         assert_eq!((merged.status, now), (0, before), "{version}");
-    }
-}
-
-/// Other tests check `content/`, so a recorded file runs only if it differs from the file there.
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn story_lesson_and_incident_files_of_0_2_0_pass_their_check() {
-    for kind in ["stories", "incidents", "lessons"] {
-        let folder = root().join("tests/compatibility/files-0.2.0").join(kind);
-        for file in fs::read_dir(folder).expect(kind).map(|file| file.expect("a file")) {
-            let current = root().join("content").join(kind).join(file.file_name());
-            if fs::read(current).ok() != fs::read(file.path()).ok() {
-                let checked = call(&["story", "check", &file.path().to_string_lossy()], b"");
-                assert_eq!(checked.status, 0, "{}", checked.err);
-            }
-        }
     }
 }
 

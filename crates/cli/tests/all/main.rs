@@ -20,6 +20,7 @@ mod manual_examples;
 mod permalinks;
 mod quorum;
 mod reference;
+mod released_stories;
 mod render;
 mod render_print;
 mod render_slides;
