@@ -26,7 +26,7 @@ pub mod quorums;
 pub use bivalence::replay as counterexample_link;
 use figure::Entry;
 
-/// All diagrams, in the order in which the chapter presents them.
+/// All diagrams, in the order of their numbers, which is also the order of the gallery.
 pub static ENTRIES: &[&Entry] = &[
     &flp_triangle::ENTRY,
     &bivalence::ENTRY,
