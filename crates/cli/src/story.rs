@@ -45,8 +45,8 @@ const NOTES: &str = "\
 A story is a TOML file with captioned steps. \"Make a story\" in a diagram's Share dialog writes
 one. An invalid file gives status 3, with the file and the line. An expected fact that is false
 gives status 1. Expected wording that is not found, and a likely mistake such as an unused name,
-give a warning, or status 1 with --strict. A highlight that is not drawn gives a warning, or status 1
-with --strict-highlights.
+give a warning, or status 1 with --strict. A highlight that is not drawn gives a warning, or
+status 1 with --strict-highlights.
 Run `bivalent story ACTION --help` for the options of an action.
 
 Examples:
