@@ -10,6 +10,9 @@ use xtask::tools::{self, Requirement};
 /// Selects the program of the browser tests.
 const PROGRAM: &[&str] = &["--test", "browser"];
 
+/// The number of browsers at once. A test often waits for frames, so two would leave a core idle.
+const THREADS: usize = 3;
+
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
 const ENGINE_SPECIFIC_TESTS: &[&str] = &[
@@ -58,8 +61,8 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
 }
 
 fn run(engine: Engine, filters: &[&str]) -> Result<()> {
-    // Two browsers at once keep two cores busy without starving either.
-    let args = [&["--include-ignored", "--test-threads=2"], filters].concat();
+    let args = [&["--include-ignored"], filters].concat();
     let variables = &[(engine::VARIABLE, engine.name())];
-    TestRun { kind: engine.name(), args: &args, variables }.run(&test_programs::build(PROGRAM)?)
+    TestRun { kind: engine.name(), threads: THREADS, args: &args, variables }
+        .run(&test_programs::build(PROGRAM)?)
 }

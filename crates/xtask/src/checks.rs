@@ -172,7 +172,8 @@ impl StepTimer {
 
 fn native_tests(args: &[&str], all_seeds: bool) -> Result<()> {
     let variables: &[_] = if all_seeds { &[(seeds::VARIABLE, "1")] } else { &[] };
-    TestRun { kind: "native", args, variables }.run(&test_programs::build(NATIVE_TESTS)?)
+    TestRun { kind: "native", threads: tools::core_count(), args, variables }
+        .run(&test_programs::build(NATIVE_TESTS)?)
 }
 
 fn lint_native() -> Result<()> {

@@ -5,10 +5,11 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::fmt::Write;
-use std::fs;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
+use std::time::Instant;
+use std::{fs, iter};
 use xtask::tools;
 
 /// The folder of the recorded times. It has one file for each kind of test.
@@ -55,6 +56,8 @@ pub(crate) fn build(targets: &[&str]) -> Result<Vec<Program>> {
 pub(crate) struct TestRun<'a> {
     /// The kind of test, which names the file of the recorded times.
     pub(crate) kind: &'a str,
+    /// The number of tests that run at once.
+    pub(crate) threads: usize,
     /// The arguments of each program.
     pub(crate) args: &'a [&'a str],
     /// The environment variables of each program.
@@ -81,20 +84,20 @@ impl TestRun<'_> {
     fn run_program(&self, program: &Program, times: &mut Vec<(f32, String)>) -> Result<bool> {
         let mut command = tools::command(&program.executable.to_string_lossy());
         command.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder);
-        // The test harness counts `--report-time` as unstable, and this variable permits it. The
-        // programs are already compiled, so the variable allows no unstable code.
-        command.env("RUSTC_BOOTSTRAP", "1").args(["-Zunstable-options", "--report-time"]);
+        command.arg(format!("--test-threads={}", self.threads));
         command.args(self.args).envs(self.variables.iter().copied()).stdout(Stdio::piped());
         let mut child =
             command.spawn().with_context(|| format!("cannot start {}", program.name))?;
         let output = child.stdout.take().context("the program has no output")?;
+        let (start, mut ends) = (Instant::now(), Vec::new());
         for line in BufReader::new(output).split(b'\n') {
             let line = String::from_utf8_lossy(&line?).into_owned();
             println!("{line}");
-            if let Some((test, seconds)) = timed_test(&line) {
-                times.push((seconds, format!("{} {test}", program.name)));
+            if let Some(test) = finished_test(&line) {
+                ends.push((start.elapsed().as_secs_f32(), format!("{} {test}", program.name)));
             }
         }
+        times.extend(durations(&ends, self.threads));
         Ok(child.wait()?.success())
     }
 
@@ -114,11 +117,20 @@ impl TestRun<'_> {
     }
 }
 
-/// Returns the test's name and its seconds from a line such as `test a::b ... ok <0.25s>`.
-fn timed_test(line: &str) -> Option<(&str, f32)> {
-    let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
-    let (_, time) = result.rsplit_once('<')?;
-    Some((name, time.strip_suffix("s>")?.parse().ok()?))
+/// Returns the test's name from a line such as `test a::b ... ok`.
+fn finished_test(line: &str) -> Option<&str> {
+    Some(line.strip_prefix("test ")?.split_once(" ... ")?.0)
+}
+
+/// Returns each test's duration, given the tests' end times in ascending order.
+///
+/// Stable Rust does not report durations. However, its harness starts the tests in alphabetical
+/// order: first one on each thread, and then one whenever another test ends.
+fn durations(ends: &[(f32, String)], threads: usize) -> Vec<(f32, String)> {
+    let starts = iter::repeat_n(0.0, threads).chain(ends.iter().map(|(end, _)| *end));
+    let mut by_name = ends.to_vec();
+    by_name.sort_by(|a, b| a.1.cmp(&b.1));
+    by_name.into_iter().zip(starts).map(|((end, test), start)| (end - start, test)).collect()
 }
 
 #[cfg(test)]
@@ -126,10 +138,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_the_result_of_a_test_that_ran_has_a_time() {
-        assert_eq!(timed_test("test a::b ... ok <0.250s>"), Some(("a::b", 0.25)));
-        assert_eq!(timed_test("test c ... FAILED <12.000s>"), Some(("c", 12.0)));
-        assert_eq!(timed_test("test d ... ignored, slow"), None);
-        assert_eq!(timed_test("test result: ok. 2 passed; finished in 0.25s"), None);
+    fn only_the_result_of_one_test_names_a_test() {
+        assert_eq!(finished_test("test a::b ... ok"), Some("a::b"));
+        assert_eq!(finished_test("test c ... FAILED"), Some("c"));
+        assert_eq!(finished_test("test d has been running for over 60 seconds"), None);
+        assert_eq!(finished_test("test result: ok. 2 passed; finished in 0.25s"), None);
+    }
+
+    #[test]
+    fn a_test_starts_when_a_thread_becomes_free() {
+        let named = |times: [(f32, &str); 4]| times.map(|(time, test)| (time, test.to_owned()));
+        let ends = named([(1.0, "b"), (3.0, "c"), (8.0, "a"), (9.0, "d")]);
+        assert_eq!(durations(&ends, 2), named([(8.0, "a"), (1.0, "b"), (2.0, "c"), (6.0, "d")]));
     }
 }

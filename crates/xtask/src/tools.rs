@@ -154,6 +154,12 @@ pub fn run(command: &mut Command) -> Result<()> {
     Ok(())
 }
 
+/// Returns the number of cores that this process may use.
+#[must_use]
+pub fn core_count() -> usize {
+    thread::available_parallelism().map_or(1, NonZero::get)
+}
+
 /// Calls `work` on every item, using all cores.
 ///
 /// # Errors
@@ -166,9 +172,8 @@ pub fn in_parallel<T: Sync>(items: &[T], work: impl Fn(&T) -> Result<()> + Sync)
         }
         Ok(())
     };
-    let cores = thread::available_parallelism().map_or(1, NonZero::get);
     thread::scope(|scope| {
-        let workers = (0..cores).map(|_| scope.spawn(worker)).collect::<Vec<_>>();
+        let workers = (0..core_count()).map(|_| scope.spawn(worker)).collect::<Vec<_>>();
         workers.into_iter().try_for_each(|worker| worker.join().expect("no panic"))
     })
 }
