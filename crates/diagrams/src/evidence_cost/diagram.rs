@@ -38,10 +38,6 @@ const DRIFT: Ratio = Ratio::percent(1);
 /// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
 const NEAR_CHEAPEST: f64 = 0.2;
 
-/// The share of the time under false suspicion from which the cost is no guide. Slightly above it,
-/// suspicions start to merge, so that more loss gives fewer of them.
-const SUSPECTED_MAX: f64 = 1.0 / 3.0;
-
 /// The servers that follow the replicas: the lock service and the storage.
 const SERVICE_NODES: u64 = 2;
 
@@ -188,11 +184,10 @@ impl ClusterDiagram for EvidenceCost {
                 format!("The run with a lifetime of {lifetime} never recovered from its crash.");
             return Headline::new(Tone::Violated, "Crash not detected", sentence);
         };
-        let suspected = suspicions::suspected_share(params, params.kind);
-        if suspected > SUSPECTED_MAX {
+        if let Some(suspected) = suspicions::excessive_share(params) {
             let sentence = format!(
-                "A live node is suspected {} of the time. The yearly cost of {} counts each \
-                 suspicion once, however long it lasts.",
+                "A live node is suspected {} of the time. The cost of {} counts each suspicion \
+                 only once.",
                 Unit::Percent.format(suspected * 100.0),
                 costs::dollars(total)
             );

@@ -2,6 +2,7 @@
 
 use super::costs::{self, Cost, Costs, dollars};
 use super::params::Params;
+use super::suspicions;
 use figure::curves::{Measure, Sample, Series, Unit};
 use figure::{Cure, Explanation};
 use scene::Token;
@@ -24,7 +25,8 @@ pub fn measure() -> Measure {
     Measure { is_random: false, ..Measure::new("With these settings", vec![cost]) }
 }
 
-/// Returns the yearly cost, rounded as the figure shows it. It does not depend on the seed.
+/// Returns the yearly cost, rounded as the figure shows it. It does not depend on the seed. The
+/// curve ends where so many renewals are lost that the cost would fall again.
 pub fn sample(params: &Params) -> Sample {
     thread_local! {
         /// Most sampled settings differ only in a price or the seed, and share their measurements.
@@ -34,6 +36,7 @@ pub fn sample(params: &Params) -> Sample {
         COSTS
             .with(|costs| costs.selected(params))
             .total(params)
+            .filter(|_| suspicions::excessive_share(params).is_none())
             .map(|total| costs::rounded(total).0),
     ]
 }

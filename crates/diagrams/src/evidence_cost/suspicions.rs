@@ -8,6 +8,15 @@ use super::params::{EvidenceKind, Params};
 /// The number of nodes that SWIM asks to probe an unresponsive node.
 pub const PROXIES: u8 = 3;
 
+/// The share of the time under false suspicion above which the cost is no guide. Slightly above it,
+/// suspicions start to merge, so that more loss gives fewer of them.
+const SUSPECTED_MAX: f64 = 1.0 / 3.0;
+
+/// Returns the share of the time under false suspicion, if it exceeds [`SUSPECTED_MAX`].
+pub fn excessive_share(params: &Params) -> Option<f64> {
+    Some(suspected_share(params, params.kind)).filter(|share| *share > SUSPECTED_MAX)
+}
+
 /// Returns the false suspicions per second of one observer, for the lifetime in `params`. A
 /// suspicion counts once, however long it lasts, so a successful renewal must precede each.
 pub fn rate(params: &Params, kind: EvidenceKind) -> f64 {
@@ -17,7 +26,7 @@ pub fn rate(params: &Params, kind: EvidenceKind) -> f64 {
 
 /// Returns the share of the time for which one observer suspects the live node. It is the
 /// probability that every renewal within the last lifetime has failed.
-pub fn suspected_share(params: &Params, kind: EvidenceKind) -> f64 {
+fn suspected_share(params: &Params, kind: EvidenceKind) -> f64 {
     // In SWIM, one failed probe raises a suspicion.
     let failures = if kind == EvidenceKind::Swim { 1 } else { params.renewals };
     power(failure_probability(params, kind), failures)

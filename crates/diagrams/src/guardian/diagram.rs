@@ -16,7 +16,6 @@ use super::narration::{self, NarratedRun};
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
-use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::{Clients, Pace, Partition};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
@@ -28,8 +27,7 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{
-    Action, ActionId, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, Verdict,
-    VerdictStatus,
+    Action, ActionId, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Verdict, VerdictStatus,
 };
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::{Parameters, Warning};
@@ -399,15 +397,6 @@ impl ClusterDiagram for Guardian {
         let is_listed = verdicts.iter().any(|listed| listed.id == verdict.id);
         let headline = if is_listed { headline } else { headline.explained_by("log-safety") };
         report.unless_forgery_untested(headline)
-    }
-
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        explain_failures(params, run, report).or_else(|| report.explain_outranked_forgery())
     }
 
     /// A loop around some, but not all, of the replicas partitions them from the rest.

@@ -37,12 +37,14 @@ pub fn headline(
     if partitioned.failed > 0 && is_unavailable {
         let title =
             if partitioned.stale > 0 { "Not available, stale reads" } else { "Not available" };
-        let mut result = partition_result(title, failed_clause(partitioned), "available");
-        if choice == DuringPartition::Available {
-            result.sentence +=
-                " The store is still PA, because a partition can weaken its consistency.";
+        let failures = failed_clause(partitioned);
+        if choice == DuringPartition::Consistent {
+            return partition_result(title, failures, "available");
         }
-        return result;
+        let sentence = format!(
+            "During the partition, {failures}. The store is PA, since it can also lose consistency."
+        );
+        return Headline::new(Tone::Violated, title, sentence).explained_by("available");
     }
     if partitioned.stale > 0 {
         return partition_result("Not consistent", stale_clause(partitioned), "linearizable");

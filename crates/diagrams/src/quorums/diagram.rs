@@ -10,7 +10,6 @@ use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
 use super::{narration, overlap};
-use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
     ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
 };
@@ -18,8 +17,8 @@ use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
 use figure::metric::us;
 use figure::{
-    Action, ActionId, Claim, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason,
-    Tone, Verdict, VerdictStatus,
+    Action, ActionId, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Tone, Verdict,
+    VerdictStatus,
 };
 use machine::{NodeId, NodeSet, Ratio, Time};
 use params::Warning;
@@ -124,15 +123,6 @@ impl ClusterDiagram for Register {
         _metrics: &[Metric],
     ) -> Headline {
         report.unless_forgery_untested(headline(params.texts.analysis(), report, verdicts))
-    }
-
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Abd>,
-        report: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        explain_failures(params, run, report).or_else(|| report.explain_outranked_forgery())
     }
 
     /// A loop around replicas adds a custom quorum, or else partitions them from the rest.

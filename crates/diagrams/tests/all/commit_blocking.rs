@@ -1,5 +1,6 @@
 //! The participants of two-phase commit are blocked whenever they cannot reach the coordinator.
 
+use crate::first_screen::result_problem;
 use crate::helpers::{amount, run, violated};
 use figure::{Figure, Tone};
 use machine::Time;
@@ -27,6 +28,7 @@ fn a_partition_or_a_pause_of_the_coordinator_blocks_the_participants() {
         let result = figure.report().headline;
         assert_eq!(blocked(figure.as_ref()), count, "{ev}");
         assert_eq!((result.tone, result.title.as_str()), (Tone::Measured, "Blocked"), "{ev}");
+        assert_eq!(result_problem(&result), None);
         assert!(!result.sentence.contains("crashed"), "{ev}: {}", result.sentence);
         assert!(violated(figure.as_ref()).is_empty(), "{ev}: the fault may still end");
         assert!(narrates(figure.as_ref(), caption), "{ev}");

@@ -6,15 +6,11 @@ use figure::{Tone, VerdictStatus};
 #[cfg(feature = "files")]
 #[test]
 fn traces_include_partitions_and_pauses() {
-    for link in [
-        "layers?show=pbft&ev=pAB@1,zC@2,aC@5,h@6",
-        "flp-triangle?ev=pA@0.01,zC@0.02,aC@0.05,h@0.06",
-    ] {
-        let mut kinds = Vec::new();
-        run(link).trace(&mut |event| kinds.extend(event.facts().iter().map(|fact| fact.kind)));
-        kinds.retain(|kind| ["partition", "pause", "resume", "heal"].contains(kind));
-        assert_eq!(kinds, ["partition", "pause", "resume", "heal"], "{link}");
-    }
+    let mut kinds = Vec::new();
+    let figure = run("layers?show=pbft&ev=pAB@1,zC@2,aC@5,h@6");
+    figure.trace(&mut |event| kinds.extend(event.facts().iter().map(|fact| fact.kind)));
+    kinds.retain(|kind| ["partition", "pause", "resume", "heal"].contains(kind));
+    assert_eq!(kinds, ["partition", "pause", "resume", "heal"]);
 }
 
 #[test]

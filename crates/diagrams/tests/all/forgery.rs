@@ -2,7 +2,7 @@
 //! tested.
 
 use crate::helpers::{run, violated};
-use crate::slider_helpers::apply_cure;
+use crate::slider_helpers::{adjusted, apply_cure};
 use figure::{Figure, Tone, Verdict};
 
 fn nothing_forged(figure: &dyn Figure) -> Verdict {
@@ -12,8 +12,12 @@ fn nothing_forged(figure: &dyn Figure) -> Verdict {
 
 #[test]
 fn an_outranked_forgery_is_not_tested_until_it_is_adaptive() {
-    for link in ["quorums?liars=1", "quorums?system=masking&liars=2", "guardian?guard=masking"] {
-        let mut figure = run(link);
+    for (link, change) in [
+        ("quorums", "liars=1"),
+        ("quorums?system=masking", "liars=2"),
+        ("guardian", "guard=masking"),
+    ] {
+        let mut figure = adjusted(link, change);
         let result = figure.report().headline;
         assert_eq!(
             (result.tone, result.verdict),

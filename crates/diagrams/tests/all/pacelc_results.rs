@@ -23,6 +23,6 @@ fn only_a_pc_store_fails_requests_to_stay_consistent() {
     let pa = measured("pacelc?store=kafka&min-isr=1&unclean=on");
     let report = pa.report();
     assert_eq!(report.verdicts[0].label, "behaved as PA/EC");
-    assert!(report.headline.sentence.contains("still PA"), "{:?}", report.headline);
+    assert!(report.headline.sentence.contains("is PA"), "{:?}", report.headline);
     assert!(reason(pa.as_ref()).contains("PA does not promise"));
 }

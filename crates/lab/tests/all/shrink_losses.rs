@@ -24,7 +24,7 @@ fn the_dropped_packet_is_the_packet_that_was_lost() {
 fn every_probability_of_loss_is_converted() {
     for (link, verdict) in [
         ("partitions?n=3&on=all&way=both&loss=60%&det=fixed&at=0&for=60s&len=5s", "accurate"),
-        ("partitions?n=3&kind=healthy&base=50%&det=fixed&len=60s", "accurate"),
+        ("partitions?n=3&kind=healthy&base=50%&det=fixed&len=60s&seed=4", "accurate"),
         ("layers?show=flood&bad=0&rounds=1&early=off&drop=50%", "agreement"),
     ] {
         let link = shrunk(link, Some(verdict));

@@ -94,6 +94,7 @@ pub trait ClusterDiagram: Default + 'static {
         report: &ClusterReport<'_>,
     ) -> Option<Explanation> {
         super::explanation::explain_failures(params, run, report)
+            .or_else(|| report.explain_outranked_forgery())
     }
 
     /// Returns the sentences that narrate the run. See [`Diagram::narrate`].

@@ -30,7 +30,7 @@ impl ClusterReport<'_> {
     }
 
     /// Returns true if a write has outranked the forgery before any replica accepted it.
-    pub fn has_outranked_forgery(&self) -> bool {
+    fn has_outranked_forgery(&self) -> bool {
         self.last_forgery() == Some(Forgery::Outranked)
             && self.invariants().all(|verdict| {
                 verdict.id != NOTHING_FORGED.id || verdict.status == VerdictStatus::Holds
@@ -49,7 +49,7 @@ impl ClusterReport<'_> {
     }
 
     /// Explains an outranked forgery, and offers the parameter `adaptive`.
-    pub fn explain_outranked_forgery(&self) -> Option<Explanation> {
+    pub(super) fn explain_outranked_forgery(&self) -> Option<Explanation> {
         self.has_outranked_forgery().then(|| Explanation {
             cause: "The forged version is fixed in this run. A real Byzantine replica could keep \
                     its version above every write."

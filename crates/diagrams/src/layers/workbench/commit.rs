@@ -22,10 +22,6 @@ pub use phases::Phase;
 /// The explanation of a verdict that waits for the first decision.
 const NO_DECISION: &str = "No process has committed or aborted yet.";
 
-/// The reason why a participant stays blocked although another knows the outcome.
-const NO_PEER_QUERY: &str =
-    "Another participant knows the outcome, but these participants do not ask each other.";
-
 /// Lists a few participants by name, and counts many.
 fn list(nodes: NodeSet) -> String {
     let names: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
@@ -208,7 +204,10 @@ impl Workbench<'_> {
             1 => "1 prepared participant".to_owned(),
             _ => format!("{count} prepared participants"),
         };
-        let mut sentence = match blocked.iter().filter_map(|period| period.obstacle).min()? {
+        let sentence = match blocked.iter().filter_map(|period| period.obstacle).min()? {
+            _ if self.is_outcome_known(self.now) => format!(
+                "{who} must wait. Another knows the outcome, but participants do not ask each other."
+            ),
             Obstacle::Crash => {
                 format!("The coordinator has crashed, so {who} can neither commit nor abort.")
             }
@@ -220,9 +219,6 @@ impl Workbench<'_> {
                  abort."
             ),
         };
-        if self.is_outcome_known(self.now) {
-            sentence = format!("{sentence} {NO_PEER_QUERY}");
-        }
         let headline = Headline::of(termination, "Blocked", sentence);
         // A wait that outlasts the run is that run's result, even if it violates nothing.
         let outlasts_run = blocked.iter().any(|period| period.end.is_none());

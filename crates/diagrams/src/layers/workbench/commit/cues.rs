@@ -1,7 +1,7 @@
 //! The narration of two-phase commit.
 
 use super::phases::{Phase, periods};
-use super::{NO_PEER_QUERY, list, nodes_of, subject};
+use super::{list, nodes_of, subject};
 use crate::kit::agreement::EventKind;
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::layers::setup::STEP;
@@ -58,7 +58,10 @@ impl Workbench<'_> {
         blocked.retain(|period| period.start == at);
         let who = subject(nodes_of(&blocked), "is", "are");
         let text = if self.is_outcome_known(at) {
-            format!("{who} blocked. {NO_PEER_QUERY}")
+            format!(
+                "{who} blocked. Another participant knows the outcome, but participants do not \
+                 ask each other."
+            )
         } else {
             format!("{who} blocked: after a yes vote, a participant may not decide on its own.")
         };
