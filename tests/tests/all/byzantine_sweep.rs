@@ -14,7 +14,7 @@ use protocols::byzantine::reliable_broadcast::ReliableBroadcast;
 use protocols::byzantine::{ByzantineProtocol, ByzantineStrategy, ByzantineSystem, max_faulty};
 use protocols::consensus::{Bit, Note};
 use protocols::invariant::Invariants;
-use seeds::scaled;
+use seeds::seeds;
 use sim::{Delay, Network, Observer, Rng, Setup, SimEvent, UnstablePeriod, World};
 use suite::byzantine_support::{self, STRATEGIES, trials};
 
@@ -237,7 +237,7 @@ fn chained_hotstuff_disagrees_with_more_faults_or_smaller_quorums() {
 #[test]
 fn chained_hotstuff_can_stall_if_the_leader_changes_in_every_view() {
     let rotating = |inputs, rng: &mut Rng| HotStuff { views_per_leader: 1, ..chained(inputs, rng) };
-    for seed in 0..500 {
+    for seed in seeds(500) {
         assert!(
             run(4, 0, (STRATEGIES[seed as usize % 5], seed), rotating).terminates(),
             "seed {seed}"

@@ -250,18 +250,18 @@ fn wait_for_all_can_block_but_never_disagrees() {
 #[test]
 fn wait_for_one_always_terminates_but_can_disagree() {
     let mut disagreements = 0;
-    for seed in 0..2_000 {
+    for seed in seeds(2_000) {
         let (recorder, up) = naive(Rule::WaitOne, seed);
         assert!(recorder.all_decided(up), "seed {seed}: {:?}", recorder.decided);
         assert_ne!(recorder.violation, Some(SafetyViolation::Validity), "seed {seed}");
         disagreements += u32::from(recorder.violation.is_some());
     }
-    assert!(disagreements > 500, "two decided differently in {disagreements} of 2000 runs");
+    assert!(disagreements > scaled(500), "two decided differently in {disagreements} runs");
 }
 
 #[test]
 fn always_zero_is_invalid_just_when_all_propose_one() {
-    for seed in 0..200 {
+    for seed in seeds(200) {
         let (recorder, up) = naive(Rule::AlwaysZero, seed);
         assert!(recorder.all_decided(up), "seed {seed}");
         let invalid = !recorder.inputs.contains(&0);
@@ -467,7 +467,7 @@ fn flood_set_is_unsafe_if_messages_are_late() {
         let setup = Setup::new(system, 4, seed, network);
         Recorder::run(&setup).0.violation
     });
-    assert!(violations > 100, "only {violations} of 2000 runs violated safety");
+    assert!(violations > 100, "only {violations} runs violated safety");
 }
 
 /// The decision is atomic and valid under any loss and any crashes. Every process learns it once

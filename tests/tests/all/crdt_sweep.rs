@@ -47,7 +47,8 @@ fn joined(a: &CrdtValue, b: &CrdtValue) -> CrdtValue {
 
 #[test]
 fn joins_are_least_upper_bounds() {
-    for (empty, seed) in types().iter().flat_map(|empty| (0..500).map(move |seed| (empty, seed))) {
+    for (empty, seed) in types().iter().flat_map(|empty| seeds(500).map(move |seed| (empty, seed)))
+    {
         let [a, b, c] = &states(empty, seed);
         assert_eq!(joined(a, b), joined(b, a), "commutative: seed {seed}");
         assert_eq!(joined(&joined(a, b), c), joined(a, &joined(b, c)), "associative: seed {seed}");
@@ -103,7 +104,7 @@ fn run_machine<M: Machine>(machine: M, payload: PayloadOf<M>, seed: u64) -> (boo
 
 #[test]
 fn replicas_converge_despite_loss_duplication_and_reordering() {
-    for (data, seed) in types().iter().flat_map(|data| (0..200).map(move |seed| (data, seed))) {
+    for (data, seed) in types().iter().flat_map(|data| seeds(200).map(move |seed| (data, seed))) {
         assert_eq!(run(data, true, seed), (true, false), "{data:?}, seed {seed}");
     }
 }
@@ -126,7 +127,7 @@ fn operations_converge_if_each_is_applied_once() {
         )
     };
     let types = types();
-    for (data, seed) in types.iter().flat_map(|data| (0..100).map(move |seed| (data, seed))) {
+    for (data, seed) in types.iter().flat_map(|data| seeds(100).map(move |seed| (data, seed))) {
         assert_eq!(run(data, true, seed), (true, false), "{data:?}, seed {seed}");
     }
     assert!(run(&types[0], false, 0).1, "a counter counts repeated operations again");

@@ -79,7 +79,7 @@ fn no_function_panics_or_hangs_on_extreme_arguments() {
     let all = values.join(", ");
     let pairs = values.iter().flat_map(|a| values.map(|b| (*a, b)));
     let calls = FUNCTIONS.split(' ').flat_map(|name| pairs.clone().map(move |pair| (name, pair)));
-    let stride = if std::env::var_os("BIVALENT_ALL_SEEDS").is_some() { 1 } else { 131 };
+    let stride = if seeds::all_seeds() { 1 } else { 131 };
     for (name, (a, b)) in calls.step_by(stride) {
         let body = format!(
             "try {{ {name}({a}) }} catch {{ }} try {{ {name}({a}, {b}) }} catch {{ }} \

@@ -5,6 +5,7 @@ use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
 use check::{History, RegisterOp, Status};
 use machine::Progress;
 use machine::{Time, stable_hash};
+use seeds::{scaled, seeds};
 
 /// Generates five turns of two operations each, by three clients. An operation writes an unwritten
 /// key or reads any version. Each key is written once, so both checkers know its version order.
@@ -42,7 +43,7 @@ fn a_cycle_is_found_exactly_where_no_serial_order_exists() {
         (OrderConstraint::Transactions(2), IsolationLevel::Serializable),
     ] {
         let mut cycles = 0;
-        for seed in 0..2_000 {
+        for seed in seeds(2_000) {
             let (ops, transactions) = histories(seed, serial != OrderConstraint::Sessions);
             let mut checker = IsolationChecker::new(transactions).expect("values are written once");
             while checker.advance(10_000) == Progress::Working {}
@@ -50,6 +51,6 @@ fn a_cycle_is_found_exactly_where_no_serial_order_exists() {
             assert_eq!(found, checker.status(model) == Status::Violated, "{serial:?}, seed {seed}");
             cycles += u32::from(found);
         }
-        assert!((100..1_900).contains(&cycles), "{serial:?}: {cycles}");
+        assert!((scaled(100)..scaled(1_900)).contains(&cycles), "{serial:?}: {cycles}");
     }
 }

@@ -11,6 +11,7 @@ use check::{
 };
 use machine::Time;
 use machine::{Limit, Progress};
+use seeds::seeds;
 use std::rc::Rc;
 
 /// splitmix64 (Steele, Lea and Flood 2014).
@@ -96,7 +97,7 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
     op: &dyn Fn(&mut Rng) -> M::Op,
 ) {
     let mut violated = 0;
-    for seed in 0..rounds {
+    for seed in seeds(rounds) {
         let mut history = random(&mut Rng(seed), op);
         let violation_at = first_violation(model, &history);
         violated += u64::from(violation_at.is_some());
@@ -116,6 +117,7 @@ fn compare<M: Model<Op: std::fmt::Debug + PartialEq>>(
             Verdict::Unknown { limit } => panic!("seed {seed}: {limit:?}"),
         }
     }
+    let rounds = seeds(rounds).count() as u64;
     assert!(violated > rounds / 10 && violated < rounds * 9 / 10, "{violated} of {rounds}");
 }
 
@@ -294,7 +296,7 @@ fn two_keys(rng: &mut Rng) -> History<RegisterOp> {
 
 #[test]
 fn incremental_checking_agrees_with_brute_force() {
-    for seed in 0..10_000 {
+    for seed in seeds(10_000) {
         let mut rng = Rng(seed);
         let history = two_keys(&mut rng);
         let mut check = LinearizabilityChecker::<Register>::default();

@@ -4,6 +4,7 @@ use check::RegisterOp::{Read, Write};
 use check::history::session::{Guarantee, SessionChecker, Verdict};
 use check::{History, Op, OpStatus, RegisterOp};
 use machine::Time;
+use seeds::{scaled, seeds};
 
 /// splitmix64 (Steele, Lea and Flood 2014).
 struct Rng(u64);
@@ -251,7 +252,7 @@ fn describe(history: &History<RegisterOp>) -> String {
 /// Returns the number of violations of each guarantee.
 fn compare(rounds: u64, versioned: bool) -> [u32; 9] {
     let mut broken = [0; 9];
-    for seed in 0..rounds {
+    for seed in seeds(rounds) {
         let rng = &mut Rng(seed);
         let ops = 2 + rng.below(9);
         let history = random(rng, ops);
@@ -296,14 +297,20 @@ fn compare(rounds: u64, versioned: bool) -> [u32; 9] {
 #[ignore = "slow: cargo xtask test"]
 fn guarantees_agree_with_their_definitions() {
     let broken = compare(20_000, false);
-    assert!(broken.iter().all(|&count| count > 200 && count < 19_000), "{broken:?}");
+    assert!(
+        broken.iter().all(|&count| count > scaled(200) && count < scaled(19_000)),
+        "{broken:?}"
+    );
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn guarantees_agree_with_their_definitions_where_versions_are_known() {
     let broken = compare(20_000, true);
-    assert!(broken.iter().all(|&count| count > 200 && count < 19_000), "{broken:?}");
+    assert!(
+        broken.iter().all(|&count| count > scaled(200) && count < scaled(19_000)),
+        "{broken:?}"
+    );
 }
 
 /// Returns a history of ten clients of a single replica. Operations take effect as they return.

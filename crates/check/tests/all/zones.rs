@@ -7,6 +7,7 @@ use check::{LinearizationPoint, Status, Verdict, check_linearizability};
 use machine::{Progress, Time};
 use rand_core::{Rng, SeedableRng};
 use rand_pcg::Pcg64;
+use seeds::{scaled, seeds};
 
 #[derive(Clone, Copy)]
 struct Shape {
@@ -152,7 +153,7 @@ fn compare(seed: u64, shape: Shape) -> bool {
 #[test]
 fn zones_agree_with_the_search() {
     let mut holding = 0;
-    for seed in 0..30_000 {
+    for seed in seeds(30_000) {
         let pick =
             |divisor: u64, choices: &[u32]| choices[(seed / divisor) as usize % choices.len()];
         let shape = Shape {
@@ -164,7 +165,7 @@ fn zones_agree_with_the_search() {
         };
         holding += u32::from(compare(seed, shape));
     }
-    assert!((8_000..22_000).contains(&holding), "{holding} histories hold");
+    assert!((scaled(8_000)..scaled(22_000)).contains(&holding), "{holding} histories hold");
 }
 
 #[test]

@@ -4,6 +4,7 @@ use super::ENTRY;
 use figure::metric::Amount;
 use figure::{Figure, Report, VerdictStatus};
 use params::Link;
+use seeds::seeds;
 
 fn run(query: &str) -> Box<dyn Figure> {
     let (link, warnings) = Link::parse(&format!("partitions?{query}"));
@@ -35,7 +36,7 @@ fn task(report: &Report, id: &str) -> bool {
 #[test]
 fn a_healthy_cluster_has_no_false_suspicion_and_detects_a_crash() {
     for method in ["fixed", "add", "phi", "phi-exp", "swim"] {
-        for seed in 1..6 {
+        for seed in seeds(5).map(|seed| seed + 1) {
             // Use latencies without a long tail, as phi's normal fit assumes.
             let baseline = format!("loss=0%&p99=8ms&crash=8s&det={method}&seed={seed}");
             let report = report(&baseline);
@@ -50,7 +51,7 @@ fn a_healthy_cluster_has_no_false_suspicion_and_detects_a_crash() {
 #[test]
 fn on_a_ring_every_process_learns_of_a_crash_and_of_two() {
     for events in ["xC@5", "xC@5,xB@6", "xB@5,xD@5"] {
-        for seed in 1..6 {
+        for seed in seeds(5).map(|seed| seed + 1) {
             let query = format!("loss=0%&hbto=ring&det=add&seed={seed}&ev={events}");
             let report = report(&query);
             assert_eq!(status(&report, "complete"), VerdictStatus::Holds, "{query}");
@@ -90,7 +91,7 @@ fn rest(figure: &mut dyn Figure, detector: &str, from: machine::Time) -> Rest {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn after_the_fault_every_detector_is_complete_and_accurate() {
-    for seed in 1..25 {
+    for seed in seeds(24).map(|seed| seed + 1) {
         let fault = "on=all&way=both&loss=40%&slow=200ms&jit=300ms&at=0&for=8s&p99=8ms";
         let mut figure = run(&format!("{fault}&crash=10s&len=26s&to=500ms&seed={seed}"));
         for detector in DETECTORS {
@@ -109,7 +110,7 @@ fn after_the_fault_every_detector_is_complete_and_accurate() {
 /// known bound, a timeout above that bound is enough.
 #[test]
 fn with_a_known_bound_a_fixed_timeout_is_perfect() {
-    for seed in 1..25 {
+    for seed in seeds(24).map(|seed| seed + 1) {
         // The latency stays far below the 250 ms by which the timeout exceeds the heartbeat
         // interval.
         let report = report(&format!("loss=0%&p99=8ms&det=fixed&crash=8s&len=12s&seed={seed}"));
@@ -135,7 +136,7 @@ fn only_additive_back_off_is_eventually_accurate_in_every_network() {
         ("swim", "sp=20ms&so=0ms&p50=30ms&p99=40ms"),
     ];
     for (detector, network) in somewhere {
-        for seed in 1..7 {
+        for seed in seeds(6).map(|seed| seed + 1) {
             let query = format!("loss=0%&len=60s&seed={seed}&{network}");
             let mut figure = run(&query);
             for from in [20, 40] {
@@ -153,7 +154,7 @@ fn only_additive_back_off_is_eventually_accurate_in_every_network() {
 /// strong detector.
 #[test]
 fn with_one_pair_partitioned_heartbeats_are_at_most_eventually_strong() {
-    for seed in 1..7 {
+    for seed in seeds(6).map(|seed| seed + 1) {
         let mut figure = run(&format!("on=pair&way=both&at=0&for=60s&p99=8ms&seed={seed}"));
         for detector in ["fixed", "add", "phi", "phi-exp"] {
             figure.set_param("det", detector).expect("a detector");

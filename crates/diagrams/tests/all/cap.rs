@@ -8,6 +8,7 @@ use machine::Time;
 use params::Link;
 use proptest::prelude::*;
 use scene::{Point, Rect, Scene, Target};
+use seeds::scaled;
 
 fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "cap").expect("the diagram")
@@ -434,7 +435,7 @@ fn a_far_moment_of_a_large_run_does_not_hang_the_page() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(150))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(150)))]
 
     /// Any link opens, draws and reports, and the figure's own link reproduces the run.
     #[test]

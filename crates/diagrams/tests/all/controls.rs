@@ -8,8 +8,8 @@ use machine::Time;
 use params::Spec;
 use sim::Rng;
 
-/// The number of seeded pairs of moves in each diagram.
-const PAIRS: usize = 6;
+/// The number of seeded pairs of moves in each diagram, with all seeds.
+const PAIRS: u32 = 6;
 
 /// The longest sentence about a sample and the longest cause that fit their boxes, in characters.
 const SAMPLE_SENTENCE_MAX: usize = 120;
@@ -70,7 +70,7 @@ fn walks(entry: &Entry) -> Vec<Vec<Move>> {
         others.retain(|(id, _)| *id != first_move.0 && entry.subject != Some(*id));
         if others.is_empty() { vec![first_move] } else { vec![first_move, pick(&others)] }
     };
-    let pairs: Vec<_> = (0..PAIRS).map(pair).collect();
+    let pairs: Vec<_> = (0..scaled::<u32>(PAIRS)).map(pair).collect();
     single_moves.iter().map(|change| vec![change.clone()]).chain(pairs).collect()
 }
 

@@ -8,6 +8,7 @@ use figure::{Action, Figure, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
 use scene::{Point, Scene, Target};
+use seeds::seeds;
 
 /// The link keys of the five properties that no protocol can have together.
 const PROPERTIES: [&str; 5] = ["async", "crash", "det", "safe", "live"];
@@ -39,8 +40,8 @@ fn query(kept: u32) -> String {
 #[ignore = "slow: cargo xtask test"]
 fn all_thirty_two_sets_of_properties_have_the_expected_verdicts() {
     use VerdictStatus::{Holds, Violated};
-    for (kept, n, seed) in
-        (0..32).flat_map(|kept| (3..=7).flat_map(move |n| (0..6).map(move |seed| (kept, n, seed))))
+    for (kept, n, seed) in (0..32)
+        .flat_map(|kept| (3..=7).flat_map(move |n| seeds(6).map(move |seed| (kept, n, seed))))
     {
         let link = format!("flp-triangle?n={n}&seed={seed}&len=4s{}", query(kept));
         // The lowest bit is the first of the `PROPERTIES`.

@@ -4,6 +4,7 @@
 use crate::helpers::{run, violated};
 use crate::slider_helpers::{adjusted, apply_cure};
 use figure::{Figure, Tone, Verdict};
+use seeds::seeds;
 
 fn nothing_forged(figure: &dyn Figure) -> Verdict {
     let mut verdicts = figure.report().verdicts.into_iter();
@@ -40,8 +41,7 @@ fn a_forgery_that_no_read_hears_is_not_tested() {
 
 #[test]
 fn only_masking_quorums_outvote_an_adaptive_forgery() {
-    let seeds = if std::env::var_os("BIVALENT_ALL_SEEDS").is_some() { 100 } else { 8 };
-    for seed in 0..seeds {
+    for seed in seeds(100) {
         let with =
             |system| run(&format!("quorums?system={system}&liars=1&adaptive=on&seed={seed}"));
         assert!(violated(with("counts").as_ref()).contains(&"nothing-forged"), "seed {seed}");

@@ -8,6 +8,7 @@ use machine::Time;
 use params::{Link, Parameters};
 use proptest::prelude::*;
 use scene::{Item, Scene, Target};
+use seeds::seeds;
 use sim::Rng;
 
 fn finish(figure: &mut dyn Figure) {
@@ -177,7 +178,7 @@ fn random_chain(rng: &mut Rng) -> String {
 #[ignore = "slow: cargo xtask test"]
 fn ten_thousand_random_chains_keep_their_composed_vector() {
     let mut violations = [0; 7];
-    for seed in 0..10_000 {
+    for seed in seeds(10_000) {
         let rng = &mut Rng::new(seed);
         let chain = random_chain(rng);
         let faults = [

@@ -5,6 +5,7 @@ use diagrams::guardian::ENTRY;
 use figure::Figure;
 use params::Kind;
 use scene::Target;
+use seeds::scaled;
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
     let Kind::Choice(mechanisms) = ENTRY.specs[0].kind else { panic!("the mechanism comes first") };
@@ -45,10 +46,11 @@ fn the_smallest_counterexample_violates_safety_from_any_starting_link() {
 #[ignore = "slow: cargo xtask test"]
 fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
     for mechanism in mechanisms() {
-        let figure = measured(&format!("guardian?guard={mechanism}&seeds=2000"));
+        let runs: u32 = scaled(2_000);
+        let figure = measured(&format!("guardian?guard={mechanism}&seeds={runs}"));
         assert!(amount(figure.as_ref(), "without") > 0.0, "{mechanism}");
         assert!(amount(figure.as_ref(), "with") <= 0.0, "{mechanism}");
-        assert_eq!(figure.report().metrics[1].note, "of 2000 runs");
+        assert_eq!(figure.report().metrics[1].note, format!("of {runs} runs"));
     }
 }
 

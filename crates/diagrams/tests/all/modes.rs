@@ -5,6 +5,7 @@ use crate::helpers::{achieved, amount, labels, run, violated};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use machine::Time;
 use scene::Item;
+use seeds::seeds;
 
 fn opening() -> &'static str {
     &lessons::of("modes").first_example().link
@@ -88,7 +89,7 @@ fn later_dips_do_not_postpone_the_recovery() {
 
 #[test]
 fn a_partition_is_detected_within_the_timeout_and_a_heal_within_a_heartbeat_plus_delay() {
-    for seed in 0..120 {
+    for seed in seeds(120).map(|seed| seed as usize) {
         let (part, wait) = (["minority", "leader", "middle"][seed % 3], 100 + 5 * seed);
         let link = format!("modes?part={part}&wait={wait}ms&seed={seed}");
         let mut figure = run(&link);

@@ -10,7 +10,8 @@ use proptest::test_runner::{RngAlgorithm, TestRng};
 use scene::{Scene, Target};
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-const SEQUENCES: u8 = 4;
+/// The number of sequences for each diagram, with all seeds.
+const SEQUENCES: u32 = 4;
 const ACTIONS: usize = 30;
 /// The limit on a run's events, which keeps unlucky settings cheap.
 const EVENTS: u64 = 30_000;
@@ -168,7 +169,7 @@ fn final_state(figure: &mut dyn Figure) -> Vec<String> {
 fn any_sequence_of_actions_draws_and_equals_its_link() {
     let mut failures = Vec::new();
     for entry in crate::helpers::selected() {
-        for seed in 0..SEQUENCES {
+        for seed in 0..scaled(SEQUENCES) {
             let mut session = Session::new(entry, seed);
             if catch_unwind(AssertUnwindSafe(|| session.run())).is_err() {
                 failures.push(session.log.join("; "));

@@ -1,4 +1,5 @@
 use params::{Link, Parameters};
+use seeds::scaled;
 
 use crate::sample::Store;
 
@@ -88,7 +89,7 @@ fn a_million_random_links_are_read() {
     let mut lcg = Lcg(7);
     let mut text = String::new();
     let (mut clean, mut set) = (0, 0);
-    for _ in 0..1_000_000 {
+    for _ in 0..scaled::<u32>(1_000_000) {
         text.clear();
         text.push_str(["", "?", "cap?n=", "https://example.org/cap/?mode=ap&"][lcg.below(4)]);
         for _ in 0..1 + lcg.below(14) {
@@ -107,5 +108,8 @@ fn a_million_random_links_are_read() {
         set += u32::from(store != Store::default());
     }
     // The test is meaningful only if many links are valid and many set a value.
-    assert!(clean > 50_000 && set > 50_000, "{clean} without a warning, {set} with a value");
+    assert!(
+        clean > scaled(50_000) && set > scaled(50_000),
+        "{clean} without a warning, {set} with a value"
+    );
 }

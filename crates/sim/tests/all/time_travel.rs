@@ -2,6 +2,7 @@
 
 use machine::{Effects, Event, Machine, NodeId, NodeSet, Ratio, Time};
 use proptest::prelude::*;
+use seeds::scaled;
 use sim::{
     Delay, Input, Network, NodeNames, Observer, ProcessState, RandomCrashes, Recorder, Setup,
     SimEvent, Timeline, World,
@@ -293,7 +294,7 @@ fn messages_can_be_delayed_and_dropped() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(24))]
+    #![proptest_config(ProptestConfig::with_cases(scaled(24)))]
     /// After any sequence of seeks and interventions, the run equals the run of its link.
     #[test]
     #[ignore = "slow: cargo xtask test"]

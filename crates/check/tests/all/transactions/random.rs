@@ -7,6 +7,7 @@ use check::history::transactions::{
 };
 use check::{History, Op, Status};
 use machine::{Progress, Time};
+use seeds::{scaled, seeds};
 
 /// splitmix64 (Steele, Lea and Flood 2014).
 pub(super) struct Rng(pub(super) u64);
@@ -210,7 +211,7 @@ fn assert_explained(checker: &IsolationChecker) {
 /// Compares the checker with the definitions, and returns how often each level held.
 fn compare(rounds: u64, generate: impl Fn(&mut Rng) -> History<Vec<Step>>) -> Vec<u64> {
     let mut held = vec![0; IsolationLevel::ALL.len()];
-    for seed in 0..rounds {
+    for seed in seeds(rounds) {
         let history = generate(&mut Rng(seed));
         let (checker, explained) = (checked(&history), explained(&history));
         for (level, held) in IsolationLevel::ALL.into_iter().zip(&mut held) {
@@ -230,16 +231,16 @@ fn compare(rounds: u64, generate: impl Fn(&mut Rng) -> History<Vec<Step>>) -> Ve
 #[ignore = "slow: cargo xtask test"]
 fn lists_agree_with_the_definitions() {
     let held = compare(8_000, |rng| random(rng, true));
-    assert!(held[3..].iter().all(|held| (400..7_600).contains(held)), "{held:?}");
-    assert!(held[..3].iter().all(|held| (400..7_920).contains(held)), "{held:?}");
+    assert!(held[3..].iter().all(|held| (scaled(400)..scaled(7_600)).contains(held)), "{held:?}");
+    assert!(held[..3].iter().all(|held| (scaled(400)..scaled(7_920)).contains(held)), "{held:?}");
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn registers_agree_with_the_definitions() {
     let held = compare(8_000, |rng| random(rng, false));
-    assert!(held[3..].iter().all(|held| (400..7_600).contains(held)), "{held:?}");
-    assert!(held[..3].iter().all(|held| (400..7_995).contains(held)), "{held:?}");
+    assert!(held[3..].iter().all(|held| (scaled(400)..scaled(7_600)).contains(held)), "{held:?}");
+    assert!(held[..3].iter().all(|held| (scaled(400)..scaled(7_995)).contains(held)), "{held:?}");
 }
 
 #[test]
@@ -249,12 +250,12 @@ fn histories_that_need_a_search_agree_with_the_definitions() {
         let (count, level) = (5 + rng.below(2) as usize, PLANTED[rng.below(5) as usize]);
         planted(rng, count, level)
     });
-    assert!(held.iter().all(|&held| held > 75), "{held:?}");
+    assert!(held.iter().all(|&held| held > scaled(75)), "{held:?}");
 }
 
 #[test]
 fn a_level_holds_if_the_store_provided_it() {
-    for seed in 0..1_000 {
+    for seed in seeds(1_000) {
         let (rng, level) = (&mut Rng(seed), PLANTED[seed as usize % 5]);
         let checker = checked(&planted(rng, 8 + seed as usize % 17, level));
         assert_eq!(checker.status(level), Status::Holds, "seed {seed}, {level:?}");
