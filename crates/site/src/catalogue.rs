@@ -31,7 +31,11 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
     let normalized = |entry: &Entry, link| lessons::run_of(entry, link).to_string();
     let defaults = ENTRIES.iter().map(|it| (normalized(it, it.id), images::default_path(it)));
     let examples = ENTRIES.iter().flat_map(|entry| images::of_examples(entry));
-    let examples = examples.map(|image| (normalized(image.entry, image.link), image.path));
+    // The element cannot normalize a link, so examples are also listed as the manual prints them.
+    let examples = examples.flat_map(|image| {
+        [normalized(image.entry, image.link), image.link.to_owned()]
+            .map(|link| (link, image.path.clone()))
+    });
     let version = env!("CARGO_PKG_VERSION");
     let release = format!("{RELEASES_FOLDER}/{version}/");
     let catalogue = Catalogue {

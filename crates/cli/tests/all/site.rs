@@ -127,6 +127,9 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
             let path = format!("{id}/{name}.svg");
             let file = fs::read_to_string(dir.join(&path)).expect(&path);
             let mut figure = open(link);
+            if name != "default" {
+                expected.insert(link.to_owned(), path.clone().into());
+            }
             expected.insert(figure.link(false).to_string(), path.into());
             if id == "cap" {
                 image::run_to_end(figure.as_mut());
