@@ -74,7 +74,8 @@ fn share_carries_a_linked_story_with_its_title_and_step() {
     assert_eq!(link, format!("{start}&step=2"));
     assert!(element.contains("A &#123;lost&#125; &quot;write&quot;"), "{element}");
     assert!(element.contains("<em>Second</em>.</li>"), "{element}");
-    let options = "#step=2\nnames = \"B:Paris\"\ncaption = \"A {lost} \\\"write\\\"\"\n<ol slot=";
+    let options =
+        "#step=2\nnames = \"B:Paris\"\ncaption = \"A {lost} \\\"write\\\"\"\ncompact\n<ol slot=";
     assert!(block.contains(options) && block.contains("Third."), "{block}");
     teacher.press_named("Include the story");
     teacher.wait_for_text("dialog", "open at this moment");

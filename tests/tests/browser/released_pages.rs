@@ -1,0 +1,132 @@
+//! Pages and story links that were made for earlier releases keep their point.
+
+use crate::host_page::{serve_host_page, wait_for_live_figures};
+use crate::reader::Reader;
+use serde_json::{Value, json};
+use suite::browser::{Browser, Screen, Theme};
+
+/// The first example of version 0.2.0. Version 0.3.0 added a key to its link.
+const STALE_READ: &str = "cap?mode=ap&copies=5&pace=manual&clients=2&part=none&sync=0&lat=40ms&len=3s\
+                          &ev=ic1-1@0.6,pCD@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2";
+
+/// Steps with two highlights that version 0.2.0 drew, and one control that is not shown.
+const REDRAWN_STEPS: &str = "<ol slot=steps>\
+    <li data-t=2s data-view=history data-highlight='o:54 control:seed'>An operation.</li>\
+    <li data-t=2s data-view=lanes data-highlight='m:551'>A message.</li></ol>";
+
+/// Collects the console's warnings in `window.warnings`.
+const RECORD_WARNINGS: &str = "window.warnings = []; console.warn = text => warnings.push(text)";
+
+fn recorded_link(name: &str) -> String {
+    let record = include_str!("../../compatibility/browser-0.3.0.json");
+    let record: Value = serde_json::from_str(record).expect("JSON");
+    record[name].as_str().expect(name).to_owned()
+}
+
+/// Waits until an expression is true. In it, `figure` is the element with this id, and `shown(css)`
+/// returns the visible matches in its shadow tree.
+fn wait_on(browser: &Browser, id: &str, expression: &str) {
+    let script = format!(
+        "const figure = document.getElementById('{id}'); \
+         const shown = css => [...figure.shadowRoot.querySelectorAll(css)].filter(el => el.checkVisibility()); \
+         return Boolean({expression})"
+    );
+    browser.wait_for(&format!("{id}: {expression}"), &script);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn embedded_figures_keep_their_moment_their_image_and_their_buttons() {
+    let figure = |id: &str, attributes: &str, content: &str| {
+        format!(
+            "<bivalent-figure id={id} reveal=interaction {attributes}>{content}</bivalent-figure>"
+        )
+    };
+    let one_step = "<ol slot=steps><li data-t=0.5>One.</li></ol>";
+    let figures = [
+        figure("example", &format!("src='{STALE_READ}'"), ""),
+        figure("poster", &format!("src='{STALE_READ}&names=A:Oslo' moment=poster"), ""),
+        figure("buttons", "src='cap?mode=cp' verdicts=linearizable", one_step),
+        figure("alias", "src='cap?part=none&t=1' actions=part,hide,leave", ""),
+        figure("redrawn", "src='cap?mode=ap'", REDRAWN_STEPS),
+        figure("linked", &format!("src='{}'", recorded_link("story link")), ""),
+        figure("every", &format!("src='{}'", recorded_link("story link with every item")), ""),
+    ];
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let policy = format!("worker-src blob: {}", suite::site::url());
+    browser.open(&serve_host_page(&policy, &figures.concat()));
+    wait_on(
+        &browser,
+        "example",
+        "shown('img')[0]?.naturalWidth && shown('img')[0].src.includes('/proof-ap-0.2.0.svg')",
+    );
+    browser.run(RECORD_WARNINGS, &[]);
+    browser.run("document.querySelectorAll('bivalent-figure').forEach(el => el.start())", &[]);
+    wait_for_live_figures(&browser, figures.len());
+    let look_at = |id: &str| {
+        browser.run("document.getElementById(arguments[0]).scrollIntoView()", &[json!(id)])
+    };
+    for id in ["example", "poster"] {
+        look_at(id);
+        wait_on(&browser, id, "figure.figure.moment === 1420000 && !figure.figure.playing");
+    }
+
+    look_at("buttons");
+    let (actions, step_buttons) =
+        ("shown('.acts button').length", "shown('.bar .buttons>:not(.play)').length");
+    for (change, expected) in [
+        ("compact = false", format!("{actions} && {step_buttons}")),
+        ("compact = true", format!("!{actions} && !{step_buttons}")),
+        ("actions = 'partition'", format!("{actions} === 1 && !{step_buttons}")),
+    ] {
+        browser.run(&format!("document.getElementById('buttons').{change}"), &[]);
+        wait_on(&browser, "buttons", &expected);
+    }
+    look_at("alias");
+    wait_on(
+        &browser,
+        "alias",
+        &format!("{actions} === 1 && /Partition/.test(shown('.acts button')[0].innerText)"),
+    );
+
+    look_at("linked");
+    wait_on(
+        &browser,
+        "linked",
+        "figure.figure.guide.storyStep === 2 && shown('.caption em').length && shown('.chip').length === 1",
+    );
+    // The warnings appear when the check of the steps has ended, and a notice would appear with them.
+    for item in ["o:54", "control:seed", "m:551"] {
+        browser
+            .wait_for(item, &format!("return warnings.some(text => text.includes('\"{item}\"'))"));
+    }
+    browser.wait_for_frames();
+    for id in ["example", "buttons", "alias", "redrawn", "linked", "every"] {
+        wait_on(&browser, id, "!shown('.notice,.problem').length");
+    }
+    assert_eq!(browser.run("return told.filter(({ type }) => type === 'error')", &[]), json!([]));
+    assert_eq!(browser.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn only_the_editor_shows_a_highlight_that_is_not_drawn() {
+    let reader = Reader::on_desktop(&STALE_READ.replace('?', "/?"));
+    reader.wait_until("the example's opening moment", || (reader.playhead() - 1.42).abs() < 1e-3);
+
+    reader.run(RECORD_WARNINGS, &[]);
+    let open_story = "const step = { link: 'cap', at: 1e6, highlight: ['n:Z'], caption: 'Linked.' }; \
+        const { encodeStory } = await imported(arguments[0], 'story-link.js'); \
+        location.hash = 'story=' + await encodeStory({ title: 'Mine', steps: [step] })";
+    reader.run_async(open_story, &[suite::site::url().into()]);
+    reader.wait_for_text(".caption .serif", "Linked.");
+    reader.wait_for("the warning", "return warnings.some(text => text.includes('\"n:Z\"'))");
+    assert!(!reader.is_shown(".notice"));
+
+    reader.press_named("Share");
+    reader.wait_for_text("dialog", "Your own story");
+    reader.click("dialog section:nth-of-type(2) button");
+    reader.press_named("Start from a copy of “Mine”");
+    reader.press_named("Preview the story");
+    reader.wait_for_text(".notice", "It cannot highlight \"n:Z\"");
+}
