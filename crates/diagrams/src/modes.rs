@@ -64,7 +64,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[("promises", "modes"), ("history", "cluster")],
     legend: &SYMBOLS,
     sampler: Some(sampling::sample::<systems::Systems>),
-    start: LiveFigure::<systems::Systems>::start,
+    start: LiveFigure::start::<systems::Systems>,
     ..cluster::entry::<diagram::OperatingModes>("modes", 7)
 };
 

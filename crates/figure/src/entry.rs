@@ -117,7 +117,7 @@ impl Entry {
             summarize_sweep: None,
             samples: None,
             sampler: if D::MEASURE.is_some() { Some(sampling::sample::<D>) } else { None },
-            start: LiveFigure::<D>::start,
+            start: LiveFigure::start::<D>,
         }
     }
 

@@ -42,8 +42,8 @@ pub fn removal_warning(count: usize) -> Option<Warning> {
 }
 
 /// Formats a time for a reader, such as `2.5 s` or `delivery 12`.
-pub fn describe_time<D: Diagram>(at: Time) -> String {
-    match D::ENTRY.clock {
+pub fn describe_time(clock: Clock, at: Time) -> String {
+    match clock {
         // A diagram with discrete steps stores step n as the time n seconds.
         Clock::Steps(name) => format!("{name} {}", at.as_us() / Time::s(1).as_us()),
         Clock::Time | Clock::Static => format!("{at} s"),

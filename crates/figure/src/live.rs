@@ -7,39 +7,35 @@
 //! the computed part can stay *pending* until the computation gets there. The run's *inputs* are
 //! the interventions, such as crashes, which a link lists under the key `ev`.
 
+mod any_params;
+mod instance;
 mod pending_seek;
 mod script;
 mod settings;
 mod sliders;
 
+use self::any_params::{Params, TypedParams};
+use self::instance::Instance;
 use self::script::{Sampled, Script};
 use self::sliders::Sliders;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::{Curves, draw_chart};
-use crate::diagram::{Diagram, RunAt, RunPlan, TimeJump};
+use crate::diagram::{Diagram, TimeJump};
 use crate::entry::{Clock, Entry};
 #[cfg(feature = "files")]
 use crate::export::{HistoryEvent, TraceEvent};
 use crate::highlight::highlight;
-use crate::link_inputs::{describe_time, valid_inputs};
+use crate::link_inputs::describe_time;
 use crate::names::Names;
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
-use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
 use crate::{Figure, Fingerprint, Frame, Narration, Reason};
 use machine::Time;
-use params::{Link, Parameters, ShortHash, Warning};
+use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
-use sim::INPUTS_MAX;
 
 /// The number of events in one slice of computation.
 const SLICE: u32 = 4_096;
-
-/// Returns the run as of the playhead. Unlike [`LiveFigure::at_playhead`], it does not borrow the
-/// whole figure, so the caller can still borrow the diagram mutably.
-fn run_at_playhead<'a, D: Diagram>(params: &'a D::Params, run: &'a D::Run) -> RunAt<'a, D> {
-    RunAt { params, run, now: run.now() }
-}
 
 /// The state of the event log just before a forward step.
 struct StepStart {
@@ -50,17 +46,17 @@ struct StepStart {
     earlier_lines: Vec<LogLine>,
 }
 
-/// A running instance of the diagram `D`.
-pub struct LiveFigure<D: Diagram> {
-    params: D::Params,
+/// A running instance of any diagram.
+pub struct LiveFigure {
+    entry: &'static Entry,
+    params: Params,
     /// The warnings about the link, followed by those about the run.
     warnings: Vec<Warning>,
     /// The number of warnings that concern the link.
     link_warning_count: usize,
-    run: D::Run,
+    instance: Box<dyn Instance>,
     /// The maximum number of events in a run.
     events: u64,
-    diagram: D,
     /// The time up to which event log lines have been returned.
     logged_until: Time,
     /// The last forward step, until its log lines are taken.
@@ -82,7 +78,7 @@ pub struct LiveFigure<D: Diagram> {
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
     /// The opened link's timed requests, until the reader intervenes.
-    script: Option<Script<D>>,
+    script: Option<Script>,
     /// The reason why a sampled run is shown, if one is.
     sampled: Option<Sampled>,
     sliders: Sliders,
@@ -92,20 +88,25 @@ pub struct LiveFigure<D: Diagram> {
     shows_curve: bool,
 }
 
-impl<D: Diagram> LiveFigure<D> {
-    /// Opens a link, and limits the run to `events` events. See [`Entry::start`].
+impl LiveFigure {
+    /// Opens a link to the diagram `D`, and limits the run to `events` events. See [`Entry::start`].
     #[must_use]
-    pub fn start(link: &Link, events: u64) -> Box<dyn Figure> {
-        let (mut params, mut warnings) = D::Params::from_pairs(&link.pairs);
-        warnings.extend(D::normalize(&mut params));
-        warnings.extend(D::ENTRY.view_index(link.view.as_deref()).err());
-        let inputs = valid_inputs::<D>(&params, &link.ev, &mut warnings);
+    pub fn start<D: Diagram>(link: &Link, events: u64) -> Box<dyn Figure> {
+        let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
+        Self::open(D::ENTRY, &defaults, link, events)
+    }
+
+    fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Box<dyn Figure> {
+        let (mut params, mut warnings) = defaults.read_pairs(&link.pairs);
+        warnings.extend(params.normalize());
+        warnings.extend(entry.view_index(link.view.as_deref()).err());
+        let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings);
-        let script = Script::of(&params, D::notation(&params).write_all(&inputs));
+        let script = Script::of(&params, instance.ev());
         let mut live = Self {
-            run: D::build_run(RunPlan { params: &params, inputs, events }),
+            entry,
+            instance,
             events,
-            diagram: D::new(&params),
             params,
             link_warning_count: warnings.len(),
             warnings,
@@ -126,29 +127,21 @@ impl<D: Diagram> LiveFigure<D> {
             shows_curve: false,
         };
         live.sliders.enlarged.clone_from(&link.curve);
-        live.sync_diagram();
+        live.instance.sync_to_playhead();
         live.request_seek(link.moment.map_or(Time::ZERO, Time::us));
         Box::new(live)
     }
 
-    fn at_playhead(&self) -> RunAt<'_, D> {
-        run_at_playhead(&self.params, &self.run)
-    }
-
-    fn sync_diagram(&mut self) {
-        self.diagram.sync_to_playhead(&self.params, &mut self.run);
-    }
-
     /// Returns the timeline marks of the computed part of the run, in time order.
     fn marks(&self) -> Vec<Mark> {
-        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
-        let mut marks = self.diagram.marks(whole);
-        for verdict in self.diagram.verdicts(whole) {
+        let whole = self.instance.computed_until();
+        let mut marks = self.instance.marks(whole);
+        for verdict in self.instance.verdicts(whole) {
             if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
                 marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
             }
         }
-        marks.extend(self.diagram.intervention_marks(whole));
+        marks.extend(self.instance.intervention_marks(whole));
         machine::sort_by_key(&mut marks, |mark| mark.at);
         marks
     }
@@ -156,20 +149,20 @@ impl<D: Diagram> LiveFigure<D> {
     /// Warns about interventions and a link time after the end of the run, and clamps the pending
     /// seek to that end. It acts once per run, as soon as the end is known.
     fn check_against_end(&mut self) {
-        let Some(end) = self.run.known_end().filter(|_| !self.is_end_checked) else { return };
+        let Some(end) = self.instance.known_end().filter(|_| !self.is_end_checked) else { return };
         self.is_end_checked = true;
-        let notation = D::notation(&self.params);
-        let needs_late_warning = |input: &&InputOf<D::Run>| {
-            !self.run.warns_of_late_inputs() && notation.time_of(input) > end
-        };
-        for input in self.run.inputs().iter().filter(needs_late_warning) {
-            let (code, at) = (notation.write(input), notation.time_of(input));
-            let end = describe_time::<D>(end);
+        let clock = self.entry.clock;
+        let needs_late_warning =
+            |input: &InterventionRecord| !self.instance.warns_of_late_inputs() && input.at > end;
+        for InterventionRecord { code, at, .. } in
+            self.instance.inputs().into_iter().filter(needs_late_warning)
+        {
+            let end = describe_time(clock, end);
             let message = format!("{code}@{at} is after the end of the run at {end}.");
             self.warnings.push(Warning { key: "ev".to_owned(), message });
         }
         if let Some(at) = self.pending_seek.filter(|at| self.link_has_time && *at > end) {
-            let (at, end) = (describe_time::<D>(at), describe_time::<D>(end));
+            let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = format!("{at} is after the end of the run: {end} is shown.");
             self.warnings.push(Warning { key: "t".to_owned(), message });
         }
@@ -187,29 +180,23 @@ impl<D: Diagram> LiveFigure<D> {
     }
 
     fn intervene(&mut self, code: &str) -> Result<(), String> {
-        let now = self.run.now();
-        let input =
-            D::notation(&self.params).read(code, now).map_err(|error| format!("{error}."))?;
-        D::check_intervention(&self.params, &input)?;
-        if self.run.inputs().len() >= INPUTS_MAX {
-            return Err(format!("A run holds at most {INPUTS_MAX} interventions."));
-        }
+        let now = self.instance.now();
+        self.instance.intervene(code)?;
         // An intervention may move the playhead. Its immediate effects must still be logged.
         self.logged_until = self.logged_until.min(now);
-        self.run.intervene(input)?;
         self.rebuild_for_inputs();
         self.forget_script();
         self.reset_run_status();
-        self.diagram.on_intervention();
-        self.sync_diagram();
+        self.instance.on_intervention();
+        self.instance.sync_to_playhead();
         self.finish_pending_seek();
         Ok(())
     }
 }
 
-impl<D: Diagram> Figure for LiveFigure<D> {
+impl Figure for LiveFigure {
     fn entry(&self) -> &'static Entry {
-        D::ENTRY
+        self.entry
     }
 
     fn param_value(&self, id: &str) -> Option<String> {
@@ -248,9 +235,9 @@ impl<D: Diagram> Figure for LiveFigure<D> {
 
     fn link(&self, with_moment: bool) -> Link {
         Link {
-            diagram: D::ENTRY.id.to_owned(),
+            diagram: self.entry.id.to_owned(),
             pairs: self.params.to_pairs(),
-            ev: D::notation(&self.params).write_all(self.run.inputs()),
+            ev: self.instance.ev(),
             names: self.names.to_link_value(),
             moment: with_moment.then(|| self.now().as_us()),
             ..Link::default()
@@ -259,9 +246,9 @@ impl<D: Diagram> Figure for LiveFigure<D> {
 
     fn fits_in_link(&self) -> bool {
         let (link, warnings) = Link::parse(&self.permalink(true).to_string());
-        let (mut params, _) = D::Params::from_pairs(&link.pairs);
-        D::normalize(&mut params);
-        warnings.is_empty() && params == self.params
+        let (mut params, _) = self.params.read_pairs(&link.pairs);
+        params.normalize();
+        warnings.is_empty() && *params == *self.params
     }
 
     fn warnings(&self) -> &[Warning] {
@@ -269,76 +256,73 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     }
 
     fn work(&mut self, events: u32) -> bool {
-        let running = self.run.work(events);
+        let running = self.instance.work(events);
         self.finish_pending_seek();
         if !running && !self.is_complete {
             self.is_complete = true;
-            self.warnings.extend(self.run.warnings(&D::notation(&self.params)));
-            let compare = |link_fingerprint| {
-                D::fingerprint(&self.params, &self.run).compare(link_fingerprint)
-            };
+            self.warnings.extend(self.instance.warnings());
+            let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }
-        let checking = self.diagram.check_run(run_at_playhead(&self.params, &self.run), !running);
+        let checking = self.instance.check_run(!running);
         checking || running
     }
 
     fn work_auxiliary(&mut self, events: u32) -> bool {
-        let more = self.diagram.work_auxiliary(&self.params, &mut self.run, events);
+        let more = self.instance.work_auxiliary(events);
         self.is_checked = self.is_complete && !more;
         more
     }
 
     fn work_items(&mut self) -> Option<&mut dyn WorkItems> {
         // Workers receive only the link. Most diagrams have no work items, and skip the link check.
-        self.diagram.work_items(&self.params)?;
-        if self.fits_in_link() { self.diagram.work_items(&self.params) } else { None }
+        self.instance.work_items()?;
+        if self.fits_in_link() { self.instance.work_items() } else { None }
     }
 
     fn now(&self) -> Time {
-        self.run.now()
+        self.instance.now()
     }
 
     fn end(&self) -> Time {
-        self.run.known_end().unwrap_or_else(|| self.run.now())
+        self.instance.known_end().unwrap_or_else(|| self.instance.now())
     }
 
     fn computed_until(&self) -> Time {
-        self.run.computed_until()
+        self.instance.computed_until()
     }
 
     fn seek(&mut self, to: Time) {
         self.pending_seek = None;
-        self.run.seek(to);
+        self.instance.seek(to);
         self.logged_until = self.logged_until.min(to);
-        self.sync_diagram();
+        self.instance.sync_to_playhead();
     }
 
     fn step(&mut self, forward: bool) {
         self.pending_seek = None;
         self.last_step = forward.then(|| {
             let after = Time::us(self.now().as_us().saturating_sub(1));
-            let earlier_lines =
-                self.diagram.detail_log_lines(self.at_playhead(), (after, self.now()));
+            let earlier_lines = self.instance.detail_log_lines((after, self.now()));
             StepStart { after, earlier_lines }
         });
-        self.run.step(forward);
+        self.instance.step(forward);
         self.logged_until = self.logged_until.min(self.now());
-        self.sync_diagram();
+        self.instance.sync_to_playhead();
     }
 
     fn hash(&mut self) -> u64 {
-        while self.run.work(SLICE) {}
+        while self.instance.work(SLICE) {}
         self.finish_pending_seek();
-        self.run.hash()
+        self.instance.hash()
     }
 
     fn fingerprint(&self) -> Option<Fingerprint> {
-        self.is_complete.then(|| D::fingerprint(&self.params, &self.run))
+        self.is_complete.then(|| self.instance.fingerprint())
     }
 
     fn event_count(&self) -> u64 {
-        self.run.event_count()
+        self.instance.event_count()
     }
 
     fn apply_action(&mut self, action: &Action) -> Result<(), Warning> {
@@ -363,36 +347,32 @@ impl<D: Diagram> Figure for LiveFigure<D> {
                 Ok(())
             }
             Action::ChangeView(code) => {
-                let result = self.diagram.change_view(&mut self.run, code);
+                let result = self.instance.change_view(code);
                 self.logged_until = self.logged_until.min(self.now());
-                self.sync_diagram();
+                self.instance.sync_to_playhead();
                 result.map_err(to_warning)
             }
         }
     }
 
     fn interventions(&self) -> Vec<InterventionRecord> {
-        let notation = D::notation(&self.params);
-        let record = |input: &InputOf<D::Run>| InterventionRecord {
-            at: notation.time_of(input),
-            code: notation.write(input),
-            label: self.names.applied(D::intervention_label(&self.params, input)),
-        };
-        self.run.inputs().iter().map(record).collect()
+        let mut inputs = self.instance.inputs();
+        inputs.iter_mut().for_each(|input| self.names.apply(&mut input.label));
+        inputs
     }
 
     fn remove_intervention(&mut self, index: usize) {
         let now = self.requested_time();
-        self.run.remove_input(index);
+        self.instance.remove_input(index);
         self.rebuild_for_inputs();
         self.forget_script();
         self.reset_run_status();
-        self.sync_diagram();
+        self.instance.sync_to_playhead();
         self.request_seek(now);
     }
 
     fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.describe(self.at_playhead(), target).map(|text| self.names.applied(text))
+        self.instance.describe(target).map(|text| self.names.applied(text))
     }
 
     fn set_highlights(&mut self, targets: Vec<Target>) {
@@ -403,67 +383,66 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         if let Some(item) = self.sliders.menu(target) {
             return vec![item];
         }
-        let computed = self.run.computed_until();
-        let jumps = self.diagram.time_jumps(self.at_playhead(), target).into_iter();
+        let computed = self.instance.computed_until();
+        let jumps = self.instance.time_jumps(target).into_iter();
         let to_item =
             |(to, label): TimeJump| MenuItem::in_menu(Action::Seek(to.as_us().to_string()), label);
         let mut items: Vec<_> = jumps.filter(|(to, _)| *to <= computed).map(to_item).collect();
-        items.extend(self.diagram.menu(self.at_playhead(), target));
+        items.extend(self.instance.menu(target));
         items.iter_mut().for_each(|item| self.names.apply(&mut item.label));
         items
     }
 
     fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        if self.shows_curve { None } else { self.diagram.gesture_action(self.at_playhead(), trail) }
+        if self.shows_curve { None } else { self.instance.gesture_action(trail) }
     }
 
     fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
-        self.shows_curve = D::ENTRY.is_many_runs(frame.view);
+        self.shows_curve = self.entry.is_many_runs(frame.view);
         if self.shows_curve {
             // Called for its side effect of updating the curves.
             self.current_curves();
             return draw_chart(self.sliders.enlarged_curve(), into);
         }
-        self.diagram.draw(run_at_playhead(&self.params, &self.run), frame, into);
+        self.instance.draw(frame, into);
         self.names.apply_to_scene(into);
-        highlight(into, &self.highlights, &|target| {
-            self.diagram.related_targets(self.at_playhead(), target)
-        });
+        highlight(into, &self.highlights, &|target| self.instance.related_targets(target));
     }
 
     fn report(&self) -> Report {
         let (verdicts, metrics) =
-            (self.diagram.verdicts(self.at_playhead()), self.diagram.metrics(self.at_playhead()));
-        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
-        let headline = self.diagram.headline(self.at_playhead(), &verdicts, &metrics);
+            (self.instance.verdicts(self.now()), self.instance.metrics(self.now()));
+        let whole = self.instance.computed_until();
+        let headline = self.instance.headline(self.now(), &verdicts, &metrics);
         // A run that counts steps can always be continued by the reader.
-        let is_over = D::ENTRY.clock == Clock::Time && self.is_checked && self.now() >= self.end();
+        let is_over =
+            self.entry.clock == Clock::Time && self.is_checked && self.now() >= self.end();
         self.names.in_report(Report {
             headline: if is_over { headline.at_end() } else { headline },
-            explanation: self.is_adjusted.then(|| self.diagram.explanation(whole)).flatten(),
+            explanation: self.is_adjusted.then(|| self.instance.explanation(whole)).flatten(),
             note: self.sampled.map(Sampled::note),
             verdicts,
             metrics,
-            tasks: self.diagram.tasks(self.at_playhead()),
+            tasks: self.instance.tasks(),
             marks: self.marks(),
         })
     }
 
     fn narration(&self) -> Narration {
-        let whole = RunAt { now: self.run.computed_until(), ..self.at_playhead() };
-        let mut cues = self.diagram.narrate(whole);
+        let whole = self.instance.computed_until();
+        let mut cues = self.instance.narrate(whole);
         for cue in &mut cues {
             self.names.apply(&mut cue.text);
             self.names.apply(&mut cue.name);
         }
-        Narration::new(cues, self.run.known_end().unwrap_or(whole.now))
+        Narration::new(cues, self.instance.known_end().unwrap_or(whole))
     }
 
     fn reason(&self) -> Option<Reason> {
-        let at = self.at_playhead();
-        let (verdicts, metrics) = (self.diagram.verdicts(at), self.diagram.metrics(at));
-        let reason = self.diagram.reason(at, &self.diagram.headline(at, &verdicts, &metrics))?;
+        let at = self.now();
+        let (verdicts, metrics) = (self.instance.verdicts(at), self.instance.metrics(at));
+        let reason = self.instance.reason(&self.instance.headline(at, &verdicts, &metrics))?;
         Some(Reason { text: self.names.applied(reason.text), ..reason })
     }
 
@@ -471,21 +450,18 @@ impl<D: Diagram> Figure for LiveFigure<D> {
         let (from, until) = (self.logged_until, self.now());
         self.logged_until = until;
         let is_new = |at: Time| at > from && at <= until;
-        let mut lines = self.diagram.log_lines(self.at_playhead(), (from, until));
+        let mut lines = self.instance.log_lines((from, until));
         if let Some(step) = self.last_step.take() {
-            let routine = self.diagram.detail_log_lines(self.at_playhead(), (step.after, until));
+            let routine = self.instance.detail_log_lines((step.after, until));
             lines.extend(routine.into_iter().filter(|line| !step.earlier_lines.contains(line)));
         }
-        let notation = D::notation(&self.params);
-        for input in
-            self.run.ineffective_inputs().iter().filter(|input| is_new(notation.time_of(input)))
-        {
-            let label = D::intervention_label(&self.params, input);
-            lines
-                .push(LogLine::new(notation.time_of(input), format!("not possible then: {label}")));
+        for InterventionRecord { at, label, .. } in self.instance.ineffective_inputs() {
+            if is_new(at) {
+                lines.push(LogLine::new(at, format!("not possible then: {label}")));
+            }
         }
         if from < until {
-            for verdict in self.diagram.verdicts(self.at_playhead()) {
+            for verdict in self.instance.verdicts(self.now()) {
                 if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
                     lines.push(LogLine::new(
                         at,
@@ -503,17 +479,17 @@ impl<D: Diagram> Figure for LiveFigure<D> {
     fn text_alternative(&self) -> TextAlternative {
         match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
             Some((curves, curve)) => curves.table(curve),
-            None => self.names.in_table(self.diagram.text_alternative(self.at_playhead())),
+            None => self.names.in_table(self.instance.text_alternative()),
         }
     }
 
     #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
-        self.diagram.trace(self.at_playhead(), each);
+        self.instance.trace(each);
     }
 
     #[cfg(feature = "files")]
     fn history(&self) -> Vec<HistoryEvent> {
-        self.diagram.history(self.at_playhead())
+        self.instance.history()
     }
 }

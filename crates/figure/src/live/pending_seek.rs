@@ -1,18 +1,16 @@
 //! Seeks to a time that is not computed yet. Such a seek stays pending until the run gets there.
 
 use super::{LiveFigure, SLICE};
-use crate::diagram::Diagram;
-use crate::run::Run;
 use machine::Time;
 
 /// The maximum number of slices that [`LiveFigure::request_seek`] computes before it returns. They
 /// take about a tenth of a second.
 const EAGER_SLICES: u32 = 25;
 
-impl<D: Diagram> LiveFigure<D> {
+impl LiveFigure {
     /// Returns the time of the pending seek, or else that of the playhead.
     pub(super) fn requested_time(&self) -> Time {
-        self.pending_seek.unwrap_or_else(|| self.run.now())
+        self.pending_seek.unwrap_or_else(|| self.instance.now())
     }
 
     /// Moves the playhead to `moment`, computing up to [`EAGER_SLICES`] slices to get there. If
@@ -21,7 +19,7 @@ impl<D: Diagram> LiveFigure<D> {
         self.pending_seek = Some(moment);
         self.finish_pending_seek();
         for _ in 0..EAGER_SLICES {
-            if self.pending_seek.is_none() || !self.run.work(SLICE) {
+            if self.pending_seek.is_none() || !self.instance.work(SLICE) {
                 break;
             }
             self.finish_pending_seek();
@@ -36,13 +34,13 @@ impl<D: Diagram> LiveFigure<D> {
         // The seek waits for the check against the end, which may clamp it.
         if let Some(pending_seek) = self.pending_seek
             && self.is_end_checked
-            && (pending_seek <= self.run.computed_until() || self.run.hit_limit())
+            && (pending_seek <= self.instance.computed_until() || self.instance.hit_limit())
         {
             self.pending_seek = None;
-            self.run.seek(pending_seek);
+            self.instance.seek(pending_seek);
             // Restart the event log, so that it also covers the events before this time.
             self.logged_until = Time::ZERO;
-            self.sync_diagram();
+            self.instance.sync_to_playhead();
         }
     }
 }

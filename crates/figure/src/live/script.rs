@@ -9,13 +9,11 @@
 //!   curves are computed. The script is kept, and returns once it is no longer derailed.
 
 use super::LiveFigure;
-use crate::curves::sampling::{CompletedRun, EVENTS_MAX};
-use crate::diagram::{Diagram, RunAt, RunPlan};
-use crate::link_inputs::valid_inputs;
-use crate::run::{Notation, Run};
+use super::any_params::Params;
+use super::instance::Instance;
 use crate::{Adjustment, Figure, VerdictStatus};
 use machine::Time;
-use params::{Link, Parameters, Warning};
+use params::{Link, Spec, Warning};
 
 /// The number of steps from the reader's chosen time to the end, in the search for a late outcome.
 const SEARCH_STEPS: u64 = 32;
@@ -23,17 +21,17 @@ const SEARCH_STEPS: u64 = 32;
 const FIRST_SEED: u32 = 1;
 
 /// The scripted scenario of the opened link, with the reader's changes to its settings.
-pub struct Script<D: Diagram> {
+pub struct Script {
     /// The settings.
-    pub params: D::Params,
+    pub params: Params,
     /// The requests and faults, in the syntax of the link key `ev`.
     pub ev: String,
     /// The settings of the opened link.
-    opened: D::Params,
+    opened: Params,
     /// The playhead after the last change of settings, if there was one.
     playhead: Option<Playhead>,
     /// The most recently computed intended outcomes, as a cache.
-    intended: Option<IntendedOutcomes<D>>,
+    intended: Option<IntendedOutcomes>,
 }
 
 /// The position of the playhead in a script.
@@ -46,8 +44,8 @@ struct Playhead {
 }
 
 /// The outcomes of the script under `params`, at the time `moment` and at the end.
-struct IntendedOutcomes<D: Diagram> {
-    params: D::Params,
+struct IntendedOutcomes {
+    params: Params,
     moment: Time,
     at_moment: Outcome,
     at_end: Outcome,
@@ -80,18 +78,21 @@ impl Sampled {
     }
 }
 
-fn outcome<D: Diagram>(run: &CompletedRun<'_, D>, now: Time) -> Outcome {
-    let at = RunAt { now, ..run.at_end() };
-    let verdicts = run.diagram.verdicts(at).into_iter();
+fn outcome(run: &dyn Instance, now: Time) -> Outcome {
+    let verdicts = run.verdicts(now).into_iter();
     let violated = verdicts.filter(|it| it.status == VerdictStatus::Violated).map(|it| it.id);
-    Outcome { request_results: run.diagram.request_results(at), violated: violated.collect() }
+    Outcome { request_results: run.request_results(now), violated: violated.collect() }
 }
 
-impl<D: Diagram> Script<D> {
+fn end_of(run: &dyn Instance) -> Time {
+    run.known_end().unwrap_or_else(|| run.computed_until())
+}
+
+impl Script {
     /// Returns the script of a run. Returns `None` if the run's requests are not scripted, or if
     /// the diagram has no sampled runs that could replace them.
-    pub fn of(params: &D::Params, ev: String) -> Option<Self> {
-        (D::MEASURE.is_some() && D::is_scripted(params) && !ev.is_empty()).then(|| Self {
+    pub fn of(params: &Params, ev: String) -> Option<Self> {
+        (params.measure().is_some() && params.is_scripted() && !ev.is_empty()).then(|| Self {
             params: params.clone(),
             ev,
             opened: params.clone(),
@@ -100,19 +101,13 @@ impl<D: Diagram> Script<D> {
         })
     }
 
-    /// Runs the script with other settings. Returns `None` if the run hits a limit.
-    fn run<'a>(&self, params: &'a D::Params) -> Option<CompletedRun<'a, D>> {
-        let inputs = valid_inputs::<D>(params, &self.ev, &mut Vec::new());
-        CompletedRun::of(RunPlan { params, inputs, events: EVENTS_MAX })
-    }
-
     /// Returns the present settings with the network conditions of the opened link. A fault rate
     /// that the reader has lowered stays low.
-    fn intended_params(&self) -> D::Params {
+    fn intended_params(&self, specs: &[Spec]) -> Params {
         let mut params = self.params.clone();
-        for (index, spec) in D::Params::SPECS.iter().enumerate() {
+        for (index, spec) in specs.iter().enumerate() {
             let (opened, present) = (self.opened.get(index), self.params.get(index));
-            if D::CONDITIONS.contains(&spec.id) {
+            if self.params.conditions().contains(&spec.id) {
                 params.set(index, if spec.fault { opened.min(present) } else { opened });
             }
         }
@@ -122,40 +117,40 @@ impl<D: Diagram> Script<D> {
     /// Returns the first time from `moment` on at which the script has the outcome that was
     /// intended for `moment`, or `moment` itself if the search finds none. Returns `None` if the
     /// settings derail the script.
-    fn time_of_intended_outcome(&mut self, moment: Time) -> Option<Time> {
-        let params = self.intended_params();
-        if params == self.params {
+    fn time_of_intended_outcome(&mut self, specs: &[Spec], moment: Time) -> Option<Time> {
+        let params = self.intended_params(specs);
+        if *params == *self.params {
             return Some(moment);
         }
         let is_cached =
-            self.intended.as_ref().is_some_and(|it| it.params == params && it.moment == moment);
+            self.intended.as_ref().is_some_and(|it| *it.params == *params && it.moment == moment);
         if !is_cached {
             // Keep the script if its run is too long to compare.
-            let Some(run) = self.run(&params) else { return Some(moment) };
-            let [at_moment, at_end] = [moment, run.at_end().now].map(|now| outcome(&run, now));
+            let Some(run) = params.complete(&self.ev) else { return Some(moment) };
+            let [at_moment, at_end] = [moment, end_of(&*run)].map(|now| outcome(&*run, now));
             self.intended = Some(IntendedOutcomes { params, moment, at_moment, at_end });
         }
         let intended = self.intended.as_ref()?;
-        let Some(run) = self.run(&self.params) else { return Some(moment) };
-        let end = run.at_end().now;
-        if outcome(&run, end) != intended.at_end {
+        let Some(run) = self.params.complete(&self.ev) else { return Some(moment) };
+        let end = end_of(&*run);
+        if outcome(&*run, end) != intended.at_end {
             return None;
         }
         let step = end.saturating_sub(moment).as_us() / SEARCH_STEPS;
         let mut times = (0..=SEARCH_STEPS).map(|index| moment + Time::us(step * index));
-        Some(times.find(|now| outcome(&run, *now) == intended.at_moment).unwrap_or(moment))
+        Some(times.find(|now| outcome(&*run, *now) == intended.at_moment).unwrap_or(moment))
     }
 }
 
-impl<D: Diagram> LiveFigure<D> {
+impl LiveFigure {
     /// Applies a reader's change of settings. See [`Figure::adjust`].
     pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
         self.is_adjusted = true;
         let Some(mut script) = self.script.take() else { return self.adjust_shown_run(pairs) };
         let (params, value_warning) = Self::params_after(&script.params, pairs);
-        let sets_seed = pairs.iter().any(|(id, _)| D::ENTRY.seed().is_some_and(|it| it.id == id));
+        let sets_seed = pairs.iter().any(|(id, _)| self.entry.seed().is_some_and(|it| it.id == id));
         let reseeds_sampled_run = sets_seed && self.sampled.is_some();
-        if reseeds_sampled_run || !D::is_scripted(&params) {
+        if reseeds_sampled_run || !params.is_scripted() {
             // The reader has left the script, so it is not put back.
             return self.adjust_shown_run(pairs);
         }
@@ -170,7 +165,7 @@ impl<D: Diagram> LiveFigure<D> {
             _ => time_before,
         };
         let mut removal_warning = None;
-        if let Some(shown) = script.time_of_intended_outcome(chosen) {
+        if let Some(shown) = script.time_of_intended_outcome(self.entry.specs, chosen) {
             removal_warning = self.show_script(&mut script, shown);
             script.playhead = Some(Playhead { chosen, shown });
         } else {
@@ -195,21 +190,21 @@ impl<D: Diagram> LiveFigure<D> {
 
     /// Shows the script at `time`, unless it is already shown with its settings. Returns a warning
     /// if those settings have removed interventions.
-    fn show_script(&mut self, script: &mut Script<D>, time: Time) -> Option<Warning> {
+    fn show_script(&mut self, script: &mut Script, time: Time) -> Option<Warning> {
         let replaces_sampled_run = self.sampled.take().is_some();
-        if !replaces_sampled_run && script.params == self.params {
+        if !replaces_sampled_run && *script.params == *self.params {
             return None;
         }
         let restored_ev = replaces_sampled_run.then(|| script.ev.clone());
         let removal_warning = self.rerun(script.params.clone(), restored_ev);
         self.request_seek(time);
         // The script keeps only the interventions that remain.
-        script.ev = D::notation(&self.params).write_all(self.run.inputs());
+        script.ev = self.instance.ev();
         removal_warning
     }
 
     /// Shows a sampled run in place of a derailed script.
-    fn show_typical_run(&mut self, script: &Script<D>) {
+    fn show_typical_run(&mut self, script: &Script) {
         let seed = if let Some(Sampled::Typical(seed)) = self.sampled { seed } else { FIRST_SEED };
         self.show_sampled_run((&script.params, &script.ev), seed);
         self.sampled = Some(Sampled::Typical(seed));

@@ -4,74 +4,67 @@
 //! interventions, and `None` keeps those that the new settings allow.
 
 use super::LiveFigure;
-use crate::diagram::{Diagram, Preserved, RunPlan};
-use crate::link_inputs::{removal_warning, valid_inputs};
-use crate::run::{Notation, Run};
+use super::any_params::Params;
+use crate::diagram::Preserved;
+use crate::link_inputs::removal_warning;
 use machine::Time;
-use params::{Parameters, Warning};
+use params::Warning;
 
-impl<D: Diagram> LiveFigure<D> {
+impl LiveFigure {
     /// Computes the run again with other parameters, and keeps the playhead's time. If `ev` replaces
     /// the interventions, the playhead returns to the start.
     ///
     /// Returns a warning if the new parameters rule out an intervention, which is then removed.
-    pub(super) fn rerun(&mut self, params: D::Params, ev: Option<String>) -> Option<Warning> {
-        let before = std::mem::replace(&mut self.params, params);
+    pub(super) fn rerun(&mut self, params: Params, ev: Option<String>) -> Option<Warning> {
+        let (before, ev_before) = (std::mem::replace(&mut self.params, params), self.instance.ev());
+        self.instance.set_params(&*self.params);
         self.link_fingerprint = None;
         self.sliders.invalidate();
-        let preserved = D::preserved_on_change(&before, &self.params);
+        let preserved = self.params.preserved_since(&*before);
         if preserved == Preserved::Run && ev.is_none() {
-            self.sync_diagram();
+            self.instance.sync_to_playhead();
             return None;
         }
         // Interventions that the caller replaces do not count as removed.
-        let old_count = if ev.is_none() { self.run.inputs().len() } else { 0 };
+        let old_count = if ev.is_none() { self.instance.input_count() } else { 0 };
         let (now, ev) = if preserved == Preserved::Nothing || ev.is_some() {
             (Time::ZERO, ev.unwrap_or_default())
         } else {
-            let ev = D::notation(&before).write_all(self.run.inputs());
-            (self.requested_time(), ev)
+            (self.requested_time(), ev_before)
         };
         // Drop the interventions that the new parameters rule out, such as those on removed
         // processes.
-        let inputs = valid_inputs::<D>(&self.params, &ev, &mut Vec::new());
-        let removed = old_count.saturating_sub(inputs.len());
-        D::rebuild_run(
-            RunPlan { params: &self.params, inputs, events: self.events },
-            &mut self.run,
-        );
+        self.instance.rebuild(Some(&ev), self.events);
+        let removed = old_count.saturating_sub(self.instance.input_count());
         self.reset_run_status();
-        self.diagram.on_new_run(&self.params);
-        self.sync_diagram();
-        self.request_seek(self.run.known_end().map_or(now, |end| now.min(end)));
+        self.instance.sync_to_playhead();
+        self.request_seek(self.instance.known_end().map_or(now, |end| now.min(end)));
         removal_warning(removed)
     }
 
     /// Builds the run again after its interventions have changed, if its configuration depends on
     /// them.
     pub(super) fn rebuild_for_inputs(&mut self) {
-        if D::depends_on_inputs(&self.params) {
-            let (now, inputs) = (self.run.now(), self.run.inputs().to_vec());
-            let plan = RunPlan { params: &self.params, inputs, events: self.events };
-            D::rebuild_run(plan, &mut self.run);
-            self.diagram.on_new_run(&self.params);
+        if self.params.depends_on_inputs() {
+            let now = self.instance.now();
+            self.instance.rebuild(None, self.events);
             self.request_seek(now);
         }
     }
 
     /// Returns the parameters after a change, and the first warning about that change.
     pub(super) fn params_after(
-        before: &D::Params,
+        before: &Params,
         pairs: &[(String, String)],
-    ) -> (D::Params, Option<Warning>) {
+    ) -> (Params, Option<Warning>) {
         let mut params = before.clone();
         let mut parse_warning = None;
         for (id, text) in pairs {
             parse_warning = parse_warning.or(params.set_text(id, text).err());
         }
-        D::propagate_change(before, &mut params);
-        let warnings_after = D::normalize(&mut params);
-        let warnings_before = D::normalize(&mut before.clone());
+        params.propagate_change(&**before);
+        let warnings_after = params.normalize();
+        let warnings_before = before.clone().normalize();
         let new_warning = warnings_after.into_iter().find(|it| !warnings_before.contains(it));
         (params, parse_warning.or(new_warning))
     }
@@ -84,7 +77,7 @@ impl<D: Diagram> LiveFigure<D> {
         ev: Option<String>,
     ) -> Result<(), Warning> {
         let (params, warning) = Self::params_after(&self.params, pairs);
-        let is_changed = params != self.params || ev.is_some();
+        let is_changed = *params != *self.params || ev.is_some();
         let removal_warning = if is_changed { self.rerun(params, ev) } else { None };
         warning.or(removal_warning).map_or(Ok(()), Err)
     }

@@ -5,14 +5,11 @@
 //! link without the seed. `ev` is a list of interventions in link syntax.
 
 use super::LiveFigure;
-use crate::curves::sampling::set_seed;
+use super::any_params::Params;
 use crate::curves::{ChartTarget, CurvePlan, CurvePoint, Curves, RUNS, SliderCurve, grid};
-use crate::diagram::{Diagram, RunAt};
-use crate::link_inputs::valid_inputs;
-use crate::run::{InputOf, Notation, Run};
-use crate::{Action, Figure, MenuItem, VerdictStatus};
+use crate::{Action, Entry, Figure, InterventionRecord, MenuItem, VerdictStatus};
 use machine::Time;
-use params::{Link, Parameters, Spec};
+use params::{Link, Spec};
 use scene::Target;
 
 /// The state of a figure's curves.
@@ -61,31 +58,18 @@ impl Sliders {
     }
 }
 
-/// The settings and interventions of a run.
-pub type Scenario<D> = (<D as Diagram>::Params, Vec<InputOf<<D as Diagram>::Run>>);
-
-/// Returns the scenario that is sampled for these settings and interventions.
-fn steady_scenario<D: Diagram>(params: &D::Params, ev: &str) -> Scenario<D> {
-    let mut inputs = valid_inputs::<D>(params, ev, &mut Vec::new());
-    let mut params = params.clone();
-    D::make_steady(&mut params, &mut inputs);
-    D::normalize(&mut params);
-    (params, inputs)
-}
-
 /// Returns the link of the sample for these settings and interventions.
-fn sample_link<D: Diagram>(params: &D::Params, ev: &str) -> String {
-    let (params, inputs) = steady_scenario::<D>(params, ev);
+fn sample_link(entry: &Entry, params: &Params, ev: &str) -> String {
+    let (params, ev) = params.steady(ev);
     let mut pairs = params.to_pairs();
-    pairs.retain(|(id, _)| D::ENTRY.seed().is_none_or(|seed| seed.id != id));
-    let ev = D::notation(&params).write_all(&inputs);
-    Link { diagram: D::ENTRY.id.to_owned(), pairs, ev, ..Link::default() }.to_string()
+    pairs.retain(|(id, _)| entry.seed().is_none_or(|seed| seed.id != id));
+    Link { diagram: entry.id.to_owned(), pairs, ev, ..Link::default() }.to_string()
 }
 
 /// Plans the curve of the parameter at `index`. The curve leaves out the values that the other
 /// settings rule out, such as a quorum that is larger than the cluster.
-fn plan_curve<D: Diagram>(params: &D::Params, ev: &str, index: usize) -> SliderCurve {
-    let (spec, present) = (&D::Params::SPECS[index], params.get(index));
+fn plan_curve(entry: &Entry, params: &Params, ev: &str, index: usize) -> SliderCurve {
+    let (spec, present) = (&entry.specs[index], params.get(index));
     let mut values = grid::values(spec);
     // The present value gets a point too, unless a link has set it beyond the slider's end.
     if present <= spec.max
@@ -96,41 +80,42 @@ fn plan_curve<D: Diagram>(params: &D::Params, ev: &str, index: usize) -> SliderC
     let point = |value| {
         let mut changed = params.clone();
         changed.set(index, value);
-        D::propagate_change(params, &mut changed);
-        D::normalize(&mut changed);
+        changed.propagate_change(&**params);
+        changed.normalize();
         let is_possible = changed.get(index) == value;
-        is_possible.then(|| CurvePoint { value, link: sample_link::<D>(&changed, ev) })
+        is_possible.then(|| CurvePoint { value, link: sample_link(entry, &changed, ev) })
     };
     SliderCurve { spec, present, points: values.into_iter().filter_map(point).collect() }
 }
 
-impl<D: Diagram> LiveFigure<D> {
+impl LiveFigure {
     /// Returns the reader's own settings and interventions. They differ from those of the shown
     /// run while a sampled run replaces a script.
-    pub(super) fn reader_scenario(&self) -> (&D::Params, String) {
+    pub(super) fn reader_scenario(&self) -> (&Params, String) {
         match &self.script {
             Some(script) => (&script.params, script.ev.clone()),
-            None => (&self.params, D::notation(&self.params).write_all(self.run.inputs())),
+            None => (&self.params, self.instance.ev()),
         }
     }
 
     fn plan_curves(&self) -> Option<CurvePlan> {
         let (params, ev) = self.reader_scenario();
-        let measure = D::MEASURE?(params);
+        let measure = params.measure()?;
         let applies = |spec: &Spec| spec.applies(|id| params.text(id));
         let slider_index = |id: &str| {
-            let specs = D::Params::SPECS;
+            let specs = self.entry.specs;
             specs.iter().position(|spec| spec.id == id && grid::is_slider(spec) && applies(spec))
         };
         let indices: Vec<usize> = match &self.sliders.chosen {
             Some(ids) => ids.iter().filter_map(|id| slider_index(id)).collect(),
-            None => D::ENTRY.controls.iter().filter_map(|id| slider_index(id)).collect(),
+            None => self.entry.controls.iter().filter_map(|id| slider_index(id)).collect(),
         };
-        let curves = indices.into_iter().map(|index| plan_curve::<D>(params, &ev, index)).collect();
+        let curves =
+            indices.into_iter().map(|index| plan_curve(self.entry, params, &ev, index)).collect();
         // Workers receive only links, so the settings must fit in one.
         self.fits_in_link().then(|| CurvePlan {
             measure,
-            present: sample_link::<D>(params, &ev),
+            present: sample_link(self.entry, params, &ev),
             curves,
         })
     }
@@ -149,21 +134,19 @@ impl<D: Diagram> LiveFigure<D> {
 
     /// Shows the run with the given seed from the sample of these settings and interventions, at
     /// its [decisive time](Self::decisive_time).
-    pub(super) fn show_sampled_run(&mut self, (params, ev): (&D::Params, &str), seed: u32) {
-        let (mut params, mut inputs) = steady_scenario::<D>(params, ev);
-        set_seed(&mut params, seed.into());
-        D::prepare_sampled_run(&self.params, &mut params, &mut inputs);
-        let notation = D::notation(&params);
-        self.rerun(params.clone(), Some(notation.write_all(&inputs)));
+    pub(super) fn show_sampled_run(&mut self, (params, ev): (&Params, &str), seed: u32) {
+        let (params, ev) = params.sampled(ev, seed, &*self.params);
+        self.rerun(params.clone(), Some(ev));
         while self.work(u32::MAX) {}
         // Remove ineffective faults, such as one on a crashed process. They would only cause
         // warnings about the link.
-        let code_and_time =
-            |input: &InputOf<D::Run>| (notation.write(input), notation.time_of(input));
-        let ineffective: Vec<_> = self.run.ineffective_inputs().iter().map(code_and_time).collect();
+        let (inputs, ineffective) = (self.instance.inputs(), self.instance.ineffective_inputs());
         if !ineffective.is_empty() {
-            inputs.retain(|input| !ineffective.contains(&code_and_time(input)));
-            self.rerun(params, Some(notation.write_all(&inputs)));
+            let is_effective = |input: &InterventionRecord| {
+                !ineffective.iter().any(|it| it.code == input.code && it.at == input.at)
+            };
+            let ev = self.instance.ev_of(&|index| is_effective(&inputs[index]));
+            self.rerun(params, Some(ev));
             while self.work(u32::MAX) {}
         }
         self.request_seek(self.decisive_time());
@@ -176,9 +159,8 @@ impl<D: Diagram> LiveFigure<D> {
     /// - otherwise past the middle, because the result is a growing count, such as failed requests.
     fn decisive_time(&self) -> Time {
         let result_at = |now| {
-            let at = RunAt { now, ..self.at_playhead() };
-            let verdicts = self.diagram.verdicts(at);
-            (self.diagram.headline(at, &verdicts, &self.diagram.metrics(at)), verdicts)
+            let verdicts = self.instance.verdicts(now);
+            (self.instance.headline(now, &verdicts, &self.instance.metrics(now)), verdicts)
         };
         let end = self.end();
         let (result, verdicts) = result_at(end);

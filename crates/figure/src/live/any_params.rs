@@ -1,0 +1,172 @@
+//! A diagram's parameters behind a trait object, so that [`LiveFigure`](super::LiveFigure) is
+//! compiled once for all diagrams.
+//!
+//! The methods forward to the methods of the same name in [`Parameters`] and [`Diagram`]. `ev` is a
+//! list of interventions in link syntax.
+
+use super::instance::{Instance, TypedInstance};
+use crate::curves::Measure;
+use crate::curves::sampling::{CompletedRun, EVENTS_MAX, set_seed};
+use crate::diagram::{Diagram, Preserved, RunPlan};
+use crate::link_inputs::valid_inputs;
+use crate::run::{InputOf, Notation};
+use params::{Parameters, Warning};
+use std::any::Any;
+
+/// The parameter values of any diagram.
+pub type Params = Box<dyn AnyParams>;
+
+/// The operations on the parameter values of any diagram.
+pub trait AnyParams: Any {
+    fn boxed(&self) -> Params;
+    fn equals(&self, other: &dyn AnyParams) -> bool;
+    fn get(&self, index: usize) -> u64;
+    fn set(&mut self, index: usize, value: u64);
+    fn text(&self, id: &str) -> Option<String>;
+    fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning>;
+    fn to_pairs(&self) -> Vec<(String, String)>;
+    /// Returns the same diagram's parameters for the pairs of a link.
+    fn read_pairs(&self, pairs: &[(String, String)]) -> (Params, Vec<Warning>);
+    fn normalize(&mut self) -> Vec<Warning>;
+    fn propagate_change(&mut self, before: &dyn AnyParams);
+    fn preserved_since(&self, before: &dyn AnyParams) -> Preserved;
+    fn is_scripted(&self) -> bool;
+    fn depends_on_inputs(&self) -> bool;
+    fn conditions(&self) -> &'static [&'static str];
+    fn measure(&self) -> Option<Measure>;
+    /// Returns the scenario that is sampled for these settings and interventions.
+    fn steady(&self, ev: &str) -> (Params, String);
+    /// Returns the sample's run with this seed, prepared to replace a run with the settings `shown`.
+    fn sampled(&self, ev: &str, seed: u32, shown: &dyn AnyParams) -> (Params, String);
+    /// Starts a run of at most `events` events, and adds a warning for each invalid intervention.
+    fn start(&self, ev: &str, events: u64, warnings: &mut Vec<Warning>) -> Box<dyn Instance>;
+    /// Computes and checks a whole run. Returns `None` if the run hits a limit.
+    fn complete(&self, ev: &str) -> Option<Box<dyn Instance>>;
+}
+
+impl Clone for Params {
+    fn clone(&self) -> Self {
+        self.boxed()
+    }
+}
+
+impl PartialEq for dyn AnyParams {
+    fn eq(&self, other: &Self) -> bool {
+        self.equals(other)
+    }
+}
+
+/// The parameter values of the diagram `D`.
+pub struct TypedParams<D: Diagram>(pub D::Params);
+
+impl<D: Diagram> TypedParams<D> {
+    /// Returns the values in `params`, which must belong to the diagram `D`.
+    pub fn of(params: &dyn AnyParams) -> &D::Params {
+        &(params as &dyn Any).downcast_ref::<Self>().expect("a figure has one diagram").0
+    }
+
+    fn steady_scenario(&self, ev: &str) -> (D::Params, Vec<InputOf<D::Run>>) {
+        let mut inputs = valid_inputs::<D>(&self.0, ev, &mut Vec::new());
+        let mut params = self.0.clone();
+        D::make_steady(&mut params, &mut inputs);
+        D::normalize(&mut params);
+        (params, inputs)
+    }
+
+    fn scenario(params: D::Params, inputs: &[InputOf<D::Run>]) -> (Params, String) {
+        let ev = D::notation(&params).write_all(inputs);
+        (Box::new(Self(params)), ev)
+    }
+}
+
+impl<D: Diagram> AnyParams for TypedParams<D> {
+    fn boxed(&self) -> Params {
+        Box::new(Self(self.0.clone()))
+    }
+
+    fn equals(&self, other: &dyn AnyParams) -> bool {
+        self.0 == *Self::of(other)
+    }
+
+    fn get(&self, index: usize) -> u64 {
+        self.0.get(index)
+    }
+
+    fn set(&mut self, index: usize, value: u64) {
+        self.0.set(index, value);
+    }
+
+    fn text(&self, id: &str) -> Option<String> {
+        self.0.text(id)
+    }
+
+    fn set_text(&mut self, id: &str, text: &str) -> Result<(), Warning> {
+        self.0.set_text(id, text)
+    }
+
+    fn to_pairs(&self) -> Vec<(String, String)> {
+        self.0.to_pairs()
+    }
+
+    fn read_pairs(&self, pairs: &[(String, String)]) -> (Params, Vec<Warning>) {
+        let (params, warnings) = D::Params::from_pairs(pairs);
+        (Box::new(Self(params)), warnings)
+    }
+
+    fn normalize(&mut self) -> Vec<Warning> {
+        D::normalize(&mut self.0)
+    }
+
+    fn propagate_change(&mut self, before: &dyn AnyParams) {
+        D::propagate_change(Self::of(before), &mut self.0);
+    }
+
+    fn preserved_since(&self, before: &dyn AnyParams) -> Preserved {
+        D::preserved_on_change(Self::of(before), &self.0)
+    }
+
+    fn is_scripted(&self) -> bool {
+        D::is_scripted(&self.0)
+    }
+
+    fn depends_on_inputs(&self) -> bool {
+        D::depends_on_inputs(&self.0)
+    }
+
+    fn conditions(&self) -> &'static [&'static str] {
+        D::CONDITIONS
+    }
+
+    fn measure(&self) -> Option<Measure> {
+        Some(D::MEASURE?(&self.0))
+    }
+
+    fn steady(&self, ev: &str) -> (Params, String) {
+        let (params, inputs) = self.steady_scenario(ev);
+        Self::scenario(params, &inputs)
+    }
+
+    fn sampled(&self, ev: &str, seed: u32, shown: &dyn AnyParams) -> (Params, String) {
+        let (mut params, mut inputs) = self.steady_scenario(ev);
+        set_seed(&mut params, seed.into());
+        D::prepare_sampled_run(Self::of(shown), &mut params, &mut inputs);
+        Self::scenario(params, &inputs)
+    }
+
+    fn start(&self, ev: &str, events: u64, warnings: &mut Vec<Warning>) -> Box<dyn Instance> {
+        let params = &self.0;
+        let run = D::build_run(RunPlan {
+            params,
+            inputs: valid_inputs::<D>(params, ev, warnings),
+            events,
+        });
+        Box::new(TypedInstance { params: params.clone(), run, diagram: D::new(params) })
+    }
+
+    fn complete(&self, ev: &str) -> Option<Box<dyn Instance>> {
+        let (params, inputs) = (&self.0, valid_inputs::<D>(&self.0, ev, &mut Vec::new()));
+        let CompletedRun { run, diagram, .. } =
+            CompletedRun::<D>::of(RunPlan { params, inputs, events: EVENTS_MAX })?;
+        Some(Box::new(TypedInstance { params: params.clone(), run, diagram }))
+    }
+}
