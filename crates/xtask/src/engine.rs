@@ -59,9 +59,13 @@ impl Engine {
     #[must_use]
     pub fn packages(self) -> &'static [&'static str] {
         match self {
-            Self::Chromium => {
-                &["chromium", "chromium-driver", "fonts-dejavu-core", "fonts-liberation"]
-            }
+            Self::Chromium => &[
+                "chromium",
+                "chromium-driver",
+                "chromium-headless-shell",
+                "fonts-dejavu-core",
+                "fonts-liberation",
+            ],
             Self::Firefox => &["firefox-esr"],
             Self::WebKit => &["webkit2gtk-driver", "xvfb", "dbus-x11"],
         }
@@ -97,6 +101,13 @@ impl Engine {
             Self::WebKit => which("MiniBrowser").or_else(mini_browser),
         }
     }
+}
+
+/// Returns the path of Chromium's headless shell, if it is installed. It has the same engine as the
+/// browser but no user interface, so its windows cost less time to open.
+#[must_use]
+pub fn headless_shell() -> Option<PathBuf> {
+    which("chromium-headless-shell")
 }
 
 /// Finds WebKitGTK's browser, which distributions install in the library folder of the

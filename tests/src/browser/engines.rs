@@ -16,7 +16,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::Command;
 use url::{ParseError, Url};
-use xtask::engine::Engine;
+use xtask::engine::{Engine, headless_shell};
 
 /// A feature that a test may need and that some drivers lack. It is unrelated to WebDriver's
 /// "capabilities", which are a session's options.
@@ -92,7 +92,7 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
     match engine {
         Engine::Chromium => {
             let mut options = json!({ "args": chromium_args(config.screen, profile) });
-            if let Some(program) = program {
+            if let Some(program) = headless_shell().or(program) {
                 options["binary"] = json!(program);
             }
             json!({
@@ -147,6 +147,8 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     args.extend(xtask::tools::is_root().then(|| "--no-sandbox".to_owned()));
     args.push(format!("--user-data-dir={}", profile.display()));
     args.push(format!("--window-size={},{}", screen.width.max(CHROMIUM_MIN_WIDTH), screen.height));
+    // The driver needs a first page, which the headless shell does not open by itself.
+    args.extend(headless_shell().map(|_| "about:blank".to_owned()));
     args
 }
 

@@ -4,6 +4,14 @@ use serde_json::{Value, json};
 use std::ops::Deref;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
+use xtask::engine::Engine;
+
+/// A script that keeps the workers from computing the sliders' curves. Each change of a setting
+/// would start hundreds of runs, which only the tests of the curves look at.
+const SKIP_SAMPLED_RUNS: &str = "{ const { postMessage } = Worker.prototype; \
+    Worker.prototype.postMessage = function (message, ...options) { \
+      if (message?.method !== 'sample_runs') postMessage.call(this, message, ...options); \
+    } }";
 
 /// A browser with helpers for the site's pages. Some test modules add methods for their feature.
 pub struct Reader(Browser);
@@ -26,9 +34,13 @@ impl Reader {
         Self::with_config(&BrowserConfig::new(screen, theme), link)
     }
 
-    /// Opens a link in a new browser with this configuration, and waits for its figure.
+    /// Opens a link in a new browser with this configuration, and waits for its figure. The
+    /// sliders' curves are not computed. A test that needs them starts with [`Reader::blank`].
     pub fn with_config(config: &BrowserConfig, link: &str) -> Self {
         let reader = Self::blank(config);
+        if Engine::selected() == Engine::Chromium {
+            reader.before_each_page(SKIP_SAMPLED_RUNS);
+        }
         reader.open_run(link);
         reader
     }
