@@ -28,6 +28,8 @@ const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("import 1,000,000 register operations", GoalDirection::AtMost, 2.0),
     ("judge 1,000,000 register operations", GoalDirection::AtMost, 300.0),
     ("refute 1,000,000 register operations", GoalDirection::AtMost, 300.0),
+    ("judge 100,000 queue operations", GoalDirection::AtMost, 1.0),
+    ("judge 100,000 unordered queue operations", GoalDirection::AtMost, 1.0),
     ("transactions, slowest shape", GoalDirection::AtMost, 0.6),
     ("ten times the transactions, worst shape", GoalDirection::AtMost, 15.0),
     ("judge a store, 10 clients", GoalDirection::AtMost, 5.0),
@@ -105,6 +107,7 @@ pub(crate) fn run() -> Result<()> {
     let mut results = run_benchmark("suite", &["--release", "--example", "bench_native"])?;
     results.extend(run_benchmark("check", &["--release", "--example", "bench"])?);
     results.extend(run_benchmark("check", &["--release", "--example", "bench_transactions"])?);
+    results.extend(run_benchmark("check", &["--release", "--example", "bench_queues"])?);
     results.extend(run_benchmark("suite", &["--release", "--example", "bench_scaling"])?);
     results.push(measure_previews()?);
     xtask::site::build_bench()?;
