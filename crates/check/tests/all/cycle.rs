@@ -43,7 +43,7 @@ fn a_cycle_is_found_exactly_where_no_serial_order_exists() {
         (OrderConstraint::Transactions(2), IsolationLevel::Serializable),
     ] {
         let mut cycles = 0;
-        for seed in seeds(2_000) {
+        for seed in seeds(2_000).map(|seed| seed as u32) {
             let (ops, transactions) = histories(seed, serial != OrderConstraint::Sessions);
             let mut checker = IsolationChecker::new(transactions).expect("values are written once");
             while checker.advance(10_000) == Progress::Working {}

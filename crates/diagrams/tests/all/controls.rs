@@ -6,6 +6,7 @@ use figure::curves::{Curves, SliderCurve, grid};
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
 use params::Spec;
+use seeds::scaled;
 use sim::Rng;
 
 /// The number of seeded pairs of moves in each diagram, with all seeds.

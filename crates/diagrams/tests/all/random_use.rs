@@ -8,6 +8,7 @@ use params::{Kind, Link, Spec};
 use proptest::prelude::Rng;
 use proptest::test_runner::{RngAlgorithm, TestRng};
 use scene::{Scene, Target};
+use seeds::scaled;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 /// The number of sequences for each diagram, with all seeds.
