@@ -92,11 +92,13 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
     match engine {
         Engine::Chromium => {
             let mut options = json!({ "args": chromium_args(config.screen, profile) });
-            if let Some(program) = headless_shell().or(program) {
+            let shell = headless_shell();
+            let name = if shell.is_some() { "chrome-headless-shell" } else { "chrome" };
+            if let Some(program) = shell.or(program) {
                 options["binary"] = json!(program);
             }
             json!({
-                "browserName": "chrome",
+                "browserName": name,
                 "goog:chromeOptions": options,
                 "goog:loggingPrefs": { "browser": "ALL" },
             })
@@ -147,8 +149,6 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
     args.extend(xtask::tools::is_root().then(|| "--no-sandbox".to_owned()));
     args.push(format!("--user-data-dir={}", profile.display()));
     args.push(format!("--window-size={},{}", screen.width.max(CHROMIUM_MIN_WIDTH), screen.height));
-    // The driver needs a first page, which the headless shell does not open by itself.
-    args.extend(headless_shell().map(|_| "about:blank".to_owned()));
     args
 }
 
