@@ -61,6 +61,13 @@ pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair
 pub use crate::view::View;
 pub use crate::work_items::WorkItems;
 
+/// Asserts in a development build that a change of parameters has caused no warning. The diagrams
+/// call this function, because their own crate is compiled without debug assertions.
+#[track_caller]
+pub fn debug_assert_ok(result: &Result<(), Warning>) {
+    debug_assert!(result.is_ok(), "{result:?}");
+}
+
 /// The size of a picture and the views that it shows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {

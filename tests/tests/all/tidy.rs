@@ -188,6 +188,14 @@ fn the_core_uses_no_impure_api() {
 }
 
 #[test]
+fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
+    for file in files(&root().join("crates/diagrams"), &["rs"]) {
+        let text = read(&file).replace("figure::debug_assert_ok", "");
+        assert!(!text.contains("debug_assert"), "{}", file.display());
+    }
+}
+
+#[test]
 fn modules_are_short() {
     let modules = sources().into_iter().filter(|file| !file.ends_with("tests.rs"));
     let modules = modules.chain(files(&root().join("web"), &["js"]));

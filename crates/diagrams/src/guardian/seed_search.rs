@@ -89,7 +89,7 @@ impl SeedSearch {
         for query in ["n=3&pace=manual&len=2s", chain::of(guard).stress_query] {
             for (id, text) in &Link::parse(query).0.pairs {
                 let result = stress.set_text(id, text);
-                debug_assert!(result.is_ok(), "{result:?}");
+                figure::debug_assert_ok(&result);
             }
         }
         Self {

@@ -112,7 +112,7 @@ fn stress_params(params: &Params) -> Params {
     let mut stressed = params.clone();
     for (id, text) in &params::Link::parse(STRESS_SETTINGS).0.pairs {
         let result = stressed.set_text(id, text);
-        debug_assert!(result.is_ok(), "{result:?}");
+        figure::debug_assert_ok(&result);
     }
     // The search has its own seeds, so a change of the user's seed must not restart it.
     stressed.values.seed = 0;

@@ -63,7 +63,7 @@ pub fn add_steady_traffic(params: &mut impl Parameters, inputs: &mut Vec<Input>)
     use Intervention::{Delay, Deliver, Drop};
     if params.text("pace").is_some_and(|pace| pace == "manual") {
         let set = params.set_text("pace", "rate").and(params.set_text("rate", STEADY_RATE));
-        debug_assert_eq!(set, Ok(()));
+        figure::debug_assert_ok(&set);
     }
     inputs.retain(|input| !matches!(input.intervention, Drop(_) | Delay { .. } | Deliver(_)));
 }
