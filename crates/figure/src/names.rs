@@ -34,9 +34,9 @@ const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
 const AFTER_ARTICLE: &str = "\
     badge,better,Byzantine,call,chain,client,coin,committed entry,consistent,crash,decision,\
     deep,deleted value,design,deterministic,finite,guarantee,higher,leader,lease,lifetime,\
-    linearizable,live,majority,mode,network,new,newer,partition,partitioned replica,\
-    paused replica,possible,problem,process,quorum,read,recent,register,replica,request,\
-    response,round trip,router,run,server,shared limit,short,store,stored write,strong,\
+    linearizable,live,longer,majority,mode,network,new,newer,partition,partitioned replica,\
+    paused replica,possible,problem,process,quorum,read,real,recent,register,replica,request,\
+    response,restart,round trip,router,run,server,shared limit,short,store,stored write,strong,\
     superseded,token,tombstone,vote,weak,write";
 
 /// The names, as pairs of an id and its name.

@@ -325,7 +325,7 @@ fn wipe(setup: &mut Setup<System<Dynamo>>, is_wiped: impl Fn(NodeId) -> bool) {
 fn only_a_wiped_server_reports_a_lost_counter() {
     let b = NodeId(1);
     let mut found = 0;
-    for seed in seeds(1_000) {
+    for seed in 0..1_000 {
         let store = Dynamo { conflict: ConflictResolution::Siblings, ..random_store(seed) };
         let mut setup = setup(&store, seed);
         wipe(&mut setup, |node| node == b);
@@ -333,7 +333,7 @@ fn only_a_wiped_server_reports_a_lost_counter() {
         assert!(lost.iter().all(|server| server == b), "seed {seed}: {lost:?}, {store:?}");
         found += u32::from(!lost.is_empty());
     }
-    assert!(found > scaled(50), "{found} runs: too little coverage");
+    assert!(found > 50, "{found} runs: too little coverage");
 }
 
 #[test]

@@ -240,7 +240,7 @@ fn lists_agree_with_the_definitions() {
 fn registers_agree_with_the_definitions() {
     let held = compare(8_000, |rng| random(rng, false));
     assert!(held[3..].iter().all(|held| (scaled(400)..scaled(7_600)).contains(held)), "{held:?}");
-    assert!(held[..3].iter().all(|held| (scaled(400)..scaled(7_995)).contains(held)), "{held:?}");
+    assert!(held[..3].iter().all(|held| (scaled(400)..=scaled(7_994)).contains(held)), "{held:?}");
 }
 
 #[test]
