@@ -231,7 +231,9 @@ fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
     };
     let dequeue = |value| format!("0 :invoke :dequeue nil\n0 :ok :dequeue {value}\n");
     let dequeues: String = (1..=16).rev().map(dequeue).collect();
-    reader.check_history(&format!("{}{}{dequeues}", enqueues("invoke"), enqueues("ok")));
+    // Only a queue that gets some value twice needs the search.
+    let repeat = "0 :invoke :enqueue 1\n0 :ok :enqueue 1\n";
+    reader.check_history(&format!("{}{}{dequeues}{repeat}", enqueues("invoke"), enqueues("ok")));
     reader.wait_for_text("#headline", "The search is at step");
     reader.press_named("Cancel the check");
     reader.wait_for_text("#headline", "The check was cancelled");
