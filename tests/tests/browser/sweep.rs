@@ -88,6 +88,8 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
     // Showing another result needs no new sweep, and the CSV has all results.
     reader.set_field("Show", "linearizable");
     reader.wait_for_text(".sweep table", "violated");
+    // Reading the clipboard once grants the page the permission to use it.
+    drop(reader.clipboard());
     reader.press_named("Copy as CSV");
     reader.wait_for_text(".sweep .note", "copied");
     let csv = reader.clipboard();
