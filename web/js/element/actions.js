@@ -14,7 +14,7 @@ const ALIASES = {
   "clear-quorums": ["clear"],
   "clear-selection": ["clear"],
   "deliver-randomly": ["deliver", "let"],
-  "drop-packet": ["drop"],
+  "drop-packet": ["drop", "take"],
   "end-outage": ["end"],
   "go-to-result": ["go"],
   heal: [],
