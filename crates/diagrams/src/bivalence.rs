@@ -54,6 +54,7 @@ mod text_alternative;
 pub use play::TURNS_MAX;
 pub use replay::replay;
 
+use crate::kit::entry::base_entry;
 use figure::{Clock, Entry, Gesture, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -78,5 +79,5 @@ pub static ENTRY: Entry = Entry {
     claims: &[("decided", "a process has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
-    ..Entry::of::<diagram::Bivalence>("bivalence", 2)
+    ..base_entry::<diagram::Bivalence>("bivalence", 2)
 };

@@ -35,6 +35,7 @@ mod text;
 mod text_alternative;
 
 use crate::kit::agreement::{DECIDED, VALID};
+use crate::kit::entry::base_entry;
 use figure::{Entry, Gesture, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -60,5 +61,5 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[VALID, DECIDED],
     gesture: Gesture::Drag,
-    ..Entry::of::<diagram::Triangle>("flp-triangle", 1)
+    ..base_entry::<diagram::Triangle>("flp-triangle", 1)
 };

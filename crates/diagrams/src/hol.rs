@@ -37,6 +37,7 @@ mod tests;
 
 pub use run::END;
 
+use crate::kit::entry::base_entry;
 use figure::{Chart, Curve, Entry, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
@@ -57,7 +58,7 @@ pub static ENTRY: Entry = Entry {
     ],
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
-    ..Entry::of::<diagram::Hol>("hol", 11)
+    ..base_entry::<diagram::Hol>("hol", 11)
 };
 
 const fn curve(metric: &'static str, name: &'static str) -> Curve {

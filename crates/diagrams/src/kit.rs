@@ -31,6 +31,7 @@ pub(crate) mod agreement;
 pub(crate) mod batch;
 pub(crate) mod cluster;
 #[cfg(feature = "files")]
+pub(crate) mod entry;
 pub(crate) mod facts;
 pub(crate) mod geography;
 pub(crate) mod item_results;

@@ -49,6 +49,7 @@ mod target;
 mod workbench;
 
 use crate::kit::agreement;
+use crate::kit::entry::base_entry;
 use figure::{Clock, Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -70,7 +71,7 @@ pub static ENTRY: Entry = Entry {
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: &[View::new("path", "Overview"), View::new("map", "Full map").about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
     legend: &FULL_LEGEND,
-    ..Entry::of::<diagram::Layers>("layers", 14)
+    ..base_entry::<diagram::Layers>("layers", 14)
 };
 
 static FULL_LEGEND: [LegendSymbol; draw::SYMBOLS.len() + agreement::LEGEND.len()] = {

@@ -40,9 +40,7 @@ mod target;
 mod text;
 mod text_alternative;
 
-#[cfg(test)]
-mod tests;
-
+use crate::kit::entry::base_entry;
 use figure::{Chart, Curve, Entry, PasteBox, View, page_text};
 
 /// The diagram's entry.
@@ -65,7 +63,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     summarize_sweep: Some(summary::summarize),
     samples: Some(PasteBox::Latencies),
-    ..Entry::of::<diagram::Partitions>("partitions", 12)
+    ..base_entry::<diagram::Partitions>("partitions", 12)
 };
 
 /// The sweep chart. A run without a crash has no detection time, and a run without false suspicions

@@ -192,7 +192,11 @@ fn build_params<P: Parameters>(values: &[u64]) -> P {
 }
 
 /// All models, in the order in which they are listed.
-pub static MODELS: &[Entry] = &[
+///
+/// The list is empty in the crate's unit tests, which would otherwise compile every model again.
+pub static MODELS: &[Entry] = if cfg!(test) { &[] } else { ENTRIES };
+
+const ENTRIES: &[Entry] = &[
     Entry {
         name: "ben-or",
         about: "Ben-Or's consensus (PODC 1983), with a choice of coin. The search covers every \

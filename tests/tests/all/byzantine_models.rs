@@ -249,19 +249,19 @@ fn assert_covers_unreduced_runs<R: PoolRules>(
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn pbft_agrees_in_every_schedule_of_two_views() {
-    assert_eq!(
-        (search_without_symmetry(&pbft(4)), count_safe_states("pbft")),
-        ((2_002_241, 1_002_054), 1_002_054)
-    );
+    assert_eq!(count_safe_states("pbft"), 1_002_054);
+    if seeds::all_seeds() {
+        assert_eq!(search_without_symmetry(&pbft(4)), (2_002_241, 1_002_054));
+    }
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn hotstuff_agrees_in_every_schedule_of_two_views() {
-    assert_eq!(
-        (search_without_symmetry(&hotstuff(4)), count_safe_states("hotstuff")),
-        ((1_634_319, 820_500), 820_500)
-    );
+    assert_eq!(count_safe_states("hotstuff"), 820_500);
+    if seeds::all_seeds() {
+        assert_eq!(search_without_symmetry(&hotstuff(4)), (1_634_319, 820_500));
+    }
 }
 
 #[test]

@@ -3,6 +3,7 @@
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 use protocols::consensus::gossip::{Exchange, Gossip};
+use seeds::{scaled, seeds};
 use sim::{Delay, Network, Observer, Setup, SimEvent, World};
 
 const ROUND: Time = Time::s(1);
@@ -31,7 +32,7 @@ fn mean_rounds(n: usize, exchange: Exchange) -> f64 {
         assert_eq!(arrivals.0.len(), n, "seed {seed}");
         arrivals.0.iter().max().map_or(0.0, |last| last.as_s_f64().ceil())
     };
-    (0..300).map(run).sum::<f64>() / 300.0
+    seeds(300).map(run).sum::<f64>() / scaled::<f64>(300)
 }
 
 /// Push gossip takes log2 n + ln n + O(1) rounds (Pittel 1987).

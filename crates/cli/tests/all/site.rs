@@ -1,9 +1,10 @@
 //! Tests of `bivalent site`.
 
 use crate::call::{call, folder, root};
-use figure::{Frame, image};
+use figure::{Entry, Frame, image};
 use params::Link;
 use resvg::tiny_skia::Pixmap;
+use seeds::all_seeds;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::fs;
@@ -18,12 +19,19 @@ fn site_folder(name: &str) -> PathBuf {
     dir
 }
 
+/// Returns the diagrams whose images are drawn. All of them take more than a minute.
+fn illustrated() -> impl Iterator<Item = &'static Entry> {
+    diagrams::ENTRIES.iter().copied().filter(|entry| all_seeds() || entry.id == "cap")
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     let dir = site_folder("site");
     fs::write(dir.join("sw.js"), "listen();\n").expect("written");
-    assert_eq!(call(&["site", dir.to_str().expect("text")], b"").status, 0);
+    let mut args = vec!["site", dir.to_str().expect("text")];
+    args.extend((!all_seeds()).then_some("--only=cap"));
+    assert_eq!(call(&args, b"").status, 0);
     let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
     for entry in diagrams::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);
@@ -125,7 +133,8 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
         let default_run = [(id, "default".to_owned(), None, None)];
         for (link, name, at, view) in default_run.into_iter().chain(examples).chain(retired) {
             let path = format!("{id}/{name}.svg");
-            let file = fs::read_to_string(dir.join(&path)).expect(&path);
+            let file = fs::read_to_string(dir.join(&path)).ok();
+            assert_eq!(file.is_some(), illustrated().any(|it| it.id == id), "{path}");
             let mut figure = open(link);
             if name != "default" {
                 expected.insert(link.to_owned(), path.clone().into());
@@ -137,12 +146,12 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
                 let view = entry.view_index(view.as_deref()).expect("a known view");
                 let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
                 let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
-                assert!(file == drawn, "{link} has the image of another run");
+                assert!(file == Some(drawn), "{link} has the image of another run");
             }
         }
     }
     assert_eq!(catalogue["stills"], Value::Object(expected));
-    let count = |entry: &&figure::Entry| {
+    let count = |entry: &&Entry| {
         lessons::of(entry.id).examples.len() + lessons::released::retired(entry).len()
     };
     let files = catalogue["stills"].as_object().expect("a map").values().filter_map(Value::as_str);
@@ -223,7 +232,7 @@ fn a_base_url_makes_the_metadata_absolute() {
 }
 
 fn assert_cards_have_a_title_and_a_picture(dir: &Path) {
-    for entry in diagrams::ENTRIES {
+    for entry in illustrated() {
         let card = Pixmap::load_png(dir.join(entry.id).join("card.png")).expect("a PNG");
         assert_eq!((card.width(), card.height()), (1200, 630));
         // Each half has its own background colour, which its top left pixel shows.

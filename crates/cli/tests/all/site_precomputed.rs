@@ -10,7 +10,7 @@ fn open(link: &str) -> Box<dyn Figure> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn an_untouched_page_needs_no_auxiliary_runs_and_shows_the_live_results() {
-    for id in ["pacelc", "latency", "frontier"] {
+    for id in seeds::cases(["pacelc", "latency", "frontier"], 1) {
         let link = &lessons::of(id).first_example().link;
         let (mut page, mut live) = (open(link), open(link));
         let precomputed = Precomputed::of(page.entry());

@@ -86,13 +86,14 @@ fn expected_delay_of_a_long_run_matches_the_closed_forms() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn runs_agree_with_the_closed_forms_within_their_confidence_interval() {
-    for (streams, frame_size, later, percent) in [
+    let workloads = [
         (4, BYTES, 12, 2),
         (6, BYTES / 2, 9, 5),
         (3, BYTES, 10, 10),
         (3, 1_000, 9, 5),
         (4, 5_000, 12, 2),
-    ] {
+    ];
+    for (streams, frame_size, later, percent) in seeds::cases(workloads, 1) {
         let (workload, runs) = (TransportConfig { frame_size, ..ideal(streams, 1, later) }, 300);
         let losses = LossModel::independent(Ratio::percent(percent));
         let lanes = (0..runs)
@@ -515,30 +516,6 @@ fn goodput_under_periodic_loss_is_that_of_mathis() {
             // Packets sent by Limited Transmit do not count in the flight size that is halved (RFC
             // 6675, sec. 5). The shorter the period, the larger their share of a window.
             assert!((0.8..1.1).contains(&ratio), "{ratio} of the prediction, period {period}");
-        }
-    }
-}
-
-#[test]
-fn every_preset_draws_in_every_view_at_every_moment() {
-    for preset in &lessons::of(super::ENTRY.id).examples {
-        let (link, _) = params::Link::parse(&format!("hol?{}", preset.query()));
-        let mut figure = super::ENTRY.open(&link);
-        assert_eq!(figure.warnings(), [], "{}", preset.id);
-        let end = figure.end().as_us();
-        for (tenth, view) in
-            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 4))])
-        {
-            figure.seek(Time::us(end * tenth / 10));
-            let mut scene = scene::Scene::default();
-            let frame = figure::Frame {
-                width: 390.0 + 60.0 * tenth as f32,
-                height: 472.0,
-                view,
-                zoom: 1.0,
-            };
-            figure.draw(frame, &mut scene);
-            assert_eq!(scene.validate(), Ok(()), "{} at {}", preset.id, figure.now());
         }
     }
 }

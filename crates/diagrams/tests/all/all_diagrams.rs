@@ -421,7 +421,7 @@ fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
         };
         let mut figure = finished(entry, query);
         final_results(figure.as_mut());
-        for spec in entry.specs {
+        for spec in seeds::cases(entry.specs, entry.number.into()) {
             let current = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
             let other = if current > spec.min {
                 current.saturating_sub(spec.step)

@@ -6,7 +6,7 @@ use figure::curves::{Curves, SliderCurve, grid};
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
 use params::Spec;
-use seeds::scaled;
+use seeds::{all_seeds, cases, scaled};
 use sim::Rng;
 
 /// The number of seeded pairs of moves in each diagram, with all seeds.
@@ -177,7 +177,7 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
 fn every_move_gives_a_true_and_legible_result() {
     let mut problems = Vec::new();
     for entry in selected() {
-        for walk in walks(entry) {
+        for walk in cases(walks(entry), entry.number.into()) {
             let found = walk_problems(entry, &walk);
             problems.extend(
                 found.into_iter().map(|problem| format!("{} {walk:?}: {problem}", entry.id)),
@@ -206,10 +206,11 @@ fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
 #[ignore = "slow: cargo xtask test"]
 fn more_loss_and_more_crashes_never_help() {
     let (mut problems, mut unneeded) = (Vec::new(), EXCEPTIONS.to_vec());
-    unneeded.retain(|(diagram, ..)| selected().iter().any(|entry| entry.id == *diagram));
+    // Only a run of all cases can show that an exception is not needed.
+    unneeded.retain(|(id, ..)| all_seeds() && selected().iter().any(|entry| entry.id == *id));
     for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
         let first = visible_controls(opening(entry.id).as_ref())[0];
-        for choice in moves_of(first) {
+        for choice in cases(moves_of(first), entry.number.into()) {
             let mut figure = opening(entry.id);
             apply(&mut figure, &choice);
             let sliders = visible_controls(figure.as_ref()).into_iter();
@@ -273,7 +274,7 @@ fn every_offered_cure_helps() {
 #[ignore = "slow: cargo xtask test"]
 fn every_enlarged_curve_of_an_opening_is_legible_and_has_its_dots() {
     let mut problems = Vec::new();
-    for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
+    for entry in cases(selected().into_iter().filter(|entry| entry.sampler.is_some()), 1) {
         let mut figure = opening(entry.id);
         let curves = figure.curves().expect("curves");
         curves.complete(entry);

@@ -33,3 +33,23 @@ fn a_click_drops_a_packet_at_once() {
     let direct = figure.menu(&packet.target).into_iter().find(|item| item.direct);
     assert_eq!(direct.expect("an action").label, "Drop packet 21");
 }
+
+#[test]
+fn every_preset_draws_in_every_view_at_every_moment() {
+    for preset in &lessons::of(diagrams::hol::ENTRY.id).examples {
+        let (link, _) = params::Link::parse(&format!("hol?{}", preset.query()));
+        let mut figure = diagrams::hol::ENTRY.open(&link);
+        assert_eq!(figure.warnings(), [], "{}", preset.id);
+        let end = figure.end().as_us();
+        for (tenth, view) in
+            (0..=10).flat_map(|tenth| [(tenth, None), (tenth, Some(tenth as usize % 4))])
+        {
+            figure.seek(Time::us(end * tenth / 10));
+            let mut scene = Scene::default();
+            let frame =
+                Frame { width: 390.0 + 60.0 * tenth as f32, height: 472.0, view, zoom: 1.0 };
+            figure.draw(frame, &mut scene);
+            assert_eq!(scene.validate(), Ok(()), "{} at {}", preset.id, figure.now());
+        }
+    }
+}

@@ -1,7 +1,7 @@
 //! The teaching content of each diagram: every mark is in the legend, and every metric and
 //! verdict is defined.
 
-use diagrams::ENTRIES;
+use crate::helpers::selected;
 use figure::Frame;
 use figure::{Entry, Figure};
 use lessons::Example;
@@ -12,12 +12,6 @@ use std::collections::BTreeSet;
 
 /// The largest distance between a mark and the hit region that labels it, in pixels.
 const HIT_DISTANCE_MAX: f32 = 8.0;
-
-/// Finds a diagram, and prints its id so that a failure names the diagram.
-fn entry(id: &str) -> &'static Entry {
-    println!("{id}");
-    ENTRIES.iter().find(|entry| entry.id == id).expect("the diagram")
-}
 
 fn computed(entry: &Entry, query: &str) -> Box<dyn Figure> {
     let mut figure = entry.open(&Link::parse(&format!("{}?{query}", entry.id)).0);
@@ -67,14 +61,15 @@ fn is_covered(scene: &Scene, at: Point) -> bool {
     })
 }
 
-/// Checks that every drawn symbol is in the legend, and that every mark has a hit region.
-fn check_legend(id: &str) {
-    let entry = entry(id);
+/// Checks that every drawn symbol is in the legend, that every mark has a hit region, and that every
+/// result is defined.
+fn check_examples(entry: &Entry) {
     let known: BTreeSet<_> = entry.legend.iter().map(|symbol| symbol.id).collect();
     assert_eq!(known.len(), entry.legend.len(), "two legend symbols share an id");
     let mut drawn = BTreeSet::new();
     for example in &lessons::of(entry.id).examples {
         let mut figure = computed(entry, example.query());
+        check_definitions(figure.as_mut());
         for at in moments(example, figure.end()) {
             figure.seek(at);
             for scene in draw_views(figure.as_mut()) {
@@ -98,43 +93,24 @@ fn check_legend(id: &str) {
     }
 }
 
-/// Checks that the lesson defines every metric and verdict.
-fn check_definitions(id: &str) {
-    let entry = entry(id);
-    let defined = lessons::of(id).definitions();
-    for example in &lessons::of(entry.id).examples {
-        let mut figure = computed(entry, example.query());
-        figure.seek(figure.end());
-        let report = figure.report();
-        let ids = report.metrics.iter().map(|metric| metric.id);
-        for id in ids.chain(report.verdicts.iter().map(|verdict| verdict.id)) {
-            assert!(defined.contains_key(id), "{}: {id} is not defined", entry.id);
-        }
+/// Checks that the lesson defines every metric and verdict at the end of a run.
+fn check_definitions(figure: &mut dyn Figure) {
+    let diagram = figure.entry().id;
+    let defined = lessons::of(diagram).definitions();
+    figure.seek(figure.end());
+    let report = figure.report();
+    let ids = report.metrics.iter().map(|metric| metric.id);
+    for id in ids.chain(report.verdicts.iter().map(|verdict| verdict.id)) {
+        assert!(defined.contains_key(id), "{diagram}: {id} is not defined");
     }
-}
-
-/// The diagrams whose examples take many seconds to compute.
-const SLOW: [&str; 1] = ["frontier"];
-
-fn fast_diagrams() -> impl Iterator<Item = &'static str> {
-    crate::helpers::selected().into_iter().map(|entry| entry.id).filter(|id| !SLOW.contains(id))
-}
-
-#[test]
-fn every_mark_is_in_the_legend() {
-    fast_diagrams().for_each(check_legend);
-}
-
-#[test]
-fn metrics_and_verdicts_are_explained() {
-    fast_diagrams().for_each(check_definitions);
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn slow_diagrams_have_a_legend_and_definitions() {
-    for id in SLOW {
-        check_legend(id);
-        check_definitions(id);
+fn every_mark_is_in_the_legend_and_every_result_is_defined() {
+    for entry in selected() {
+        // A failure then names the diagram.
+        println!("{}", entry.id);
+        check_examples(entry);
     }
 }

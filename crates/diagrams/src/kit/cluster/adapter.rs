@@ -9,6 +9,7 @@ use super::legend::LEGEND;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
 use super::{menu, sample};
+use crate::kit::entry::base_entry;
 use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
@@ -27,7 +28,7 @@ use sim::{Input, Intervention, NodeNames};
 /// Returns a catalogue entry with the views, legend, gesture and properties that all diagrams of a
 /// store share. See [`Entry::of`].
 pub const fn entry<C: ClusterDiagram>(id: &'static str, number: u8) -> Entry {
-    let base = Entry::of::<ClusterAdapter<C>>(id, number);
+    let base = base_entry::<ClusterAdapter<C>>(id, number);
     let base = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..base };
     Entry { views: VIEWS, legend: LEGEND, ..base }
 }

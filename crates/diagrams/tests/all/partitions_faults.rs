@@ -1,6 +1,6 @@
 //! Checks the chapter's statements about each kind of fault against simulated runs.
 
-use super::ENTRY;
+use diagrams::partitions::ENTRY;
 use figure::metric::Amount;
 use figure::{Figure, Report, VerdictStatus};
 use params::Link;
