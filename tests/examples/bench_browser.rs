@@ -18,7 +18,7 @@ const FIRST_DRAWN: &str = "
 fn main() {
     // `cap` is a typical run of messages between servers and their clients.
     let diagram = diagrams::cap::ENTRY.id;
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     // This page does not exist, so no script but the benchmark runs in it.
     browser.open(&format!("{}empty", site::url()));
     let script = concat!(include_str!("../bench.js"), "return measure(...arguments);");
@@ -41,7 +41,7 @@ fn main() {
 /// Measures the time until the reader's design gets its first verdict, and until the workers have
 /// evaluated about 2,000 designs with five runs each.
 fn frontier() {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}frontier/?runs=5", site::url()));
     browser.wait_for("a figure", "return document.querySelector('.chip') !== null");
     let start = std::time::Instant::now();
@@ -62,7 +62,7 @@ fn frontier() {
 
 /// Measures how long a page's workers take to complete a sweep of 10,000 small runs.
 fn sweep() {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}hol/", site::url()));
     browser.wait_for("a figure", "return document.querySelector('.chip') !== null");
     browser.press_named("Tools");
@@ -88,7 +88,7 @@ fn sweep() {
 /// over a million states, the page's script time per frame meanwhile, and the time to build the
 /// FLP graph and compute its valencies.
 fn model_checker(diagram: &str) {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}{diagram}/?play", site::url()));
     browser.wait_for("a figure", "return document.querySelector('.chip') !== null");
     let script =
@@ -101,7 +101,7 @@ fn model_checker(diagram: &str) {
 
 /// Measures the times to the first paint and to the first live frame, as medians of five loads.
 fn page_load(diagram: &str, suffix: &str) {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.before_each_page(FIRST_DRAWN);
     let (mut pictures, mut frames) = (Vec::new(), Vec::new());
     for _ in 0..5 {

@@ -54,7 +54,7 @@ const FIGURE_COUNT: usize = 20;
 fn main() {
     let diagram = diagrams::cap::ENTRY.id;
     let (single, many) = (write_page("one", diagram, 1), write_page("many", diagram, FIGURE_COUNT));
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.before_each_page(INSTRUMENTATION);
     page_load(&browser, &single);
     frames(&browser, &many);

@@ -88,7 +88,7 @@ fn copy_compressed(from: &Path, to: &Path) -> io::Result<()> {
 }
 
 fn instrumented_browser() -> Browser {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     browser.before_each_page(include_str!("../pages.js"));
     browser
 }

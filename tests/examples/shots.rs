@@ -15,7 +15,7 @@ fn main() -> io::Result<()> {
     let wanted = env::args().skip(1).collect::<Vec<_>>();
     for (size, screen) in [("1280x800", Screen::DESKTOP), ("390x844", Screen::PHONE)] {
         for theme in Theme::ALL {
-            let browser = Browser::start(screen, theme);
+            let browser = Browser::with_curves(screen, theme);
             for page in site::pages() {
                 let name = if page.is_empty() { "gallery" } else { page.trim_end_matches('/') };
                 if !wanted.is_empty() && !wanted.iter().any(|wanted| wanted == name) {

@@ -96,13 +96,16 @@ pub struct BrowserConfig {
     pub scripts: bool,
     /// True if WebAssembly is available.
     pub wasm: bool,
+    /// True if workers compute the sliders' curves. Only Chromium can switch this off.
+    pub curves: bool,
 }
 
 impl BrowserConfig {
-    /// Returns a configuration with JavaScript, WebAssembly and animations enabled.
+    /// Returns a configuration with JavaScript, WebAssembly and animations enabled. Curves are not
+    /// computed, because each change of a setting would start hundreds of runs.
     #[must_use]
     pub fn new(screen: Screen, theme: Theme) -> Self {
-        Self { screen, theme, reduced_motion: false, scripts: true, wasm: true }
+        Self { screen, theme, reduced_motion: false, scripts: true, wasm: true, curves: false }
     }
 }
 
@@ -155,6 +158,15 @@ impl Browser {
     #[must_use]
     pub fn start(screen: Screen, theme: Theme) -> Self {
         Self::start_with(&BrowserConfig::new(screen, theme))
+    }
+
+    /// Starts a browser that also computes the sliders' curves, as a reader's browser does.
+    ///
+    /// # Panics
+    /// Panics if the browser or its driver does not start.
+    #[must_use]
+    pub fn with_curves(screen: Screen, theme: Theme) -> Self {
+        Self::start_with(&BrowserConfig { curves: true, ..BrowserConfig::new(screen, theme) })
     }
 
     /// Starts a browser with this configuration.

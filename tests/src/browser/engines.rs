@@ -68,6 +68,12 @@ const COLLECT_ERRORS: &str = "\
       errors.push(`refused: ${body.effectiveDirective} ${body.blockedURL}`)), \
       { types: ['csp-violation'], buffered: true }).observe();";
 
+/// A script that keeps the workers from computing the sliders' curves.
+const SKIP_SAMPLED_RUNS: &str = "{ const { postMessage } = Worker.prototype; \
+    Worker.prototype.postMessage = function (message, ...options) { \
+      if (message?.method !== 'sample_runs') postMessage.call(this, message, ...options); \
+    } }";
+
 impl Capability {
     /// Returns true if the selected engine has this capability. Otherwise prints the name of the
     /// skipped test to stderr, bypassing the capture of test output.
@@ -141,6 +147,9 @@ fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
         "--disable-component-update",
         "--disable-sync",
         "--hide-scrollbars",
+        // Messages between processes take a tenth of the CPU time of a page load.
+        "--in-process-gpu",
+        "--enable-features=NetworkServiceInProcess2",
         // Otherwise each test's window starts two more processes, which cost a second of CPU time.
         "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
     ];
@@ -268,6 +277,9 @@ impl Browser {
         self.devtools("Emulation.setFocusEmulationEnabled", &json!({ "enabled": true }));
         let no_scripts = json!({ "value": !config.scripts });
         self.devtools("Emulation.setScriptExecutionDisabled", &no_scripts);
+        if !config.curves {
+            self.before_each_page(SKIP_SAMPLED_RUNS);
+        }
         if !config.wasm {
             self.before_each_page("delete globalThis.WebAssembly");
         }

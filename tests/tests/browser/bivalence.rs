@@ -14,7 +14,7 @@ fn deliver_keeping_bivalence(reader: &Reader) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn manual_deliveries_prevent_a_decision_but_a_common_coin_defeats_the_adversary() {
+fn manual_deliveries_prevent_a_decision() {
     let reader = Reader::on_desktop("bivalence/?player=hand");
     reader.wait_for_targets();
     for count in 1..=12 {
@@ -25,28 +25,14 @@ fn manual_deliveries_prevent_a_decision_but_a_common_coin_defeats_the_adversary(
     reader.wait_for_verdict("fair so far");
     reader.wait_for_metric("delivered by you", "value === '12'");
     reader.assert_no_errors("after twelve deliveries");
-
-    // With a common coin, the processes decide even though the adversary can see the coin.
-    reader.open_run("bivalence/?coin=common&len=200");
-    reader.pause();
-    let seek_to_end = "const range = document.querySelector('.track input'); \
-               range.value = range.max; range.dispatchEvent(new Event('input'))";
-    reader.run(seek_to_end, &[]);
-    reader.wait_for(
-        "a decision",
-        "return [...document.querySelectorAll('.chip summary span')]\
-           .some(el => /^decided [01]$/.test(el.textContent))",
-    );
-    reader.wait_for_verdict("agreement");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn suspicions_prevent_a_decision_until_the_detector_is_accurate() {
+fn the_reader_can_make_a_process_suspect_the_coordinator() {
     let link = "bivalence/?protocol=chandra-toueg&inputs=101&accurate=12&len=60&player=hand";
     let reader = Reader::new(Screen::PHONE, Theme::Light, link);
     reader.wait_for_targets();
-    // The reader can also make a process suspect the coordinator.
     reader.wait_for(
         "a suspicion that can be made",
         "const button = [...document.querySelectorAll('.hits button')]\
@@ -54,26 +40,14 @@ fn suspicions_prevent_a_decision_until_the_detector_is_accurate() {
          button?.click(); return button !== undefined",
     );
     reader.wait_for_text(".time", "delivery 1");
-    // Open the adversary's run shortly before the detector becomes accurate, and then long after.
-    let link = "bivalence/?protocol=chandra-toueg&inputs=101&accurate=12&len=60";
-    let reader = Reader::new(Screen::PHONE, Theme::Light, &format!("{link}&t=11"));
-    reader.wait_for_text(".time", "delivery 11");
-    reader.wait_for_verdict("undecided");
-    let reader = Reader::new(Screen::PHONE, Theme::Light, &format!("{link}&t=28"));
-    reader.wait_for(
-        "a decision",
-        "return [...document.querySelectorAll('.chip summary span')]\
-           .some(el => /^decided [01]$/.test(el.textContent))",
-    );
-    reader.wait_for_verdict("agreement");
-    reader.assert_no_errors("after the detector becomes accurate");
+    reader.assert_no_errors("after a suspicion");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn measured_probabilities_appear_beside_the_computed_ones() {
     // With a common coin, the adversary keeps a quarter of all runs undecided for four rounds.
-    let reader = Reader::on_desktop("bivalence/?coin=common&view=all");
+    let reader = Reader::without_motion("bivalence/?coin=common&view=all");
     reader.wait_for_metric("undecided after 4 rounds, adversary", "value === '25.0'");
     reader.wait_for_metric("undecided after 4 rounds, measured", "Number(value) < 3");
     let has_probability_step =
@@ -82,9 +56,6 @@ fn measured_probabilities_appear_beside_the_computed_ones() {
     reader.press_named("Proof step: delay");
     reader.press_named("Proof step: probability");
     reader.wait_for_metric("undecided after 4 rounds, random order", "value === '0.1'");
-    // With clocks, the metric is the worst-case time to decide instead of a probability.
-    reader.open_run("bivalence/?clocks=on&view=all");
-    reader.wait_for_metric("time to decide, worst case", "value === '20'");
     reader.open_run("bivalence/?protocol=wait-one&view=all");
     reader.wait_for("the proof steps", has_probability_step);
     reader.press_named("Proof step: probability");

@@ -1,6 +1,7 @@
 //! The `cap` diagram: partitioning the network, and watching the store's reaction.
 
 use crate::reader::Reader;
+use seeds::cases;
 use suite::browser::{Screen, Theme};
 
 #[test]
@@ -86,7 +87,7 @@ fn a_partitioned_consistent_store_refuses_requests_on_the_minority_side() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn taps_partition_the_network_on_a_phone() {
-    for theme in Theme::ALL {
+    for theme in cases(Theme::ALL, 1) {
         let reader = Reader::new(Screen::PHONE, theme, "cap/?part=none&t=0.5");
         reader.wait_for_targets();
         reader.tap(".hits button[aria-label^='Replica E']");

@@ -2,6 +2,7 @@
 
 use crate::reader::strings;
 use flate2::{Compression, read::GzEncoder};
+use seeds::cases;
 use std::path::Path;
 use std::{fs, io};
 use suite::book::LOAD_ALL_FIGURES;
@@ -25,7 +26,7 @@ fn open(config: &BrowserConfig) -> Browser {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_first_screen_loads_no_module_and_the_whole_page_is_within_its_budget() {
+fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     let server = site::serve(&xtask::site::dist());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}read/", server.url()));
@@ -44,12 +45,14 @@ fn the_first_screen_loads_no_module_and_the_whole_page_is_within_its_budget() {
     let total: u64 = sizes.iter().map(|(size, _)| size).sum();
     assert!(fetched("read/index.html") && fetched("all_bg.wasm"), "{sizes:?}");
     assert!(total <= BUDGET, "the page loads {total} bytes: {sizes:?}");
+    assert_no_picture_is_stretched(&browser);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_text_stays_in_place_when_the_figures_load() {
-    for (screen, theme) in [(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)] {
+    for (screen, theme) in cases([(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)], 0)
+    {
         let browser = open(&BrowserConfig::new(screen, theme));
         let moved = format!(
             "await customElements.whenDefined('bivalent-figure');
@@ -66,11 +69,8 @@ fn the_text_stays_in_place_when_the_figures_load() {
     }
 }
 
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn no_picture_is_stretched_after_it_was_resized_out_of_view() {
-    let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
-    browser.run_async(LOAD_ALL_FIGURES, &[]);
+/// Narrows the page while most of its figures are out of view, and then looks at each figure.
+fn assert_no_picture_is_stretched(browser: &Browser) {
     browser.run("document.querySelector('main').style.maxWidth = '400px'", &[]);
     let stretched = "const frame = () => new Promise(requestAnimationFrame), stretched = [];
         await frame(), await frame();

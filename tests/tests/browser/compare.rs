@@ -10,7 +10,7 @@ const PLAYHEADS: &str = "[...document.querySelectorAll('bivalent-figure')]\
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_run_can_be_compared_with_the_run_without_interventions() {
-    let reader = Reader::on_desktop("cap/?part=none&len=1s&t=0.5");
+    let reader = Reader::without_motion("cap/?part=none&len=1s&t=0.5");
     reader.choose_from_menu("Replica A", "Crash A");
     reader.press_named("Compare with the run without interventions");
     reader.wait_for_text(".parting", "Second run: 0.5 s: crash A");
@@ -24,7 +24,7 @@ fn a_run_can_be_compared_with_the_run_without_interventions() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn runs_of_different_diagrams_are_not_compared() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap&b=hol", site::url()));
     reader.wait_for_text(".parting", "cap and hol are different diagrams");
     reader.open(&format!("{}compare/?a=cpa&b=cap", site::url()));
@@ -35,7 +35,7 @@ fn runs_of_different_diagrams_are_not_compared() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
     let marked = "document.querySelector('bivalent-figure').shadowRoot.querySelector('.lit')";
     reader.wait_for_text(".parting", "The first event that differs");
@@ -48,7 +48,7 @@ fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_widget_shows_a_run_against_another() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
                   const model = new Map([['src', arguments[0] + 'cap/?mode=cp'], ['against', 'cap?mode=ap']]); \
                   render({ model: Object.assign(model, { on() {} }), el: document.querySelector('.purpose') })";
@@ -63,7 +63,7 @@ fn a_widget_shows_a_run_against_another() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn playback_highlights_only_differences() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let highlights_during_playback = "const [one, other] = document.querySelectorAll('bivalent-figure'); await other.pause(); await one.play(); let marks = 0; \
                  while (one.figure.moment < 2.1e6) { await new Promise(requestAnimationFrame); \
                    if (one.figure.moment > 2.05e6) marks += one.figure.highlights.of('pair').length } \
@@ -79,7 +79,7 @@ fn playback_highlights_only_differences() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap?w=3&b=cap?w=1", site::url()));
     reader.wait_for_text(".between", ": 3");
     let change = "const [one, other] = await Promise.all([...document.querySelectorAll('bivalent-figure')].map(el => el.start())); \

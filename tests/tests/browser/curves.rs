@@ -1,8 +1,8 @@
 //! The curves on the sliders, the view "Many runs", and the picture after a slider has moved.
 
-use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
+use crate::host_page::{eval_on_figure, show_in_column, wait_until_true};
 use crate::reader::Reader;
-use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 
 const ARE_FINAL: &str =
     "const all = [...document.querySelectorAll('.side > .controls .row:not([hidden]) .curve')];
@@ -13,7 +13,8 @@ const COUNT_WORKERS: &str = "window.workers = 0;
     window.Worker = class extends Worker { constructor(...args) { super(...args); window.workers++; } };";
 
 fn open_with_early_script(script: &str, link: &str) -> Reader {
-    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { curves: true, ..config });
     reader.before_each_page(script);
     reader.open_page(link);
     reader
@@ -124,7 +125,8 @@ fn an_embed_draws_the_curves_of_its_own_sliders_and_keeps_its_script() {
     let link = &lessons::of("cap").first_example().link;
     let element =
         format!("<bivalent-figure src='{link}&t=1.42' params='timeout,loss'></bivalent-figure>");
-    let browser = open_in_column(Screen::DESKTOP, &element);
+    let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
+    show_in_column(&browser, &element);
     wait_until_true(&browser, "shown('.curve[data-progress=final]').length === 2");
     eval_on_figure(&browser, "inside('[data-see=\"control:loss\"] [type=text]').value = '30%'");
     let change =

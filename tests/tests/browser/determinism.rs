@@ -1,6 +1,7 @@
 //! A link gives the same run in WebAssembly as natively.
 
 use diagrams::ENTRIES;
+use seeds::cases;
 use serde_json::json;
 use std::collections::BTreeMap;
 use suite::browser::{Browser, Screen, Theme};
@@ -23,7 +24,7 @@ fn links_by_module() -> BTreeMap<&'static str, Vec<String>> {
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
 fn node_js_matches_the_native_run_hashes() {
-    for (module, links) in links_by_module() {
+    for (module, links) in cases(links_by_module(), 2) {
         let mut node = tools::command("node");
         node.args(["tests/wasm_hash.mjs".as_ref(), site::modules().as_os_str()]);
         let output = node.arg(module).args(&links).output().expect("node runs");

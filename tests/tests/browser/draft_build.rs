@@ -1,6 +1,7 @@
 //! The draft build of `cargo xtask serve` has every page, panel and file of the production build.
 
 use crate::reader::Reader;
+use seeds::cases;
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -40,7 +41,7 @@ impl Visit {
     }
 
     fn open_all_pages(&self) {
-        for page in site::pages() {
+        for page in cases(site::pages(), 0) {
             self.open(&page, ".alternative");
         }
         self.open("cap/?embed", "canvas");
@@ -112,24 +113,43 @@ fn every_page_and_panel_of_a_draft_opens_without_an_error() {
     let assets = draft.join(site::assets_path(&draft));
     let files = fs::read_dir(&assets).expect("the assets").flatten().map(|entry| entry.path());
     let loaded = scripts(server.served().into_iter(), &assets);
-    let unused: Vec<_> = scripts(files, &assets).difference(&loaded).cloned().collect();
+    let mut unused: Vec<_> = scripts(files, &assets).difference(&loaded).cloned().collect();
+    // A draft with the images of `cap` alone has no precomputed results to load.
+    unused.retain(|name| !name.starts_with("precomputed-"));
     // Only tests load the entry points `job` and `story-link` by name.
     assert_eq!(unused, ["job.js", "story-link.js"], "open the panels of these scripts above");
 }
 
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
-fn a_draft_has_the_files_of_the_production_build_except_its_compiled_modules() {
+fn a_draft_has_the_files_of_the_production_build_except_its_modules_and_images() {
     let [draft, production] = [tested_draft(), xtask::site::dist()].map(|site| {
         let assets = site::assets_path(&site);
         let files = files_below(&site).into_iter();
         let names =
             files.map(|file| file.strip_prefix(&site).expect("a path").display().to_string());
-        let names = names.filter(|name| !name.ends_with("_bg.wasm"));
+        // The tested draft has the images and precomputed results of only one diagram.
+        let is_generated = |name: &String| {
+            ["_bg.wasm", ".svg", ".png", ".bin"].iter().any(|end| name.ends_with(end))
+        };
+        let names = names.filter(|name| !is_generated(name));
         names.map(|name| name.replace(&assets, "assets/")).collect::<BTreeSet<_>>()
     });
     assert!(draft.contains("sw.js") && draft.contains("assets/modules/cap.js"));
     assert_eq!(draft.symmetric_difference(&production).collect::<Vec<_>>(), [""; 0]);
+}
+
+#[test]
+#[ignore = "needs the built site: cargo xtask test"]
+fn the_production_build_has_every_image_of_its_catalogue() {
+    let site = xtask::site::dist();
+    let catalogue = fs::read_to_string(site.join("catalogue.json")).expect("the catalogue");
+    let catalogue: serde_json::Value = serde_json::from_str(&catalogue).expect("JSON");
+    let stills = catalogue["stills"].as_object().expect("the images").values();
+    let stills = stills.map(|path| path.as_str().expect("a path").to_owned());
+    let cards = diagrams::ENTRIES.iter().map(|entry| format!("{}/card.png", entry.id));
+    let missing: Vec<_> = stills.chain(cards).filter(|path| !site.join(path).is_file()).collect();
+    assert_eq!(missing, [""; 0]);
 }
 
 fn files_below(folder: &Path) -> Vec<PathBuf> {

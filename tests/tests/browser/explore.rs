@@ -1,6 +1,7 @@
 //! The model checker's panel, whose worker finds the same results as the command.
 
 use crate::reader::{Reader, strings};
+use seeds::cases;
 
 use machine::Progress;
 use serde_json::{Value, json};
@@ -44,8 +45,8 @@ fn format_count(count: &Value) -> String {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_page_offers_the_models_that_its_diagram_names() {
-    for entry in diagrams::ENTRIES.iter().filter(|entry| !entry.models.is_empty()) {
-        let reader = Reader::on_desktop(&format!("{}/", entry.id));
+    for entry in cases(diagrams::ENTRIES.iter().filter(|entry| !entry.models.is_empty()), 0) {
+        let reader = Reader::without_motion(&format!("{}/", entry.id));
         reader.press_named("Explore every schedule");
         reader.wait_for_text(".explore .command", "bivalent explore");
         let options = "return [...document.querySelector('.explore select').options]\
@@ -57,7 +58,7 @@ fn a_page_offers_the_models_that_its_diagram_names() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_worker_matches_the_native_report() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let script = "const [base, spec, budget] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
                   const job = new Job('Exploring'); \
@@ -83,7 +84,7 @@ fn a_worker_matches_the_native_report() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
-    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/");
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?t=0");
     open_panel(&reader, &["ben-or", "wait-one"]);
     let options = "return [...document.querySelector('.explore select').options].map(o => o.value)";
     assert_eq!(strings(&reader.run(options, &[])), ["ben-or", "wait-one"]);
@@ -107,7 +108,7 @@ fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_violation_is_shown_with_a_shortest_counterexample() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     open_panel(&reader, &[]);
     reader.set_field("Model", "wait-one");
     reader.press_named("Start the search");
@@ -125,7 +126,7 @@ fn a_violation_is_shown_with_a_shortest_counterexample() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
-    let reader = Reader::on_desktop("bivalence/");
+    let reader = Reader::without_motion("bivalence/");
     reader.press_named("Explore every schedule");
     reader.wait_for_text(".explore .command", "bivalent explore");
     reader.set_field("Model", "wait-one");
@@ -152,7 +153,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_search_can_be_cancelled_and_an_exhausted_budget_gives_a_partial_result() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     open_panel(&reader, &["ben-or"]);
     reader.set_field("n", "5");
     reader.set_field("Budget", "4000000");
@@ -175,7 +176,7 @@ fn a_search_can_be_cancelled_and_an_exhausted_budget_gives_a_partial_result() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn invalid_input_is_reported_beside_its_field() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     open_panel(&reader, &["ben-or"]);
     reader.set_field("n", "many");
     reader.wait_for_text(".explore .field .error", "\"many\" is not one of 3..7");

@@ -2,6 +2,7 @@
 
 use crate::reader::Reader;
 use serde_json::json;
+use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
 /// Waits until the number of measured designs satisfies a comparison, such as `> 5`.
@@ -13,8 +14,11 @@ fn wait_for_design_count(reader: &Reader, comparison: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn designs_appear_incrementally_and_a_click_selects_one() {
-    let reader = Reader::on_desktop("frontier/?runs=1&view=products");
-    reader.pause();
+    let server = site::serve(&xtask::site::dist());
+    let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    // The site has precomputed results for the default run, so that run would need no workers.
+    reader.open(&format!("{}frontier/?runs=1&t=1&view=products", server.url()));
+    reader.wait_for_figure();
     // The first designs appear long before the last, and the page already shows the total.
     wait_for_design_count(&reader, "> 5");
     let has_total = "/^of \\d+$/.test(row?.querySelector('small').textContent.trim())";
@@ -27,12 +31,14 @@ fn designs_appear_incrementally_and_a_click_selects_one() {
     reader.wait_for("that design in the link", "return location.search.includes('store=sloppy')");
     wait_for_design_count(&reader, "> 1900");
     reader.assert_no_errors("with all designs");
+    let has_loaded_lab = server.served().iter().any(|file| file.ends_with("lab.js"));
+    assert!(!has_loaded_lab, "the workers load only the diagram's module");
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn workers_match_the_native_measurements() {
-    let reader = Reader::on_desktop("frontier/?net=continents&runs=2");
+    let reader = Reader::without_motion("frontier/?net=continents&runs=2");
     let link = "frontier?net=continents&runs=2";
     let script = "const [base, link, units] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
@@ -57,15 +63,4 @@ fn workers_match_the_native_measurements() {
         "return [...document.querySelectorAll('.chip summary span:first-of-type')]\
          .some(el => ['on the frontier', 'behind the frontier'].includes(el.textContent))",
     );
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn workers_load_only_the_module_of_the_diagram() {
-    let server = site::serve(&xtask::site::dist());
-    let reader = Reader::on_desktop("cap/");
-    // The site has precomputed results for the default run, so that run needs no workers.
-    reader.open(&format!("{}frontier/?runs=1&t=1", server.url()));
-    wait_for_design_count(&reader, "> 1900");
-    assert!(!server.served().iter().any(|file| file.ends_with("lab.js")));
 }

@@ -2,7 +2,7 @@
 
 use crate::reader::Reader;
 use lessons::Step;
-use suite::browser::{BrowserConfig, Screen, Theme};
+use seeds::cases;
 
 impl Reader {
     /// Waits until the page shows a step: its caption, its moment and its view.
@@ -72,9 +72,8 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
-    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
-    let reader = Reader::with_config(&BrowserConfig { reduced_motion: true, ..config }, "cap/");
-    for entry in diagrams::ENTRIES {
+    let reader = Reader::without_motion("cap/");
+    for entry in cases(diagrams::ENTRIES, 3) {
         reader.follow_guide(entry.id);
         reader.press_named("Try it yourself");
         reader.wait_for_text(".task", "Task 1 of");

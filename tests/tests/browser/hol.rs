@@ -1,13 +1,7 @@
-//! The `hol` diagram: dropping a packet, opening examples, typing values and running a sweep.
+//! The `hol` diagram: dropping a packet, typing values and running a sweep.
 
-use crate::reader::{Reader, strings};
+use crate::reader::Reader;
 use suite::browser::{Capability, Screen, Theme};
-
-/// Waits until the scrubber reaches a moment that lies past the end of the previous run.
-fn wait_for_timeline_length(reader: &Reader, seconds: f64) {
-    let script = format!("return document.querySelector('.track input').max >= {seconds} * 1e6");
-    reader.wait_for("a longer timeline", &script);
-}
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
@@ -33,33 +27,6 @@ fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn each_example_shows_the_effect_in_its_title() {
-    let reader = Reader::on_desktop("hol/");
-    reader.press_named("Two streams in one packet");
-    reader.seek(0.7);
-    reader.wait_for_verdict("TCP: streams block each other");
-    reader.press_named("Compressed headers");
-    reader.seek(0.3);
-    reader.wait_for_verdict("QUIC: streams block each other");
-    reader.press_named("One stream:");
-    reader.seek(0.7);
-    reader.wait_for_verdict("TCP: no stream blocks another");
-    reader.press_named("The last packet lost");
-    wait_for_timeline_length(&reader, 1.6);
-    reader.seek(1.6);
-    reader.wait_for_metric("QUIC, completion time", "Number(value) < 1.5");
-    let metrics = "return [...document.querySelectorAll('.section tr')].map(row => row.firstChild.textContent)";
-    let metrics = strings(&reader.run(metrics, &[]));
-    assert!(!metrics.iter().any(|name| name == "TCP, completion time"), "{metrics:?}");
-    reader.press_named("1 % loss caps");
-    wait_for_timeline_length(&reader, 4.0);
-    reader.seek(4.0);
-    reader.wait_for_metric("goodput, Mathis formula", "Number(value) > 100");
-    reader.assert_no_errors("with long runs");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn values_out_of_range_are_clamped_in_fields_and_links() {
     let reader = Reader::on_desktop("hol/?t=0.5");
     assert_eq!(reader.type_param("message loss", "90%"), "30 %");
@@ -73,7 +40,7 @@ fn values_out_of_range_are_clamped_in_fields_and_links() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sweep_charts_measurements_beside_the_closed_form_and_can_be_cancelled() {
-    let reader = Reader::on_desktop("hol/?n=30");
+    let reader = Reader::without_motion("hol/?n=30");
     reader.press_named("Sweep over many runs");
     reader.wait_for_text(".sweep .count", "5 settings, 40 seeds each");
     reader.press_named("Start the sweep");

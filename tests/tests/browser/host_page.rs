@@ -66,11 +66,16 @@ pub fn open_host_page(body: &str) -> Browser {
 /// Opens a page that may have inline styles, with a column of 700 px, and waits for its figure.
 pub fn open_in_column(screen: Screen, body: &str) -> Browser {
     let browser = Browser::start(screen, Theme::Light);
+    show_in_column(&browser, body);
+    browser
+}
+
+/// Like [`open_in_column`], but in a browser that is already open.
+pub fn show_in_column(browser: &Browser, body: &str) {
     let page = format!("<style>main {{ max-width: 700px }}</style>{body}");
     let policy = format!("style-src 'unsafe-inline'; worker-src blob: {}", site::url());
     browser.open(&serve_host_page(&policy, &page));
-    wait_for_live_figures(&browser, 1);
-    browser
+    wait_for_live_figures(browser, 1);
 }
 
 /// Waits until `count` figures are live.

@@ -6,7 +6,7 @@ use suite::browser::{Screen, Theme, key};
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn dropping_an_assumption_disables_its_theorem_and_an_example_opens_its_diagram() {
-    let reader = Reader::on_desktop("layers/?view=map");
+    let reader = Reader::without_motion("layers/?view=map");
     reader.wait_for_verdict("FLP applies");
     reader.press_named("asynchrony");
     reader.wait_for_verdict("FLP does not apply");
@@ -26,7 +26,7 @@ fn wait_for_selection(reader: &Reader, id: &str) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn three_taps_lead_from_a_limit_to_a_running_protocol() {
-    let reader = Reader::on_desktop("layers/?sign=on&view=map");
+    let reader = Reader::without_motion("layers/?sign=on&view=map");
     for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("HotStuff:", "hotstuff")] {
         reader.press_named(name);
         wait_for_selection(&reader, id);
@@ -41,7 +41,7 @@ fn three_taps_lead_from_a_limit_to_a_running_protocol() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_search_selects_a_map_item_that_links_to_its_table_row() {
-    let reader = Reader::on_desktop("layers/?sign=on&view=map");
+    let reader = Reader::without_motion("layers/?sign=on&view=map");
     reader.wait_for("a search field", "return document.querySelector('[role=searchbox]') !== null");
     reader.type_into("[role=searchbox]", "nakamoto");
     reader.wait_for_text(".acts button", "Go to longest chain");

@@ -2,6 +2,7 @@
 //! click lands where it is aimed.
 
 use crate::reader::{Reader, strings};
+use seeds::cases;
 use suite::browser::{Browser, Capability, Screen, Theme};
 use suite::site;
 
@@ -22,7 +23,7 @@ const OTHER_PAGES: [(&str, &str); 4] = [
     ("incidents/github-2018/", ".caption.authored"),
 ];
 
-fn assert_no_control_moves(screen: Screen) {
+fn assert_no_control_moves(screen: Screen, offset: usize) {
     if !Capability::EarlyScripts.is_supported() {
         return;
     }
@@ -33,7 +34,7 @@ fn assert_no_control_moves(screen: Screen) {
     let diagrams = site::pages().into_iter().map(|page| (page.clone(), last_to_load(&page)));
     let others = OTHER_PAGES.map(|(page, last_to_load)| (page.to_owned(), last_to_load));
     let mut shifts = Vec::new();
-    for (page, last_to_load) in diagrams.chain(others) {
+    for (page, last_to_load) in cases(diagrams.chain(others), offset) {
         browser.open(&format!("{}{page}", site::url()));
         browser.wait_for(
             &format!("{last_to_load} in /{page}"),
@@ -49,13 +50,13 @@ fn assert_no_control_moves(screen: Screen) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn no_control_moves_on_a_desktop() {
-    assert_no_control_moves(Screen::DESKTOP);
+    assert_no_control_moves(Screen::DESKTOP, 3);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn no_control_moves_on_a_phone() {
-    assert_no_control_moves(Screen::PHONE);
+    assert_no_control_moves(Screen::PHONE, 0);
 }
 
 #[test]

@@ -58,7 +58,7 @@ fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let cases = [
         ("v=9", vec!["v"]),
         ("colour=red&n=banana", vec!["colour", "n"]),
@@ -69,7 +69,7 @@ fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
         ("t=never&play=perhaps", vec!["t", "play"]),
         ("seed=%F0%9F%8E%B2&seed=7&%ff=%ff&&&=&==", vec!["seed", "seed"]),
     ];
-    for (query, keys) in cases {
+    for (query, keys) in seeds::cases(cases, 1) {
         reader.open_run(&format!("cap/?{query}"));
         reader.wait_for_text(".notice", "adjusted");
         let script =

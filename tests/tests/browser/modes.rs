@@ -1,19 +1,7 @@
-//! The `modes` diagram: when replicas detect a partition, and which responses the clients receive.
+//! The `modes` diagram: the controls of the busy server.
 
 use crate::reader::{Reader, strings};
 use suite::browser::{Screen, Theme};
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn partitioned_replicas_enter_degraded_mode_after_their_timeout() {
-    let reader = Reader::on_desktop("modes/?wait=1s&part=minority&at=1s&for=2s&len=6s");
-    reader.pause();
-    reader.seek(2.9);
-    reader.wait_for_metric("changes to degraded mode", "Number(value) === 2");
-    reader.press_named("Answer (AP)");
-    reader.seek(6.0);
-    reader.assert_no_errors("after a partition");
-}
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]

@@ -1,6 +1,7 @@
 //! Offline use, missing and damaged files, and printing.
 
 use crate::static_host::{LIVE, StaticHost, wait_until_stored};
+use seeds::cases;
 use serde_json::json;
 use std::fs;
 use suite::book::LOAD_ALL_FIGURES;
@@ -13,7 +14,7 @@ fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     let browser = host.open_with_service_worker("read/");
     wait_until_stored(&browser);
     host.disconnect();
-    for page in suite::site::pages() {
+    for page in cases(suite::site::pages(), 0) {
         browser.open(&format!("{}{page}?seed=3", host.url));
         browser.wait_for("a figure", LIVE);
         browser.press_named("Help");

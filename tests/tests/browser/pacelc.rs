@@ -21,7 +21,7 @@ fn minority_percentages(reader: &Reader, store: &str) -> (f64, f64) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_partitioned_store_refuses_requests_or_returns_stale_values() {
-    let reader = Reader::on_desktop("pacelc/?store=log&view=costs");
+    let reader = Reader::without_motion("pacelc/?store=log&view=costs");
     let (refused, stale) = minority_percentages(&reader, "leader and majority");
     assert!(refused > 50.0 && stale == 0.0, "{refused} % refused, {stale} % stale");
     let (refused, stale) = minority_percentages(&reader, "one replica, wall clock");

@@ -1,13 +1,15 @@
 //! Every page: its content, its layout on each screen, and its fallbacks when a feature is missing.
 
 use crate::reader::strings;
+use seeds::cases;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
-/// Opens each page of the site and hands it to `check`, with its name.
-fn on_each_page(screen: Screen, theme: Theme, check: impl Fn(&Browser, &str)) {
+/// Opens each page of the site and hands it to `check`, with its name. The four tests pass different
+/// offsets, so that even a sample opens each page on one screen.
+fn on_each_page(screen: Screen, theme: Theme, offset: usize, check: impl Fn(&Browser, &str)) {
     let browser = Browser::start(screen, theme);
-    for page in site::pages() {
+    for page in cases(site::pages(), offset) {
         browser.open(&format!("{}{page}", site::url()));
         wait_for_figure(&browser);
         check(&browser, if page.is_empty() { "gallery" } else { &page });
@@ -25,7 +27,7 @@ fn wait_for_figure(browser: &Browser) {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_usable_on_a_light_desktop() {
-    on_each_page(Screen::DESKTOP, Theme::Light, |browser, page| {
+    on_each_page(Screen::DESKTOP, Theme::Light, 3, |browser, page| {
         assert_has_title(browser, page);
         assert_no_layout_shift(browser, page);
         assert_desktop_first_screen(browser, page);
@@ -39,13 +41,13 @@ fn every_page_is_usable_on_a_light_desktop() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_usable_on_a_dark_desktop() {
-    on_each_page(Screen::DESKTOP, Theme::Dark, assert_fits_and_is_accessible);
+    on_each_page(Screen::DESKTOP, Theme::Dark, 1, assert_fits_and_is_accessible);
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_usable_on_a_light_phone() {
-    on_each_page(Screen::PHONE, Theme::Light, |browser, page| {
+    on_each_page(Screen::PHONE, Theme::Light, 0, |browser, page| {
         assert_phone_first_screen(browser, page);
         assert_fits_and_is_accessible(browser, page);
         assert_fits_on(browser, page, Screen::NARROW);
@@ -56,7 +58,7 @@ fn every_page_is_usable_on_a_light_phone() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_page_is_usable_on_a_dark_phone() {
-    on_each_page(Screen::PHONE, Theme::Dark, assert_fits_and_is_accessible);
+    on_each_page(Screen::PHONE, Theme::Dark, 2, assert_fits_and_is_accessible);
 }
 
 /// Returns the visible elements that match `css` and end below the first screen.
@@ -196,7 +198,7 @@ fn every_kind_of_page_declares_the_content_security_policy() {
 fn a_page_reports_that_webassembly_is_unavailable() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { wasm: false, ..config });
-    for page in site::pages() {
+    for page in cases(site::pages(), 3) {
         browser.open(&format!("{}{page}", site::url()));
         browser.wait_for(
             "a message that names WebAssembly",
@@ -210,7 +212,7 @@ fn a_page_reports_that_webassembly_is_unavailable() {
 fn a_page_reports_that_scripts_are_disabled() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });
-    for page in site::pages() {
+    for page in cases(site::pages(), 3) {
         browser.open(&format!("{}{page}", site::url()));
         let shown = |text: &str| format!("document.body.innerText.includes('{text}')");
         browser.wait_for(&format!("the reason, {page}"), &format!("return {}", shown("scripts")));

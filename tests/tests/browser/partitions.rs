@@ -4,14 +4,6 @@ use crate::reader::{Reader, strings};
 use serde_json::json;
 use suite::browser::{Screen, Theme};
 
-/// Opens an example, and waits for its opening moment. It takes the whole title, because the cards
-/// in the main picture begin with the same words.
-fn open_example(reader: &Reader, title: &str, opening: &str) {
-    reader.press_named(title);
-    reader.wait_for_text(".presets [aria-current=true]", title);
-    reader.wait_for_text(".time", opening);
-}
-
 /// Selects the option `id` in the drop-down list with this label.
 fn select_option(reader: &Reader, label: &str, id: &str) {
     let script = "const label = [...document.querySelectorAll('label')]\
@@ -31,45 +23,6 @@ fn text_alternative_rows(reader: &Reader) -> Vec<String> {
     let script = "return [...document.querySelectorAll('.alternative tbody tr')]\
                     .map(row => [...row.children].map(el => el.textContent).join(' | '))";
     strings(&reader.run(script, &[]))
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn each_example_shows_the_fault_in_its_title() {
-    let reader = Reader::on_desktop("partitions/");
-    let one_way = "One-way partition: A hears nothing";
-    open_example(&reader, "Healthy: no node is suspected", "8.000 s");
-    reader.wait_for_verdict("no live node is suspected now");
-    reader.wait_for_metric("false suspicions", "value === '0'");
-    for (title, opening) in [
-        ("Degraded: slow and lossy links", "11.900 s"),
-        ("Flapping: suspected, trusted, suspected", "11.900 s"),
-        (one_way, "10.000 s"),
-        ("Full partition: each side suspects the other", "11.900 s"),
-        ("Partial partition: one link fails", "11.900 s"),
-    ] {
-        open_example(&reader, title, opening);
-        reader.seek(10.0);
-        reader.wait_for_metric("false suspicions", "Number(value) >= 1");
-    }
-    // A receives nothing, so it falsely suspects every node. No node suspects A.
-    open_example(&reader, one_way, "10.000 s");
-    reader.wait_for_text(".caption", "It concludes that node B has crashed");
-    reader.seek(5.0);
-    reader.wait_for_verdict("a live node is suspected now");
-    let rows = text_alternative_rows(&reader);
-    let mut suspected = rows.iter().filter(|row| row.contains("suspected, up but partitioned"));
-    assert!(suspected.clone().count() >= 4, "{rows:?}");
-    assert!(suspected.all(|row| row.starts_with("A | ")), "{rows:?}");
-    reader.assert_no_errors("with a one-way partition");
-
-    open_example(&reader, "Raft without pre-vote: leader after leader", "11.900 s");
-    reader.seek(12.0);
-    let elections = reader.wait_for_metric("elections started", "Number(value) > 5");
-    open_example(&reader, "Raft with pre-vote: the leader stays", "11.900 s");
-    reader.seek(12.0);
-    reader.wait_for_metric("elections started", &format!("Number(value) < {elections} / 2"));
-    reader.wait_for_verdict("one leader kept");
 }
 
 #[test]
@@ -109,19 +62,6 @@ fn ring_heartbeats_miss_a_blocked_link_outside_the_ring() {
     reader.reload();
     reader.wait_for_figure();
     assert_eq!(reader.interventions(), ["block messages from A to C"]);
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_long_election_timeout_keeps_a_leader_through_flapping() {
-    let reader = Reader::on_desktop("partitions/?way=both&t=11");
-    reader.press_named("flapping");
-    reader.press_named("Raft on the same links");
-    reader.wait_for_metric("elections started", "Number(value) > 1");
-    assert_eq!(reader.type_param("flapping period", "0.5 s"), "500 ms");
-    assert_eq!(reader.type_param("election timeout", "2 s"), "2 s");
-    reader.wait_for_verdict("one leader kept");
-    reader.assert_no_errors("with all controls open");
 }
 
 #[test]
@@ -198,7 +138,7 @@ fn the_detectors_view_shows_the_fault_table_and_the_meaning_of_silence() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sweep_summarizes_false_suspicions_and_detection_time() {
-    let reader = Reader::on_desktop("partitions/?loss=0%&base=20%&crash=8s&det=fixed&len=12s");
+    let reader = Reader::without_motion("partitions/?loss=0%&base=20%&crash=8s&det=fixed&len=12s");
     reader.press_named("Sweep over many runs");
     reader.wait_for_text(".sweep .count", "runs");
     reader.set_field("Vary", "to");

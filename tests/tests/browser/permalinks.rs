@@ -3,6 +3,7 @@
 use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures};
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
+use seeds::cases;
 use serde_json::json;
 use suite::browser::{Screen, Theme};
 use suite::runs::{fp, open};
@@ -36,7 +37,7 @@ impl Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
-    for entry in diagrams::ENTRIES {
+    for entry in cases(diagrams::ENTRIES, 1) {
         let run = if entry.id == "layers" { "show=pbft&" } else { "" };
         let sender = Reader::on_desktop(&format!("{}/?{run}seed=12&t=1", entry.id));
         let link = sender.share_link();
@@ -144,7 +145,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn share_warns_when_the_settings_do_not_fit() {
-    let reader = Reader::on_desktop("layers/");
+    let reader = Reader::without_motion("layers/");
     let script = "const field = document.querySelector('[role=searchbox]'); if (!field) return null; \
                   field.value = 'x'.repeat(70000); field.dispatchEvent(new Event('input')); return true";
     reader.wait_for("the search field", script);
@@ -159,7 +160,7 @@ fn share_can_name_a_version_that_never_changes() {
     let release = xtask::root().join(format!("target/dist/bivalent-{version}"));
     let server = Server::start(&release, 0).expect("a free port");
     let pinned = format!("{}v/{version}/", server.url());
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}cap/?t=1", server.url()));
     reader.wait_for_figure();
     reader.press_named("Share");
@@ -188,7 +189,7 @@ fn a_compressed_link_never_ends_in_punctuation() {
     let script = "const plain = Array.from({ length: 1000 }, (_, count) => \
                     `cap?v=1&table=${Array.from({ length: 150 + count }, (_, at) => at % 97).join('.')}`); \
                   return [plain, await Promise.all(plain.map(packed))]";
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let source = include_str!("../../../web/js/figure/fragment.js").replace("export ", "");
     let links = reader.run_async(&format!("{source}; {script}"), &[]);
     let [plain, packed] = [0, 1].map(|index| crate::reader::strings(&links[index]));

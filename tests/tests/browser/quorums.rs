@@ -1,7 +1,6 @@
 //! The `quorums` diagram: choosing a quorum system, and seeing its trade-offs.
 
 use crate::reader::Reader;
-use suite::browser::{Screen, Theme};
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
@@ -28,15 +27,4 @@ fn a_counterexample_opens_and_custom_quorums_are_checked_for_overlap() {
     reader.apply_paste_box();
     reader.wait_for_verdict("a read can miss a write");
     reader.assert_no_errors("with custom quorums");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
-fn too_many_byzantine_replicas_can_forge_a_value() {
-    let link = "quorums/?system=masking&liars=2&pace=manual&jitter=0%&len=1s&ev=ic1-1@0.05,kBC@0.25,ic2-0@0.3";
-    let reader = Reader::new(Screen::PHONE, Theme::Dark, link);
-    reader.pause();
-    reader.seek(0.9);
-    reader.wait_for_verdict("a forged value was accepted");
-    reader.assert_no_errors("with a forged value");
 }

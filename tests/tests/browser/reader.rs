@@ -4,14 +4,6 @@ use serde_json::{Value, json};
 use std::ops::Deref;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme, key};
 use suite::site;
-use xtask::engine::Engine;
-
-/// A script that keeps the workers from computing the sliders' curves. Each change of a setting
-/// would start hundreds of runs, which only the tests of the curves look at.
-const SKIP_SAMPLED_RUNS: &str = "{ const { postMessage } = Worker.prototype; \
-    Worker.prototype.postMessage = function (message, ...options) { \
-      if (message?.method !== 'sample_runs') postMessage.call(this, message, ...options); \
-    } }";
 
 /// A browser with helpers for the site's pages. Some test modules add methods for their feature.
 pub struct Reader(Browser);
@@ -29,18 +21,21 @@ impl Reader {
         Self::new(Screen::DESKTOP, Theme::Light, link)
     }
 
+    /// Like [`Reader::on_desktop`], but with reduced motion. Playback takes a whole core, which a
+    /// test of something else should not spend.
+    pub fn without_motion(link: &str) -> Self {
+        let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+        Self::with_config(&BrowserConfig { reduced_motion: true, ..config }, link)
+    }
+
     /// Opens a link in a new browser, and waits for its figure.
     pub fn new(screen: Screen, theme: Theme, link: &str) -> Self {
         Self::with_config(&BrowserConfig::new(screen, theme), link)
     }
 
-    /// Opens a link in a new browser with this configuration, and waits for its figure. The
-    /// sliders' curves are not computed. A test that needs them starts with [`Reader::blank`].
+    /// Opens a link in a new browser with this configuration, and waits for its figure.
     pub fn with_config(config: &BrowserConfig, link: &str) -> Self {
         let reader = Self::blank(config);
-        if Engine::selected() == Engine::Chromium {
-            reader.before_each_page(SKIP_SAMPLED_RUNS);
-        }
         reader.open_run(link);
         reader
     }

@@ -1,5 +1,6 @@
 //! The chapter's reference page `chapter/`: its layout, its tables and its links to runs.
 
+use seeds::cases;
 use serde_json::json;
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
@@ -13,14 +14,14 @@ fn open(screen: Screen, theme: Theme) -> Browser {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_page_fits_and_is_accessible_on_every_screen() {
-    for theme in Theme::ALL {
-        for screen in [Screen::DESKTOP, Screen::PHONE, Screen::NARROW] {
-            let browser = open(screen, theme);
-            assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}, {theme:?}");
-            let overflow = "return document.documentElement.scrollWidth - innerWidth";
-            assert!(browser.number(overflow) <= 0.0, "{screen:?} scrolls sideways");
-            assert_eq!(browser.console_errors(), [""; 0]);
-        }
+    let screens = [Screen::DESKTOP, Screen::PHONE, Screen::NARROW];
+    let all = Theme::ALL.into_iter().flat_map(|theme| screens.map(|screen| (screen, theme)));
+    for (screen, theme) in cases(all, 2) {
+        let browser = open(screen, theme);
+        assert_eq!(browser.accessibility_violations(), [""; 0], "{screen:?}, {theme:?}");
+        let overflow = "return document.documentElement.scrollWidth - innerWidth";
+        assert!(browser.number(overflow) <= 0.0, "{screen:?} scrolls sideways");
+        assert_eq!(browser.console_errors(), [""; 0]);
     }
 }
 

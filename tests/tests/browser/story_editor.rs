@@ -132,7 +132,7 @@ fn an_invalid_linked_story_is_refused_with_the_reason() {
     let step =
         |link, caption: &str| json!({ "link": link, "at": 0, "highlight": [], "caption": caption });
     let story = |version, steps| link_to(&json!({ "v": version, "title": "", "steps": steps }));
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     for (link, reason) in [
         (story(1, vec![step("cap", &"x".repeat(5_000_000))]), "at most 50 steps and 32 KiB"),
         (story(1, vec![step("cap", "x"); 51]), "at most 50 steps and 32 KiB"),
@@ -142,7 +142,8 @@ fn an_invalid_linked_story_is_refused_with_the_reason() {
         (story(2, vec![step("cap", "x")]), "a newer version"),
         (LINK_FROM_0_2_0[..LINK_FROM_0_2_0.len() - 9].to_owned(), "incomplete or damaged"),
     ] {
-        reader.open_page("hol/");
+        // A change of the fragment alone would not load the page again.
+        reader.open("about:blank");
         reader.open_page(&link);
         reader.wait_for_text(".notice", reason);
         assert!(!reader.is_shown(".byline"), "{reason}");

@@ -6,6 +6,7 @@ use crate::host_page::{
 };
 use crate::reader::Reader;
 use params::Link;
+use seeds::cases;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
@@ -226,7 +227,7 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
     let moment = |properties: Value| browser.run_async(open, &[properties]).as_u64();
     let example = format!("{}&names=A:Oslo", lessons::of("cap").first_example().link);
     let defaults = diagrams::ENTRIES.iter().map(|entry| entry.id);
-    for src in defaults.chain(["cap?mode=cp&seed=7", &example]) {
+    for src in cases(defaults, 0).into_iter().chain(["cap?mode=cp&seed=7", &example]) {
         let link = Link::parse(src).0;
         let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(src);
         let mut figure = entry.open(&link);

@@ -5,6 +5,7 @@ use crate::host_page::{open_host_page, open_share_dialog, wait_until_true};
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
 use crate::story_editor::{RUN, link_to};
+use seeds::cases;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
 use suite::site;
@@ -151,7 +152,7 @@ fn a_story_that_is_too_long_for_a_qr_code_or_a_link_is_reported() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_kind_of_link_survives_a_chat_program() {
-    let reader = Reader::on_desktop("hol/");
+    let reader = Reader::without_motion("hol/");
     let pack = "const { packed } = await imported(arguments[0], 'shell.js'); \
                 return packed(`cap/?v=1&t=1&names=B:Paris${','.repeat(300)}`)";
     let compressed = reader.run_async(pack, &[json!(site::url())]);
@@ -165,8 +166,8 @@ fn every_kind_of_link_survives_a_chat_program() {
         (compressed.replace("#z=", "#z%3D"), ".feed", "Paris"),
         ("cap/?mode=cp&t=1.5".to_owned(), ".time", "1.500 s"),
     ];
-    for (link, css, text) in links {
-        for tail in [").", "_", "%20", "?fbclid=x", "&utm_source=chat"] {
+    for (offset, (link, css, text)) in links.into_iter().enumerate() {
+        for tail in cases([").", "_", "%20", "?fbclid=x", "&utm_source=chat"], offset) {
             // A change of the fragment alone would not load the page again.
             reader.open("about:blank");
             reader.open_page(&format!("{link}{tail}"));
@@ -270,7 +271,7 @@ fn the_editor_exports_every_option_to_the_file_the_code_and_the_link() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_captions_of_an_old_draft_stay_plain_text() {
-    let author = Reader::on_desktop("hol/");
+    let author = Reader::without_motion("hol/");
     let step =
         json!({ "link": "cap", "at": 0, "highlight": [], "objects": [], "caption": "2*3*4" });
     let draft = json!({ "title": "Old", "names": {}, "steps": [step] });

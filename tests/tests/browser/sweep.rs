@@ -37,7 +37,7 @@ fn native_result(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn workers_match_the_native_sweep() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     let script = "const [base, link, vary] = arguments; \
                   const { Job } = await imported(base, 'job.js'); \
                   const jobs = [new Job('Sweep'), new Job('Sweep')]; \
@@ -56,7 +56,7 @@ fn workers_match_the_native_sweep() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
-    let reader = Reader::on_desktop("cap/?len=2s");
+    let reader = Reader::without_motion("cap/?len=2s");
     open_panel(&reader);
     reader.set_field("Vary", "n");
     reader.set_field("Values", "3, 5");
@@ -110,7 +110,7 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
-    let reader = Reader::on_desktop("hol/?n=10");
+    let reader = Reader::without_motion("hol/?n=10");
     open_panel(&reader);
     let options =
         "return [...document.querySelectorAll('.sweep select option')].map(el => el.text)";
@@ -139,7 +139,7 @@ fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_sweep_over_two_parameters_shows_a_heat_map_that_suits_a_phone() {
-    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?len=1s");
+    let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?len=1s&t=0");
     open_panel(&reader);
     reader.set_field("Vary", "mode");
     reader.set_field("Also vary", "lat");
@@ -164,7 +164,7 @@ fn a_sweep_over_two_parameters_shows_a_heat_map_that_suits_a_phone() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_cancelled_sweep_keeps_its_partial_results() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     open_panel(&reader);
     reader.set_field("Vary", "n");
     reader.set_field("Values", "3, 5");
@@ -192,7 +192,7 @@ fn a_cancelled_sweep_keeps_its_partial_results() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn invalid_input_is_reported_beside_its_field() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::without_motion("cap/");
     open_panel(&reader);
     reader.set_field("Vary", "n");
     reader.set_field("Values", "3, many");
@@ -220,7 +220,7 @@ fn invalid_input_is_reported_beside_its_field() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_address_stores_the_sweep_settings() {
-    let reader = Reader::on_desktop("cap/?len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25");
+    let reader = Reader::without_motion("cap/?len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25");
     reader.wait_for_text(".sweep", "The link also varies colour, which this figure does not have.");
     reader.wait_for_text(".sweep", "6 runs: 2 settings, 3 seeds each.");
     reader.set_field("Seeds per setting", "5");

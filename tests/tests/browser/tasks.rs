@@ -5,6 +5,7 @@ use crate::reader::Reader;
 use figure::{Clock, Entry};
 use lessons::{Move, Task};
 use params::Link;
+use seeds::cases;
 use serde_json::json;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
@@ -116,7 +117,7 @@ impl Reader {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_task_can_be_solved_with_the_controls_that_it_shows() {
     let reader = Reader::with_reduced_motion();
-    for entry in diagrams::ENTRIES {
+    for entry in cases(diagrams::ENTRIES, 2) {
         reader.open_tasks(entry.id);
         for (solved, task) in lessons::of(entry.id).tasks.iter().enumerate() {
             eprintln!("{}, {}", entry.id, task.id);

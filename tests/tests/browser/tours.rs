@@ -2,12 +2,13 @@
 
 use crate::reader::Reader;
 use lessons::tours;
+use seeds::cases;
 use serde_json::json;
-use suite::browser::{Capability, Screen, Theme, key};
+use suite::browser::{BrowserConfig, Capability, Screen, Theme, key};
 use suite::site;
 
 fn open_page(screen: Screen, theme: Theme, page: &str) -> Reader {
-    let reader = Reader::new(screen, theme, "");
+    let reader = Reader::blank(&BrowserConfig::new(screen, theme));
     reader.open(&format!("{}{page}", site::url()));
     reader
 }
@@ -15,7 +16,7 @@ fn open_page(screen: Screen, theme: Theme, page: &str) -> Reader {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_prediction_made_by_keyboard_is_checked_and_stored() {
-    let reader = Reader::on_desktop("");
+    let reader = Reader::without_motion("");
     reader.press_named("Tour 1");
     reader.wait_for(
         "the step",
@@ -50,7 +51,7 @@ fn a_prediction_made_by_keyboard_is_checked_and_stored() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn every_step_shows_its_expected_result() {
     let reader = open_page(Screen::PHONE, Theme::Dark, "tours/");
-    for step in tours::all().iter().flat_map(|tour| &tour.steps) {
+    for step in cases(tours::all().iter().flat_map(|tour| &tour.steps), 0) {
         let predict = "location.hash = arguments[0]; \
                        const form = document.querySelector(location.hash + ' form'); \
                        form.choice.value = arguments[1]; form.requestSubmit()";
@@ -89,7 +90,7 @@ fn a_link_leads_to_a_question_or_to_the_nearest_step() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_gallery_search_works_by_keyboard() {
-    let reader = Reader::on_desktop("");
+    let reader = Reader::without_motion("");
     reader.press('/');
     reader.type_into(":focus", "read repair");
     reader.wait_for_text(".search li", "Term");
