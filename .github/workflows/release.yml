@@ -21,8 +21,10 @@ env:
   TAG: ${{ github.ref_name }}
 
 jobs:
+  # The job runs as root on Debian, so that `cargo xtask` can install Chromium and its driver.
   test:
     runs-on: ubuntu-24.04
+    container: rust:1.95-bookworm
     steps:
       - uses: actions/checkout@v5
       - name: Compare the tag with the version
@@ -36,7 +38,7 @@ jobs:
         with:
           node-version: 22
       - run: rustup toolchain install
-      - run: cargo xtask test --only tests --all-seeds
+      - run: cargo xtask test --all-seeds
 
   # `cargo xtask` works only on Unix, so these builds use plain Cargo. The job `pack` adds the licences.
   commands:

@@ -10,8 +10,8 @@ use xtask::tools::{self, Requirement};
 /// Selects the program of the browser tests.
 const PROGRAM: &[&str] = &["--test", "browser"];
 
-/// The number of browsers at once. A test often waits for frames, so two would leave a core idle.
-const THREADS: usize = 3;
+/// The number of browsers at once. A test often waits for frames, so fewer would leave a core idle.
+const THREADS: usize = 4;
 
 /// The tests of behaviour that differs between engines. Without `--all-browsers`, all other tests
 /// run only in Chromium.
@@ -27,7 +27,7 @@ const ENGINE_SPECIFIC_TESTS: &[&str] = &[
 ];
 
 /// Tests the built site in one engine, if that engine is installed.
-pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
+pub(crate) fn in_engine(engine: Engine, all_tests: bool, variables: &[(&str, &str)]) -> Result<()> {
     if !engine.is_present() {
         println!(
             "{} is not installed; `cargo xtask test --all-browsers` installs it",
@@ -38,7 +38,7 @@ pub(crate) fn in_engine(engine: Engine, all_tests: bool) -> Result<()> {
     // The caller has made the production build, but the tests also open a draft.
     site::build(BuildMode::TestedDraft)?;
     let filters = if all_tests { &[] } else { ENGINE_SPECIFIC_TESTS };
-    run(engine, filters)
+    run(engine, filters, variables)
 }
 
 /// Builds a draft and runs the tests whose names contain `filter`.
@@ -57,12 +57,12 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }
-    run(engine, &[filter])
+    run(engine, &[filter], &[])
 }
 
-fn run(engine: Engine, filters: &[&str]) -> Result<()> {
+fn run(engine: Engine, filters: &[&str], variables: &[(&str, &str)]) -> Result<()> {
     let args = [&["--include-ignored"], filters].concat();
-    let variables = &[(engine::VARIABLE, engine.name())];
+    let variables = &[&[(engine::VARIABLE, engine.name())], variables].concat();
     TestRun { kind: engine.name(), threads: THREADS, args: &args, variables }
         .run(&test_programs::build(PROGRAM)?)
 }

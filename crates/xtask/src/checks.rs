@@ -2,14 +2,14 @@
 //! the first failure.
 
 use crate::test_programs::{self, TestRun};
-use crate::{browser, build_site, release, scripts, size};
+use crate::{browser, release, scripts, size};
 use anyhow::{Context, Result};
 use clap::ValueEnum;
 use std::fmt::Write;
 use std::process::Command;
 use std::time::Instant;
 use xtask::engine::Engine;
-use xtask::site;
+use xtask::site::{self, BuildMode};
 use xtask::tools::{self, Requirement, command};
 
 /// The steps, in the order in which they run.
@@ -21,13 +21,13 @@ pub(crate) enum Step {
     Scripts,
     /// The licences and sources of dependencies
     Licences,
-    /// Clippy, for the native code and for the WebAssembly modules
+    /// Clippy; with --all-seeds, also for the WebAssembly target
     Lints,
     /// The native tests
     Tests,
     /// rustdoc and the examples in doc comments
     Docs,
-    /// Build the site
+    /// Build the site, without a compiler warning
     Site,
     /// Each page's download size
     Size,
@@ -55,10 +55,21 @@ const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
 /// The options that add slow checks to the steps.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Coverage {
-    /// True to run the seeded tests with all their seeds.
+    /// True to run all seeds and cases, against the production build.
     pub(crate) all_seeds: bool,
     /// True to run all browser tests in every engine.
     pub(crate) all_browsers: bool,
+}
+
+impl Coverage {
+    fn build_mode(self) -> BuildMode<'static> {
+        if self.all_seeds { BuildMode::Production } else { BuildMode::Tested }
+    }
+
+    /// Returns the environment variables of the test programs.
+    fn variables(self) -> &'static [(&'static str, &'static str)] {
+        if self.all_seeds { &[(seeds::VARIABLE, "1")] } else { &[] }
+    }
 }
 
 impl Step {
@@ -72,7 +83,7 @@ impl Step {
             Self::Scripts | Self::Html => vec![Requirement::Npm],
             Self::Licences => vec![Requirement::Deny],
             Self::Lints => vec![Requirement::WasmTarget],
-            Self::Site | Self::Types => vec![Requirement::Site],
+            Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
             Self::Spelling => vec![Requirement::Spelling],
             Self::Chromium | Self::Hosts => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),
@@ -83,10 +94,13 @@ impl Step {
     }
 
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
-    fn run(self, Coverage { all_seeds, all_browsers }: Coverage) -> Result<()> {
+    fn run(self, coverage: Coverage) -> Result<()> {
+        let Coverage { all_seeds, all_browsers } = coverage;
+        let build_site = || site::build(coverage.build_mode());
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browser_tests = |engine, all_tests| {
-            with_site(&release::pack_for_tests).and_then(|()| browser::in_engine(engine, all_tests))
+            with_site(&release::pack_for_tests)
+                .and_then(|()| browser::in_engine(engine, all_tests, coverage.variables()))
         };
         match self {
             Self::Format => tools::run(&mut cargo("fmt --all --check")),
@@ -94,10 +108,11 @@ impl Step {
             Self::Licences => {
                 tools::run(command("cargo-deny").args(["check", "bans", "licenses", "sources"]))
             }
-            Self::Lints => lint_native().and_then(|()| lint_modules()),
-            Self::Tests => native_tests(&["--include-ignored"], all_seeds),
+            Self::Lints if all_seeds => lint_native().and_then(|()| lint_modules()),
+            Self::Lints => lint_native(),
+            Self::Tests => native_tests(&["--include-ignored"], coverage),
             Self::Docs => docs(),
-            Self::Site => build_site(),
+            Self::Site => with_site(&site::deny_warnings),
             Self::Size => with_site(&size::check),
             Self::Types => with_site(&scripts::check_declarations),
             Self::Html => with_site(&html),
@@ -123,7 +138,8 @@ pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
         &steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect::<Vec<_>>(),
     )?;
     // The WebAssembly modules compile during the earlier steps. Dropping this stops the compilers.
-    let _compilers = steps.contains(&Step::Site).then(site::compile_in_background).transpose()?;
+    let compile = || site::compile_in_background(coverage.build_mode());
+    let _compilers = steps.contains(&Step::Site).then(compile).transpose()?;
     let mut timer = StepTimer::default();
     steps.iter().try_for_each(|step| timer.run(&step.name(), || step.run(coverage)))?;
     timer.finish();
@@ -137,7 +153,7 @@ pub(crate) fn check() -> Result<()> {
     timer.run("format", || Step::Format.run(Coverage::default()))?;
     timer.run("scripts", scripts::check)?;
     timer.run("lints", lint_native)?;
-    timer.run("tests", || native_tests(&[], false))?;
+    timer.run("tests", || native_tests(&[], Coverage::default()))?;
     timer.finish();
     Ok(())
 }
@@ -170,8 +186,8 @@ impl StepTimer {
     }
 }
 
-fn native_tests(args: &[&str], all_seeds: bool) -> Result<()> {
-    let variables: &[_] = if all_seeds { &[(seeds::VARIABLE, "1")] } else { &[] };
+fn native_tests(args: &[&str], coverage: Coverage) -> Result<()> {
+    let variables = coverage.variables();
     TestRun { kind: "native", threads: tools::core_count(), args, variables }
         .run(&test_programs::build(NATIVE_TESTS)?)
 }

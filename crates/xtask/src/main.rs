@@ -38,7 +38,7 @@ enum Task {
         /// Run only these steps
         #[arg(long, value_name = "STEP", value_delimiter = ',')]
         only: Vec<checks::Step>,
-        /// Run the seeded tests with all their seeds, not with a fixed sample
+        /// Run all seeds and cases in place of a fixed sample, against the production build
         #[arg(long)]
         all_seeds: bool,
         /// Install Firefox and WebKit, and run all browser tests in them too
@@ -96,8 +96,8 @@ fn main() -> ExitCode {
         }
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
-        Task::Types => build_site().and_then(|()| scripts::check_declarations()),
-        Task::Size => build_site().and_then(|()| size::check()),
+        Task::Types => site::build(BuildMode::Tested).and_then(|()| scripts::check_declarations()),
+        Task::Size => site::build(BuildMode::Tested).and_then(|()| size::check()),
         Task::Shots { pages } => shots(&pages),
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))

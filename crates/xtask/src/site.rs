@@ -11,7 +11,7 @@
 mod bundle;
 mod modules;
 
-pub use modules::{STANDALONE, WEB_PROFILE};
+pub use modules::{STANDALONE, WEB_PROFILE, deny_warnings};
 
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement};
@@ -39,7 +39,7 @@ pub fn dist() -> PathBuf {
 /// the production build.
 #[must_use]
 pub fn tested_draft() -> PathBuf {
-    // Only the production build compiles the module `all`.
+    // A draft does not compile the module `all`.
     let module = |assets| dist().join(assets).join(modules::FOLDER).join("all_bg.wasm");
     let is_production = assets_path(&dist()).is_ok_and(|assets| module(assets).is_file());
     if is_production { crate::root().join("target/draft-site") } else { dist() }
@@ -61,10 +61,14 @@ pub fn assets_path(site: &Path) -> Result<String> {
 pub enum BuildMode<'a> {
     /// The production build, in which each diagram has a small module of its own.
     Production,
+    /// The production build, except that `lab` has the profile of the other modules. It then shares
+    /// most of their compiled code, and runs more slowly.
+    Tested,
     /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
-    /// A draft in [`tested_draft`]. It reuses the production build's `lab`, which saves minutes.
+    /// A draft in [`tested_draft`], with the images of one diagram. It reuses the modules of
+    /// [`Self::Tested`], which saves minutes.
     TestedDraft,
 }
 
@@ -81,20 +85,53 @@ const LAB_PROFILE: &str = "release";
 /// The cargo arguments that select the module `lab`, as in web/index.html.
 const LAB_PROGRAM: &[&str] = &["--bin", "lab", "--features", "lab"];
 
-/// Starts to compile the modules of the production build at the lowest priority. The compilers use
-/// the time in which other work leaves a core idle, and a later [`build`] finds their results.
+/// The only diagram whose static images the tested draft has.
+const TESTED_DIAGRAM: &str = "cap";
+
+impl<'a> BuildMode<'a> {
+    fn lab_profile(self) -> &'static str {
+        match self {
+            Self::Production => LAB_PROFILE,
+            Self::Tested | Self::TestedDraft => WEB_PROFILE,
+            Self::Draft(_) => "draft",
+        }
+    }
+
+    fn is_draft(self) -> bool {
+        matches!(self, Self::Draft(_) | Self::TestedDraft)
+    }
+
+    /// Returns the only diagram that gets complete static images, if not all of them do.
+    fn only(self) -> Option<&'a str> {
+        match self {
+            Self::Production | Self::Tested => None,
+            Self::Draft(only) => only,
+            Self::TestedDraft => Some(TESTED_DIAGRAM),
+        }
+    }
+}
+
+/// Starts to compile the modules of a build. Much of that work uses only one core, so it should run
+/// beside other work. A later [`build`] finds the results.
 ///
 /// # Errors
 /// Fails if cargo cannot be started.
-pub fn compile_in_background() -> Result<[Background; 2]> {
+pub fn compile_in_background(mode: BuildMode<'_>) -> Result<[Background; 2]> {
     let start = |profile, programs| {
-        let mut nice = tools::command("nice");
-        modules::with_flags(&mut nice).args(["-n", "19", "cargo"]);
+        let mut cargo = tools::command("cargo");
+        modules::with_flags(&mut cargo).args(modules::cargo_arguments(profile, programs));
         // `build` repeats the command, and reports any error.
-        nice.args(modules::cargo_arguments(profile, programs)).stderr(Stdio::null());
-        nice.spawn().map(Background).context("cannot start cargo")
+        cargo.stderr(Stdio::null()).spawn().map(Background).context("cannot start cargo")
     };
-    Ok([start(LAB_PROFILE, LAB_PROGRAM)?, start(WEB_PROFILE, &["--bins"])?])
+    Ok([start(mode.lab_profile(), LAB_PROGRAM)?, start(WEB_PROFILE, &["--bins"])?])
+}
+
+/// Compiles `lab` as [`BuildMode::Tested`] does, and returns the program's path.
+///
+/// # Errors
+/// Fails if the program does not compile.
+pub fn compile_tested_lab() -> Result<PathBuf> {
+    modules::compile(WEB_PROFILE, LAB_PROGRAM)?.pop().context("cargo has built no program")
 }
 
 /// A process that is stopped when it is dropped.
@@ -117,8 +154,11 @@ pub fn build(mode: BuildMode<'_>) -> Result<()> {
     // followed by the more complete modes that also satisfy it. "whole" is the production build.
     let (output, stamp_name, modes): (_, _, &[&str]) = match mode {
         BuildMode::Production => (dist(), "site", &["whole"]),
-        BuildMode::Draft(None) => (dist(), "site", &["draft", "whole"]),
-        BuildMode::Draft(Some(id)) => (dist(), "site", &[&format!("draft:{id}"), "draft", "whole"]),
+        BuildMode::Tested => (dist(), "site", &["tested", "whole"]),
+        BuildMode::Draft(None) => (dist(), "site", &["draft", "tested", "whole"]),
+        BuildMode::Draft(Some(id)) => {
+            (dist(), "site", &[&format!("draft:{id}"), "draft", "tested", "whole"])
+        }
         BuildMode::TestedDraft => (tested_draft(), "draft-site", &["draft"]),
     };
     let file = crate::root().join(format!("target/{stamp_name}.stamp"));
@@ -126,27 +166,19 @@ pub fn build(mode: BuildMode<'_>) -> Result<()> {
     stamp.build(|| compile(mode).and_then(|()| trunk(mode, &output)))
 }
 
-/// Returns the Cargo profile of a draft's modules, or `None` for the production build.
-fn draft_profile(mode: BuildMode<'_>) -> Option<&'static str> {
-    match mode {
-        BuildMode::Production => None,
-        BuildMode::Draft(_) => Some("draft"),
-        BuildMode::TestedDraft => Some(LAB_PROFILE),
-    }
-}
-
 /// Compiles everything that Trunk and its hook need. Each compilation has phases that use only one
 /// core, so they run side by side.
 fn compile(mode: BuildMode<'_>) -> Result<()> {
     tools::install(&[Requirement::WasmTarget])?;
-    let lab_profile = draft_profile(mode).unwrap_or(LAB_PROFILE);
     let compile_page_modules = || match mode {
-        BuildMode::Production => modules::compile(WEB_PROFILE, &["--bins"]).map(drop),
+        BuildMode::Production | BuildMode::Tested => {
+            modules::compile(WEB_PROFILE, &["--bins"]).map(drop)
+        }
         BuildMode::Draft(_) | BuildMode::TestedDraft => Ok(()),
     };
     let jobs: [&(dyn Fn() -> Result<()> + Sync); 4] = [
         &|| tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"])),
-        &|| modules::compile(lab_profile, LAB_PROGRAM).map(drop),
+        &|| modules::compile(mode.lab_profile(), LAB_PROGRAM).map(drop),
         &compile_page_modules,
         &|| tools::install(&[Requirement::Site]),
     ];
@@ -161,10 +193,11 @@ fn compile(mode: BuildMode<'_>) -> Result<()> {
 fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
     let mut trunk = tools::command("trunk");
     modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
-    if let Some(profile) = draft_profile(mode) {
-        trunk.args(["--cargo-profile", profile]).env(DRAFT_VARIABLE, profile);
+    trunk.args(["--cargo-profile", mode.lab_profile()]);
+    if mode.is_draft() {
+        trunk.env(DRAFT_VARIABLE, mode.lab_profile());
     }
-    if let BuildMode::Draft(Some(id)) = mode {
+    if let Some(id) = mode.only() {
         trunk.env(ONLY_VARIABLE, id);
     }
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.

@@ -47,9 +47,12 @@ pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
 
 /// Writes the modules of a draft into `out`. Each diagram gets a script that forwards to `lab`.
 pub(super) fn write_draft(profile: &str, out: &Path) -> Result<()> {
-    // With the feature of `lab`, the programs share its compiled dependencies.
     let mut programs = STANDALONE.map(|name| ["--bin", name]).concat();
-    programs.extend(["--features", LAB]);
+    // With the feature of `lab`, the programs share its compiled dependencies. In the pages' profile
+    // they are already compiled without it.
+    if profile != WEB_PROFILE {
+        programs.extend(["--features", LAB]);
+    }
     in_parallel(&compile(profile, &programs)?, |program| bind(program, &[], out))?;
     for program in fs::read_dir(crate::root().join("web/src/bin"))? {
         let script = out.join(program?.file_name()).with_extension("js");
@@ -76,6 +79,24 @@ pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> 
     let lines = String::from_utf8(output.stdout)?;
     let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
     Ok(messages.filter_map(|message| Some(message["executable"].as_str()?.into())).collect())
+}
+
+/// Checks that the pages' modules compile without a warning. Cargo repeats the warnings of an earlier
+/// compilation, so this takes no time after a build.
+///
+/// # Errors
+/// Fails if there is a warning or an error.
+pub fn deny_warnings() -> Result<()> {
+    let mut cargo = tools::command("cargo");
+    with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, &["--bins"]));
+    let output = cargo.args(["--message-format", "json"]).output().context("cannot start cargo")?;
+    let lines = String::from_utf8(output.stdout)?;
+    let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let warnings: String =
+        messages.filter_map(|it| Some(it["message"]["rendered"].as_str()?.to_owned())).collect();
+    ensure!(output.status.success(), "the modules do not compile:\n{warnings}");
+    ensure!(warnings.is_empty(), "the modules compile with warnings:\n{warnings}");
+    Ok(())
 }
 
 /// Writes a compiled program as a module that scripts can load.
