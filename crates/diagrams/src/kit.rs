@@ -30,8 +30,8 @@ pub mod sequence;
 pub(crate) mod agreement;
 pub(crate) mod batch;
 pub(crate) mod cluster;
-#[cfg(feature = "files")]
 pub(crate) mod entry;
+#[cfg(feature = "files")]
 pub(crate) mod facts;
 pub(crate) mod geography;
 pub(crate) mod item_results;
