@@ -61,8 +61,8 @@ pub fn assets_path(site: &Path) -> Result<String> {
 pub enum BuildMode<'a> {
     /// The production build, in which each diagram has a small module of its own.
     Production,
-    /// The production build, except that `lab` has the profile of the other modules. It then shares
-    /// most of their compiled code, and runs more slowly.
+    /// The production build, except that `lab` has the profile of the other modules. It then compiles
+    /// in half the time, and runs more slowly.
     Tested,
     /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
