@@ -49,7 +49,7 @@ fn each_level_keeps_its_guarantee_and_violates_a_stronger_one() {
     assert!(violates("causal", "linearizable"));
     assert!(!violates("causal", "causal"));
     assert!(violates("primary", "linearizable"), "the primary may have been deposed");
-    // This search alone takes as long as the file's other tests together.
+    // This search is large, so only the full run makes it.
     if seeds::all_seeds() {
         assert_safe("levels level=read-index", 1_841_140);
     }

@@ -145,10 +145,10 @@ fn the_production_build_has_every_image_of_its_catalogue() {
     let site = xtask::site::dist();
     let catalogue = fs::read_to_string(site.join("catalogue.json")).expect("the catalogue");
     let catalogue: serde_json::Value = serde_json::from_str(&catalogue).expect("JSON");
-    let stills = catalogue["stills"].as_object().expect("the images").values();
-    let stills = stills.map(|path| path.as_str().expect("a path").to_owned());
+    let images = catalogue["stills"].as_object().expect("the images").values();
+    let images = images.map(|path| path.as_str().expect("a path").to_owned());
     let cards = diagrams::ENTRIES.iter().map(|entry| format!("{}/card.png", entry.id));
-    let missing: Vec<_> = stills.chain(cards).filter(|path| !site.join(path).is_file()).collect();
+    let missing: Vec<_> = images.chain(cards).filter(|path| !site.join(path).is_file()).collect();
     assert_eq!(missing, [""; 0]);
 }
 

@@ -19,7 +19,7 @@ fn site_folder(name: &str) -> PathBuf {
     dir
 }
 
-/// Returns the diagrams whose images are drawn. All of them take more than a minute.
+/// Returns the diagrams whose images are drawn. Drawing all of them takes about a minute.
 fn illustrated() -> impl Iterator<Item = &'static Entry> {
     diagrams::ENTRIES.iter().copied().filter(|entry| all_seeds() || entry.id == "cap")
 }
