@@ -375,7 +375,11 @@ text: string,
 /**
  * The name of the moment on the playback bar, such as "read refused". Most cues have none.
  */
-name: string, };
+name: string,
+/**
+ * True if the cue ends a chain of events, so that playback after an action can pause here.
+ */
+is_outcome: boolean, };
 
 /**
  * The plain answer to "Why?" about a figure's result.
@@ -541,17 +545,21 @@ export type View = {
  */
 id: string,
 /**
- * The text of the view's tab.
+ * The view's name, on its tab or in the menu "Inspect".
  */
 label: string,
 /**
- * One or two sentences on how to read the view. They are the caption when its tab is opened.
+ * One or two sentences on how to read the view. They are the caption when it is opened.
  */
 about: string,
 /**
  * True if the picture does not depend on the playhead, so that it has no playback bar.
  */
-timeless: boolean, };
+timeless: boolean,
+/**
+ * True if the view has a tab beside that of the main picture. The others are in the menu "Inspect".
+ */
+tab: boolean, };
 
 /**
  * The value of a parameter in three forms: raw, in link syntax, and for display.

@@ -74,7 +74,7 @@ pub static ENTRY: Entry = Entry {
         View::new("schedule", "All branches").about("Each row shows every message that could arrive next, and the state that it leads to. Diamonds can still decide 0 or 1."),
         View::new("processes", "Processes").about("In each round, the processes exchange their preferred values and look for a majority. The scheduler picks which message arrives next."),
         View::new("why", "Proof steps").about("The proof needs three facts: some start is bivalent, deliveries to different processes commute, and a delay keeps both values possible."),
-        View::new("graph", "State graph").about("Each mark is a reachable state: purple can still decide either value, green only 0, and orange only 1. The line is this run."),
+        View::new("graph", "State graph").with_tab().about("Each mark is a reachable state: purple can still decide either value, green only 0, and orange only 1. The line is this run."),
     ],
     claims: &[("decided", "a process has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,

@@ -26,7 +26,7 @@ pub static ENTRY: Entry = Entry {
         View::new("logs", "Logs").about(
             "Each row is a replica. The CP store keeps a log of writes, and the AP store keeps only the latest values.",
         ),
-        View::new("compare", "CP vs AP")
+        View::new("compare", "CP vs AP").with_tab()
             .about("Both stores receive the same requests and suffer the same faults."),
     ],
     retired: &[("history", "cluster")],

@@ -48,7 +48,7 @@ pub static ENTRY: Entry = Entry {
     subject: Some("give"),
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
-    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages").about("Time runs from left to right, and each arrow is a message. At the left edge is the value with which each process starts.")],
+    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. At the left edge is the value with which each process starts.")],
     models: &[
         "wait-all",
         "wait-one",

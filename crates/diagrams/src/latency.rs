@@ -57,7 +57,7 @@ pub static ENTRY: Entry = Entry {
 
 const VIEWS: &[View] = &[
     View::new("curve", "Trade-off"),
-    View::new("costs", "All levels").timeless().about(
+    View::new("costs", "All levels").with_tab().timeless().about(
         "Each row is one way to read or write. The diamond is your median latency, and the triangle is the limit that the speed of light sets.",
     ),
     geography::MAP_VIEW,

@@ -69,7 +69,7 @@ pub static ENTRY: Entry = Entry {
     clock: Clock::Steps("step"),
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
-    views: &[View::new("path", "Overview"), View::new("map", "Full map").about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
+    views: &[View::new("path", "Overview"), View::new("map", "Full map").with_tab().about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
     legend: &FULL_LEGEND,
     ..base_entry::<diagram::Layers>("layers", 14)
 };

@@ -81,7 +81,7 @@ const CHARTS: &[Chart] = &[Chart {
 
 const VIEWS: &[View] = &[
     View::new("states", "Modes"),
-    View::new("modes", "Timeline").about(
+    View::new("modes", "Timeline").with_tab().about(
         "Each bar shows a replica's mode over time, and is hatched while that mode is wrong. The table checks each mode's promise.",
     ),
     cluster::VIEWS[0],

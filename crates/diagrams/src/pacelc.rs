@@ -61,7 +61,7 @@ pub static ENTRY: Entry = Entry {
 
 const VIEWS: &[View] = &[
     View::new("tree", "Decision tree"),
-    View::new("costs", "Yearly cost").timeless().about(
+    View::new("costs", "Real stores").with_tab().timeless().about(
         "Each row is one store, tested in the same partition. The last column prices its delays, failures and stale reads. Click a row to run it.",
     ),
     geography::MAP_VIEW,

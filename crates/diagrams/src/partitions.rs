@@ -56,7 +56,7 @@ pub static ENTRY: Entry = Entry {
     views: &[
         View::new("faults", "Faults"),
         View::new("cluster", "Cluster").about("Each pair of nodes has one link in each direction. Red links lose every message, and a badge counts the nodes that suspect a node."),
-        View::new("matrix", "Suspicions").about("Each row shows what one node believes about the others. Dark cells are suspicions, and the last row is the truth."),
+        View::new("matrix", "Suspicions").with_tab().about("Each row shows what one node believes about the others. Dark cells are suspicions, and the last row is the truth."),
         View::new("detectors", "Detectors").about("Six failure detectors watch the same node. Each suspects it when its own measure of the silence reaches its threshold."),
     ],
     claims: &[report::COMPLETE, report::STABLE_LEADER],

@@ -66,7 +66,7 @@ const VIEWS: &[View] = &[
     View::new("overlap", "Quorums"),
     cluster::VIEWS[0],
     cluster::VIEWS[1],
-    View::new("staleness", "Staleness")
+    View::new("staleness", "Staleness").with_tab()
         .about("Without overlapping quorums, a read can miss a recent write. The risk falls as the write reaches more replicas.")
         .timeless(),
 ];

@@ -53,7 +53,7 @@ pub struct Entry {
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
     pub clock: Clock,
-    /// The views, in the order of their tabs. The first is the main picture.
+    /// The views, in the order of their tabs and of the menu "Inspect". The first is the main picture.
     pub views: &'static [View],
     /// The ids of views that earlier releases had, each with the id of the view that it now opens.
     pub retired: &'static [(&'static str, &'static str)],
@@ -145,7 +145,7 @@ impl Entry {
         })
     }
 
-    /// Returns the ids of the tabs, followed by `all`. [`Entry::view_index`] also accepts
+    /// Returns the ids of the views, followed by `all`. [`Entry::view_index`] also accepts
     /// [retired](Entry::retired) ids.
     pub fn view_ids(&self) -> impl Iterator<Item = &'static str> + Clone {
         self.tabs().map(|view| view.id).chain([ALL_VIEWS])

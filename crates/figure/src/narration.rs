@@ -43,7 +43,6 @@ pub struct Cue {
     /// The name of the moment on the playback bar, such as "read refused". Most cues have none.
     pub name: String,
     /// True if the cue ends a chain of events, so that playback after an action can pause here.
-    #[serde(skip)]
     pub is_outcome: bool,
     /// True if a long narration may leave the cue out.
     #[serde(skip)]

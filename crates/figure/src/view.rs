@@ -8,25 +8,33 @@ use serde::Serialize;
 pub struct View {
     /// Stable id.
     pub id: &'static str,
-    /// The text of the view's tab.
+    /// The view's name, on its tab or in the menu "Inspect".
     pub label: &'static str,
-    /// One or two sentences on how to read the view. They are the caption when its tab is opened.
+    /// One or two sentences on how to read the view. They are the caption when it is opened.
     pub about: &'static str,
     /// True if the picture does not depend on the playhead, so that it has no playback bar.
     pub timeless: bool,
+    /// True if the view has a tab beside that of the main picture. The others are in the menu "Inspect".
+    pub tab: bool,
 }
 
 impl View {
     /// Creates a view that follows the playhead.
     #[must_use]
     pub const fn new(id: &'static str, label: &'static str) -> Self {
-        Self { id, label, about: "", timeless: false }
+        Self { id, label, about: "", timeless: false, tab: false }
     }
 
     /// Sets the view's [description](Self::about).
     #[must_use]
     pub const fn about(self, about: &'static str) -> Self {
         Self { about, ..self }
+    }
+
+    /// Gives the view a [tab](Self::tab). A diagram has at most two such views.
+    #[must_use]
+    pub const fn with_tab(self) -> Self {
+        Self { tab: true, ..self }
     }
 
     /// Marks the view as [timeless](Self::timeless).

@@ -146,3 +146,30 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
     }
     assert_none(&problems);
 }
+
+#[test]
+fn a_diagram_has_at_most_three_tabs() {
+    const TABS: [(&str, &[&str]); 15] = [
+        ("flp-triangle", &["Triangle", "Messages"]),
+        ("bivalence", &["Tree", "State graph"]),
+        ("cap", &["Cluster", "CP vs AP"]),
+        ("pacelc", &["Decision tree", "Real stores", "Map"]),
+        ("evidence", &["Timeline"]),
+        ("guarantees", &["Guarantees"]),
+        ("guardian", &["Comparison"]),
+        ("hol", &["Streams"]),
+        ("modes", &["Modes", "Timeline"]),
+        ("latency", &["Trade-off", "All levels", "Map"]),
+        ("quorums", &["Quorums", "Staleness"]),
+        ("partitions", &["Faults", "Suspicions"]),
+        ("evidence-cost", &["Yearly cost", "Real systems"]),
+        ("layers", &["Overview", "Full map"]),
+        ("frontier", &["Frontier", "Map"]),
+    ];
+    for entry in selected() {
+        let others = entry.tabs().skip(1).filter(|view| view.tab);
+        let labels: Vec<_> = entry.views[..1].iter().chain(others).map(|view| view.label).collect();
+        let expected = TABS.iter().find(|(id, _)| *id == entry.id).map(|(_, labels)| *labels);
+        assert_eq!(Some(labels.as_slice()), expected, "{}", entry.id);
+    }
+}

@@ -7,7 +7,7 @@ use params::WithTexts;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The tab of the world map.
-pub const MAP_VIEW: View = View::new("map", "Map").about(
+pub const MAP_VIEW: View = View::new("map", "Map").with_tab().about(
     "The bold lines are the messages that your last request waited for. Click a region to move a replica, the leader or your client.",
 );
 
