@@ -14,6 +14,7 @@ export function exposeParts({ stage, panel, transport, guide }) {
   stage.el.parentNode.part = "plate";
   panel.chips.part = "verdicts";
   panel.headline.el.part = "result verdicts";
+  panel.headline.summary.part = "sentence";
   transport.el.part = "transport";
   guide.el.part = "guide";
 }

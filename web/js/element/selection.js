@@ -43,6 +43,7 @@ export class Selection {
     this.#set(panel, "only", ids);
     panel.headline.el.after(this.#take(panel.chips));
     this.#take(panel.headline.el).classList.remove("lit");
+    this.#set(panel.headline.summary, "hidden", true);
     // The verdicts also take the result's place in a step's highlights.
     panel.chips.dataset.see = "result";
     this.#undo.push(() => {
@@ -66,6 +67,7 @@ export class Selection {
   /** @param {string[] | null} names */
   #selectActions(names) {
     const { stage } = this.#figure;
+    this.#set(stage, "showsAllActions", true);
     if (names) this.#set(stage, "actions", () => namedActions(this.#figure, names));
     if (names && !names.includes(DRAW)) this.#set(stage.part, "hidden", true);
     stage.deeds.prepend(this.#take(stage.part));

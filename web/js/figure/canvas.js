@@ -52,11 +52,15 @@ export class Stage {
     this.part.hidden = figure.entry.gesture !== "loop";
     this.part.title = "Draw a loop around some nodes to partition them from the others";
     this.acts = h("div.acts");
+    /** The actions that have no room in `acts`. They are under "More settings". */
+    this.moreActs = h("div.acts");
+    /** True if every action has its button in `acts`, because an author has selected them. */
+    this.showsAllActions = false;
     const { gesture } = figure.entry;
     this.gesture = gesture;
     /** The actions on the whole figure, and the tools for the picture. The side panel shows both. */
     this.deeds = h("div.deeds", {}, this.acts);
-    this.tools = h("div.tools", {}, this.part, this.makeZoom());
+    this.tools = h("div.tools", {}, this.moreActs, this.part, this.makeZoom());
     this.pin = h("div.pin", {}, this.tabs.el, this.area);
     this.el = h("div.stage", {}, this.pin);
     this.listen();
@@ -336,13 +340,20 @@ export class Stage {
     });
   }
 
-  /** Shows a button for each action on the whole figure. */
+  /** Shows a button for each action on the whole figure. Only the first is outside "More settings", unless a cure takes its place. */
   showActs() {
-    list(this.acts, this.actions(), {
+    const { notes, panel } = this.figure;
+    const actions = this.actions();
+    // A task may need any action, and the matches of a search are actions too.
+    const showsAll = this.showsAllActions || notes?.tasks?.isActive || this.deeds.querySelector("input")?.value;
+    const count = showsAll ? actions.length : Number(panel.headline.cure.hidden);
+    const buttons = {
       key: ({ action }) => `${action.kind} ${action.code}`,
       make: ({ action }) => button("", () => this.figure.act(action)),
       update: (el, { label }) => text(el, label),
-    });
+    };
+    list(this.acts, actions.slice(0, count), buttons);
+    list(this.moreActs, actions.slice(count), buttons);
   }
 
   setDrawing(on) {

@@ -47,6 +47,19 @@ export class Commentary {
   }
 
   /**
+   * Returns true if the caption tells the result, so that the result's own sentence would repeat it.
+   * @param {Figure} figure
+   * @param {boolean} isOpening true if the figure shows an example's opening
+   * @param {boolean} isExplained true if the run has an explanation
+   */
+  tellsResult({ playing, narrator }, isOpening, isExplained) {
+    if (this.isNarrating) return playing || narrator.isAtOutcome;
+    if (isOpening && !this.replacingOpening) return true;
+    if (this.#subject === "view" && this.#description) return false;
+    return isExplained || (!this.#isTimeless && narrator.isAtOutcome);
+  }
+
+  /**
    * Reads the figure's state, and returns true if the caption may have to change.
    * @param {Figure} figure
    * @param {string} sentence the narration at the playhead

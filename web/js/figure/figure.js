@@ -13,6 +13,7 @@ import { later } from "./modules.js";
 import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
 import { Panel } from "./panel.js";
+import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
 import { Results } from "./results.js";
 import { follow, stillness } from "./surroundings.js";
@@ -102,13 +103,21 @@ export class Figure extends EventTarget {
     this.transport = new Transport(this);
     this.guide = new Guide(this);
     this.stage.area.append(this.narrator.subtitle);
-    this.stage.tabs.el.after(this.transport.nearPlay);
-    this.stage.pin.append(this.guide.el);
+    this.stage.pin.append(this.guide.el, this.panel.headline.summary);
     if (page) this.voice.el.dataset.hint = this.entry.hint;
-    /** The folded parts of the side panel. */
-    this.sections = h("div.sections", {}, section("More settings", this.stage.tools, this.controls.more), this.panel.el);
-    this.side = h("div.side", {}, this.panel.headline.el, this.panel.estimate, this.controls.el, this.stage.deeds, this.sections);
-    root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.side, this.transport.el), this.voice.el);
+    /** The folded parts of "More settings": the checks and the legend. */
+    this.sections = h("div.folds", {}, this.panel.el);
+    this.more = section("More settings", this.stage.tools, this.sections, this.controls.more);
+    /** The last row of the side panel. */
+    this.footer = h("div.sections", {}, this.more);
+    /** The place of the chart of many runs. */
+    this.chartSlot = h("div.chart-slot", {}, this.panel.estimate);
+    this.stage.deeds.prepend(this.panel.headline.cure);
+    this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
+    /** The row under the caption, with the playback bar and the button that starts the guide. */
+    this.playbackRow = h("div.playback", {}, this.transport.el, this.guide.starter);
+    root.replaceChildren(this.notice.el, h("div.plate", {}, this.stage.el, this.playbackRow, this.side), this.voice.el);
+    if (page) pinOnPhone(this);
     this.#start(link);
     follow(this);
     if (page) this.addressBar = new AddressBar(this, link);
@@ -124,7 +133,6 @@ export class Figure extends EventTarget {
 
   /** The sliders work without their curves, so a script that cannot be loaded is no error. */
   async #loadCurves() {
-    this.root.classList.add("curves");
     const script = await later("curves").catch(() => null);
     if (script && this.player) new script.Curves(this);
   }

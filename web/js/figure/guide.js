@@ -10,6 +10,8 @@ const STEP_DURATION = 3500;
 /** The index of an example's opening moment. Its guided steps follow. */
 const OPENING = 0;
 
+const START = "Guide me";
+
 /** @import { Example, Span, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
@@ -51,6 +53,8 @@ export class Guide {
     this.count = h("small");
     this.back = button("Back", () => this.goTo(this.index - 1));
     this.forward = button("Next", () => this.next(), null, "button.go");
+    /** The button beside the playback bar that starts or resumes a diagram's guide. */
+    this.starter = button(START, () => this.next(), null, "button.go.guide-me.reserved");
     for (const el of [this.back, this.forward]) el.hidden = true;
     this.el = h(
       "div.caption",
@@ -88,6 +92,11 @@ export class Guide {
   /** True if the reader is past the opening, so that playback pauses at each step. */
   get guiding() {
     return this.active && this.index > OPENING;
+  }
+
+  /** True if the caption tells the result, or if a guided step leaves no room for a second sentence. */
+  get tellsResult() {
+    return this.guiding || this.#commentary.tellsResult(this.figure, Boolean(this.step), Boolean(this.#explanation));
   }
 
   /** True if playback is paused at a step. */
@@ -338,13 +347,13 @@ export class Guide {
   render() {
     // A caption that changes its height under a pressed pointer would move the click's target.
     this.figure.controls.free(() => {
-      const focused = this.el.matches(":focus-within");
+      const focused = this.el.matches(":focus-within") || this.starter.matches(":focus");
       if (this.step) this.renderStep(this.step);
       else this.renderIdle();
       text(this.byline, this.example?.byline ?? "");
       show(this.byline, Boolean(this.example?.byline));
       if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
-        (this.answers.hidden ? this.forward : this.answers.firstChild).focus({ preventScroll: true });
+        [this.starter, this.answers.hidden ? this.forward : this.answers.firstChild].find((el) => !el.hidden)?.focus({ preventScroll: true });
       if (this.guiding || !this.#commentary.isNarrating) this.onWords?.(this.el);
     });
     if (this.story !== this.#renderedStory) {
@@ -371,7 +380,7 @@ export class Guide {
     const last = steps.length - 1;
     const asking = question && predictions[index] == null ? question : null;
     const ending = this.#tasks ? "Try it yourself" : "Start again";
-    const label = index === last ? ending : index === OPENING ? "Start the guide" : "Next";
+    const label = index === last ? ending : index === OPENING ? START : "Next";
     this.fill({
       words: (index === OPENING && this.#commentary.replacingOpening) || caption,
       spans,
@@ -399,7 +408,7 @@ export class Guide {
 
   renderIdle() {
     const { examples, entry, caption } = this.figure;
-    const label = this.index > OPENING ? "Resume the guide" : "Start the guide";
+    const label = this.index > OPENING ? "Resume the guide" : START;
     const paused = this.index > OPENING ? `The guide is paused. ${entry.hint}` : "";
     // The opening's caption is known before the examples have arrived.
     const early = examples.length ? "" : caption;
@@ -419,10 +428,13 @@ export class Guide {
     this.#spans = spans;
     text(this.asked, asked);
     text(this.count, count);
-    text(this.forward, label);
+    // A story keeps its buttons in the caption, because an embedded story may have no playback bar.
+    const starts = !this.guiding && !this.story;
+    text(starts ? this.starter : this.forward, label);
     show(this.asked, Boolean(asked));
-    show(this.forward, Boolean(label));
-    this.forward.classList.toggle("reserved", pending);
+    show(this.forward, Boolean(label) && !starts);
+    show(this.starter, starts);
+    this.starter.classList.toggle("reserved", pending);
     for (const el of [this.back, this.answers, this.outcome]) show(el, false);
   }
 

@@ -20,11 +20,15 @@ export class HeadlineBox {
    * @param {(cure: Cure) => void} apply changes the settings as a cure says
    */
   constructor(explain, apply) {
-    this.cure = button("", () => this.#cure && apply(this.#cure), null, "button.link.cure");
+    /** The button of the cure. While it is offered, it is the panel's one action. */
+    this.cure = button("", () => this.#cure && apply(this.#cure), null, "button.cure");
     this.cure.hidden = true;
     this.symbol = h("i", { "aria-hidden": "true" });
     this.title = h("b");
+    /** The result's sentence in the box, which only a small figure and a printed page show. */
     this.sentence = h("span");
+    /** The same sentence under the picture. It can appear there without moving a control. */
+    this.summary = h("p.summary");
     this.why = button("Why?", () => explain(this.verdict), null, "button.link");
     this.why.hidden = true;
     this.el = h(
@@ -32,8 +36,8 @@ export class HeadlineBox {
       { role: "group", "aria-label": "Result" },
       this.symbol,
       this.title,
-      h("p", {}, this.sentence, " ", this.why),
-      this.cure,
+      this.why,
+      h("p.sentence", {}, this.sentence),
     );
     this.el.dataset.see = "result";
   }
@@ -53,7 +57,7 @@ export class HeadlineBox {
     this.el.dataset.tone = tone;
     text(this.symbol, SYMBOLS[tone]);
     text(this.title, title);
-    text(this.sentence, sentence);
+    for (const el of [this.sentence, this.summary]) text(el, sentence);
     this.offerReason(this.#hasReason);
   }
 

@@ -1,4 +1,4 @@
-// The named moments above the time slider, and the shading of the run's partitions.
+// The named moments below the time slider, and the shading of the run's partitions.
 
 import { clamp, h, s, show, text } from "./dom.js";
 
@@ -8,6 +8,8 @@ const INSET = 9;
 const CHARACTER_WIDTH = 6.6;
 /** The distance between a name and its tick, in CSS pixels. */
 const GAP = 4;
+/** The y coordinates of the slider's track and of the names' baseline. */
+const [TRACK, BASELINE] = [14, 37];
 
 /** @import { Cue, Mark } from "../../types/page.d.ts" */
 
@@ -76,11 +78,11 @@ export class Moments {
   #draw() {
     const ticks = this.#cues.map(({ at }) => this.#x(at));
     const names = placeNames(ticks, this.#cues, this.#width);
-    this.#paths.ticks.setAttribute("d", ticks.map((x, index) => `M${x} 28V${names[index] == null ? 21 : 3}`).join(""));
+    this.#paths.ticks.setAttribute("d", ticks.map((x, index) => `M${x} ${TRACK}V${names[index] == null ? TRACK + 7 : BASELINE + 1}`).join(""));
     const label = (/** @type {Cue} */ { name }, /** @type {number} */ index) => {
       const x = names[index];
       if (x == null) return [];
-      return s("text", { x, y: 14, "text-anchor": x < ticks[index] ? "end" : "start" }, new Text(name));
+      return s("text", { x, y: BASELINE, "text-anchor": x < ticks[index] ? "end" : "start" }, new Text(name));
     };
     this.#names.replaceChildren(...this.#cues.flatMap(label));
     this.#drawPartitions();
@@ -88,14 +90,14 @@ export class Moments {
   }
 
   #drawComputed() {
-    this.#paths.done.setAttribute("d", `M${INSET} 28H${this.#x(this.#computed)}`);
+    this.#paths.done.setAttribute("d", `M${INSET} ${TRACK}H${this.#x(this.#computed)}`);
   }
 
   #drawPartitions() {
     const changes = this.#marks.filter(({ kind }) => kind === "cut" || kind === "heal");
     const shades = changes.map(({ kind, at }, index) => {
       const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? this.#end)];
-      return kind === "cut" ? `M${from} 22H${to}v12H${from}z` : "";
+      return kind === "cut" ? `M${from} ${TRACK - 6}H${to}v12H${from}z` : "";
     });
     this.#paths.cuts.setAttribute("d", shades.join(""));
   }

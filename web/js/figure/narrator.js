@@ -27,6 +27,15 @@ export class Narrator {
     this.subtitle = h("p.subtitle", { hidden: true });
   }
 
+  /** True if the sentence at the playhead describes an outcome. */
+  get isAtOutcome() {
+    return Boolean(this.#cue?.is_outcome);
+  }
+
+  get #cue() {
+    return this.#cues.findLast(({ at }) => at <= this.#figure.moment);
+  }
+
   /** Records that the run is new or has changed. */
   invalidate() {
     this.#isStale = true;
@@ -52,7 +61,7 @@ export class Narrator {
   update(time) {
     const figure = this.#figure;
     if (this.#isStale) this.#refresh();
-    const sentence = this.#cues.findLast(({ at }) => at <= figure.moment)?.text ?? "";
+    const sentence = this.#cue?.text ?? "";
     // The automatic speed gives each sentence its time, but a fixed speed may rush past it.
     const isTooSoon = figure.playing && figure.playback.speed != null && time - this.#since < SENTENCE_DURATION;
     if (sentence !== this.#sentence && !isTooSoon) {

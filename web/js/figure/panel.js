@@ -26,8 +26,6 @@ export class Panel {
       (id) => explainResult(figure, id),
       ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
     );
-    /** The measure of the sliders' curves at the present settings. `curves.js` fills it. */
-    this.estimate = h("p.estimate", { hidden: !figure.entry.curves });
     this.el = section("All checks", this.chips, h("table", {}, h("caption.hide", {}, "Metrics"), this.metrics));
     /** @type {(() => void) | null} called before a verdict is opened */
     this.onOpen = null;
@@ -41,7 +39,7 @@ export class Panel {
     const chip = this.chips.kept?.get(id);
     if (!chip) return;
     this.onOpen?.();
-    this.el.open = chip.open = true;
+    this.figure.more.open = this.el.open = chip.open = true;
     reveal(chip);
     chip.firstChild.focus();
   }

@@ -20,7 +20,7 @@ export class Results {
   }
 
   /**
-   * Shows the cause of a changed lesson in the caption, and its cure in the result.
+   * Shows the cause of a changed lesson in the caption, and its cure as the panel's action.
    * @param {Report} report
    */
   #explain({ note, explanation }) {
@@ -29,7 +29,10 @@ export class Results {
     if (known === this.#explained) return;
     this.#explained = known;
     guide.explain([note, explanation?.cause].filter(Boolean).join(" "));
-    controls.free(() => panel.headline.offer(explanation?.cure));
+    controls.free(() => {
+      panel.headline.offer(explanation?.cure);
+      this.#figure.stage.showActs();
+    });
   }
 
   /** @param {number} time the time of the current frame, in milliseconds */
@@ -51,6 +54,7 @@ export class Results {
     stage.showActs();
     voice.hear();
     figure.narrator.update(time);
+    panel.headline.summary.classList.toggle("told", figure.guide.tellsResult);
     if (!figure.playing) panel.headline.offerReason(Boolean(figure.call("reason")));
     if (!figure.playing) notes?.showAlternative();
     figure.dispatchEvent(new Event("report"));

@@ -1,6 +1,7 @@
-// The tabs above the picture: the main picture, the other views, and all views together.
+// The row above the picture: up to three tabs, and the menu "Inspect" with every other view.
 
-import { h } from "./dom.js";
+import { h, text } from "./dom.js";
+import { Dropdown } from "./dropdown.js";
 
 /** The index that stands for all views side by side. */
 export const ALL_VIEWS = -1;
@@ -9,8 +10,14 @@ export const ALL_VIEWS = -1;
 const ALL_ID = "all";
 
 /** @import { Schema } from "../../types/page.d.ts" */
+/** @typedef {HTMLButtonElement & { view: number }} ViewButton */
 
 export class Tabs {
+  /** The name of the open view, if it has no tab. */
+  #inspected = h("b");
+  /** @type {number | undefined} */
+  #selected;
+
   /**
    * @param {Pick<Schema, "views" | "retired">} diagram
    * @param {(view: number) => void} choose called with the index of the view that the reader selects
@@ -19,13 +26,26 @@ export class Tabs {
     /** The ids of former views, with the ids of the views that they open. */
     this.retired = new Map(retired);
     this.views = views;
-    /** @param {string} label @param {number} view @returns {HTMLButtonElement & { view: number }} */
-    const tab = (label, view) => Object.assign(h("button", { type: "button", role: "tab", onclick: () => choose(view) }, label), { view });
-    this.all = tab("All views", ALL_VIEWS);
-    this.all.className = "all";
-    this.tabs = [...views.map(({ label }, view) => tab(label, view)), this.all];
-    this.el = h("div.tabs", { role: "tablist", "aria-label": "Views" }, ...this.tabs);
-    this.el.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => this.key(event));
+    /** @param {string} label @param {number} view @returns {ViewButton} */
+    const make = (label, view) => {
+      const onclick = () => {
+        inspect.close();
+        choose(view);
+      };
+      return Object.assign(h("button", { type: "button", onclick }, label), { view });
+    };
+    const buttons = views.map(({ label }, view) => make(label, view));
+    this.all = make("All views", ALL_VIEWS);
+    this.tabs = buttons.filter(({ view }) => view === 0 || views[view].tab);
+    /** The items of the menu. */
+    this.items = [...buttons.filter((el) => !this.tabs.includes(el)), this.all];
+    for (const tab of this.tabs) tab.setAttribute("role", "tab");
+    const inspect = new Dropdown(h("button", { type: "button" }, h("span", {}, "Inspect"), this.#inspected), ...this.items);
+    inspect.el.classList.add("inspect");
+    inspect.el.addEventListener("keydown", (event) => move(event, { ArrowDown: 1, ArrowUp: -1 }, [inspect.opener, ...this.items]));
+    /** @param {KeyboardEvent} event */
+    const onkeydown = (event) => move(event, { ArrowRight: 1, ArrowLeft: -1 }, this.tabs)?.click();
+    this.el = h("div.views", {}, h("div.tabs", { role: "tablist", "aria-label": "Views", onkeydown }, ...this.tabs), inspect.el);
   }
 
   /**
@@ -38,7 +58,7 @@ export class Tabs {
     return index < 0 ? undefined : index;
   }
 
-  /** The ids of all tabs. */
+  /** The ids of all views. */
   get ids() {
     return [...this.views.map(({ id }) => id), ALL_ID];
   }
@@ -50,24 +70,30 @@ export class Tabs {
 
   /** @param {number} view the view that is shown */
   select(view) {
+    if (view === this.#selected) return;
+    this.#selected = view;
+    const item = this.items.find((el) => el.view === view);
     for (const tab of this.tabs) {
-      const selected = tab.view === view;
-      if (tab.ariaSelected === String(selected)) continue;
-      tab.setAttribute("aria-selected", String(selected));
-      tab.tabIndex = selected ? 0 : -1;
-      // On a phone, the row of tabs scrolls sideways.
-      if (selected) this.el.scrollLeft = tab.offsetLeft - this.el.offsetLeft - 48;
+      tab.setAttribute("aria-selected", String(tab.view === view));
+      tab.tabIndex = tab.view === (item ? 0 : view) ? 0 : -1;
     }
+    for (const el of this.items) el.setAttribute("aria-current", String(el === item));
+    text(this.#inspected, item?.textContent ?? "");
   }
+}
 
-  /** @param {KeyboardEvent} event */
-  key(event) {
-    const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    if (!step) return;
-    event.preventDefault();
-    const shown = this.tabs.filter((tab) => !tab.hidden);
-    const next = shown.at((shown.findIndex((tab) => tab === event.target) + step) % shown.length);
-    next?.click();
-    next?.focus();
-  }
+/**
+ * Moves the focus for an arrow key, and returns the button that has received it.
+ * @param {KeyboardEvent} event
+ * @param {Record<string, number>} steps the direction of each key
+ * @param {HTMLButtonElement[]} buttons
+ */
+function move(event, steps, buttons) {
+  const step = steps[event.key];
+  if (!step) return;
+  event.preventDefault();
+  const shown = buttons.filter((el) => !el.hidden);
+  const next = shown.at((shown.findIndex((el) => el === event.target) + step) % shown.length);
+  next?.focus();
+  return next;
 }

@@ -1,6 +1,7 @@
-// The playback bar: its buttons, the time slider and the speed.
+// The playback bar: Play, the time slider, and a dropdown for stepping and speed.
 
 import { button, clamp, h, name, slide, text } from "./dom.js";
+import { Dropdown } from "./dropdown.js";
 import { Moments } from "./moments.js";
 
 /** The fixed speeds, in virtual seconds per second. */
@@ -8,6 +9,7 @@ const SPEEDS = [1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10];
 
 const PLAY = "M4 2l10 6-10 6z";
 const PAUSE = "M3.5 2h3v12h-3zM9.5 2h3v12h-3z";
+const DOTS = "M0 6.5h3v3H0zM6.5 6.5h3v3h-3zM13 6.5h3v3h-3z";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -17,43 +19,31 @@ export class Transport {
     this.figure = figure;
     this.end = 1;
     this.play = button("Play", () => this.playOrNext(), PLAY, "button.play");
-    /** A second play button beside the tabs, for phones, on which the bar is below the first screen. */
-    this.nearPlay = button("Play", () => this.playOrNext(), PLAY, "button.near-play");
+    this.playLabel = this.play.appendChild(h("span", {}, "Play"));
     this.time = h("output.time", { "aria-live": "off" }, figure.says(0));
     this.range = h("input", { type: "range", min: 0, max: 1, step: 1000, value: 0, "aria-label": "Time in the run" });
     this.range.addEventListener("input", () => figure.seek(Number(this.range.value)));
     this.range.addEventListener("keydown", (event) => this.key(event));
     this.track = h("div.track", {}, this.range);
     this.moments = new Moments(this.track, (time) => figure.says(time));
-    this.el = h(
-      "div.bar",
-      { role: "group", "aria-label": "Playback" },
-      this.makeButtons(),
-      this.time,
-      this.track,
-      this.makeJumps(),
+    const more = new Dropdown(
+      button("Stepping and speed", () => {}, DOTS),
+      this.makeSteps(),
       this.makeSpeed(),
     );
+    this.el = h("div.bar", { role: "group", "aria-label": "Playback" }, this.play, this.track, this.time, more.el);
   }
 
-  makeButtons() {
+  makeSteps() {
     const { figure } = this;
     return h(
       "div.buttons",
       {},
       button("Go to the start", () => figure.seek(0), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
-      button("Step back one event", () => figure.step(false), "M11.5 2v12L3 8z"),
-      this.play,
-      button("Step forward one event", () => figure.step(true), "M2 2h2.5v12H2zM6 2l8.5 6L6 14z"),
-    );
-  }
-
-  makeJumps() {
-    return h(
-      "div.buttons.jump",
-      {},
-      button("Go to the previous moment", () => this.jump(-1), "M10 3L5 8l5 5", "button.line"),
-      button("Go to the next moment", () => this.jump(1), "M6 3l5 5-5 5", "button.line"),
+      button("Go to the previous moment", () => this.jump(-1), "M8 3L3 8l5 5M13 3L8 8l5 5", "button.line.jump"),
+      button("Step back one event", () => figure.step(false), "M10 3L5 8l5 5", "button.line"),
+      button("Step forward one event", () => figure.step(true), "M6 3l5 5-5 5", "button.line"),
+      button("Go to the next moment", () => this.jump(1), "M3 3l5 5-5 5M8 3l5 5-5 5", "button.line.jump"),
     );
   }
 
@@ -103,7 +93,7 @@ export class Transport {
 
   /** @param {boolean} isTimeless true to hide the bar, because the picture does not depend on the playhead */
   setTimeless(isTimeless) {
-    this.el.hidden = this.nearPlay.hidden = isTimeless;
+    this.el.hidden = isTimeless;
   }
 
   /** Shows the playhead. */
@@ -121,10 +111,10 @@ export class Transport {
     if (!playing) this.range.ariaValueText = `${this.figure.says(now)} of ${this.figure.says(end, 1)}`;
     if (this.playing === playing) return;
     this.playing = playing;
-    for (const el of [this.play, this.nearPlay]) {
-      el.querySelector("path").setAttribute("d", playing ? PAUSE : PLAY);
-      name(el, playing ? "Pause" : "Play");
-    }
+    const label = playing ? "Pause" : "Play";
+    this.play.querySelector("path").setAttribute("d", playing ? PAUSE : PLAY);
+    name(this.play, label);
+    text(this.playLabel, label);
   }
 
   /** @param {number} direction 1 to go to the next named moment, or -1 to go to the previous one */
