@@ -123,6 +123,30 @@ pub enum ActionId {
     ReturnToMap,
 }
 
+/// The part of a menu that shows an item.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum MenuLevel {
+    /// The few actions that most readers want, which the menu shows at once.
+    First,
+    /// The other actions, which the item "More" reveals.
+    More,
+}
+
+/// The largest number of items on a menu's first level.
+const FIRST_LEVEL_MAX: usize = 3;
+
+/// Limits the first level of a menu to its earliest items. If the diagram has put no item there,
+/// the earliest items of the menu move up.
+pub(crate) fn limit_first_level(items: &mut [MenuItem]) {
+    let is_empty = items.iter().all(|item| item.level == MenuLevel::More);
+    let candidates = items.iter_mut().filter(|item| is_empty || item.level == MenuLevel::First);
+    for (index, item) in candidates.enumerate() {
+        item.level = if index < FIRST_LEVEL_MAX { MenuLevel::First } else { MenuLevel::More };
+    }
+}
+
 /// An action that is available on a target in the picture.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "Choice"))]
@@ -133,6 +157,8 @@ pub struct MenuItem {
     pub label: String,
     /// True if a click on the target applies the action at once. Other items appear in a menu.
     pub direct: bool,
+    /// The part of the menu that shows the item.
+    pub level: MenuLevel,
     /// The stable name of the action. Every action on the whole figure has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
@@ -143,13 +169,19 @@ impl MenuItem {
     /// Creates an item that appears in the target's menu.
     #[must_use]
     pub fn in_menu(action: Action, label: impl Into<String>) -> Self {
-        Self { action, label: label.into(), direct: false, id: None }
+        Self { action, label: label.into(), direct: false, level: MenuLevel::First, id: None }
     }
 
     /// Creates an item that a click on the target applies at once.
     #[must_use]
     pub fn direct(action: Action, label: impl Into<String>) -> Self {
-        Self { action, label: label.into(), direct: true, id: None }
+        Self { direct: true, ..Self::in_menu(action, label) }
+    }
+
+    /// Moves the item below "More".
+    #[must_use]
+    pub fn under_more(self) -> Self {
+        Self { level: MenuLevel::More, ..self }
     }
 
     /// Gives the item its stable name.

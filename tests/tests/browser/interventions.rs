@@ -45,6 +45,12 @@ fn a_replica_is_crashed_and_restarted_from_its_menu() {
     // Dismissing a menu changes nothing, and restores the focus.
     reader.press_named("Replica B");
     reader.wait_for_text(".menu", "Crash B");
+    // The last item of the first level reveals the other items, and gives them the focus.
+    assert_eq!(reader.count(".menu button"), 4);
+    (0..3).for_each(|_| reader.press(key::DOWN));
+    reader.press(key::ENTER);
+    reader.wait_for_text(".menu", "Show the causes");
+    reader.wait_for("the focus", "return document.activeElement.matches('.menu hr + button')");
     reader.press(key::ESCAPE);
     reader.wait_for("no menu", "return !document.querySelector('.menu')");
     let focus = reader.run("return document.activeElement.ariaLabel", &[]);

@@ -156,8 +156,19 @@ impl Reader {
     /// Opens the menu of a target in the picture, and clicks the item that starts with `choice`.
     pub fn choose_from_menu(&self, target: &str, choice: &str) {
         self.press_named(target);
-        self.wait_for_text(".menu", choice);
+        self.reveal_in_menu(choice);
         self.press_named(choice);
+    }
+
+    /// Waits until the open menu shows `choice`, and opens its second level if that is needed.
+    pub fn reveal_in_menu(&self, choice: &str) {
+        let script = format!(
+            "const menu = document.querySelector('.menu[role=menu]:popover-open'); \
+             if (menu?.innerText.includes({})) return true; \
+             menu?.querySelector('.reveal')?.click()",
+            json!(choice)
+        );
+        self.wait_with_context(".menu", &format!("{choice} in the menu"), &script);
     }
 
     /// Returns the interventions that are listed below the figure.

@@ -69,6 +69,7 @@ impl Reader {
         let is_direct = self.run(script, &[json!(target)]) == json!(true);
         self.drag(&[(point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))]);
         if !is_direct {
+            self.reveal_in_menu(choice);
             self.press_button_in(".menu", choice);
         }
         self.run_async("await new Promise(done => setTimeout(done, 30))", &[]);

@@ -2,10 +2,13 @@
 
 import { button, clamp, h } from "./shell.js";
 
-/** Opens a menu in a figure at a rectangle of the window; `choices` are `{ label, pick }`. */
+/**
+ * Opens a menu in a figure at a rectangle of the window; `choices` are `{ label, pick }`, and may have a `point` for their focus.
+ * The item "More" reveals the choices whose `level` is "more", unless the menu has no others.
+ */
 export function menu({ root }, { rect, title, choices, closed }) {
   const opener = root.getRootNode().activeElement;
-  const items = choices.map(({ label, pick }) => {
+  const itemOf = ({ label, pick, point }) => {
     const item = button(label, () => {
       popover.hidePopover();
       // A browser gives the focus back by itself, but not into a shadow root.
@@ -13,10 +16,24 @@ export function menu({ root }, { rect, title, choices, closed }) {
       pick();
     });
     item.setAttribute("role", "menuitem");
+    item.addEventListener("focus", () => point?.());
     return item;
+  };
+  const first = choices.filter(({ level }) => level !== "more");
+  const rest = first.length ? choices.filter(({ level }) => level === "more").map(itemOf) : [];
+  const items = (first.length ? first : choices).map(itemOf);
+  const more = button("More", () => {
+    items.splice(-1, 1, ...rest);
+    more.after(h("hr"), ...rest);
+    rest[0].focus({ preventScroll: true });
+    more.remove();
+    place(rect, popover);
   });
+  Object.assign(more, { className: "reveal", role: "menuitem", ariaExpanded: "false" });
+  if (rest.length) items.push(more);
   const popover = h("div.menu", { popover: "auto", role: "menu", "aria-label": title }, h("p", { role: "presentation" }, title), ...items);
   popover.addEventListener("keydown", (event) => {
+    if (event.key === "ArrowRight" && event.target === more) return more.click();
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     if (!step) return;
     event.preventDefault();
@@ -36,6 +53,11 @@ export function openAt(host, rect, popover, closed) {
   });
   host.append(popover);
   popover.showPopover();
+  place(rect, popover);
+}
+
+/** Moves a popover below a rectangle of the window, or above it if there is no room. */
+function place(rect, popover) {
   const room = { x: innerWidth - popover.offsetWidth - 8, y: innerHeight - popover.offsetHeight - 8 };
   const below = rect.bottom + 6;
   const top = below <= room.y ? below : rect.top - popover.offsetHeight - 6;

@@ -77,7 +77,7 @@ export class Notes {
   why(target) {
     const { figure } = this;
     const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
-    return !isStandalone && this.causal.includes(target?.split(":")[0]) ? [{ label: "Show the causes", pick }] : [];
+    return !isStandalone && this.causal.includes(target?.split(":")[0]) ? [{ label: "Show the causes", level: "more", pick }] : [];
   }
 
   /** Puts that choice into a verdict's reason, when it is first opened. */

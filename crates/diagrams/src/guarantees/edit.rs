@@ -190,37 +190,42 @@ impl Graph {
         let service = self.chain.0.get(position)?;
         let (current_kind, _) = self.standalone[position];
         let mut items = Vec::new();
-        let mut offer = |label: String, change: &dyn Fn(&mut ServiceSpec)| {
+        let changed = |label: String, change: &dyn Fn(&mut ServiceSpec)| {
             let mut chain = self.chain.clone();
             change(&mut chain.0[position]);
-            items.push(MenuItem::in_menu(set_chain(&chain), label));
+            MenuItem::in_menu(set_chain(&chain), label)
         };
         // The kinds after `Store` are the stores with an explicit consistency level.
         let is_other_level =
             |kind| current_kind.is_store() && kind > ServiceKind::Store && kind != current_kind;
         for (kind, keyword) in KINDS.iter().filter(|(kind, _)| is_other_level(*kind)) {
-            offer(format!("Make it {keyword}"), &|service| {
+            let item = changed(format!("Make it {keyword}"), &|service| {
                 (service.kind, service.age) = (*kind, None);
             });
+            items.push(item.under_more());
         }
         let flags = FLAGS.iter().map(|(flag, _)| flag).zip(&FLAG_LABELS);
         for (flag, &[set, clear]) in flags.filter(|(flag, _)| current_kind.supports(**flag)) {
             let label = if self.service(index).has(*flag) { clear } else { set };
-            offer(label.to_owned(), &|service| service.flags ^= *flag as u8);
+            items.push(changed(label.to_owned(), &|service| service.flags ^= *flag as u8));
         }
         for ppm in [1_000_000, 999_000, 990_000]
             .iter()
             .filter(|ppm| **ppm != u64::from(service.availability))
         {
-            offer(format!("Make it {} available", AVAILABILITY_SPEC.text(*ppm)), &|service| {
-                service.availability = Ratio::from(*ppm);
-            });
+            let label = format!("Make it {} available", AVAILABILITY_SPEC.text(*ppm));
+            let item = changed(label, &|service| service.availability = Ratio::from(*ppm));
+            items.push(item.under_more());
         }
         for (tool, _, verb) in TOOLS {
             let label = format!("{verb} {}", self.name(index));
-            items.extend(
-                self.chain.apply(tool, index).map(|action| MenuItem::in_menu(action, label)),
-            );
+            let is_usual = match tool {
+                Tool::Copy | Tool::Shard => current_kind.is_store(),
+                Tool::Cache | Tool::Gateway => false,
+                Tool::Remove => true,
+            };
+            let item = self.chain.apply(tool, index).map(|action| MenuItem::in_menu(action, label));
+            items.extend(item.map(|item| if is_usual { item } else { item.under_more() }));
         }
         // A call to a service that reaches this one would close a cycle.
         for to in (0..self.standalone.len() as u8)
@@ -229,7 +234,9 @@ impl Graph {
             if let Some(action) = self.chain.connect(index, to) {
                 let verb =
                     if service.calls.contains(&to) { "Disconnect from" } else { "Connect to" };
-                items.push(MenuItem::in_menu(action, format!("{verb} {}", self.name(to))));
+                items.push(
+                    MenuItem::in_menu(action, format!("{verb} {}", self.name(to))).under_more(),
+                );
             }
         }
         Some(items)

@@ -4,7 +4,7 @@ use crate::helpers::selected;
 use diagrams::ENTRIES;
 use figure::VerdictStatus::Holds;
 use figure::{Action, Clock, Frame};
-use figure::{Entry, Figure};
+use figure::{Entry, Figure, MenuLevel};
 use machine::Time;
 use params::{Kind, Link};
 use scene::{Scene, Target};
@@ -247,14 +247,17 @@ fn an_unknown_target_has_an_empty_menu() {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn menu_items_have_labels_and_view_actions_can_be_applied() {
+fn menus_are_short_and_labelled_and_view_actions_can_be_applied() {
     for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
             let moment = middle(figure.as_ref());
             figure.seek(moment);
             for target in targets(figure.as_mut()) {
-                for item in figure.menu(&target).into_iter().take(2) {
+                let menu = figure.menu(&target);
+                let first = menu.iter().filter(|item| item.level == MenuLevel::First).count();
+                assert!(menu.is_empty() || (1..=3).contains(&first), "{}: {menu:?}", entry.id);
+                for item in menu.into_iter().take(2) {
                     assert!(!item.label.is_empty(), "{}: {target}", entry.id);
                     // Only view actions are applied, because they leave the run unchanged.
                     if matches!(item.action, Action::ChangeView(_)) {

@@ -1,14 +1,15 @@
 //! Raft's membership changes, leadership transfer and CheckQuorum in the CAP diagram.
 
 use crate::helpers::{amount, labels, run, violated};
-use figure::{Figure, RunTarget};
+use figure::{Action, Figure, MenuItem, RunTarget};
 use machine::Time;
 
 /// Returns the labels of the requests to the leader in a replica's menu.
 fn requests(figure: &dyn Figure, replica: &str) -> Vec<String> {
-    let labels =
-        figure.menu(&RunTarget::Process(replica).into()).into_iter().map(|item| item.label);
-    labels.filter(|label| label.starts_with("Ask ")).collect()
+    // A command has the code `i`, followed by its receiver. Only clients have lower-case names.
+    let is_request = |item: &MenuItem| matches!(&item.action, Action::Intervene(code) if code.starts_with('i') && !code.starts_with("ic"));
+    let items = figure.menu(&RunTarget::Process(replica).into()).into_iter();
+    items.filter(is_request).map(|item| item.label).collect()
 }
 
 #[test]
@@ -16,9 +17,9 @@ fn the_menu_takes_a_spare_replica_to_leadership() {
     let mut figure =
         run("cap?mode=cp&n=4&spare=1&part=none&seed=1&clients=2&pace=manual&jitter=0%");
     let steps: [&[&str]; 3] = [
-        &["Ask A to add D as a learner"],
-        &["Ask A to promote D to voter", "Ask A to remove D"],
-        &["Ask A to transfer leadership to D", "Ask A to remove D"],
+        &["Add D as a learner"],
+        &["Promote D to voter", "Remove D from the cluster"],
+        &["Make D the leader", "Remove D from the cluster"],
     ];
     for (second, expected) in (1..).zip(steps) {
         figure.seek(Time::s(second));
@@ -29,7 +30,7 @@ fn the_menu_takes_a_spare_replica_to_leadership() {
         while figure.work(10_000) {}
     }
     figure.seek(Time::ms(3_500));
-    assert_eq!(requests(figure.as_ref(), "D"), ["Ask D to remove D"]);
+    assert_eq!(requests(figure.as_ref(), "D"), ["Remove D from the cluster"]);
     assert_eq!(requests(figure.as_ref(), "c1"), [""; 0]);
 }
 

@@ -2,7 +2,7 @@
 
 use super::config::{self, Run};
 use super::store::ObservableStore;
-use crate::kit::parts::menu;
+use crate::kit::parts::{menu, text};
 use crate::kit::target::FigureTarget;
 use figure::RunTarget;
 use figure::action::{Action, ActionId, MenuItem};
@@ -81,7 +81,7 @@ impl<S: ObservableStore> Menu<'_, S> {
         let name = self.names.name(node);
         let toggle = Action::ChangeView(format!("pick:{name}"));
         let verb = if self.selected.contains(node) { "Deselect" } else { "Select" };
-        items.push(MenuItem::in_menu(toggle, format!("{verb} {name}")));
+        items.push(MenuItem::in_menu(toggle, format!("{verb} {name}")).under_more());
         items.extend(self.partition_selection_item());
         if self.run.playhead().blocked_links().any() {
             items.push(self.item(&Intervention::Heal));
@@ -109,12 +109,18 @@ impl<S: ObservableStore> Menu<'_, S> {
 
     fn client_items(&self, node: NodeId) -> Vec<MenuItem> {
         let keys = self.run.setup().machine.workload.keys.min(KEYS_MAX) as Key;
-        let request = |code| self.item(&Intervention::Command { node, code });
-        // The code `2 * key` reads a key, and the next code writes it.
-        (0..keys)
-            .flat_map(|key| [u32::from(key) * 2, u32::from(key) * 2 + 1])
-            .map(request)
-            .collect()
+        let mut items = Vec::new();
+        for key in 0..keys {
+            // The code `2 * key` reads a key, and the next code writes it.
+            let (name, read) = (text::key(key), u32::from(key) * 2);
+            for (code, label) in
+                [(read, format!("Read {name}")), (read + 1, format!("Write {name}"))]
+            {
+                let item = MenuItem { label, ..self.item(&Intervention::Command { node, code }) };
+                items.push(if key == 0 { item } else { item.under_more() });
+            }
+        }
+        items
     }
 
     fn message_items(&self, id: MsgId) -> Vec<MenuItem> {

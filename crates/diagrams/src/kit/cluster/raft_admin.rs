@@ -32,8 +32,16 @@ pub fn menu<S: ObservableStore>(
         let code = request.code();
         if AdminRequest::from_code(code) == Some(request) && store.accepts_command(leader, code) {
             let intervention = Intervention::Command { node: leader, code };
-            let label = text::capitalize(&label(names, &intervention));
-            items.push(MenuItem::in_menu(Action::Intervene(names.write(&intervention)), label));
+            let item =
+                |label| MenuItem::in_menu(Action::Intervene(names.write(&intervention)), label);
+            items.push(match action {
+                AdminAction::AddLearner => item(format!("Add {node} as a learner")),
+                AdminAction::Promote => item(format!("Promote {node} to voter")),
+                AdminAction::Remove => item(format!("Remove {node} from the cluster")).under_more(),
+                AdminAction::TransferLeadership => {
+                    item(format!("Make {node} the leader")).under_more()
+                }
+            });
         }
     }
     Some(items)

@@ -283,9 +283,10 @@ impl Sites {
             items.push(item(format!("from={id}"), format!("Move your client to {name}")));
         }
         if let Some(query) = self.toggle_replica_query(region) {
-            let verb =
-                if server.is_some() { "Remove the replica from" } else { "Add a replica in" };
-            items.push(item(query, format!("{verb} {name}")));
+            items.push(match server {
+                Some(_) => item(query, format!("Remove the replica from {name}")).under_more(),
+                None => item(query, format!("Add a replica in {name}")),
+            });
         }
         items
     }

@@ -18,6 +18,9 @@ pub fn intervention_item(names: NodeNames, intervention: &Intervention) -> MenuI
     match intervention {
         Intervention::Partition(_) => item.with_id(ActionId::Partition),
         Intervention::Heal => item.with_id(ActionId::Heal),
+        Intervention::Restart { wiped: true, .. } | Intervention::ClockRate { .. } => {
+            item.under_more()
+        }
         _ => item,
     }
 }
@@ -43,10 +46,10 @@ pub fn of_link<M: Machine>(
     let (forward_blocked, reverse_blocked) =
         (world.blocked_links().is_blocked(a, b), world.blocked_links().is_blocked(b, a));
     let choices = [
+        (forward_blocked || reverse_blocked, Intervention::HealLink(a, b)),
         (!forward_blocked || !reverse_blocked, Intervention::CutLink(a, b)),
         (!forward_blocked, Intervention::CutOneWay(a, b)),
         (!reverse_blocked, Intervention::CutOneWay(b, a)),
-        (forward_blocked || reverse_blocked, Intervention::HealLink(a, b)),
     ];
     choices
         .into_iter()
