@@ -7,7 +7,6 @@
 //! - A *target* is an object in the picture, such as a node. A *hit region* is its clickable area.
 //! - An *intervention* is a reader's change to the run, such as a crash.
 //! - A *curve* charts a measurement across a slider's range, from *sampled runs* with many seeds.
-//!   A typical sampled run may be shown in place of a *script*, an example's fixed requests.
 //! - *Auxiliary runs* supply measurements that appear next to the main run. They can be divided
 //!   into numbered *work items* for web workers.
 //! - The *narration* is a list of timed sentences that describe the run.
@@ -151,18 +150,18 @@ impl Player {
         to_js(&self.figure.adjust(id, text))
     }
 
-    /// Returns the curves of the sliders, as far as their runs are computed.
-    #[wasm_bindgen(unchecked_return_type = "wire.CurvesView | undefined")]
-    pub fn curves(&mut self) -> JsValue {
-        to_js_or_undefined(self.figure.curves().map(|curves| curves.view()).as_ref())
+    /// Lays out the chart below the sliders in the given size, as far as its runs are computed.
+    #[wasm_bindgen(unchecked_return_type = "wire.ChartView | undefined")]
+    pub fn chart(&mut self, width: f32, height: f32) -> JsValue {
+        to_js_or_undefined(self.figure.curves().and_then(|it| it.view(width, height)).as_ref())
     }
 
-    /// Chooses the sliders that have curves.
+    /// Chooses the sliders that can have the curve.
     pub fn choose_curves(&mut self, ids: Vec<String>) {
         self.figure.choose_curves(ids);
     }
 
-    /// Chooses the slider whose curve the view "Many runs" shows.
+    /// Selects the slider whose curve the small chart and the view "Many runs" show.
     pub fn enlarge_curve(&mut self, id: &str) {
         self.figure.enlarge_curve(id);
     }
@@ -194,11 +193,6 @@ impl Player {
         if let Some(curves) = self.figure.curves() {
             curves.add_results(vec![SampledRun { link, seed, values }]);
         }
-    }
-
-    /// Replaces the run that stands in for a script if it is not typical. Returns true if it did.
-    pub fn confirm_typical_run(&mut self) -> bool {
-        self.figure.confirm_typical_run()
     }
 
     /// Returns the link to this run. With `with_moment`, it includes the playhead time.
@@ -361,6 +355,13 @@ impl Player {
         hits
     }
 
+    /// Returns every hit region of the last drawn picture, including those that are not focusable.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.Hit[]")]
+    pub fn objects(&self) -> JsValue {
+        to_js(&self.scene.hits.iter().map(wire::Hit::of).collect::<Vec<_>>())
+    }
+
     /// Returns every item that can be highlighted in the picture at the playhead, with repetitions.
     pub fn targets(&mut self) -> Vec<String> {
         self.figure.draw(self.frame, &mut self.scene);
@@ -445,6 +446,19 @@ impl Player {
         )
     }
 
+    /// Returns a moment, from the playhead on, at which the computed run has completed a task.
+    pub fn completion(&mut self, task: &str) -> Option<f64> {
+        figure::guidance::completion(self.figure.as_mut(), task).map(to_micros)
+    }
+
+    /// Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
+    /// and the x and y of its arrow, or nothing if the picture has no such target or no room.
+    #[must_use]
+    pub fn invitation(&self, target: &str, text: &str) -> Vec<f32> {
+        let placed = figure::guidance::invitation(self.figure.as_ref(), &self.scene, target, text);
+        placed.map_or_else(Vec::new, |(rect, arrow)| vec![rect.x, rect.y, rect.w, arrow.x, arrow.y])
+    }
+
     /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Reason | undefined")]
@@ -457,6 +471,12 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.FeedLine[]")]
     pub fn say(&mut self) -> JsValue {
         to_js(&self.figure.take_log_lines())
+    }
+
+    /// Describes the picture at the playhead, optionally with the result.
+    #[must_use]
+    pub fn alt_text(&self, with_result: bool) -> String {
+        figure::alt_text(self.figure.as_ref(), self.frame.view, with_result)
     }
 
     /// Returns the content of the picture as a table.

@@ -100,17 +100,21 @@ export class Player {
      */
     adjust(id: string, text: string): wire.Adjustment;
     /**
+     * Describes the picture at the playhead, optionally with the result.
+     */
+    alt_text(with_result: boolean): string;
+    /**
      * Chooses the sliders that have curves.
      */
     choose_curves(ids: string[]): void;
     /**
+     * Returns a moment, from the playhead on, at which the computed run has completed a task.
+     */
+    completion(task: string): number | undefined;
+    /**
      * Returns the time up to which the run is computed.
      */
     computed(): number;
-    /**
-     * Replaces the run that stands in for a script if it is not typical. Returns true if it did.
-     */
-    confirm_typical_run(): boolean;
     /**
      * Returns the time at which the effect of an action at `from` is visible, according to the
      * narration that was last returned.
@@ -183,6 +187,11 @@ export class Player {
      */
     interventions(): wire.Intervened[];
     /**
+     * Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
+     * and the x and y of its arrow, or nothing if the picture has no such target or no room.
+     */
+    invitation(target: string, text: string): Float32Array;
+    /**
      * Returns the warnings about invalid link values and about limits that the run has hit.
      */
     issues(): wire.Issue[];
@@ -214,6 +223,10 @@ export class Player {
      * Returns the time of the playhead.
      */
     now(): number;
+    /**
+     * Returns every hit region of the last drawn picture, including those that are not focusable.
+     */
+    objects(): wire.Hit[];
     /**
      * Draws the run at the playhead.
      */

@@ -202,6 +202,10 @@ causal: Array<string>,
  */
 prompt: string,
 /**
+ * The note that invites the reader's first click.
+ */
+invitation?: Invitation,
+/**
  * The id and the name of each legend symbol.
  */
 legend: Array<[string, string]>, tasks: Array<Task>, errata: Array<Erratum>,
@@ -221,6 +225,19 @@ helps: Record<string, string>,
  * The link key that the page's search field sets, if the page has one.
  */
 search?: string, };
+
+/**
+ * A short note that points at one object of a diagram's picture.
+ */
+export type Invitation = {
+/**
+ * The object's target, or its first fields to accept any object of that kind.
+ */
+target: string,
+/**
+ * The note, such as "Click to read".
+ */
+text: string, };
 
 /**
  * An exercise for the reader. The diagram's Rust code decides when a run completes it.
@@ -294,6 +311,10 @@ highlight: Array<string>,
  * The caption.
  */
 caption: string,
+/**
+ * The author's alt text of the picture. The default describes the run at this moment.
+ */
+alt?: string,
 /**
  * A prediction for the reader to make. The next step reveals the answer.
  */
@@ -605,6 +626,11 @@ label: string, };
 export type ActionId = "partition" | "heal" | "clear-selection" | "restore-properties" | "let-adversary-play" | "deliver-randomly" | "take-shortest-path" | "show-alternatives" | "hide-alternatives" | "show-more" | "show-less" | "add-cache" | "remove-service" | "switch-on" | "switch-off" | "search-seeds" | "open-counterexample" | "show-inversion" | "clear-quorums" | "drop-packet" | "start-outage" | "end-outage" | "set-load" | "go-to-result" | "run-example" | "return-to-map";
 
 /**
+ * The part of a menu that shows an item.
+ */
+export type MenuLevel = "first" | "more";
+
+/**
  * An action that is available on a target in the picture.
  */
 export type Choice = {
@@ -620,6 +646,10 @@ label: string,
  * True if a click on the target applies the action at once. Other items appear in a menu.
  */
 direct: boolean,
+/**
+ * The part of the menu that shows the item.
+ */
+level: MenuLevel,
 /**
  * The stable name of the action. Every action on the whole figure has one.
  */

@@ -11,16 +11,19 @@
 //! This crate never depends on a protocol or on a particular diagram, and it does no I/O.
 
 pub mod action;
+mod alt_text;
 pub mod curves;
 pub mod diagram;
 pub mod entry;
 pub mod fingerprint;
+pub mod guidance;
 mod headline;
 mod highlight;
 mod legend;
 mod link_inputs;
 pub mod live;
 pub mod metric;
+mod milestone;
 pub mod names;
 pub mod narration;
 pub mod report;
@@ -42,7 +45,8 @@ use machine::Time;
 use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
 
-pub use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem};
+pub use crate::action::{Action, ActionId, Adjustment, InterventionRecord, MenuItem, MenuLevel};
+pub use crate::alt_text::alt_text;
 pub use crate::entry::{Chart, Claim, Clock, Curve, Entry, Gesture, PasteBox, page_text};
 #[cfg(feature = "files")]
 pub use crate::export::{
@@ -53,6 +57,7 @@ pub use crate::fact::Fact;
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
+pub use crate::milestone::{Milestone, MilestoneId};
 pub use crate::narration::{Cue, Narration, Reason};
 pub use crate::report::{
     LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
@@ -99,21 +104,17 @@ pub trait Figure {
     /// if the change removed interventions.
     fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning>;
     /// Sets one parameter as a reader's control does. Unlike [`Figure::set_param`], it keeps the
-    /// picture meaningful: while the settings change the outcome of the opened link's script, it
-    /// shows a typical run of the sample instead.
+    /// scene: the steps of a script wait for each other, and the playhead follows the outcome.
     fn adjust(&mut self, id: &str, text: &str) -> Adjustment;
-    /// Returns the curves of the sliders for the present settings. Returns `None` if the diagram
+    /// Returns the curve of the selected slider for the present settings. Returns `None` if the diagram
     /// has no measure, or if the settings do not fit in a link.
     fn curves(&mut self) -> Option<&mut curves::Curves>;
-    /// Chooses the sliders that have curves, in place of the visible ones.
+    /// Chooses the sliders that can have the curve, in place of the visible ones.
     fn choose_curves(&mut self, ids: Vec<String>);
-    /// Chooses the slider whose curve the view "Many runs" shows.
+    /// Selects the slider whose curve the small chart and the view "Many runs" show.
     fn enlarge_curve(&mut self, id: &str);
     /// Returns the id of the slider whose curve the view "Many runs" shows.
     fn enlarged_curve(&mut self) -> Option<&'static str>;
-    /// Replaces the sampled run that is shown instead of a script, if the finished sample shows
-    /// that the run is not typical. Returns true if the run has changed.
-    fn confirm_typical_run(&mut self) -> bool;
     /// Returns the link to this run, which holds its parameters and interventions. With
     /// `with_moment`, it also holds the playhead time.
     fn link(&self, with_moment: bool) -> Link;
@@ -184,7 +185,8 @@ pub trait Figure {
     /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` gives
     /// a target a frame, but not its related targets.
     fn set_highlights(&mut self, targets: Vec<Target>);
-    /// Returns the actions that a reader can take on a target.
+    /// Returns the actions that a reader can take on a target. At most three of them are on the
+    /// menu's first level.
     fn menu(&self, target: &Target) -> Vec<MenuItem>;
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
     ///

@@ -53,6 +53,8 @@ pub struct Lesson {
     pub question: String,
     /// An open question that connects the diagram with the reader's own system.
     pub prompt: String,
+    /// The note in the picture that invites the reader's first click.
+    pub invitation: Option<Invitation>,
     /// The examples. A page that is opened without a link shows the first.
     pub examples: Vec<Example>,
     /// The exercises, from easy to hard.
@@ -71,6 +73,17 @@ pub struct Lesson {
     /// True if the diagram also has the metrics and verdicts of `content/store-definitions.toml`.
     #[serde(default)]
     uses_store_definitions: bool,
+}
+
+/// A short note that points at one object of a diagram's picture.
+#[derive(Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Invitation {
+    /// The object's target, or its first fields to accept any object of that kind.
+    pub target: String,
+    /// The note, such as "Click to read".
+    pub text: String,
 }
 
 impl Lesson {

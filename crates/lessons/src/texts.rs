@@ -1,6 +1,6 @@
 //! The file `texts.json`, which a page loads once its figure is live.
 
-use crate::{Erratum, Example, Step, Task};
+use crate::{Erratum, Example, Invitation, Step, Task};
 use figure::Entry;
 use figure::wire::SEARCH;
 use machine::Time;
@@ -23,6 +23,10 @@ pub struct Texts {
     causal: &'static [&'static str],
     /// An open question for the reader.
     prompt: &'static str,
+    /// The note that invites the reader's first click.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    invitation: Option<&'static Invitation>,
     /// The id and the name of each legend symbol.
     legend: Vec<(&'static str, &'static str)>,
     tasks: &'static [Task],
@@ -46,8 +50,17 @@ impl Texts {
     #[must_use]
     pub fn for_embedding(self) -> Self {
         let (measures, helps) = (BTreeMap::new(), BTreeMap::new());
-        let legend = Vec::new();
-        Self { legend, tasks: &[], errata: &[], simplified: &[], measures, helps, ..self }
+        let (legend, invitation) = (Vec::new(), None);
+        Self {
+            legend,
+            invitation,
+            tasks: &[],
+            errata: &[],
+            simplified: &[],
+            measures,
+            helps,
+            ..self
+        }
     }
 
     /// Collects the texts of a diagram from its entry and its lesson.
@@ -61,6 +74,7 @@ impl Texts {
             precomputed,
             causal: entry.causal,
             prompt: &lesson.prompt,
+            invitation: lesson.invitation.as_ref(),
             legend: entry.legend.iter().map(|symbol| (symbol.id, symbol.name)).collect(),
             tasks: &lesson.tasks,
             errata: &lesson.errata,

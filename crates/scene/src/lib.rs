@@ -5,6 +5,7 @@
 
 mod batches;
 mod builder;
+mod callout;
 pub mod chart;
 mod emphasis;
 mod geometry;

@@ -16,7 +16,7 @@ use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::{Compression, write::GzEncoder};
-use lessons::story::Story;
+use lessons::story::{Story, html::image_attributes};
 use params::Link;
 use std::fs;
 use std::io::Write;
@@ -32,11 +32,11 @@ pub fn has_template(dir: &Path) -> bool {
 }
 
 /// Returns the offline file of a story, made from the built site in `dir`. `pictures` holds an SVG
-/// picture of each step, for print and for readers without JavaScript.
+/// picture of each step and its alt text, for print and for readers without JavaScript.
 ///
 /// # Errors
 /// Fails if `dir` is not a built site, or if it lacks a file that the template names.
-pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
+pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<String> {
     let assets = Assets::find(dir)?;
     let template = fs::read_to_string(assets.dir.join(TEMPLATE)).with_context(|| {
         format!("the site in {} cannot make offline files; use a newer release", dir.display())
@@ -48,8 +48,8 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
         fs::read(&file).with_context(|| file.display().to_string())
     };
     let image = |number: usize| {
-        let svg = pictures.get(number - 1)?;
-        Some(format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)))
+        let (svg, alt) = pictures.get(number - 1)?;
+        Some(image_attributes(&format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)), alt))
     };
     let mut parts = template.split("{{");
     let mut html = parts.next().unwrap_or_default().to_owned();
@@ -58,7 +58,7 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
         html += &match field.split_once(' ').unwrap_or((field, "")) {
             ("title", _) => svg::escape_content(&story.title),
             ("diagram", _) => svg::escape_content(&diagram),
-            ("figure", _) => story.element_html(image),
+            ("figure", _) => story.element_html(image) + &answer_key(story),
             ("text", path) => svg::escape_content(&String::from_utf8(read(path)?)?),
             ("code", path) => inline_code(&String::from_utf8(read(path)?)?),
             ("data", path) => gzip_base64(&read(path)?)?,
@@ -67,6 +67,15 @@ pub fn html(dir: &Path, story: &Story, pictures: &[String]) -> Result<String> {
         html += rest;
     }
     Ok(html)
+}
+
+/// Returns the answers for a reader without JavaScript. Otherwise, the element prints them.
+fn answer_key(story: &Story) -> String {
+    let lines = (1..).zip(&story.steps).filter_map(|(number, step)| {
+        let answer = svg::escape_content(&step.question.as_ref()?.correct);
+        Some(format!("<p>Answer to step {number}: {answer}</p>"))
+    });
+    format!("<noscript>{}</noscript>", lines.collect::<String>())
 }
 
 /// Escapes the sequences that would end a script element, or keep it from ending.

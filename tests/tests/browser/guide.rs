@@ -3,6 +3,21 @@
 use crate::reader::Reader;
 use lessons::Step;
 use seeds::cases;
+use serde_json::json;
+
+/// Lists the faults of a screen with an open question.
+const QUESTION_FAULTS: &str = "const box = css => document.querySelector(css).getBoundingClientRect(); \
+    const range = document.querySelector('.track input'); \
+    const playhead = 9 + range.value / range.max * (box('.track').width - 18); \
+    const marks = [...document.querySelectorAll('.marks :is(.ticks, .cuts)')].map(el => el.getBBox()); \
+    const chart = [...document.querySelectorAll('.chart-slot, .chart-slot *')]; \
+    const faults = { \
+      'a mark is ahead': range.checkVisibility() && marks.some(({ x, width }) => x + width > playhead + 1), \
+      'the chart is shown': chart.some(el => el.checkVisibility({ visibilityProperty: true })), \
+      'answers share a row with Back': box('.answers').bottom > box('.caption .steps').top, \
+      'playback is off the screen': box('.playback').bottom + scrollY > innerHeight, \
+    }; \
+    return Object.keys(faults).filter(name => faults[name])";
 
 impl Reader {
     /// Waits until the page shows a step: its caption, its moment and its view.
@@ -18,7 +33,7 @@ impl Reader {
         let entry = lab::open::entry(&link.diagram).expect("a diagram");
         let view = entry.view_index(step.view.as_deref()).expect("a view");
         let tab = view.map_or("All views", |view| entry.views[view].label);
-        self.wait_for_text("[role=tab][aria-selected=true]", tab);
+        self.wait_for_view(tab);
     }
 
     /// Follows the guide of a page from its opening to its last step, and predicts wrongly.
@@ -27,13 +42,14 @@ impl Reader {
         self.open_page(&format!("{id}/"));
         self.wait_for_step(&example.opening());
         assert!(self.address().ends_with(&format!("{id}/")), "{}", self.address());
-        self.press_named("Start the guide");
+        self.press_named("Guide me");
         let steps = example.steps();
         for (index, step) in steps.iter().enumerate() {
-            self.wait_for_text(".caption small", &format!("{} of {}", index + 1, steps.len()));
+            self.wait_for_text(".caption small", &format!("Step {} of {}", index + 1, steps.len()));
             self.wait_for_step(step);
             if let Some(question) = &step.question {
                 self.wait_for_text(".caption", &question.text);
+                assert_eq!(self.run(QUESTION_FAULTS, &[]), json!([]), "{id}");
                 let wrong = question.answers.iter().position(|it| *it != question.correct);
                 self.click(&format!(
                     ".answers button:nth-child({})",
@@ -58,6 +74,10 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
     let steps = lessons::of("cap").first_example().steps();
     reader.press_named("Back");
     reader.wait_for_step(&steps[steps.len() - 2]);
+    // This step changes the store, and its question is answered.
+    assert_eq!(reader.count(".row.lit[data-see='control:mode']"), 1);
+    assert_eq!(reader.count(".row.lit"), 1);
+    reader.wait_for_text(".marks", "healed");
     reader.press_named("Next");
     reader.wait_for_step(&steps[steps.len() - 1]);
 
@@ -84,11 +104,31 @@ fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
+    let reader = Reader::without_motion("cap/");
+    let lesson = lessons::of("cap");
+    let wait_for_note = |is_shown: bool| {
+        let note = "Boolean(document.querySelector('.invitation')?.checkVisibility())";
+        reader.wait_for("the invitation", &format!("return {note} === {is_shown}"));
+    };
+    reader.open_page("cap/");
+    reader.wait_for_text(".invitation", &lesson.invitation.as_ref().expect("a note").text);
+    wait_for_note(true);
+    reader.press_named("Guide me");
+    wait_for_note(false);
+    reader.press_named("Back");
+    wait_for_note(true);
+    reader.click(".hits button");
+    assert_eq!(reader.count(".invitation"), 0);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
     let reader = Reader::on_desktop("cap/");
     reader.open_page("cap/");
     let first = &lessons::of("cap").first_example().steps()[0];
-    reader.press_named("Start the guide");
+    reader.press_named("Guide me");
     reader.wait_for_step(first);
     let hash = reader.run_hash();
     reader.type_param("latency", "90");

@@ -30,7 +30,7 @@ fn assert_no_control_moves(screen: Screen, offset: usize) {
     let browser = Browser::start(screen, Theme::Light);
     browser.before_each_page(include_str!("layout.js"));
     // The glossary marks its terms last. The front page's notes have none.
-    let last_to_load = |page: &str| if page.is_empty() { ".term" } else { ".notes .term" };
+    let last_to_load = |page: &str| if page.is_empty() { ".term" } else { "main:has(.try) .term" };
     let diagrams = site::pages().into_iter().map(|page| (page.clone(), last_to_load(&page)));
     let others = OTHER_PAGES.map(|(page, last_to_load)| (page.to_owned(), last_to_load));
     let mut shifts = Vec::new();

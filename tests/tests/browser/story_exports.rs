@@ -52,6 +52,13 @@ fn open_story_exports() -> Reader {
     reader
 }
 
+/// Returns the printed answer, if it follows all steps and its own list does not mark it.
+const PRINTED_ANSWER: &str = "const key = root.querySelector('.key'); \
+    const steps = document.querySelector('[slot=steps]'); \
+    return key.getBoundingClientRect().top >= steps.getBoundingClientRect().bottom \
+      && getComputedStyle(steps.querySelector('[data-correct]'), '::after').content === 'none' \
+      && key.innerText.trim()";
+
 impl Reader {
     fn open_exports(&self) {
         self.run(CAPTURE_DOWNLOADS, &[]);
@@ -108,7 +115,9 @@ impl Reader {
         if Capability::PrintMedia.is_supported() {
             self.emulate_print();
             assert_eq!(self.run(COUNT_LISTED_STEPS, &[]), 2);
+            assert_eq!(self.run(&format!("{ROOT} {PRINTED_ANSWER}"), &[]), "Answer to step 1: No");
         }
+        assert!(html.contains("</bivalent-figure><noscript><p>Answer to step 1: No</p>"));
     }
 }
 
@@ -116,7 +125,7 @@ impl Reader {
 fn standalone_html(site: &Path) -> String {
     let (story, mut pictures) = (story(), Vec::new());
     let played = story.play(diagrams::ENTRIES, |step| {
-        pictures.push(render_print(step.figure, &PrintOptions::default()));
+        pictures.push((render_print(step.figure, &PrintOptions::default()), step.alt_text()));
     });
     played.expect("a valid story");
     site::standalone::html(site, &story, &pictures).expect("the file")

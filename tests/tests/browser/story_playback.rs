@@ -71,7 +71,7 @@ fn an_answer_gets_its_feedback_and_fires_an_event() {
         let script = "const figure = document.querySelector('bivalent-figure'), answers = []; \
             figure.addEventListener('answer', ({ detail }) => answers.push(detail)); \
             const { el } = (await figure.start()).guide, outcomes = []; \
-            for (const name of ['Next', 'Back', 'Next', 'Yes', 'Back', 'No', 'Back', 'Show the answer']) { \
+            for (const name of ['Next', 'Back', 'Next', 'Yes', 'Back', 'No', 'Back', 'Show me']) { \
               [...el.querySelectorAll('button')].find(it => it.checkVisibility() && it.innerText === name).click(); \
               const outcome = el.querySelector('.outcome'); \
               if (outcome.checkVisibility()) outcomes.push(outcome.innerText); \

@@ -40,12 +40,13 @@ impl Reader {
 
     fn open_tasks(&self, id: &str) {
         self.open_page(&format!("{id}/"));
-        self.wait_for_text(".tasks", "Start");
+        self.wait_for_text(".try", "tasks");
         self.run_async(EXPOSE_PLAYER, &[json!(site::url())]);
+        self.click(".try");
     }
 
     fn start_task(&self, task: &Task) {
-        self.click(&format!("[data-task={}] > div > button", task.id));
+        self.click(&format!("[data-task={}]", task.id));
         self.wait_for_text(".task", &task.goal);
     }
 
@@ -106,7 +107,8 @@ impl Reader {
                 Move::Press(label) => self.press_button_in(".acts", label),
                 Move::View(id) => {
                     let view = entry.views.iter().find(|view| view.id == id).expect(id);
-                    self.press_button_in(".tabs", view.label);
+                    self.press_named(view.label);
+                    self.wait_for_view(view.label);
                 }
             }
         }
@@ -126,7 +128,8 @@ fn every_task_can_be_solved_with_the_controls_that_it_shows() {
             assert_eq!(reader.count(".tasks .done"), solved);
             reader.solve_task(entry, task);
         }
-        reader.wait_for_text(".far", "All ");
+        let all = lessons::of(entry.id).tasks.len();
+        reader.wait_for_text(".try", &format!("{all} of {all} tasks done"));
         assert_eq!(reader.console_errors(), [""; 0], "{}", entry.id);
     }
 }
@@ -149,12 +152,33 @@ fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
     reader.open_tasks("cap");
     assert_eq!(reader.count(".tasks .done"), 1);
     assert_ne!(reader.run_hash(), solved);
-    reader.click(".tasks .replay");
+    reader.start_task(&tasks[0]);
+    reader.click("a.replay");
     reader.wait_for("the solution's link", "return location.search.includes('fp=')");
     reader.wait_for_figure();
     assert_eq!(reader.run_hash(), solved);
+    reader.wait_for_text(".try", "1 of");
+    reader.click(".try");
+    reader.start_task(&tasks[0]);
     reader.press_named("Reset the tasks");
-    assert_eq!(reader.count(".tasks .done, .tasks .replay"), 0);
+    assert_eq!(reader.count(".tasks .done, a.replay:not([hidden])"), 0);
+    reader.press_named("Leave the tasks");
+    assert!(!reader.is_shown(".task"));
+    reader.wait_for_text(".try:focus", "Try it");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_correct_setting_plays_to_its_consequence_and_pauses() {
+    let entry = lab::open::entry("quorums").expect("quorums");
+    let reader = Reader::on_desktop("quorums/");
+    reader.open_tasks(entry.id);
+    reader.solve_task(entry, &lessons::of(entry.id).tasks[0]);
+    let is_paused = "return document.querySelector('.play').ariaLabel === 'Play' \
+                     && player.now() < player.end()";
+    reader.wait_for("a pause before the end", is_paused);
+    let bottom = "return document.querySelector('.playback').getBoundingClientRect().bottom";
+    assert!(reader.number(&format!("{bottom} + scrollY - innerHeight")) <= 0.0);
 }
 
 #[test]
@@ -163,9 +187,11 @@ fn an_example_ends_the_task_and_brings_back_the_usual_controls() {
     let lesson = lessons::of("cap");
     let reader = Reader::with_reduced_motion();
     reader.open_tasks("cap");
+    reader.press_named("Leave the tasks");
     let controls = "return [...document.querySelectorAll('.side > .controls > .row')] \
                     .map(row => row.dataset.see)";
     let usual = reader.run(controls, &[]);
+    reader.click(".try");
     reader.start_task(lesson.tasks.iter().find(|task| !task.controls.is_empty()).expect("a task"));
     assert_ne!(reader.run(controls, &[]), usual);
     reader.press_named(&lesson.first_example().title);

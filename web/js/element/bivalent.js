@@ -23,7 +23,7 @@ import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { Selection } from "./selection.js";
-import { hasStory, hasStrayStep, stepElements, stepSources } from "./story-source.js";
+import { answerKey, hasStory, hasStrayStep, stepElements, stepSources } from "./story-source.js";
 import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { site } from "../site/addresses.js";
 
@@ -46,7 +46,8 @@ class BivalentFigure extends HTMLElement {
   #placeholder = new Placeholder(this, () => this.play());
   #live = make("div", { className: "running", hidden: true, ...ENGLISH });
   #problem = make("p", { className: "problem", role: "alert", ...ENGLISH });
-  #body = make("div", { className: "body" }, this.#placeholder.el, this.#live, make("slot", { name: "steps" }));
+  #key = make("div", { className: "key" });
+  #body = make("div", { className: "body" }, this.#placeholder.el, this.#live, make("slot", { name: "steps" }), this.#key);
   #root = make("figure", { className: "root", part: "figure" }, this.#body);
   #sensor = make("span", { className: "sensor" });
   #figureStyle = "";
@@ -125,12 +126,13 @@ class BivalentFigure extends HTMLElement {
     if (name === "theme") this.#applyTheme();
     if (["steps", "verdicts", "params"].includes(name)) this.#narrate();
     if (name === "moment") this.#openAtMoment(sourceOf(this));
-    if (!this.#starting && this.#connected && (name === "reveal" || PARTS.includes(name))) this.#wait();
+    if (!this.#starting && this.#connected && (name === "reveal" || name === "alt" || PARTS.includes(name))) this.#wait();
     const figure = this.#figure;
     if (!figure?.player) return;
     if (PARTS.includes(name) || name === "compact") this.#selection?.apply();
     if (!isSmall(this)) figure.loadDeferredTexts();
     if (name === "view") figure.stage.lookAt(viewOf(this));
+    if (name === "alt") figure.stage.altText.setOwn(now);
     if (name === "clock") setClock(figure, now);
     if (name === "autoplay" && !isOn(this, name)) figure.pause();
     else if (name === "autoplay" && !figure.still) this.play();
@@ -223,6 +225,7 @@ class BivalentFigure extends HTMLElement {
     if (generation === this.#generation && (figure?.player || this.#pair)) await this.#narrate();
     if (generation === this.#generation) await this.#openAtMoment(link);
     if (generation !== this.#generation) return this.#starting;
+    if (this.#figure?.player) this.#figure.stage.altText.setOwn(this.getAttribute("alt"));
     if (figure?.player || this.#pair) this.dispatchEvent(new CustomEvent("ready"));
     return figure;
   }
@@ -391,6 +394,7 @@ class BivalentFigure extends HTMLElement {
     classList.toggle("guided", hasStory(this));
     classList.toggle("illustrated", illustrated);
     dataset.transport = this.getAttribute("transport") ?? (isOn(this, "compact") ? "play" : "full");
+    this.#key.replaceChildren(...answerKey(this).map((line) => make("p", {}, line)));
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);
   }

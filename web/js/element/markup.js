@@ -48,7 +48,7 @@ const BASE_STYLE = [
   ".sensor{position:absolute;visibility:hidden;transition:color 1ms}",
   // An instruction has the attribute `hidden`. A figure that is still loading reserves its space.
   "slot[name=instruction]{display:none}::slotted([slot=instruction]){display:block!important}",
-  "@media screen{.narrated slot[name=steps]{display:none}",
+  "@media screen{.key,.narrated slot[name=steps]{display:none}",
   ".body:is(.coming,:has(>.running:not([hidden])))~figcaption slot[name=instruction]{display:block}",
   ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
   ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
@@ -67,8 +67,6 @@ const HOST_STYLE = [
   "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
   "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
   "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:min(100%,12cm);height:auto}",
-  // The step after a question reveals its answer, but the last step has none after it.
-  ':where(bivalent-figure>[slot=steps]>:last-child [data-correct])::after{content:" (correct)"}',
   ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
 ].join("");
 

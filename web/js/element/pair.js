@@ -86,6 +86,7 @@ export class Pair {
   mark(told) {
     const figures = this.elements.map((el) => el.figure);
     if (!figures.every((figure) => figure?.player)) return;
+    figures[1].transport.moments.conceal(figures[0].guide.horizon);
     const fellow = figures.find((figure) => figure !== told);
     if (fellow.playing) return;
     // The following figure is a frame behind.

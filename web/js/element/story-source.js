@@ -11,6 +11,16 @@ import { storyIn } from "../figure/fragment.js";
 export const stepElements = (host) =>
   /** @type {HTMLElement[]} */ ([...host.querySelectorAll(":scope>:is(ol,ul)[slot=steps]>li,:scope>[slot=steps]:not(ol,ul)")]);
 
+/**
+ * Returns a sentence with the answer to each question in the slot `steps`. In print, they follow the last step.
+ * @param {Element} host
+ */
+export const answerKey = (host) =>
+  stepElements(host).flatMap((step, index) => {
+    const answer = step.querySelector("[data-correct]")?.textContent?.trim();
+    return answer ? [`Answer to step ${index + 1}: ${answer}`] : [];
+  });
+
 /** @param {Element} host */
 const storyFragment = (host) => (storyIn(fragmentOf(host)) ? fragmentOf(host) : "");
 

@@ -32,7 +32,7 @@ export async function offlineFile(figure, story, progress) {
   const fields = {
     title: () => escaped(title),
     diagram: () => id,
-    figure: () => element,
+    figure: () => element + answerKey(story),
     text: async (path) => escaped(await (await read(path)).text()),
     code: async (path) => (await (await read(path)).text()).replace(/<(?=\/script|!--)/g, "\\x3C"),
     data: async (path) => packed(await read(path)),
@@ -57,11 +57,20 @@ function illustratedElement(figure, story, progress) {
     for (const [index, item] of page.querySelectorAll("[slot=steps]>li").entries()) {
       await progress(`Drawing step ${index + 1}…`);
       const src = runs.paint(story.steps[index], PICTURE).toDataURL();
-      const image = Object.assign(page.createElement("img"), { src, alt: `${story.title}, step ${index + 1}` });
+      const image = Object.assign(page.createElement("img"), { src, alt: runs.altText(story.steps[index]) });
       item.insertBefore(image, item.querySelector("[data-question]"));
     }
     return page.querySelector("bivalent-figure")?.outerHTML ?? "";
   });
+}
+
+/**
+ * Returns the answers for a reader without JavaScript. Otherwise, the element prints them.
+ * @param {Story} story
+ */
+function answerKey({ steps }) {
+  const lines = steps.map(({ question }, index) => (question ? `<p>Answer to step ${index + 1}: ${escaped(question.correct)}</p>` : ""));
+  return `<noscript>${lines.join("")}</noscript>`;
 }
 
 /** @param {string} path */

@@ -104,14 +104,13 @@ export class Figure extends EventTarget {
     this.guide = new Guide(this);
     this.stage.area.append(this.narrator.subtitle);
     this.stage.pin.append(this.guide.el, this.panel.headline.summary);
-    if (page) this.voice.el.dataset.hint = this.entry.hint;
     /** The folded parts of "More settings": the checks and the legend. */
     this.sections = h("div.folds", {}, this.panel.el);
     this.more = section("More settings", this.stage.tools, this.sections, this.controls.more);
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", {}, this.panel.estimate);
+    this.chartSlot = h("div.chart-slot");
     this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */

@@ -53,14 +53,16 @@ export class Guide {
     this.count = h("small");
     this.back = button("Back", () => this.goTo(this.index - 1));
     this.forward = button("Next", () => this.next(), null, "button.go");
+    this.skip = button("Show me", () => this.predict(""));
     /** The button beside the playback bar that starts or resumes a diagram's guide. */
     this.starter = button(START, () => this.next(), null, "button.go.guide-me.reserved");
-    for (const el of [this.back, this.forward]) el.hidden = true;
+    for (const el of [this.back, this.skip, this.forward]) el.hidden = true;
     this.el = h(
       "div.caption",
       { role: "group", "aria-label": "Guide" },
-      h("div.words", {}, this.byline, this.outcome, this.words, this.asked),
-      h("div.steps", {}, this.count, this.back, this.answers, this.forward),
+      h("div.words", {}, this.byline, this.outcome, this.words, " ", this.asked),
+      this.answers,
+      h("div.steps", {}, this.back, this.count, this.skip, this.forward),
     );
   }
 
@@ -97,6 +99,13 @@ export class Guide {
   /** True if the caption tells the result, or if a guided step leaves no room for a second sentence. */
   get tellsResult() {
     return this.guiding || this.#commentary.tellsResult(this.figure, Boolean(this.step), Boolean(this.#explanation));
+  }
+
+  /** The time after which the playback bar must show no event, because a question is still to be answered. */
+  get horizon() {
+    const { index, predictions } = this;
+    const isOpen = this.example?.steps.some(({ question }, at) => question && at >= index && predictions[at] == null);
+    return (this.guiding && isOpen ? this.step?.at : null) ?? Infinity;
   }
 
   /** True if playback is paused at a step. */
@@ -350,18 +359,35 @@ export class Guide {
       const focused = this.el.matches(":focus-within") || this.starter.matches(":focus");
       if (this.step) this.renderStep(this.step);
       else this.renderIdle();
+      this.figure.root.classList.toggle("guiding", this.guiding);
+      this.figure.root.classList.toggle("asking", !this.answers.hidden);
       text(this.byline, this.example?.byline ?? "");
       show(this.byline, Boolean(this.example?.byline));
       if (focused && !this.el.querySelector(":focus:not([hidden],[hidden] *)"))
-        [this.starter, this.answers.hidden ? this.forward : this.answers.firstChild].find((el) => !el.hidden)?.focus({ preventScroll: true });
+        [this.starter, this.answers.hidden ? this.forward : this.answers.firstChild]
+          .find((el) => !el.hidden)
+          ?.focus({ preventScroll: true });
       if (this.guiding || !this.#commentary.isNarrating) this.onWords?.(this.el);
     });
     if (this.story !== this.#renderedStory) {
       this.#renderedStory = this.story;
       this.figure.dispatchEvent(new Event("story"));
     }
-    this.highlight(this.step?.highlight ?? []);
+    this.figure.transport.moments.conceal(this.horizon);
+    this.highlight(this.step ? [...this.step.highlight, ...this.#changedControls()] : []);
     this.figure.notes?.showOpen(this.active ? this.example : null);
+  }
+
+  /** Returns the visible controls that a diagram's guide has changed since the previous step. An author chooses a story's highlights. */
+  #changedControls() {
+    const { figure, index } = this;
+    const before = this.example?.steps[index - 1]?.link;
+    if (this.story || index <= OPENING + 1 || !before || before === this.step?.link) return [];
+    const player = new figure.Player(before);
+    const [earlier, current] = [player.values(), figure.call("values")];
+    player.free();
+    const { specs, controls } = figure.entry;
+    return specs.flatMap(({ id }, at) => (controls.includes(id) && earlier[at].text !== current?.[at].text ? [`control:${id}`] : []));
   }
 
   /** @param {string[]} items the items to highlight, as in a step */
@@ -385,16 +411,14 @@ export class Guide {
       words: (index === OPENING && this.#commentary.replacingOpening) || caption,
       spans,
       asked: asking?.text,
-      count: this.index === OPENING ? "" : `${this.index} of ${last}`,
+      count: this.index === OPENING ? "" : `Step ${this.index} of ${last}`,
       label: asking ? "" : label,
     });
     show(this.back, index > OPENING + Number(isStory));
     if (asking) {
-      const choices = asking.answers.map((answer) => button(answer, () => this.predict(answer)));
-      const skip = button("Show the answer", () => this.predict(""));
-      this.answers.replaceChildren(...choices, skip);
+      this.answers.replaceChildren(...asking.answers.map((answer) => button(answer, () => this.predict(answer))));
       this.answers.setAttribute("aria-label", asking.text);
-      show(this.answers, true);
+      for (const el of [this.answers, this.skip]) show(el, true);
     }
     // The step after a question reveals its answer. The last step reveals its own.
     const revealed = index === last && question && !asking ? index : index - 1;
@@ -435,7 +459,7 @@ export class Guide {
     show(this.forward, Boolean(label) && !starts);
     show(this.starter, starts);
     this.starter.classList.toggle("reserved", pending);
-    for (const el of [this.back, this.answers, this.outcome]) show(el, false);
+    for (const el of [this.back, this.answers, this.skip, this.outcome]) show(el, false);
   }
 
   /** @param {boolean} good @param {string} words @param {string} [feedback] the author's reply to the chosen answer */

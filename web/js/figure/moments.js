@@ -15,7 +15,9 @@ const [TRACK, BASELINE] = [14, 37];
 
 export class Moments {
   /** @type {Cue[]} */
-  #cues = [];
+  #allCues = [];
+  /** The time after which nothing is marked. */
+  #horizon = Infinity;
   /** @type {Mark[]} */
   #marks = [];
   #computed = 0;
@@ -40,6 +42,17 @@ export class Moments {
     }).observe(track);
   }
 
+  get #cues() {
+    return this.#allCues.filter(({ at }) => at <= this.#horizon);
+  }
+
+  /** @param {number} horizon the time after which nothing is marked, because a mark would answer a question */
+  conceal(horizon) {
+    if (this.#horizon === horizon) return;
+    this.#horizon = horizon;
+    this.#draw();
+  }
+
   /** The named moments, in order of time. */
   get all() {
     return this.#cues;
@@ -47,7 +60,7 @@ export class Moments {
 
   /** @param {Cue[]} cues the cues that have a name */
   show(cues) {
-    this.#cues = cues;
+    this.#allCues = cues;
     this.#draw();
   }
 
@@ -94,9 +107,9 @@ export class Moments {
   }
 
   #drawPartitions() {
-    const changes = this.#marks.filter(({ kind }) => kind === "cut" || kind === "heal");
+    const changes = this.#marks.filter(({ kind, at }) => at <= this.#horizon && (kind === "cut" || kind === "heal"));
     const shades = changes.map(({ kind, at }, index) => {
-      const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? this.#end)];
+      const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? Math.min(this.#horizon, this.#end))];
       return kind === "cut" ? `M${from} ${TRACK - 6}H${to}v12H${from}z` : "";
     });
     this.#paths.cuts.setAttribute("d", shades.join(""));

@@ -1,7 +1,8 @@
-// What stands under a figure: tasks, examples, the reader's interventions, question, and the picture in
+// What stands under a figure: examples, the reader's interventions, question, and the picture in
 // words; once they are loaded, what is often said and what is simplified.
 
 import { Edits } from "./edits.js";
+import { invite } from "./invitation.js";
 import { pressed } from "./keys.js";
 import { asset, isStandalone } from "../site/addresses.js";
 import { button, h, list, removeIntervention, show } from "./shell.js";
@@ -45,11 +46,9 @@ export class Notes {
       h("div.scroll", { tabIndex: 0, role: "region", "aria-label": "The picture as a table" }, this.table),
     );
     this.alternative.addEventListener("toggle", () => this.showAlternative());
-    this.first = h("div");
-    this.second = h("div");
     /** The buttons that open the page's tools. */
     this.tools = h("section.presets");
-    this.el = h("div.notes", {}, this.first, this.second, this.mine, this.alternative);
+    this.el = h("div.notes", {}, this.mine, this.alternative);
     if (figure.entry.samples && !isStandalone) figure.later("samples");
     /** @type {any} */
     const keyed = figure.page ? document : figure.root;
@@ -62,12 +61,12 @@ export class Notes {
    * @param {Texts} texts
    */
   showLesson(texts) {
-    const { tasks, prompt, search, causal } = texts;
+    const { tasks, invitation, prompt, search, causal } = texts;
     this.causal.push(...causal);
-    this.second.prepend(this.makeExamples(), section("Think about it", h("p.serif.question", {}, prompt)));
+    this.el.prepend(this.makeExamples(), section("Think about it", h("p.serif.question", {}, prompt)));
     if (!this.figure.page) return;
     this.tasks = new Tasks(this.figure, tasks);
-    this.first.prepend(this.tasks.el);
+    if (invitation) invite(this.figure, invitation);
     if (search) this.makeSearch(search);
     this.addTexts(texts);
     this.mine.after(new Feed(this.figure).el, fold("Tools: stories, sweeps and counterexamples", this.tools));
@@ -117,7 +116,7 @@ export class Notes {
       return h("button", { type: "button", onclick: () => this.openExample(id) }, title, count);
     };
     this.examples = this.figure.examples.map((example) => ({ example, el: opener(example) }));
-    return section("Examples", h("div.presets", {}, ...this.examples.map(({ el }) => el)));
+    return section("Examples", h("div.presets.examples", {}, ...this.examples.map(({ el }) => el)));
   }
 
   /**

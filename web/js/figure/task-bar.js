@@ -1,4 +1,4 @@
-// The bar under the picture that states the current task, gives its hints and reports its success.
+// The bar under the picture that lists the tasks, states the current one, gives its hints and reports its success.
 
 import { button, h, show, text } from "./dom.js";
 
@@ -12,38 +12,72 @@ export class TaskBar {
   #hint = button("", () => this.#showNextHint());
   #restart;
   #next;
+  #reset;
+  /** A link to the next diagram, for a reader who has completed every task. */
+  #onward = h("span.replay");
+  /** @type {{ task: Task, el: HTMLButtonElement }[]} */
+  #openers;
   /** @type {string[]} */
   #hints = [];
   #hintsShown = 0;
 
-  /** @param {{ restart: () => void, next: () => void, leave: () => void }} actions */
-  constructor({ restart, next, leave }) {
+  /**
+   * @param {Task[]} tasks
+   * @param {{ start: (task: Task) => void, restart: () => void, next: () => void, reset: () => void, leave: () => void }} actions
+   */
+  constructor(tasks, { start, restart, next, reset, leave }) {
     this.#restart = button("Restart the task", restart);
-    this.#next = button("", next, null, "button.go");
+    this.#next = button("Start the next task", next, null, "button.go");
+    this.#reset = button("Reset the tasks", reset, null, "button.link");
+    this.#openers = tasks.map((task) => ({ task, el: button("", () => start(task)) }));
+    for (const { task, el } of this.#openers) Object.assign(el, { title: task.goal }).dataset.task = task.id;
+    this.#onward.append(document.querySelector(".way .next")?.cloneNode(true) ?? "");
+    const list = h("div.tasks", { role: "group", "aria-label": "Tasks" }, ...this.#openers.map(({ el }) => el), this.#reset);
+    const buttons = [this.#hint, this.#restart, button("Leave the tasks", leave), this.#next];
     /** @type {HTMLElement} */
     this.el = h(
       "div.task",
       { role: "group", "aria-label": "Task", tabIndex: -1, hidden: true },
-      h("div.words", { role: "status" }, this.#title, this.#words, this.#detail),
-      h("div.steps", {}, this.#replay, this.#hint, this.#restart, button("Leave the task", leave), this.#next),
+      h("div.words", { role: "status" }, h("div", {}, this.#title, this.#replay, this.#onward), this.#words, this.#detail),
+      list,
+      h("div.steps", {}, ...buttons),
     );
   }
 
-  /** @param {Task} task @param {string} position the task's place in the list, such as "1 of 4" */
-  showGoal({ goal, hints }, position) {
-    this.#hints = hints;
-    this.#hintsShown = 0;
-    text(this.#hint, "Show a hint");
-    this.#fill(false, `Task ${position}`, goal, "");
+  /**
+   * @param {Set<string>} completed the ids of the completed tasks
+   * @param {Task | undefined} current
+   * @param {string} solution the address that replays the reader's solution of the current task, or ""
+   */
+  showProgress(completed, current, solution) {
+    for (const [index, { task, el }] of this.#openers.entries()) {
+      const isDone = completed.has(task.id);
+      text(el, isDone ? "✓" : String(index + 1));
+      el.classList.toggle("done", isDone);
+      el.ariaLabel = isDone ? `Task ${index + 1}, completed` : `Task ${index + 1}`;
+      el.ariaCurrent = String(task === current);
+    }
+    const done = this.#openers.filter(({ task }) => completed.has(task.id)).length;
+    const isFinished = done === this.#openers.length;
+    if (!done && this.#reset.matches(":focus")) this.el.focus({ preventScroll: true });
+    this.#replay.href = solution;
+    show(this.#replay, Boolean(solution));
+    show(this.#reset, done > 0);
+    show(this.#onward, isFinished);
+    show(this.#next, !isFinished && this.el.classList.contains("completed"));
   }
 
-  /**
-   * @param {Task} task
-   * @param {{ changes: string[], address: string, isLast: boolean }} solution the reader's changes, and the address that replays them
-   */
-  showSuccess({ goal, success }, { changes, address, isLast }) {
-    this.#replay.href = address;
-    text(this.#next, isLast ? "Show all tasks" : "Start the next task");
+  /** @param {Task} task */
+  showGoal(task) {
+    this.#hints = task.hints;
+    this.#hintsShown = 0;
+    text(this.#hint, "Show a hint");
+    const number = this.#openers.findIndex((opener) => opener.task === task) + 1;
+    this.#fill(false, `Task ${number} of ${this.#openers.length}`, task.goal, "");
+  }
+
+  /** @param {Task} task @param {string[]} changes the reader's changes to the task's first scene */
+  showSuccess({ goal, success }, changes) {
     this.#fill(true, "✓ Task completed", success || goal, changes.length ? `Your changes: ${changes.join("; ")}.` : "");
   }
 
@@ -54,7 +88,6 @@ export class TaskBar {
     text(this.#words, words);
     text(this.#detail, detail);
     this.el.classList.toggle("completed", isCompleted);
-    for (const el of [this.#replay, this.#next]) show(el, isCompleted);
     for (const el of [this.#hint, this.#restart]) show(el, !isCompleted);
     show(this.el, true);
     if (hadFocus) this.el.focus({ preventScroll: true });

@@ -2,7 +2,7 @@
 // following the guide or opening an example completes none.
 
 import { permalink, search } from "./address.js";
-import { button, h, show, text } from "./dom.js";
+import { button, show, text } from "./dom.js";
 import { TaskBar } from "./task-bar.js";
 import { TaskProgress } from "./task-progress.js";
 
@@ -10,13 +10,17 @@ import { TaskProgress } from "./task-progress.js";
 /** @import { Figure } from "./figure.js" */
 
 /**
- * A task that the reader has started, with the settings and interventions of its first scene.
- * `adjusted` holds the parameters whose controls the reader has used.
- * @typedef {{ task: Task, values: Value[], interventions: Intervened[], adjusted: Set<string>, isCompleted: boolean }} Attempt
+ * A task that the reader has started, with the settings, the interventions and the time of its first scene.
+ * `adjusted` holds the parameters whose controls the reader has used, and `followed` is the link to
+ * the last run whose consequence was shown.
+ * @typedef {{ task: Task, values: Value[], interventions: Intervened[], adjusted: Set<string>, from: number, followed: string, isCompleted: boolean }} Attempt
  */
 
 /** The most changes that a success message lists. */
 const LISTED_CHANGES = 6;
+
+/** The longest time that playback takes to show the consequence of a move, in milliseconds. */
+const CONSEQUENCE_DURATION = 4000;
 
 export class Tasks {
   #figure;
@@ -24,37 +28,33 @@ export class Tasks {
   #progress;
   /** @type {Attempt | null} */
   #attempt = null;
-  #bar = new TaskBar({
-    restart: () => this.#attempt && this.#start(this.#attempt.task),
-    next: () => this.startNext(),
-    leave: () => {
-      this.leave();
-      this.#figure.guide.forward.focus({ preventScroll: true });
-    },
-  });
-  #list = h("ul.tasks");
-  #count = h("p.far", { role: "status" });
-  #reset = button("Reset the tasks", () => {
-    this.#progress.reset();
-    this.#renderList();
-  });
+  #bar;
+  /** The link in the side panel's footer, which also shows the progress. */
+  #opener = button("", () => this.startNext(), null, "button.link.try");
 
   /** @param {Figure} figure @param {Task[]} tasks */
   constructor(figure, tasks) {
     this.#figure = figure;
     this.#tasks = tasks;
     this.#progress = new TaskProgress(figure.entry.id);
-    /** @type {HTMLElement} */
-    this.el = h(
-      "section.you",
-      { tabIndex: -1 },
-      h("h2", {}, "Try it yourself"),
-      this.#list,
-      h("div.progress", {}, this.#count, this.#reset),
-    );
+    this.#bar = new TaskBar(tasks, {
+      start: (task) => this.#start(task),
+      restart: () => this.#attempt && this.#start(this.#attempt.task),
+      next: () => this.startNext(),
+      reset: () => {
+        this.#progress.reset();
+        this.#showProgress();
+      },
+      leave: () => {
+        this.leave();
+        this.#opener.focus({ preventScroll: true });
+      },
+    });
     figure.guide.el.before(this.#bar.el);
-    this.#renderList();
-    addEventListener("storage", () => this.#renderList(), { signal: figure.until.signal });
+    figure.footer.prepend(this.#opener);
+    this.#showProgress();
+    figure.addEventListener("report", () => this.#showConsequence());
+    addEventListener("storage", () => this.#showProgress(), { signal: figure.until.signal });
   }
 
   /** True while the figure shows the scene of a task. */
@@ -69,19 +69,15 @@ export class Tasks {
     return [...this.#tasks.slice(index), ...this.#tasks].find(({ id }) => !completed.has(id));
   }
 
-  /** Starts the next task, or shows the list if all tasks are completed. */
+  /** Starts the next task, or the first one if all tasks are completed. */
   startNext() {
-    const task = this.#nextTask;
-    if (task) return this.#start(task);
-    this.leave();
-    this.el.scrollIntoView({ block: "nearest", behavior: this.#figure.still ? "auto" : "smooth" });
-    this.el.focus({ preventScroll: true });
+    this.#start(this.#nextTask ?? this.#tasks[0]);
   }
 
   /** @param {Task} task */
   #start(task) {
     const figure = this.#figure;
-    figure.openLink(task.start || figure.examples[0].steps[0].link);
+    figure.openLink(task.start || figure.examples[0].steps[0].link, figure.root.getBoundingClientRect().top < 0);
     figure.guide.close();
     if (task.controls.length) figure.controls.arrange(task.controls);
     this.#attempt = {
@@ -89,9 +85,12 @@ export class Tasks {
       values: figure.call("values"),
       interventions: figure.call("interventions"),
       adjusted: new Set(),
+      from: Math.round(Number(new URLSearchParams(task.start.split("?")[1]).get("t")) * 1e6),
+      followed: figure.plain,
       isCompleted: false,
     };
-    this.#bar.showGoal(task, `${this.#tasks.indexOf(task) + 1} of ${this.#tasks.length}`);
+    this.#bar.showGoal(task);
+    this.#showProgress();
     figure.guide.onWords?.(this.#bar.el);
     this.#bar.el.focus({ preventScroll: true });
   }
@@ -114,13 +113,30 @@ export class Tasks {
     const [figure, attempt] = [this.#figure, this.#attempt];
     if (!attempt || attempt.isCompleted || !report.tasks.some(([id, done]) => done && id === attempt.task.id)) return;
     attempt.isCompleted = true;
-    const link = permalink(figure, true);
-    this.#progress.complete(attempt.task.id, search(link));
-    const solution = { changes: this.#changes(attempt), address: figure.address(link), isLast: !this.#nextTask };
+    this.#progress.complete(attempt.task.id, search(permalink(figure, true)));
+    const changes = this.#changes(attempt);
     figure.controls.free(() => {
-      if (this.#attempt === attempt) this.#bar.showSuccess(attempt.task, solution);
-      this.#renderList();
+      if (this.#attempt === attempt) this.#bar.showSuccess(attempt.task, changes);
+      this.#showProgress();
     });
+  }
+
+  /** Plays a run that the reader has changed until it completes the task, or else until a new setting has an effect. */
+  #showConsequence() {
+    const [figure, attempt] = [this.#figure, this.#attempt];
+    if (!attempt || attempt.isCompleted || attempt.followed === figure.plain || figure.working) return;
+    attempt.followed = figure.plain;
+    const { playback, stage, entry } = figure;
+    // An intervention plays to its own consequence. A run that counts steps waits for the reader's next move.
+    const showsEffect = attempt.adjusted.size > 0 && !entry.clock && !stage.isTimeless;
+    const time = figure.call("completion", attempt.task.id) ?? (showsEffect ? figure.call("consequence", attempt.from) : 0);
+    if (time <= figure.call("now")) return;
+    if (figure.still || stage.isTimeless) return figure.seek(time);
+    figure.narrator.release();
+    figure.guide.startNarrating();
+    playback.play();
+    playback.pauseAt(time, CONSEQUENCE_DURATION);
+    figure.loop.followPlayback();
   }
 
   /**
@@ -144,30 +160,13 @@ export class Tasks {
     return [...changes.slice(0, LISTED_CHANGES - 1), `and ${changes.length - LISTED_CHANGES + 1} more`];
   }
 
-  #renderList() {
+  #showProgress() {
+    const figure = this.#figure;
     const { completed } = this.#progress;
-    this.#list.replaceChildren(...this.#tasks.map((task) => this.#item(task, completed.has(task.id))));
-    this.#figure.guide.onWords?.(this.#list);
+    const current = this.#attempt?.task;
+    const query = current && this.#progress.solution(current.id);
+    this.#bar.showProgress(completed, current, query ? figure.address(figure.entry.id + search(query)) : "");
     const [done, all] = [this.#tasks.filter(({ id }) => completed.has(id)).length, this.#tasks.length];
-    text(this.#count, done === all ? `All ${all} done.` : `${done} of ${all} done.`);
-    const nextPage = document.querySelector(".way .next");
-    if (done === all && nextPage) this.#count.append(" ", nextPage.cloneNode(true));
-    // The hidden button keeps its space, so that the page below it does not move.
-    this.#reset.style.visibility = done ? "" : "hidden";
-  }
-
-  /** @param {Task} task @param {boolean} isCompleted */
-  #item(task, isCompleted) {
-    const label = isCompleted ? "Start again" : "Start";
-    const start = button(label, () => this.#start(task));
-    start.ariaLabel = `${label}: ${task.goal}`;
-    const query = this.#progress.solution(task.id);
-    const replay = query
-      ? h("a.replay", { href: this.#figure.address(this.#figure.entry.id + search(query)) }, "Replay your solution")
-      : null;
-    const words = h("div", {}, h("span", {}, task.goal), h("span.hide", {}, isCompleted ? " (done)" : ""), " ", start, " ", replay);
-    const el = h(isCompleted ? "li.done" : "li", {}, h("i", { "aria-hidden": "true" }, isCompleted ? "✓" : ""), words);
-    el.dataset.task = task.id;
-    return el;
+    text(this.#opener, done ? `${done} of ${all} tasks done` : `Try it: ${all} tasks`);
   }
 }

@@ -8,7 +8,7 @@ import { h, show } from "../figure/shell.js";
 
 /** Where a page has prose. */
 const PROSE =
-  ".purpose,.question,.caption .serif,.task .serif,.tasks li>div>span:not(.hide),.errata p:not(.source),.story,#insights h3+p,.duality h4+p";
+  ".purpose,.question,.caption .serif,.task .serif,.errata p:not(.source),.story,#insights h3+p,.duality h4+p";
 
 /** @type {Promise<Term[]> | undefined} */
 let terms;

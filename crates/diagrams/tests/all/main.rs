@@ -1,6 +1,7 @@
 //! The diagrams, through their public interface.
 
 mod all_diagrams;
+mod alt_text;
 mod bivalence;
 mod cap;
 mod cap_membership;
@@ -24,6 +25,7 @@ mod guarantees;
 mod guardian;
 mod helpers;
 mod hol;
+mod invitations;
 mod latency;
 mod layers;
 mod layers_commit;
@@ -39,6 +41,7 @@ mod permalinks;
 mod playback;
 mod quorums;
 mod random_use;
+mod scene_stays;
 mod slider_helpers;
 mod storm_recovery;
 mod targets;

@@ -113,6 +113,11 @@ fn check_solution(task: &Task) -> Result<(), String> {
     for step in &task.solution {
         page.apply_move(step).map_err(|problem| format!("{step:?}: {problem}"))?;
     }
+    // After the last move, the page plays to the completion by itself.
+    let now = page.figure.now();
+    let completion = figure::guidance::completion(page.figure.as_mut(), &task.id);
+    assert_eq!(page.figure.now(), now, "the search moves the playhead");
+    page.figure.seek(completion.unwrap_or(now));
     if page.is_completed() {
         return Ok(());
     }
@@ -141,6 +146,9 @@ fn check_form(entry: &Entry, task: &Task) -> Result<(), String> {
     if let Some(unknown) = task.controls.iter().find(|id| !is_known(id)) {
         let known: Vec<_> = entry.specs.iter().map(|spec| (spec.id, spec.label)).collect();
         return Err(format!("there is no control {unknown}, but {known:?}"));
+    }
+    if let Some(Move::Play(_)) = task.solution.last() {
+        return Err("the solution must end with a move that changes the run".to_owned());
     }
     let mut texts = [&task.goal, &task.success].into_iter().chain(&task.hints);
     match texts.find(|text| !(1..=TEXT_MAX).contains(&text.chars().count())) {

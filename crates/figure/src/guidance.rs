@@ -1,0 +1,57 @@
+//! The questions that a page asks of a figure in order to guide its reader.
+
+use crate::Figure;
+use machine::Time;
+use scene::{Point, Rect, Scene};
+
+/// The number of evenly spaced moments at which the rest of a run is checked for a completed task.
+const PROBES: u64 = 12;
+/// The number of times that the interval before the first successful probe is halved.
+const BISECTIONS: usize = 6;
+
+/// Places the note that invites the reader's first click. Returns its rectangle, and the point on
+/// its edge that is nearest to the object.
+///
+/// `target` is a target, or the first fields of one. The note points at the first such object that
+/// has a menu and room for the note.
+#[must_use]
+pub fn invitation(
+    figure: &dyn Figure,
+    scene: &Scene,
+    target: &str,
+    text: &str,
+) -> Option<(Rect, Point)> {
+    scene.hits.iter().find_map(|hit| {
+        let rest = hit.target.as_str().strip_prefix(target)?;
+        if !(rest.is_empty() || rest.starts_with(':')) || figure.menu(&hit.target).is_empty() {
+            return None;
+        }
+        let rect = scene.place_callout(hit.rect, text)?;
+        Some((rect, rect.nearest(hit.rect.center())))
+    })
+}
+
+/// Returns an early moment, from the playhead on, at which the computed run has completed a task.
+/// The playhead stays where it is.
+pub fn completion(figure: &mut dyn Figure, task: &str) -> Option<Time> {
+    let (now, end) = (figure.now().as_us(), figure.end().as_us());
+    let mut is_completed = |time: u64| {
+        figure.seek(Time::us(time));
+        figure.report().tasks.iter().any(|(id, done)| *done && *id == task)
+    };
+    let probe = |index: u64| now + end.saturating_sub(now) * index / PROBES;
+    let found = (0..=PROBES).find(|index| is_completed(probe(*index))).map(|index| {
+        let (mut before, mut after) = (probe(index.saturating_sub(1)), probe(index));
+        for _ in 0..BISECTIONS {
+            // Whole milliseconds make short links.
+            let middle = before.midpoint(after) / 1000 * 1000;
+            if middle <= before {
+                break;
+            }
+            *(if is_completed(middle) { &mut after } else { &mut before }) = middle;
+        }
+        Time::us(after)
+    });
+    figure.seek(Time::us(now));
+    found
+}
