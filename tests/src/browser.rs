@@ -280,31 +280,45 @@ impl Browser {
     }
 
     /// Clicks the control whose accessible name equals `name`, or else starts with `name`. The case
-    /// of the first letter is ignored. If a dialog is open, only the dialog is searched.
+    /// of the first letter is ignored. If a dialog is open, only the dialog is searched. A control in
+    /// a figure's dropdown or under "More settings" is reached as a reader would, by opening that first.
     ///
     /// # Panics
-    /// Panics if no visible control has that name.
+    /// Panics if no reachable control has that name.
     pub fn press_named(&self, name: &str) {
         self.wait_for_scrolling();
         let script = format!(
             "const capitalize = text => text.replace(/^./, first => first.toUpperCase()); \
-             const nameOf = el => capitalize((el.ariaLabel ?? el.innerText).trim()); \
+             const nameOf = el => \
+               capitalize((el.ariaLabel ?? (el.checkVisibility() ? el.innerText : el.textContent)).trim()); \
              const name = capitalize({}); \
              const within = document.querySelector('dialog[open]') ?? document; \
-             const all = [...within.querySelectorAll('button,a,summary,label,[role=tab],[role=button]')] \
-               .filter(el => el.checkVisibility()); \
-             const el = all.find(el => nameOf(el) === name) ?? \
-               all.find(el => nameOf(el).startsWith(name)) ?? null; \
-             el?.scrollIntoView({{ block: 'nearest' }}); \
-             return el",
+             const openerOf = el => !el.closest('[hidden]') && [ \
+               el.closest('.dropdown')?.querySelector('[aria-expanded=false]'), \
+               el.closest('.sections > :not([open])')?.querySelector('summary'), \
+             ].find(opener => opener?.checkVisibility()); \
+             const controls = [...within.querySelectorAll('button,a,summary,label,[role=tab],[role=button]')]; \
+             const all = [...controls.filter(el => el.checkVisibility()), ...controls.filter(openerOf)]; \
+             const el = all.find(el => nameOf(el) === name) ?? all.find(el => nameOf(el).startsWith(name)); \
+             if (!el) return null; \
+             const next = el.checkVisibility() ? el : openerOf(el); \
+             next.scrollIntoView({{ block: 'nearest' }}); \
+             return [next, next === el]",
             json!(name)
         );
-        let element = self.wait_for(&format!("a control named {name}"), &script);
-        let id = element[ELEMENT_KEY].as_str().expect("an element").to_owned();
-        let element = Element::from_element_id(self.client.clone(), id.into());
-        // The script above may have scrolled the page.
-        self.wait_for_scrolling();
-        self.click_element(&element, name);
+        // The first click may only reveal the control.
+        for _ in 0..2 {
+            let found = self.wait_for(&format!("a control named {name}"), &script);
+            let id = found[0][ELEMENT_KEY].as_str().expect("an element").to_owned();
+            let element = Element::from_element_id(self.client.clone(), id.into());
+            // The script above may have scrolled the page.
+            self.wait_for_scrolling();
+            self.click_element(&element, name);
+            if found[1] == true {
+                return;
+            }
+        }
+        panic!("the control named {name} stays hidden");
     }
 
     /// Types into the first element that matches `css`.
@@ -316,6 +330,23 @@ impl Browser {
     /// such as [`key::TAB`].
     pub fn press(&self, key: char) {
         self.press_all([KeyAction::Down { value: key }, KeyAction::Up { value: key }]);
+    }
+
+    /// Presses Tab `count` times, with Shift if `backward` is true.
+    pub fn press_tab(&self, count: usize, backward: bool) {
+        let shift = |action| backward.then_some(action);
+        let tab = |_| [KeyAction::Down { value: key::TAB }, KeyAction::Up { value: key::TAB }];
+        let keys = shift(KeyAction::Down { value: key::SHIFT }).into_iter();
+        let keys = keys.chain((0..count).flat_map(tab));
+        self.press_all(keys.chain(shift(KeyAction::Up { value: key::SHIFT })));
+    }
+
+    /// Opens the header's menu, and presses the entry with this name.
+    pub fn press_in_header_menu(&self, name: &str) {
+        let is_wide =
+            self.run("return document.querySelector('.top .wide').checkVisibility()", &[]);
+        self.click(if is_wide == true { ".top .wide button" } else { ".top button.narrow" });
+        self.press_named(name);
     }
 
     fn press_all(&self, keys: impl IntoIterator<Item = KeyAction>) {
@@ -417,6 +448,8 @@ const POINTER_UP: PointerAction = PointerAction::Up { button: MOUSE_BUTTON_LEFT 
 pub mod key {
     /// Tab.
     pub const TAB: char = '\u{e004}';
+    /// The Shift key.
+    pub const SHIFT: char = '\u{e008}';
     /// Control, held while others are pressed.
     pub const CONTROL: char = '\u{e009}';
     /// Enter.

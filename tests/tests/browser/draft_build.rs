@@ -64,8 +64,6 @@ impl Visit {
     fn open_all_panels(&self) {
         let panels = [
             ("Share", "dialog.share"),
-            ("Help", "dialog[open]"),
-            ("Glossary", "dialog[open]"),
             ("Make a story", ".editor"),
             ("Sweep over many runs", ".sweep option[value=lat]"),
             ("Find a minimal counterexample", ".below.shrink"),
@@ -74,6 +72,11 @@ impl Visit {
             self.open("cap/", ".alternative");
             self.reader.expand_sections();
             self.press(name, css);
+        }
+        for name in ["Legend and keyboard shortcuts", "Glossary"] {
+            self.open("cap/", ".alternative");
+            self.reader.press_in_header_menu(name);
+            self.wait_for_element("dialog[open]", name);
         }
         self.open("cap/", ".alternative");
         self.reader.choose_from_menu("Replica A", "Crash A");

@@ -17,7 +17,7 @@ fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     for page in cases(suite::site::pages(), 0) {
         browser.open(&format!("{}{page}?seed=3", host.url));
         browser.wait_for("a figure", LIVE);
-        browser.press_named("Help");
+        browser.press_in_header_menu("Legend and keyboard shortcuts");
         browser.wait_for("the help", "return document.querySelector('dialog')?.open");
     }
     for page in ["read/", "incidents/kafka-2013/"] {
@@ -188,6 +188,6 @@ fn a_feature_that_fails_to_load_reports_it_and_other_features_still_work() {
         "the reason",
         "return /^This feature could not be opened/.test(document.querySelector('.say').textContent)",
     );
-    browser.press_named("Help");
+    browser.press_in_header_menu("Legend and keyboard shortcuts");
     browser.wait_for("the help", "return document.querySelector('dialog')?.open");
 }

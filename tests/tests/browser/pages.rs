@@ -30,9 +30,14 @@ fn every_page_is_usable_on_a_light_desktop() {
     on_each_page(Screen::DESKTOP, Theme::Light, 3, |browser, page| {
         assert_has_title(browser, page);
         assert_no_layout_shift(browser, page);
-        assert_desktop_first_screen(browser, page);
+        // The front page has no side panel. `header.rs` checks its first screen.
+        if page != "gallery" {
+            assert_desktop_first_screen(browser, page);
+        }
         assert_fits_and_is_accessible(browser, page);
-        assert_controls_stay_in_place(browser, page);
+        if page != "gallery" {
+            assert_controls_stay_in_place(browser, page);
+        }
         assert_fits_on(browser, page, Screen { width: 3840, height: 2160, ..Screen::DESKTOP });
         browser.set_screen(Screen::DESKTOP);
     });
@@ -70,6 +75,10 @@ fn below_the_first_screen(browser: &Browser, css: &str) -> Vec<String> {
     strings(&browser.run(&script, &[]))
 }
 
+/// The most controls in a figure's first screen: 4 for views, 4 for playback, 6 settings, and 5 more
+/// in the side panel.
+const CONTROLS_MAX: f64 = 19.0;
+
 /// An untouched page has a large picture, a result, and all its main controls in the first screen.
 fn assert_desktop_first_screen(browser: &Browser, page: &str) {
     let result =
@@ -78,19 +87,25 @@ fn assert_desktop_first_screen(browser: &Browser, page: &str) {
     let size = "const { clientWidth, clientHeight } = document.querySelector('.area'); \
                 return clientWidth >= 860 && clientHeight >= 450";
     assert_eq!(browser.run(size, &[]), true, "the picture of {page} is too small");
-    let parts = ".area, .headline, .side > .controls .row";
+    let parts = ".plate, .headline, .side > .controls .row";
     assert_eq!(below_the_first_screen(browser, parts), [""; 0], "{page}");
     let hidden = "const side = document.querySelector('.side'); \
                   return side.querySelector('.controls').getBoundingClientRect().bottom \
                     - side.getBoundingClientRect().bottom";
     assert!(browser.number(hidden) <= 0.0, "the side panel of {page} hides a control");
+    // A choice between a few options is one control, and so is a slider with its value.
+    let controls = "const css = 'a, button, summary, .row, .track'; \
+                    return [...document.querySelector('.plate').querySelectorAll(css)] \
+                      .filter(el => el.checkVisibility() && !el.matches('.area *, .row *, .term')).length";
+    let count = browser.number(controls);
+    assert!(count <= CONTROLS_MAX, "{page} shows {count} controls");
 }
 
-/// On a phone, a diagram's picture, caption, result and first control share the first screen.
+/// On a phone, a diagram's picture, caption, Play, result and first control share the first screen.
 fn assert_phone_first_screen(browser: &Browser, page: &str) {
     if page != "gallery" {
         let first_row = ".side > .controls .row:nth-child(1 of :not([hidden]))";
-        let parts = format!(".area, .caption, .headline, {first_row}");
+        let parts = format!(".area, .caption, .play, .headline, {first_row}");
         assert_eq!(below_the_first_screen(browser, &parts), [""; 0], "{page}");
     }
 }
@@ -173,7 +188,8 @@ fn every_kind_of_page_declares_the_content_security_policy() {
            await new Promise((done) => setTimeout(done, 20)); \
          return policies.filter((policy) => policy.includes(\"script-src 'self'\")).length >= 2";
     // Each page's script labels the theme button, which shows that the policy lets the script run.
-    let script_ran = "return document.querySelector('.top [aria-label^=Theme]') !== null";
+    let script_ran =
+        "return document.querySelector('.top').textContent.includes('Theme: automatic')";
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     for page in [
         "",

@@ -1,5 +1,4 @@
-//! Playback: its narration, its automatic speed, the consequence of an action, and the front page's
-//! loop.
+//! Playback: its narration, its automatic speed, and the consequence of an action.
 
 use crate::reader::Reader;
 use suite::browser::{BrowserConfig, Screen, Theme};
@@ -76,7 +75,7 @@ fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
 fn a_guided_step_shows_its_sentence_before_it_plays() {
     let reader = open_first_example(false, "cap/");
     let first = &lessons::of("cap").first_example().steps()[0];
-    let start = "document.querySelector('.caption .go').click(); \
+    let start = "document.querySelector('.guide-me').click(); \
                  for (const frame of [1, 2]) await new Promise(requestAnimationFrame); \
                  return [document.querySelector('.caption .serif').textContent, \
                          Number(document.querySelector('.track input').value)]";
@@ -87,22 +86,8 @@ fn a_guided_step_shows_its_sentence_before_it_plays() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_front_page_loops_until_it_is_touched() {
-    let reader = open_first_example(false, "");
-    let caption = &lessons::of("cap").first_example().caption;
-    reader.wait_for_text(".caption .serif", CAUGHT_UP);
-    reader.wait_for_text(".caption .serif", caption);
-    reader.wait_for_text(".caption .serif", "Client 1 writes x = 1");
-    reader.press_named("Pause");
-    reader.wait_for("a pause", IS_PAUSED);
-    reader.wait_for_frames();
-    assert!(reader.playhead() < 1.0, "the loop has returned to the opening");
-}
-
-#[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_retired_view_opens_its_successor() {
     let reader = Reader::on_desktop("quorums/?t=1&view=history");
-    reader.wait_for_text("[role=tab][aria-selected=true]", "Cluster");
+    reader.wait_for_view("Cluster");
     assert!(!reader.is_shown(".notice"));
 }

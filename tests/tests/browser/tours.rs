@@ -111,6 +111,6 @@ fn a_story_explains_its_terms() {
     reader.wait_for_text(".meaning", "A consensus protocol for a replicated log");
     reader.assert_no_errors("a term's meaning");
     reader.press(key::ESCAPE);
-    reader.press_named("Glossary");
+    reader.press_in_header_menu("Glossary");
     reader.wait_for_text("dialog", "split brain");
 }

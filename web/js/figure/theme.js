@@ -29,10 +29,7 @@ export function themeButton(button) {
   const kept = stored.get("bivalent-theme");
   let at = Math.max(themes.indexOf(kept ?? "auto"), 0);
   if (at) put(themes[at]);
-  const label = () => {
-    text(button, ["Theme", "Light", "Dark"][at]);
-    button.setAttribute("aria-label", `Theme: ${themes[at]}`);
-  };
+  const label = () => text(button, ["Theme: automatic", "Theme: light", "Theme: dark"][at]);
   button.addEventListener("click", () => {
     at = (at + 1) % themes.length;
     put(themes[at]);

@@ -2,7 +2,7 @@
 
 import { button, currentPanel, Figure, h, later, module, same, stored, themeButton, trusted, withData } from "../figure/shell.js";
 import { withoutAppended } from "./appended.js";
-import { playInLoop } from "./attract.js";
+import { showAsFront } from "./front.js";
 import { followStoryLinks } from "./linked-story.js";
 import { site } from "../site/addresses.js";
 import { isSupportedBrowser } from "../site/support.js";
@@ -43,7 +43,8 @@ function start(figure) {
   if (chosen && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams())) figure.markTouched();
   controls(figure);
   if (page) followStoryLinks(figure);
-  figure.texts?.then(() => below(figure)).catch(() => {});
+  else if (figure.player) showAsFront(figure);
+  if (page) figure.texts?.then(() => below(figure)).catch(() => {});
   // The figure comes first, but who reads it waits for the legend.
   setTimeout(async () => {
     await figure.later("about");
@@ -55,13 +56,12 @@ function start(figure) {
 
 /** Offers the panels that stand below a figure. */
 function below(figure) {
-  if (!page) playInLoop(figure);
-  if (page) offers(figure, "Make a story", "editor");
-  if (page && figure.entry?.specs.some(({ kind }) => kind === "seed")) {
+  offers(figure, "Make a story", "editor");
+  if (figure.entry?.specs.some(({ kind }) => kind === "seed")) {
     offers(figure, "Sweep over many runs", "sweep");
     offers(figure, "Find a minimal counterexample", "shrink");
   }
-  if (page && figure.entry?.models.length) offers(figure, "Explore every schedule", "explore");
+  if (figure.entry?.models.length) offers(figure, "Explore every schedule", "explore");
 }
 
 /** Says that nothing can run here, and shows what a page without scripts shows. */

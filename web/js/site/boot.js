@@ -4,6 +4,7 @@
 // A cached page of an earlier release may load this release's copy. The script must therefore keep
 // its name, and keep reading the attributes `data-policy` and `data-build`.
 
+import { closeMenuAfterUse } from "./header.js";
 import { isOutdated } from "./release.js";
 import { isSupportedBrowser, SUPPORTED_BROWSERS } from "./support.js";
 
@@ -19,8 +20,10 @@ if (!isFile) {
   applyPolicy();
   reloadIfOutdated();
 }
-if (isSupportedBrowser()) addEventListener("error", reportFailure, true);
-else whenParsed(explainOldBrowser);
+if (isSupportedBrowser()) {
+  addEventListener("error", reportFailure, true);
+  closeMenuAfterUse();
+} else whenParsed(explainOldBrowser);
 
 /** Applies the content security policy, because not every host sends one. */
 function applyPolicy() {

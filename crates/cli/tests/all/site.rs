@@ -77,7 +77,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_every_example_and_default_run_has_an_image(&dir);
     assert_reference_is_valid(&dir);
     assert_links_resolve(&dir.join("read/index.html"));
-    assert!(gallery.contains("href=\"./read/\">Read the chapter<"), "{gallery}");
+    assert!(gallery.contains("href=\"./cap/\">Explore this diagram<"), "{gallery}");
     assert_cards_have_a_title_and_a_picture(&dir);
     assert_metadata(&dir, None);
     assert!(worker.contains("\"chapter/\""), "not cached: {worker}");

@@ -21,7 +21,6 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
     let content = context! {
         page_id => entry.id,
         live => variables::live_figure(site, entry),
-        number => entry.number,
         prompt => &lessons::of(entry.id).prompt,
         table => context! {
             caption => &table.caption,

@@ -25,7 +25,6 @@ pub fn render(site: &Site<'_>) -> Result<String> {
     let content = context! {
         page_id => "",
         live => variables::live_figure(site, featured()),
-        first => variables::diagram(featured()),
         sections => read::contents(),
         tours => list(lessons::tours::all(), variables::tour),
         groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
