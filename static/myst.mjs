@@ -3,7 +3,7 @@
 
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
@@ -24,7 +24,7 @@ const STYLES = new Map(Object.entries({ em: "em", i: "em", strong: "strong", b: 
 /**
  * @typedef {{ text: string, em?: boolean, strong?: boolean, code?: boolean, href?: string }} Span
  * @typedef {{ text: string, answers: string[], correct: string, feedback?: string[] }} Question
- * @typedef {{ time: string, caption: string, spans?: Span[], question?: Question, link?: string, view?: string, highlight?: string[], alt?: string }} Step
+ * @typedef {{ time: string, caption: string, spans?: Span[], question?: Question, link?: string, view?: string, highlight?: string[], alt?: string, imageAlt?: string }} Step
  * @typedef {{ data: Record<string, string>, text: string }} Part a question or an answer
  * @typedef {{ data: Record<string, string>, spans: Span[], questions: Part[], answers: Part[], alt?: string }} Draft
  * @typedef {(entity: string) => string} Lookup returns the text of a named entity, such as `&mdash;`
@@ -123,7 +123,8 @@ function stepOf({ data, spans: all, questions, answers, alt }) {
     link: data["data-src"],
     view: data["data-view"],
     highlight: data["data-highlight"]?.match(/\S+/g) ?? undefined,
-    alt,
+    alt: words(data["data-alt"] ?? "") || undefined,
+    imageAlt: alt,
   };
 }
 
@@ -196,7 +197,7 @@ function folderFor(key) {
  * @param {{ src: string, against?: string, view?: string, names?: string }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string }} story
  * @param {(message: string) => void} warn
- * @returns {string[] | null} the image files, or null if the command is not installed
+ * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
 function draw({ src, against, view: views, names }, { steps, ...choices }, warn) {
   const view = idsOf(views ?? "")[0];
@@ -210,18 +211,22 @@ function draw({ src, against, view: views, names }, { steps, ...choices }, warn)
     const viewed = steps.map((step) => ({ ...step, view: step.view ?? ownView, link: step.link && named(step.link) }));
     const input = storyFile({ link: named(src), ...choices }, viewed);
     const files = command(["story", "render", "-", "--png", "--no-animation", "-o", folder], input, warn);
-    return files?.trim().split(/\r?\n/) ?? null;
+    const tags = command(["story", "embed", "-", "--images", "."], input)?.match(/<img [^>]*>/g) ?? [];
+    const image = (file, index) => ({ file, alt: attributesOf(tags[index] ?? "").alt });
+    return files?.trim().split(/\r?\n/).map(image) ?? null;
   }
   const files = [src, against].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
-    const options = ["--scale", "2", "--no-link", ...(view ? [`--view=${view}`] : [])];
-    return command(["render", "-o", file, ...options, "--", named(link)]) === null ? null : file;
+    const options = ["--no-link", ...(view ? [`--view=${view}`] : []), "--", named(link)];
+    if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
+    command(["render", "-o", `${file}.svg`, ...options]);
+    return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "") };
   });
   return files.includes(null) ? null : files;
 }
 
 /**
- * Returns the files of `draw`. If there are none, a warning gives the reason. Only a story that cannot be
+ * Returns the images of `draw`. If there are none, a warning gives the reason. Only a story that cannot be
  * drawn is an error, because a live figure without steps reports its own invalid values.
  * @param {Parameters<typeof draw>[0]} model
  * @param {Parameters<typeof draw>[1]} story
@@ -260,7 +265,10 @@ function widgetModule(site) {
 
 const text = (value) => ({ type: "text", value });
 const paragraph = (...children) => ({ type: "paragraph", children });
-const bullets = (items) => ({ type: "list", children: items.map((item) => ({ type: "listItem", children: [paragraph(...literal(item))] })) });
+const bullets = (items) => ({
+  type: "list",
+  children: items.map((item) => ({ type: "listItem", children: [paragraph(...literal(item))] })),
+});
 const plainText = (node) => node.value ?? node.children?.map(plainText).join("") ?? "";
 
 /** MyST's web themes hide this class, and its exports ignore it. */
@@ -329,7 +337,7 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   if (ownList && !/<\/ol>\s*$/.test(ownList)) throw new Error("the directive must end with the steps' </ol>; put the caption before them");
   const story = storyName ? readStory(storyName, folder) : null;
   const src = story ? site + story.src.replace(/^(?:[^?#]*\/)?([a-z0-9-]+)\/?(?=[?#]|$)/, "$1/") : arg;
-  const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes };
+  const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes, ...(alt && { alt }) };
   const steps = model.story ? readSteps(model.story, (entity) => plainText(context.parseMyst(entity))) : [];
   const { verdicts, params: controls } = story?.attributes ?? {};
   const files = drawOrWarn(model, { steps, verdicts, controls }, (message) => file.message(message, node));
@@ -338,9 +346,11 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
 
   const parsed = context.parseMyst(prose).children;
   const lead = parsed[0]?.type === "paragraph" ? parsed.shift().children : story ? literal(story.title) : [];
-  const describe = (index) => steps[index]?.alt || (index && steps[index] ? steps[index].caption : alt);
+  const authored = (index) => steps[index]?.imageAlt || steps[index]?.alt || (index && steps[index] ? "" : alt);
+  // The command does not know the questions, so its description might give an answer away.
+  const describe = (index) => authored(index) || (steps[index]?.question ? steps[index].caption : files[index].alt);
   const fallback = plainText({ children: lead }) || "A run of a Bivalent diagram";
-  const images = files.map((path, index) => ({ type: "image", url: local(path), alt: describe(index) || fallback }));
+  const images = files.map((image, index) => ({ type: "image", url: local(image.file), alt: describe(index) || fallback }));
   const widget = { type: "anywidget", id: crypto.randomUUID(), esm: local(widgetModule(site)), model };
   const container = {
     type: "container",
@@ -367,7 +377,7 @@ const bivalent = {
     ...Object.fromEntries([...TEXTS.map(attribute(String)), ...SWITCHES.map(attribute(Boolean))]),
     label: { type: String, alias: ["name"], doc: "The label for cross-references." },
     enumerated: { type: Boolean, alias: ["numbered"], doc: "Turns the figure's number on or off." },
-    alt: { type: String, doc: "The alternative text of the static image." },
+    alt: { type: String, doc: "The alternative text of the picture." },
     story: { type: String, doc: "A story file, relative to this page." },
   },
   body: { type: String, doc: 'The caption, optionally followed by <ol slot="steps">.' },

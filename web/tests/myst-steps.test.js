@@ -14,6 +14,6 @@ const microseconds = (time) => parseFloat(time) * { s: 1e6, ms: 1e3, us: 1, min:
 for (const { name, html, steps, error } of cases)
   test(`the MyST plugin reads the steps: ${name}`, () => {
     if (error) return assert.throws(() => readSteps(html, lookup), { message: new RegExp(error) });
-    const found = readSteps(html, lookup).map(({ time, ...step }) => ({ ...step, at: microseconds(time), alt: undefined }));
+    const found = readSteps(html, lookup).map(({ time, ...step }) => ({ ...step, at: microseconds(time), imageAlt: undefined }));
     assert.deepEqual(JSON.parse(JSON.stringify(found)), steps);
   });

@@ -6,8 +6,7 @@ mod footer;
 mod print;
 mod span;
 
-use crate::Figure;
-use crate::Frame;
+use crate::{Figure, Frame, alt_text};
 use params::Warning;
 use scene::Scene;
 use svg::Coloring;
@@ -35,16 +34,13 @@ pub fn render_svg(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> Str
     let mut scene = Scene::default();
     complete_view(figure, frame.view);
     figure.draw(frame, &mut scene);
-    scene_to_svg(figure, &scene, theme, "")
+    scene_to_svg(figure, (&scene, frame.view), theme, "")
 }
 
 /// Computes the sampled runs that the view "Many runs" needs. Other views need none.
 fn complete_view(figure: &mut dyn Figure, view: Option<usize>) {
     let entry = figure.entry();
-    if entry.is_many_runs(view)
-        && let Some(id) = figure.enlarged_curve()
-    {
-        figure.choose_curves(vec![id.to_owned()]);
+    if entry.is_many_runs(view) {
         figure.curves().into_iter().for_each(|curves| curves.complete(entry));
     }
 }
@@ -67,9 +63,14 @@ pub fn replay_url(figure: &dyn Figure, opened: &str) -> String {
     }
 }
 
-fn scene_to_svg(figure: &dyn Figure, scene: &Scene, theme: Coloring, address: &str) -> String {
+fn scene_to_svg(
+    figure: &dyn Figure,
+    (scene, view): (&Scene, Option<usize>),
+    theme: Coloring,
+    address: &str,
+) -> String {
     let entry = figure.entry();
-    let description = format!("{} {}. {address}", entry.purpose, figure.text_alternative().caption);
+    let description = format!("{} {address}", alt_text(figure, view, true));
     let (title, description) = (entry.title, description.trim_end());
     svg::to_svg(scene, &svg::Options { theme, title, description, standalone: true })
 }

@@ -29,6 +29,8 @@ pub struct Example {
     /// The caption at the opening moment. A story without one opens at its first step.
     #[serde(default)]
     pub caption: String,
+    /// The author's alt text of the picture at the opening moment.
+    alt: Option<String>,
     /// The results that the caption relies on.
     #[serde(default)]
     expect: Expectations,
@@ -64,6 +66,7 @@ impl Example {
             highlight: Vec::new(),
             caption: self.caption.clone(),
             spans: Vec::new(),
+            alt: self.alt.clone(),
             question: None,
             expect: self.expect.clone(),
         }
@@ -116,6 +119,10 @@ pub struct Step {
     #[serde(default, skip_deserializing, skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(skip))]
     pub spans: Vec<Span>,
+    /// The author's alt text of the picture. The default describes the run at this moment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub alt: Option<String>,
     /// A prediction for the reader to make. The next step reveals the answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

@@ -37,8 +37,7 @@ pub struct BlockOption {
 }
 
 /// The options that the preprocessor itself uses. All others are attributes of the element.
-const PREPROCESSOR_OPTIONS: [&str; 6] =
-    ["caption", "instruction", "expect", "label", "alt", "story"];
+const PREPROCESSOR_OPTIONS: [&str; 5] = ["caption", "instruction", "expect", "label", "story"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 3] = ["autoplay", "controls", "compact"];
@@ -51,8 +50,18 @@ const CHOICES: [(&str, &[&str]); 3] = [
 ];
 
 /// The attributes that take any text.
-const TEXT_ATTRIBUTES: [&str; 9] =
-    ["against", "view", "verdicts", "params", "transport", "actions", "steps", "clock", "names"];
+const TEXT_ATTRIBUTES: [&str; 10] = [
+    "against",
+    "view",
+    "verdicts",
+    "params",
+    "transport",
+    "actions",
+    "steps",
+    "clock",
+    "names",
+    "alt",
+];
 
 impl Block {
     /// Parses a block whose body starts at line number `first_line`.

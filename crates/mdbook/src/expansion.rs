@@ -283,7 +283,8 @@ mod tests {
     fn print_has_a_static_image_and_a_link() {
         let paper = expand("```bivalent\ncap?len=2s\n```\n", PAPER).expect("a valid block");
         assert!(
-            paper.starts_with("![CAP: what a partition forces](data:image/svg+xml;base64,"),
+            paper.starts_with("![The cluster at ")
+                && paper.contains("](data:image/svg+xml;base64,"),
             "{paper}"
         );
         assert!(

@@ -43,11 +43,11 @@ pub enum Embedding<'a> {
 pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> String {
     let id = block.value("label").map(|label| format!(" id=\"{label}\"")).unwrap_or_default();
     let caption = caption(block, pictures);
-    let alt = block.value("alt").map_or_else(|| format!("Static image: {caption}"), str::to_owned);
     // A story's poster is its first step, because the run's own image might give an answer away.
     let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
     let poster_images = |attributes: &str| -> String {
-        posters.iter().map(|poster| image(attributes, poster, &alt)).collect()
+        let alt = block.value("alt");
+        posters.iter().map(|it| image(attributes, it, alt.unwrap_or(&it.description))).collect()
     };
     let (script, image_attributes, poster_html) = match embedding {
         Embedding::Standalone { script } => {
@@ -84,12 +84,11 @@ fn image(attributes: &str, picture: &Picture, alt: &str) -> String {
 }
 
 fn list_item(
-    BlockStep { step, alt, .. }: &BlockStep,
+    BlockStep { step, .. }: &BlockStep,
     picture: Option<&Picture>,
     image_attributes: &str,
 ) -> String {
-    let image =
-        picture.map(|it| image(image_attributes, it, alt.as_ref().unwrap_or(&it.description)));
+    let image = picture.map(|it| image(image_attributes, it, &it.description));
     Syntax::Html.list_item(step, &step.link, &image.unwrap_or_default())
 }
 
@@ -117,7 +116,8 @@ pub fn print(
         let is_comparison = pictures.runs.len() > 1;
         let suffixes = if is_comparison { [": first run", ": second run"] } else { [""; 2] };
         for (picture, suffix) in pictures.runs.iter().zip(suffixes) {
-            let alt = format!("{}{suffix}", block.value("alt").unwrap_or(caption));
+            let own = block.value("alt").map(|alt| format!("{alt}{suffix}"));
+            let alt = own.unwrap_or_else(|| picture.description.clone());
             parts.push(captioned(picture, &alt, &format!("{figure_prefix}{caption}{suffix}")));
         }
     } else {
@@ -125,7 +125,7 @@ pub fn print(
         parts.extend(block.value("alt").map(literal));
     }
     for (number, (block_step, picture)) in (1..).zip(block.steps.iter().zip(&pictures.steps)) {
-        let alt = block_step.alt.as_ref().unwrap_or(&picture.description);
+        let alt = &picture.description;
         let has_plain_caption = block_step.step.spans.is_empty();
         parts.push(if has_plain_caption {
             captioned(picture, alt, &format!("Step {number}. {}", block_step.step.caption))

@@ -52,7 +52,7 @@ impl Picture {
                 None => format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)),
             },
             link: Link { fingerprint: figure.permalink(false).fingerprint, ..link },
-            description: figure.text_alternative().caption,
+            description: figure::alt_text(figure, options.view, true),
         }
     }
 }
@@ -111,16 +111,24 @@ impl Pictures {
         }
         let mut steps = Vec::new();
         if let Some(story) = story {
-            story::play(story, block, book, |ReachedStep { step, figure, view, .. }| {
-                let mut link = story.named_link(step);
-                (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
-                steps.push(Picture::of(
-                    figure,
-                    &PrintOptions { view, ..style.clone() },
-                    link,
-                    book,
-                ));
-            })?;
+            story::play(
+                story,
+                block,
+                book,
+                |ReachedStep { number, step, figure, view, .. }| {
+                    let mut link = story.named_link(step);
+                    (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
+                    let mut picture =
+                        Picture::of(figure, &PrintOptions { view, ..style.clone() }, link, book);
+                    let written = &block.steps[number - 1];
+                    if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {
+                        picture.description.clone_from(alt);
+                    } else if written.step.question.is_some() {
+                        picture.description = figure::alt_text(figure, view, false);
+                    }
+                    steps.push(picture);
+                },
+            )?;
         }
         Ok(Self { title: run.figure.entry().title, runs, steps })
     }

@@ -52,7 +52,7 @@ pub struct BlockStep {
     pub line: usize,
     /// The step. Its link is empty if it continues the previous run.
     pub step: Step,
-    /// The alternative text of the step's picture, if the author gave one.
+    /// The alt text in the step's `<img>`, which takes precedence in the static image.
     pub alt: Option<String>,
 }
 
@@ -227,7 +227,7 @@ struct Answer {
 
 impl Draft {
     fn new(tag: &Tag, line: usize) -> Result<Self, String> {
-        let known = ["data-t", "data-src", "data-view", "data-highlight"];
+        let known = ["data-t", "data-src", "data-view", "data-highlight", "data-alt"];
         let mut names = tag.attrs.iter().map(|attribute| &*attribute.name.local);
         if let Some(name) = names.find(|name| name.starts_with("data-") && !known.contains(name)) {
             return Err(format!("unknown attribute {name}; expected one of {}", known.join(", ")));
@@ -243,6 +243,7 @@ impl Draft {
             highlight: highlight.split_whitespace().map(str::to_owned).collect(),
             caption: String::new(),
             spans: Vec::new(),
+            alt: attribute(tag, "data-alt").map(|alt| collapse(&alt)).filter(|alt| !alt.is_empty()),
             question: None,
             expect: Expectations::default(),
         };

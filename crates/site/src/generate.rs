@@ -202,7 +202,10 @@ impl Builder<'_> {
             }
             let mut figure = self.complete_run(entry, link);
             let image = images::poster(figure.as_mut(), view.as_deref());
-            self.write(&images::step_path(tour_step), image)
+            let path = images::step_path(tour_step);
+            let view = entry.view_index(view.as_deref()).unwrap_or_default();
+            self.site.describe_image(&path, figure::alt_text(figure.as_ref(), view, false));
+            self.write(&path, image)
         })
     }
 
@@ -210,27 +213,28 @@ impl Builder<'_> {
     fn write_incident(&self, incident: &Incident) -> Result<()> {
         let folder = pages::incidents::path(incident);
         // An incident has two stories: the failure and the fix.
-        let mut image_counts = [0; 2];
-        for (story, count) in incident.stories().into_iter().zip(&mut image_counts) {
-            for image in self.step_images(incident, story)? {
-                *count += 1;
+        let mut alt_texts = [Vec::new(), Vec::new()];
+        for (story, texts) in incident.stories().into_iter().zip(&mut alt_texts) {
+            for (image, alt) in self.step_images(incident, story)? {
+                texts.push(alt);
                 self.write(
-                    &(folder.clone() + &pages::incidents::image_path(story, *count)),
+                    &(folder.clone() + &pages::incidents::image_path(story, texts.len())),
                     image,
                 )?;
             }
         }
-        let page = pages::incidents::render(&self.site, incident, image_counts)?;
+        let page = pages::incidents::render(&self.site, incident, &alt_texts)?;
         self.write(&format!("{folder}index.html"), page)
     }
 
     /// Draws the steps of an incident's story, unless `only` excludes its diagram. Warns of each
-    /// step that disagrees with its run.
-    fn step_images(&self, incident: &Incident, story: &Story) -> Result<Vec<String>> {
+    /// step that disagrees with its run. Returns each image with its alt text.
+    fn step_images(&self, incident: &Incident, story: &Story) -> Result<Vec<(String, String)>> {
         let mut drawn = Vec::new();
         if self.wants_all_images(diagram_of(&story.steps[0].link)?) {
             let played = story.play(ENTRIES, |reached| {
-                drawn.push(images::poster(reached.figure, reached.step.view.as_deref()));
+                let image = images::poster(reached.figure, reached.step.view.as_deref());
+                drawn.push((image, reached.alt_text()));
             });
             for problem in played.unwrap_or_else(|problem| vec![problem]) {
                 (self.options.warn)(&format!("content/incidents/{}.toml:{problem}", incident.id));

@@ -18,6 +18,8 @@ use crate::modules;
 use crate::templates::Templates;
 use anyhow::Result;
 use minijinja::{Value, context};
+use std::collections::BTreeMap;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 
 /// The settings that all pages of one build share.
 pub struct Site<'a> {
@@ -29,6 +31,8 @@ pub struct Site<'a> {
     pub assets: Assets,
     /// True if all diagrams run in the draft's single module.
     is_draft: bool,
+    /// The alt texts of the images of tour steps, by path. Several threads draw those images.
+    alt_texts: Mutex<BTreeMap<String, String>>,
 }
 
 /// The data that the base layout needs about a page.
@@ -54,7 +58,17 @@ impl<'a> Site<'a> {
     /// Compiles the templates for one build.
     pub fn new(base: Option<&'a str>, assets: Assets) -> Result<Self> {
         let is_draft = modules::is_draft(&assets);
-        Ok(Self { templates: Templates::new(assets.imports()?)?, base, assets, is_draft })
+        let templates = Templates::new(assets.imports()?)?;
+        Ok(Self { templates, base, assets, is_draft, alt_texts: Mutex::default() })
+    }
+
+    /// Records the alt text of the image at `path`, for the pages that are rendered later.
+    pub fn describe_image(&self, path: &str, alt: String) {
+        self.alt_texts().insert(path.to_owned(), alt);
+    }
+
+    fn alt_texts(&self) -> MutexGuard<'_, BTreeMap<String, String>> {
+        self.alt_texts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Renders a page that refers to the site's other files by relative addresses.
@@ -76,6 +90,7 @@ impl<'a> Site<'a> {
             path => page.path,
             title => page.title,
             description => page.description,
+            alt_texts => self.alt_texts().clone().into_iter().collect::<Value>(),
             reference_title => reference::PAGE.title,
             ..content
         };

@@ -12,10 +12,13 @@ use std::collections::BTreeMap;
 /// The number of work items to compute at a time.
 const BATCH_SIZE: usize = 64;
 
-/// Computes the sampled runs for the curves of the diagram's first example.
+/// Computes the sampled runs for the curve that the diagram's first example shows at first.
 #[must_use]
 pub fn opening_curves(entry: &Entry) -> Vec<SampledRun> {
     let mut figure = entry.open(&Link::parse(&lessons::of(entry.id).first_example().link).0);
+    if let Some(slider) = entry.charted {
+        figure.enlarge_curve(slider);
+    }
     let mut runs =
         figure.curves().map(|curves| curves.take_pending(usize::MAX)).unwrap_or_default();
     runs.iter_mut().for_each(|run| entry.sample(run));

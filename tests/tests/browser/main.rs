@@ -4,6 +4,7 @@
 //! The modules `reader`, `host_page` and `static_host` hold shared helpers. Every other module
 //! tests the diagram or feature that it is named after.
 
+mod accessibility;
 mod bivalence;
 mod books;
 mod cap;
@@ -23,11 +24,13 @@ mod evidence;
 mod evidence_cost;
 mod explore;
 mod flp_triangle;
+mod frame;
 mod frontier;
 mod glossary;
 mod guarantees;
 mod guardian;
 mod guide;
+mod header;
 mod history_checker;
 mod hol;
 mod host_page;

@@ -48,7 +48,7 @@ export class Placeholder {
       return;
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
-    const alt = (this.#image.alt = `A static image of the diagram ${diagramOf(link)}.`);
+    const alt = (this.#image.alt = host.getAttribute("alt") || `A static image of the diagram ${diagramOf(link)}.`);
     const src = await picture(link);
     if (update === this.#updates && !this.el.hidden) this.#show(src, alt);
   }

@@ -79,9 +79,7 @@ export class Runs {
     const { player } = this.#run(moment.link);
     while (player.work(EVENTS)) await progress("Computing the run…");
     // The view "Many runs" is timeless, and shows the curve of one slider.
-    const curve = this.isTimeless(moment) && player.enlarged_curve();
-    if (!curve) return;
-    player.choose_curves([curve]);
+    if (!this.isTimeless(moment) || !player.enlarged_curve()) return;
     for (let runs; (runs = player.take_pending_runs(SAMPLES)).length;) {
       const [links, seeds] = [runs.map(({ link }) => link), Uint32Array.from(runs, ({ seed }) => seed)];
       for (const { link, seed, values } of player.sample_runs(links, seeds)) {
@@ -136,6 +134,11 @@ export class Runs {
     player.frame(width, height, scale, this.#viewIndex(moment));
     player.paint(this.#context, dark);
     return this.#context.canvas;
+  }
+
+  /** @param {Step} step the step that was painted last; its author's alt text takes precedence */
+  altText({ link, alt, question }) {
+    return alt || this.#run(link).player.alt_text(!question);
   }
 
   free() {

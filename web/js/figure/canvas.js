@@ -2,7 +2,9 @@
 // drawn round replicas. It never takes the page's scroll: a finger draws only in "part" mode, and drags
 // or moves only what it is put on.
 
+import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
+import { objectsButton } from "./objects.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 
 /** The smallest width at which all views fit side by side, in CSS pixels. */
@@ -41,11 +43,12 @@ export class Stage {
     /** The last value of `scale`, which is slow to read because it forces a layout. */
     this.enlarged = 1;
     this.canvas = h("canvas", { role: "img", "aria-label": figure.entry.title });
+    this.altText = new AltText(figure, this.canvas);
     this.hits = h("div.hits", { role: "group", "aria-label": "In the picture" });
     this.tip = h("div.tip", { hidden: true });
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
-    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.tip);
+    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, objectsButton(figure), this.tip);
     this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
     this.part = button("Draw a partition", () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
@@ -327,7 +330,7 @@ export class Stage {
 
   open({ target, label, rect }) {
     if (this.take(target, ({ direct }) => direct)) return;
-    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({ label: one.label, pick: () => this.figure.act(one.action) }));
+    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({ label: one.label, level: one.level, pick: () => this.figure.act(one.action) }));
     choices.push(...(this.figure.notes?.why(target) ?? []));
     this.point(choices.length ? null : { target, label, rect });
     if (!choices.length) return this.figure.status(this.figure.call("describe", target) ?? label);
@@ -457,7 +460,11 @@ export class Stage {
   /** What is at a place of the scene, with its rectangle in the window. */
   under(x, y, touch) {
     const hit = this.figure.call("hit", x, y, touch);
-    if (!hit) return null;
+    return hit ? this.inWindow(hit) : null;
+  }
+
+  /** @param {Hit} hit an object, which is returned with its rectangle in the window */
+  inWindow(hit) {
     const { left, top, width } = this.area.getBoundingClientRect();
     const scale = width / this.width || 1;
     const [x0, y0, w, h] = [hit.x, hit.y, hit.w, hit.h].map((length) => length * scale);

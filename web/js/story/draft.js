@@ -171,12 +171,13 @@ function questionOf({ text, answers, correct, feedback = [] }) {
  */
 export function storyOf(draft) {
   /** @type {Step[]} */
-  const steps = draft.steps.map(({ link, at, view, highlight, caption, question }) => ({
+  const steps = draft.steps.map(({ link, at, view, highlight, caption, alt, question }) => ({
     link,
     at,
     view,
     highlight,
     ...(draft.markdown ? parseCaption(oneLine(caption)) : { caption: oneLine(caption) }),
+    alt: oneLine(alt ?? "") || undefined,
     question: question && questionOf(question),
   }));
   // Steps that share a run are played one into the next. A later intervention does not change an earlier moment.

@@ -68,12 +68,18 @@ export function stepCard(step, index, count, actions) {
     step.caption = caption;
     actions.changed();
   };
+  /** @param {string} alt */
+  const setAlt = (alt) => {
+    step.alt = alt;
+    actions.changed();
+  };
   const form = h(
     "fieldset",
     {},
     h("legend", {}, `Step ${index + 1}, at ${actions.time}`),
     field("Caption", step.caption, setCaption, { rows: 2 }),
     highlightChoice(step, actions),
+    field("Alt text of the picture (optional)", step.alt ?? "", setAlt),
     step.question && questionForm(step.question, index, actions, () => setQuestion(undefined)),
     h("div.buttons", {}, ...buttons),
   );

@@ -25,6 +25,7 @@ const LOOKALIKES = {
   "data-src": /^(s[rc]{2}|link|run)$/,
   "data-view": /^v[ie]{2}ws?$/,
   "data-highlight": /^h\w*l\w*g\w*$|^hilite$/,
+  "data-alt": /^alt-?(te?xt)?$/,
   "data-feedback": /^fe\w*-?ba\w*$/,
 };
 
@@ -49,6 +50,10 @@ export function readSteps(elements, firstLink, timeOf = readTime) {
         view: el.getAttribute("data-view") ?? undefined,
         highlight: el.getAttribute("data-highlight")?.match(/\S+/g) ?? [],
         ...readCaption(el),
+        alt: el
+          .getAttribute("data-alt")
+          ?.match(/[^ \t\r\n\f]+/g)
+          ?.join(" "),
         question: readQuestion(el),
       };
     } catch (error) {

@@ -46,7 +46,7 @@ export function storyFile(draft) {
   const isMarkdown = steps.some(({ spans }) => spans);
   if (isMarkdown) lines.push("markdown = true");
   for (const [index, step] of steps.entries()) {
-    const { link, view, highlight, caption, question } = step;
+    const { link, view, highlight, caption, alt, question } = step;
     const { verdict } = draft.steps[index];
     lines.push("", "[[examples.steps]]");
     if (index > 0 && link !== steps[index - 1].link) lines.push(`link = ${toml(link)}`);
@@ -54,6 +54,7 @@ export function storyFile(draft) {
     if (view) lines.push(`view = ${toml(view)}`);
     if (highlight.length) lines.push(`highlight = ${toml(highlight)}`);
     lines.push(`caption = ${toml(isMarkdown ? markdownOf(step) : caption)}`);
+    if (alt) lines.push(`alt = ${toml(alt)}`);
     if (question) lines.push(...questionLines(question));
     if (verdict) lines.push(`expect.verdict.${verdict[0]} = ${toml(verdict[1])}`);
   }

@@ -72,6 +72,7 @@ function partsOf({ steps, verdicts, controls }, start) {
       ["data-src", index > 0 && links[index] !== links[index - 1] ? links[index] : ""],
       ["data-view", step.view],
       ["data-highlight", step.highlight.join(" ")],
+      ["data-alt", step.alt],
     ]);
     const caption = step.spans?.length ? step.spans.map(spanHtml).join("") : literal(step.caption);
     return `<li${data}>${caption}${step.question ? questionHtml(step.question) : ""}</li>`;

@@ -123,8 +123,8 @@ function isSpan(span) {
 /** @param {Step | null} step a value that may be anything */
 function isStep(step) {
   if (!step) return false;
-  const { link, at, view, highlight, caption, spans, question } = step;
+  const { link, at, view, highlight, caption, spans, alt, question } = step;
   const hasParts = isText(link) && Number.isSafeInteger(at) && at >= 0 && isText(caption) && isTextList(highlight);
   const hasValidSpans = spans == null || (Array.isArray(spans) && spans.every(isSpan));
-  return hasParts && hasValidSpans && isOptionalText(view) && (question == null || isQuestion(question));
+  return hasParts && hasValidSpans && [view, alt].every(isOptionalText) && (question == null || isQuestion(question));
 }

@@ -42,8 +42,9 @@ enum Host {
 /// Prints the markup.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let story = args.source.only_story()?;
-    let status = args.source.play(&story, |_| {})?.status();
-    let embed = Embed { args, stem: args.source.stem(&story), story };
+    let mut alt_texts = Vec::new();
+    let status = args.source.play(&story, |step| alt_texts.push(step.alt_text()))?.status();
+    let embed = Embed { args, stem: args.source.stem(&story), story, alt_texts };
     let markup = match args.host {
         None => embed.html(),
         Some(Host::Docusaurus) => embed.docusaurus(),
@@ -80,11 +81,13 @@ struct Embed<'a> {
     story: Story,
     /// The first part of the names of the pictures.
     stem: String,
+    /// The alt text of each step's picture.
+    alt_texts: Vec<String>,
 }
 
 impl Embed<'_> {
     fn html(&self) -> String {
-        let element = self.story.element_html(|number| self.image_url(number, "svg"));
+        let element = self.story.element_html(|number| self.image_attributes(number, "svg"));
         // Markdown leaves the contents of a div alone.
         format!("<div>\n{}{element}\n</div>", self.script_tag())
     }
@@ -94,9 +97,10 @@ impl Embed<'_> {
         let head = self.script_url().map(|address| {
             format!("<Head>\n<script type=\"module\"{} />\n</Head>\n\n", src_attribute(address))
         });
-        let element = self
-            .story
-            .element(Syntax::Jsx, "", |number| self.image_url(number, "svg").map(src_attribute));
+        let element = self.story.element(Syntax::Jsx, "", |number| {
+            let alt = html::attribute("alt", &self.alt_texts[number - 1]);
+            Some(src_attribute(self.image_url(number, "svg")?) + &alt)
+        });
         let head = head.unwrap_or_default();
         let label = self.label();
         format!(
@@ -109,11 +113,9 @@ impl Embed<'_> {
     /// the element. On paper, it holds only the first picture, because a figure cannot continue on
     /// the next page; the steps and then the answers to their questions follow it.
     fn quarto(&self) -> String {
-        let src_attribute = |address: String| format!(" src=\"{}\"", html::escaped(&address));
         // Quarto shows the caption, so the element's own caption is hidden.
-        let element = self.story.element(Syntax::Html, " hidden", |number| {
-            self.image_url(number, "png").map(src_attribute)
-        });
+        let element =
+            self.story.element(Syntax::Html, " hidden", |it| self.image_attributes(it, "png"));
         let label = self.label();
         let script = self.script_tag();
         let title = print::literal(self.story.title.trim());
@@ -139,13 +141,18 @@ impl Embed<'_> {
 
     fn quarto_picture(&self, number: usize) -> String {
         let address = print::destination(&self.image_url(number, "png").unwrap_or_default());
-        let alt = json!(self.story.picture_description(number));
+        let alt = json!(super::one_line(&self.alt_texts[number - 1]));
         format!("![]({address}){{width=80% fig-alt={alt}}}")
     }
 
     /// Returns the anchor by which the page's text refers to the figure.
     fn label(&self) -> String {
         format!("fig-{}", self.stem.replace(|char: char| !char.is_alphanumeric(), "-"))
+    }
+
+    fn image_attributes(&self, number: usize, extension: &str) -> Option<String> {
+        let address = self.image_url(number, extension)?;
+        Some(html::image_attributes(&address, &self.alt_texts[number - 1]))
     }
 
     /// Returns the address of a step's picture, or `None` without `--images`.

@@ -41,7 +41,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut pictures = Vec::new();
     let outcome = args.source.play(&story, |step| {
         let options = PrintOptions { view: step.view, ..PrintOptions::default() };
-        pictures.push(render_print(step.figure, &options));
+        pictures.push((render_print(step.figure, &options), step.alt_text()));
     })?;
     let default = || format!("{}-offline.html", args.source.stem(&story)).into();
     let file = args.output.clone().unwrap_or_else(default);

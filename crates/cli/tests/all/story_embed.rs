@@ -27,9 +27,25 @@ fn html_has_every_field_and_no_mdx_syntax() {
         "<em>very </em><strong><em>bold</em></strong> <code>&#96;x&#96;</code>",
         "<a href=\"https://example.org/?a=1&amp;b=@2\">",
         "<li data-correct data-feedback=\"It is lost.\">&#91;none&#93;</li>",
-        ", step 2\" /></li>",
+        "-2.svg\" alt=\"The cluster at 0.9 s. Sides of the partition: A, C; B. ",
     ];
     assert!(!assert_has(&["--images", ".", "--no-script"], &parts).contains("<script"));
+}
+
+#[test]
+fn an_authors_alt_text_replaces_the_description_and_a_question_hides_the_result() {
+    let out = assert_has(&["--images", "."], &[]);
+    assert_eq!(out.matches("Result: ").count(), 1, "only the second step has no question: {out}");
+
+    let story = "[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\ncaption = 'C'\nalt = 'Fünf & <5>'";
+    let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("alt-story.toml");
+    std::fs::write(&file, story).expect("written");
+    let mut command = Command::new(env!("CARGO_BIN_EXE_bivalent"));
+    let output = command.args(["story", "embed", "--images", "."]).arg(file).output();
+    let out = String::from_utf8(output.expect("the command").stdout).expect("UTF-8");
+    for attribute in [" data-alt", " alt"] {
+        assert!(out.contains(&format!("{attribute}=\"Fünf &amp; &lt;5&gt;\"")), "{out}");
+    }
 }
 
 #[test]

@@ -116,9 +116,12 @@ impl ReplicaRow {
                 first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
             }
             self.draw_tag(scene, column, tag, tag_token);
-            let details = [tag, if server.has_value { &value } else { state }];
+            // The suffix reports a stale value.
+            let role = if tag_token == Token::Red && !byzantine.contains(id) { "" } else { tag };
+            let details = [role, if server.has_value { &value } else { state }];
             let details = details.iter().filter(|text| !text.is_empty());
             let label = details.fold(format!("Replica {name}"), |all, text| all + ", " + text);
+            let label = label + &monitor.label_suffix(run, id);
             scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
         }
     }

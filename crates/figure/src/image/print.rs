@@ -89,7 +89,8 @@ fn zoom_in_link(link: &str) -> f32 {
 /// Renders the run at the playhead, with its highlights, as a standalone SVG file for print.
 pub fn render_print(figure: &mut dyn Figure, options: &PrintOptions) -> String {
     let scene = print_scene(figure, options);
-    scene_to_svg(figure, &scene, options.theme, options.link.as_deref().unwrap_or_default())
+    let address = options.link.as_deref().unwrap_or_default();
+    scene_to_svg(figure, (&scene, options.view), options.theme, address)
 }
 
 /// Draws the scene that [`render_print`] writes.

@@ -17,25 +17,25 @@ pub enum Syntax {
 }
 
 impl Story {
-    /// Returns the element with its caption and steps. `image` returns the address of the picture
-    /// of a step, by the step's number from 1, if it has one.
+    /// Returns the element with its caption and steps. `image` returns the [`image_attributes`] of
+    /// the picture of a step, by the step's number from 1, if it has one.
     pub fn element_html(&self, image: impl Fn(usize) -> Option<String>) -> String {
-        self.element(Syntax::Html, "", |number| Some(attribute("src", &image(number)?)))
+        self.element(Syntax::Html, "", image)
     }
 
     /// Returns the list `<ol slot="steps">`, with one line for each step. The first step has the
     /// element's own link. `image` is as in [`Story::element_html`].
     pub fn steps_html(&self, image: impl Fn(usize) -> Option<String>) -> String {
-        self.step_list(Syntax::Html, |number| Some(attribute("src", &image(number)?)))
+        self.step_list(Syntax::Html, image)
     }
 
-    /// Returns the element in any syntax. `caption_attributes` go into the caption's tag.
-    /// `src_attribute` maps a step's number to its picture's ` src="..."`. Both start with a space.
+    /// Returns the element in any syntax. `caption_attributes` go into the caption's tag, and
+    /// start with a space. `image` is as in [`Story::element_html`].
     pub fn element(
         &self,
         syntax: Syntax,
         caption_attributes: &str,
-        src_attribute: impl Fn(usize) -> Option<String>,
+        image: impl Fn(usize) -> Option<String>,
     ) -> String {
         let attributes = [
             attribute("src", &self.steps[0].link),
@@ -48,23 +48,16 @@ impl Story {
              </bivalent-figure>",
             attributes.concat(),
             syntax.text(self.title.trim()),
-            self.step_list(syntax, src_attribute)
+            self.step_list(syntax, image)
         )
     }
 
-    /// Returns the alt text of a step's picture.
-    #[must_use]
-    pub fn picture_description(&self, number: usize) -> String {
-        single_spaced(&format!("{}, step {number}", self.title.trim()))
-    }
-
-    fn step_list(&self, syntax: Syntax, src_attribute: impl Fn(usize) -> Option<String>) -> String {
+    fn step_list(&self, syntax: Syntax, image: impl Fn(usize) -> Option<String>) -> String {
         let mut html = "<ol slot=\"steps\">\n".to_owned();
         let mut previous = &self.steps[0].link;
         for (number, step) in (1..).zip(&self.steps) {
             let link = if step.link == *previous { "" } else { &step.link };
-            let alt = attribute("alt", &self.picture_description(number));
-            let image = src_attribute(number).map(|src| format!("<img{src}{alt} />"));
+            let image = image(number).map(|attributes| format!("<img{attributes} />"));
             html += &syntax.list_item(step, link, &image.unwrap_or_default());
             html.push('\n');
             previous = &step.link;
@@ -83,6 +76,7 @@ impl Syntax {
             attribute("data-src", link),
             attribute("data-view", step.view.as_deref().unwrap_or_default()),
             attribute("data-highlight", &step.highlight.join(" ")),
+            attribute("data-alt", step.alt.as_deref().unwrap_or_default().trim()),
         ];
         let caption = match step.spans.as_slice() {
             [] => self.text(step.caption.trim()),
@@ -125,8 +119,15 @@ impl Syntax {
     }
 }
 
+/// Returns the attributes of a step's picture, each with a space before it.
+#[must_use]
+pub fn image_attributes(address: &str, alt: &str) -> String {
+    attribute("src", address) + &attribute("alt", alt)
+}
+
 /// Returns an attribute with a space before it, or nothing if the value is empty.
-fn attribute(name: &str, value: &str) -> String {
+#[must_use]
+pub fn attribute(name: &str, value: &str) -> String {
     if value.is_empty() { String::new() } else { format!(" {name}=\"{}\"", escaped(value)) }
 }
 

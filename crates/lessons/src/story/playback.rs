@@ -29,6 +29,17 @@ pub struct ReachedStep<'a> {
     pub log: Vec<LogLine>,
 }
 
+impl ReachedStep<'_> {
+    /// Returns the alt text of the step's picture: the author's, or else a description of the run.
+    #[must_use]
+    pub fn alt_text(&self) -> String {
+        let own = self.step.alt.clone().filter(|alt| !alt.trim().is_empty());
+        own.unwrap_or_else(|| {
+            figure::alt_text(self.figure, self.view, self.step.question.is_none())
+        })
+    }
+}
+
 impl Story {
     /// Computes the story with the diagrams in `entries`, and calls `visit` at each step. Returns
     /// the expectations that are not met and the warnings, in the order of their lines.

@@ -37,15 +37,19 @@ pub fn render_list(site: &Site<'_>) -> Result<String> {
     site.render(&PAGE, context! { incidents => list(incidents::all(), summary) })
 }
 
-/// Renders an incident's page. `image_counts` has the number of static images of the failure, and
-/// then of the fix.
-pub fn render(site: &Site<'_>, incident: &Incident, image_counts: [usize; 2]) -> Result<String> {
+/// Renders an incident's page. `alt_texts` describes the static images of the failure, and then
+/// those of the fix.
+pub fn render(
+    site: &Site<'_>,
+    incident: &Incident,
+    alt_texts: &[Vec<String>; 2],
+) -> Result<String> {
     let account = &incident.account;
     let result = lab::open::entry(&account.result)
         .with_context(|| format!("content/incidents/{}.toml: result", incident.id))?;
     let next = incidents::all().iter().skip_while(|other| other.id != incident.id).nth(1);
     let source = |Source { title, author, url }: &Source| context! { title, author, url };
-    let [failure_images, fix_images] = image_counts;
+    let [failure_images, fix_images] = alt_texts;
     let content = context! {
         incident => summary(incident),
         failure => run(site, &incident.failure, failure_images),
@@ -80,10 +84,12 @@ fn summary(Incident { id, account, .. }: &Incident) -> Value {
     }
 }
 
-/// Describes the figure of a story whose first `image_count` steps have static images.
-fn run(site: &Site<'_>, story: &Story, image_count: usize) -> Value {
-    let image =
-        |number| (number <= image_count).then(|| image_path(story, number) + &site.assets.query());
+/// Describes the figure of a story whose first steps have static images, one for each alt text.
+fn run(site: &Site<'_>, story: &Story, alt_texts: &[String]) -> Value {
+    let image = |number: usize| {
+        let address = image_path(story, number) + &site.assets.query();
+        Some(lessons::story::html::image_attributes(&address, alt_texts.get(number - 1)?))
+    };
     context! {
         id => &story.id,
         title => &story.title,

@@ -43,6 +43,7 @@ const TOPICS: &[Topic] = topics![
     "books": "Put figures in books, documentation sites and notebooks.",
     "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
     "lessons": "The format of the files that hold examples, guided steps and tasks.",
+    "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
     "deploying": "Build the site and publish it on a static host.",
     "output-formats": "The fields of the output that is meant for programs.",
     "limits": "The limits on size, nesting and count.",

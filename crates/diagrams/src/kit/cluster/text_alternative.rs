@@ -6,7 +6,7 @@ use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{Role, SHOWN_KEY};
 use super::text;
 use figure::TextAlternative;
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 use sim::NodeNames;
 
 /// Returns a table with a row for each process: its role, its value or pending operation, and the
@@ -25,7 +25,7 @@ pub fn text_alternative(
                 let others = side.iter().filter(|other| *other != id);
                 others.map(|other| names.name(other)).collect::<Vec<_>>().join(" ")
             });
-        let is_stale = node.server.has_value && analysis.is_stale(node.server.value, snapshot.at);
+        let is_stale = is_stale(snapshot, analysis, id);
         vec![
             names.name(id),
             role_name(index < snapshot.servers, node).to_owned(),
@@ -40,12 +40,53 @@ pub fn text_alternative(
         ]
     };
     TextAlternative {
-        caption: format!("The cluster at {} s", snapshot.at),
+        caption: caption(snapshot, analysis, components),
         header: ["process", "role", "value or request", "version", "freshness", "can reach"]
             .map(str::to_owned)
             .into(),
         rows: snapshot.nodes.iter().enumerate().map(row).collect(),
     }
+}
+
+/// Names the moment, the sides of a partition, and the replicas that are stale or have crashed.
+fn caption(snapshot: &Snapshot, analysis: &HistoryAnalysis, components: &[NodeSet]) -> String {
+    let servers = || snapshot.all_servers().iter();
+    let is_crashed = |id: &NodeId| snapshot.nodes[id.index()].status == ProcessStatus::Crashed;
+    let stale: NodeSet = servers().filter(|id| is_stale(snapshot, analysis, *id)).collect();
+    let crashed: NodeSet = servers().filter(is_crashed).collect();
+    let mut sentences = vec![format!("The cluster at {} s", snapshot.at)];
+    if components.len() > 1 {
+        let sides: Vec<_> = components.iter().copied().map(listed).collect();
+        sentences.push(format!("Sides of the partition: {}", sides.join("; ")));
+    }
+    sentences.extend((!stale.is_empty()).then(|| format!("Stale values at: {}", listed(stale))));
+    sentences.extend((!crashed.is_empty()).then(|| format!("Crashed: {}", listed(crashed))));
+    sentences.join(". ")
+}
+
+/// Returns the end of a process's accessible name, which reports a stale value and the process's
+/// side of a partition. It is empty if neither applies.
+pub fn label_suffix(
+    snapshot: &Snapshot,
+    analysis: &HistoryAnalysis,
+    record: &Record,
+    id: NodeId,
+) -> String {
+    let components = &connectivity_at(record, snapshot.at).components;
+    let home = snapshot.nodes[id.index()].home;
+    let side = components.iter().find(|side| components.len() > 1 && side.contains(home));
+    let side = side.map(|side| format!(", side of the partition: {}", listed(*side)));
+    let stale = if is_stale(snapshot, analysis, id) { ", stale" } else { "" };
+    format!("{stale}{}", side.unwrap_or_default())
+}
+
+fn is_stale(snapshot: &Snapshot, analysis: &HistoryAnalysis, id: NodeId) -> bool {
+    let server = &snapshot.nodes[id.index()].server;
+    server.has_value && analysis.is_stale(server.value, snapshot.at)
+}
+
+fn listed(servers: NodeSet) -> String {
+    servers.iter().map(|id| id.to_string()).collect::<Vec<_>>().join(", ")
 }
 
 /// Returns the word for a process's role, or for its status if it is not running.

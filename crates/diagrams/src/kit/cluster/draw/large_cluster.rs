@@ -7,6 +7,7 @@
 use super::zones::{TITLE_HEIGHT, ZoneLayout};
 use super::{Layout, ViewInput, target};
 use crate::kit::cluster::text;
+use crate::kit::cluster::text_alternative::label_suffix;
 use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::label::{first_fit, is_free, labelled_box};
 use crate::kit::parts::symbols;
@@ -234,7 +235,9 @@ impl LargeCluster<'_> {
         let line_count = if latest.is_some() { 2 } else { 1 };
         labelled_box(scene, rect, style, &lines[..line_count]);
         let activity = if latest.is_some() { &result[0] } else { "idle" };
-        let label = format!("Client {short}, connected to {}, {activity}", names.name(home));
+        let suffix = label_suffix(snapshot, analysis, self.input.record, id);
+        let label =
+            format!("Client {short}, connected to {}, {activity}{suffix}", names.name(home));
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
     }
 }

@@ -4,6 +4,7 @@ use super::{ViewInput, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{Role, SHOWN_KEY};
 use crate::kit::cluster::text;
+use crate::kit::cluster::text_alternative::label_suffix;
 use crate::kit::parts::label::first_fit;
 use machine::NodeId;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
@@ -75,9 +76,10 @@ pub fn draw_server(
 /// Returns the accessible name of a replica.
 pub fn label(input: &ViewInput<'_>, id: NodeId) -> String {
     let (name, node) = (input.names.name(id), &input.snapshot.nodes[id.index()]);
+    let suffix = label_suffix(input.snapshot, input.analysis, input.record, id);
     match node.server.special_role {
-        "" => format!("Replica {name}, {}", describe_state(node)),
-        special_role => format!("{name}, the {special_role}"),
+        "" => format!("Replica {name}, {}{suffix}", describe_state(node).trim_end()),
+        special_role => format!("{name}, the {special_role}{suffix}"),
     }
 }
 

@@ -10,7 +10,7 @@ use crate::kit::cluster::config::{Run, names};
 use crate::kit::cluster::snapshot::EndedMessage;
 use crate::kit::cluster::store::{self, Msg, ObservableStore};
 use crate::kit::cluster::text;
-use crate::kit::cluster::text_alternative::role_name;
+use crate::kit::cluster::text_alternative::{self, role_name};
 use crate::kit::parts::menu::process_named;
 use figure::RunTarget;
 use figure::diagram::{TimeJump, message_jumps};
@@ -98,6 +98,11 @@ impl ClusterMonitor {
             }
             _ => None,
         }
+    }
+
+    /// Returns the end of a process's accessible name: its stale value and its side of a partition.
+    pub fn label_suffix<S: ObservableStore>(&self, run: &Run<S>, id: NodeId) -> String {
+        text_alternative::label_suffix(&self.snapshot, &self.analysis, &run.record().record, id)
     }
 
     /// Describes a server's role and state.

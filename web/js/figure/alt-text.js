@@ -1,0 +1,56 @@
+// Keeps the alt text of a live picture in step with the moment that it shows.
+
+/** The time for which a picture must be unchanged before it is described, in milliseconds. */
+const DELAY = 150;
+
+/** @import { Figure } from "./figure.js" */
+
+export class AltText {
+  #figure;
+  #canvas;
+  #timer = 0;
+  /** The author's alt text of the figure, or "". */
+  #own = "";
+  /** @type {string | null} the run, moment and view that the author's text describes, once the figure has opened */
+  #ownState = null;
+
+  /**
+   * @param {Figure} figure
+   * @param {HTMLCanvasElement} canvas
+   */
+  constructor(figure, canvas) {
+    this.#figure = figure;
+    this.#canvas = canvas;
+    figure.addEventListener("report", () => this.#schedule());
+  }
+
+  /** @param {string | null} text an author's description of the picture with which the figure opens */
+  setOwn(text) {
+    [this.#own, this.#ownState] = [text?.trim() ?? "", null];
+    this.#schedule();
+  }
+
+  #schedule() {
+    clearTimeout(this.#timer);
+    const { playing, entry } = this.#figure;
+    // A description is too slow to make in every frame. The caption narrates a picture that plays.
+    if (!playing) return void (this.#timer = setTimeout(() => this.#describe(), DELAY));
+    this.#ownState ??= "";
+    this.#show(this.#own || entry.title);
+  }
+
+  #describe() {
+    const figure = this.#figure;
+    if (!figure.player || figure.working) return;
+    const { step } = figure.guide;
+    const state = `${figure.plain} ${figure.moment} ${figure.stage.view}`;
+    const ofStep = step?.at === figure.moment && (figure.stage.tabs.indexOf(step.view) ?? 0) === figure.stage.view ? step.alt : "";
+    const ofFigure = (this.#ownState ??= state) === state ? this.#own : "";
+    this.#show(ofStep || ofFigure || figure.call("alt_text", !step?.question));
+  }
+
+  /** @param {string} text */
+  #show(text) {
+    if (this.#canvas.getAttribute("aria-label") !== text) this.#canvas.setAttribute("aria-label", text);
+  }
+}

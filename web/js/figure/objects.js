@@ -1,0 +1,64 @@
+// The keyboard's route to the objects of a picture that have a menu but no tab stop, such as messages in flight.
+
+import { button } from "./dom.js";
+
+/** The most objects in one menu. A last entry leads to the next ones. */
+const PAGE_LENGTH = 8;
+
+/** @import { Hit } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * Makes the button that lists those objects. It is visible only while it has the focus.
+ * @param {Figure} figure
+ * @returns {HTMLButtonElement}
+ */
+export function objectsButton(figure) {
+  const el = button("List messages and other objects", () => {
+    // Messages would arrive while the reader chooses.
+    figure.pause();
+    const objects = objectsWithMenus(figure);
+    if (objects.length) openList(figure, el, objects);
+    else figure.status("No message or other object has a menu at this moment.");
+  });
+  el.className = "objects";
+  el.setAttribute("aria-haspopup", "menu");
+  return el;
+}
+
+/**
+ * Returns the objects, starting with those on which the reader can intervene.
+ * @param {Figure} figure
+ * @returns {Hit[]}
+ */
+function objectsWithMenus(figure) {
+  /** @type {Map<string, Hit>} */
+  const byTarget = new Map((figure.call("objects") ?? []).map((hit) => [hit.target, hit]));
+  /** @type {[Hit[], Hit[], Hit[]]} */
+  const [messages, changeable, others] = [[], [], []];
+  for (const [target, hit] of byTarget) {
+    if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
+    const menu = figure.call("menu", target);
+    if (menu.some(({ action }) => action.kind === "intervene")) (target.startsWith("m:") ? messages : changeable).push(hit);
+    else if (menu.length || figure.notes?.why(target).length) others.push(hit);
+  }
+  return [...messages, ...changeable, ...others];
+}
+
+/**
+ * @param {Figure} figure
+ * @param {HTMLElement} opener
+ * @param {Hit[]} objects
+ */
+function openList(figure, opener, objects) {
+  const { stage } = figure;
+  const choices = objects.slice(0, PAGE_LENGTH).map((hit) => ({
+    label: figure.call("describe", hit.target) ?? hit.label,
+    point: () => figure.highlights.set("point", [hit.target]),
+    pick: () => stage.open(stage.inWindow(hit)),
+  }));
+  const rest = objects.slice(PAGE_LENGTH);
+  const more = rest.length ? [{ label: `Show more objects (${rest.length})`, pick: () => openList(figure, opener, rest) }] : [];
+  const closed = () => figure.highlights.set("point", []);
+  figure.later("menu", { rect: opener.getBoundingClientRect(), title: "Objects in the picture", choices: [...choices, ...more], closed });
+}
