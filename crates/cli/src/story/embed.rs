@@ -99,7 +99,7 @@ impl Embed<'_> {
         });
         let element = self.story.element(Syntax::Jsx, "", |number| {
             let alt = html::attribute("alt", &self.alt_texts[number - 1]);
-            Some(src_attribute(self.image_url(number, "svg")?) + &alt)
+            Some(src_attribute(self.image_url(number, "svg")?) + alt.as_str())
         });
         let head = head.unwrap_or_default();
         let label = self.label();
