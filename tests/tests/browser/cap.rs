@@ -96,13 +96,11 @@ fn taps_partition_the_network_on_a_phone() {
         reader.tap(".menu button:nth-of-type(3)");
         assert_eq!(reader.interventions(), ["partition E from the others"]);
 
-        // A tab switches the view.
+        // An item of the menu "Inspect" switches the view.
         let before = reader.picture_hash();
-        reader.tap("[role=tab]:nth-child(3)");
-        reader.wait_for(
-            "the history's tab",
-            "return document.querySelector('[role=tab]:nth-child(3)').ariaSelected === 'true'",
-        );
+        reader.tap(".inspect > button");
+        reader.tap(".inspect > div > :nth-child(2)");
+        reader.wait_for_view("Logs");
         reader.wait_for_picture_change(&before);
 
         // The main controls stay visible when the sections are closed.
@@ -110,7 +108,7 @@ fn taps_partition_the_network_on_a_phone() {
         assert!(reader.is_shown(".controls") && !reader.is_shown(".section .controls"));
         reader.tap(".section summary");
         assert!(reader.is_shown(".section .controls"));
-        reader.tap(".section:nth-child(2) > summary");
+        reader.tap(".folds > .section > summary");
         assert!(reader.is_shown(".section table"));
         reader.assert_no_errors("with all sections open");
     }

@@ -83,7 +83,7 @@ fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
     reader.open(&format!("{}compare/?a=cap?w=3&b=cap?w=1", site::url()));
     reader.wait_for_text(".between", ": 3");
     let change = "const [one, other] = await Promise.all([...document.querySelectorAll('bivalent-figure')].map(el => el.start())); \
-                  one.stage.tabs.tabs[2].click(); one.set('w', '2'); return other.stage.view";
+                  one.stage.tabs.items.find(el => el.view === 2).click(); one.set('w', '2'); return other.stage.view";
     assert_eq!(reader.run_async(change, &[]), 2);
     reader.wait_for_text(".between", ": 2");
 }

@@ -23,7 +23,9 @@ fn handled_keys_do_not_reach_the_host() {
     };
     press(".play", &[key::RIGHT, '.', ',', key::SPACE, key::SPACE]);
     press(".track input", &[key::LEFT, key::HOME]);
-    press(".speed select", &[key::RIGHT]);
+    press(".bar [aria-expanded]", &[key::ENTER]);
+    press(".speed select", &[key::RIGHT, key::ESCAPE]);
+    press(".inspect > button", &[key::ENTER, key::DOWN, key::ESCAPE]);
     press("[role=tab]", &[key::RIGHT, key::LEFT]);
     wait_until_true(&browser, "shown('.hits [aria-label^=Replica]').length");
     press(".hits [aria-label^=Replica]", &[key::ENTER]);

@@ -113,9 +113,7 @@ fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_address_tracks_the_open_view_and_verdict() {
     let reader = Reader::new(Screen::PHONE, Theme::Light, "cap/#lanes");
-    let selected_tab =
-        "return document.querySelector('[role=tab][aria-selected=true]').textContent";
-    reader.wait_for("the tab", &format!("{selected_tab} === 'Messages'"));
+    reader.wait_for_view("Messages");
     reader.press_named("Logs");
     reader.wait_for("its name in the address", "return location.search.includes('view=logs')");
     reader.open_run("cap/?t=3#linearizable");

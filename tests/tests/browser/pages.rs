@@ -79,7 +79,7 @@ fn below_the_first_screen(browser: &Browser, css: &str) -> Vec<String> {
 /// in the side panel.
 const CONTROLS_MAX: f64 = 19.0;
 
-/// An untouched page has a large picture, a result, and all its main controls in the first screen.
+/// An untouched page has a large picture, a result, and its whole frame in the first screen.
 fn assert_desktop_first_screen(browser: &Browser, page: &str) {
     let result =
         "return /holds|violated|measured/.test(document.querySelector('.headline').dataset.tone)";
@@ -90,8 +90,7 @@ fn assert_desktop_first_screen(browser: &Browser, page: &str) {
     let parts = ".plate, .headline, .side > .controls .row";
     assert_eq!(below_the_first_screen(browser, parts), [""; 0], "{page}");
     let hidden = "const side = document.querySelector('.side'); \
-                  return side.querySelector('.controls').getBoundingClientRect().bottom \
-                    - side.getBoundingClientRect().bottom";
+                  return side.scrollHeight - side.clientHeight";
     assert!(browser.number(hidden) <= 0.0, "the side panel of {page} hides a control");
     // A choice between a few options is one control, and so is a slider with its value.
     let controls = "const css = 'a, button, summary, .row, .track'; \

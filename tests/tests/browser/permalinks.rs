@@ -76,7 +76,7 @@ fn a_link_opens_in_the_senders_view() {
     assert!(link.ends_with("&view=lanes&zoom=2"), "{link}");
     for screen in [Screen::PHONE, Screen::DESKTOP] {
         let receiver = Reader::new(screen, Theme::Light, &link);
-        receiver.wait_for_text("[role=tab][aria-selected=true]", "Messages");
+        receiver.wait_for_view("Messages");
         assert_eq!(receiver.share_link(), link);
         if screen == Screen::DESKTOP {
             receiver.assert_no_errors("with one view");

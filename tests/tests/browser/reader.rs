@@ -153,6 +153,11 @@ impl Reader {
         self.wait_with_context(css, &format!("{text} in {css}"), &script);
     }
 
+    /// Waits until a tab, or else the button "Inspect", names this view as the open one.
+    pub fn wait_for_view(&self, label: &str) {
+        self.wait_for_text("[role=tab][aria-selected=true], .inspect > button b", label);
+    }
+
     /// Opens the menu of a target in the picture, and clicks the item that starts with `choice`.
     pub fn choose_from_menu(&self, target: &str, choice: &str) {
         self.press_named(target);

@@ -9,7 +9,7 @@ const CHARACTER_WIDTH = 6.6;
 /** The distance between a name and its tick, in CSS pixels. */
 const GAP = 4;
 /** The y coordinates of the slider's track and of the names' baseline. */
-const [TRACK, BASELINE] = [14, 37];
+const [TRACK, BASELINE] = [14.5, 37];
 
 /** @import { Cue, Mark } from "../../types/page.d.ts" */
 
@@ -91,7 +91,10 @@ export class Moments {
   #draw() {
     const ticks = this.#cues.map(({ at }) => this.#x(at));
     const names = placeNames(ticks, this.#cues, this.#width);
-    this.#paths.ticks.setAttribute("d", ticks.map((x, index) => `M${x} ${TRACK}V${names[index] == null ? TRACK + 7 : BASELINE + 1}`).join(""));
+    this.#paths.ticks.setAttribute(
+      "d",
+      ticks.map((x, index) => `M${x} ${TRACK}V${names[index] == null ? TRACK + 7 : BASELINE + 1}`).join(""),
+    );
     const label = (/** @type {Cue} */ { name }, /** @type {number} */ index) => {
       const x = names[index];
       if (x == null) return [];

@@ -72,7 +72,7 @@ class TourStep {
     const { link, view, verdict = "none" } = this.el.dataset;
     const src = link.replace(/&t=[^&]*/, "");
     await later("bivalent");
-    const live = h("bivalent-figure", { src, verdicts: verdict, actions: "none" });
+    const live = h("bivalent-figure", { src, verdicts: verdict, actions: "none", transport: "play" });
     if (view) live.setAttribute("view", view);
     this.el.querySelector(".shown").append(live);
     const figure = await live.start();
