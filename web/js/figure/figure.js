@@ -43,6 +43,8 @@ export class Figure extends EventTarget {
   transport;
   /** @type {Guide} */
   guide;
+  /** @type {HTMLDetailsElement} the section "More settings" */
+  more;
   until = new AbortController();
   playback = new Playback({
     now: () => this.call("now"),
