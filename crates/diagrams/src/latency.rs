@@ -27,6 +27,7 @@ mod measure;
 mod narration;
 mod params;
 mod race;
+mod replay;
 mod request_order;
 mod target;
 #[cfg(test)]
@@ -46,6 +47,7 @@ pub static ENTRY: Entry = Entry {
         "A weak read is answered nearby. A strong read usually waits for distant replicas, and cannot outrun light.",
     ),
     hint: "Click a level to run it. To move a replica, open the map and click a region.",
+    charted: Some("scale"),
     controls: &["level", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,

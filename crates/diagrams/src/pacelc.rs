@@ -49,6 +49,7 @@ pub static ENTRY: Entry = Entry {
         "The name is the rule: in a Partition, choose Availability or Consistency; Else, choose Latency or Consistency.",
     ),
     hint: "Click a leaf to make that choice, or a product name to run a store like it.",
+    charted: Some("scale"),
     controls: &["p", "e", "scale", "loss", "crash", "min-isr"],
     choices: 2,
     samples: Some(PasteBox::RoundTrips),
@@ -62,7 +63,7 @@ pub static ENTRY: Entry = Entry {
 const VIEWS: &[View] = &[
     View::new("tree", "Decision tree"),
     View::new("costs", "Real stores").with_tab().timeless().about(
-        "Each row is one store, tested in the same partition. The last column prices its delays, failures and stale reads. Click a row to run it.",
+        "Each store was measured in separate tests that cut off its leader. The last column prices its delays, failures and stale reads. Click a row to run it.",
     ),
     geography::MAP_VIEW,
     geography::MESSAGES_VIEW,

@@ -12,7 +12,8 @@ pub enum Action {
     /// An intervention at the playhead. The code is an item of a link's `ev`, without its time.
     Intervene(String),
     /// A change of parameters, as the pairs of a link's query: `n=5&loss=2%`. An `ev` pair replaces
-    /// all interventions, so an empty `ev` removes them.
+    /// all interventions, so an empty `ev` removes them. The playhead then moves to the time `t`,
+    /// or else to the start.
     Set(String),
     /// A change of the view that leaves the run unchanged. Each diagram defines its own codes.
     #[serde(rename = "look")]

@@ -7,16 +7,20 @@
 //! the computed part can stay *pending* until the computation gets there. The run's *inputs* are
 //! the interventions, such as crashes, which a link lists under the key `ev`.
 
+mod adjust;
 mod any_params;
+mod experiment;
 mod instance;
 mod pending_seek;
 mod script;
 mod settings;
 mod sliders;
+mod stretch;
 
+use self::adjust::Playhead;
 use self::any_params::{Params, TypedParams};
 use self::instance::Instance;
-use self::script::{Sampled, Script};
+use self::script::{Plan, Script};
 use self::sliders::Sliders;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::{Curves, draw_chart};
@@ -29,7 +33,7 @@ use crate::link_inputs::describe_time;
 use crate::names::Names;
 use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
 use crate::work_items::WorkItems;
-use crate::{Figure, Fingerprint, Frame, Narration, Reason};
+use crate::{Figure, Fingerprint, Frame, Headline, Metric, Narration, Reason, Verdict};
 use machine::Time;
 use params::{Link, ShortHash, Warning};
 use scene::{Point, Scene, Target};
@@ -71,16 +75,22 @@ pub struct LiveFigure {
     is_end_checked: bool,
     /// True once the run is fully computed and its warnings have been added.
     is_complete: bool,
+    /// True once the run's script has been compared with its intended outcome, if that is needed.
+    is_judged: bool,
     /// True once the run and its auxiliary runs are computed and checked.
     is_checked: bool,
     /// The fingerprint in the link, until the reader changes the run.
     link_fingerprint: Option<ShortHash>,
     /// The author's names, which replace the ids in every text for the reader.
     names: Names,
-    /// The opened link's timed requests, until the reader intervenes.
+    /// The script with its original times, from the first change of settings to an intervention.
     script: Option<Script>,
-    /// The reason why a sampled run is shown, if one is.
-    sampled: Option<Sampled>,
+    /// The comparison of the shown script with its intended outcome, once there is one.
+    plan: Option<Plan>,
+    /// The playhead after the last change to a script's settings.
+    playhead: Option<Playhead>,
+    /// True if the reader has chosen the run in the view "Many runs".
+    is_sampled: bool,
     sliders: Sliders,
     /// True once the reader has changed a setting, so that the report explains its effects.
     is_adjusted: bool,
@@ -102,7 +112,6 @@ impl LiveFigure {
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
         let names = Names::parse(&link.names, &mut warnings);
-        let script = Script::of(&params, instance.ev());
         let mut live = Self {
             entry,
             instance,
@@ -117,11 +126,14 @@ impl LiveFigure {
             link_has_time: link.moment.is_some(),
             is_end_checked: false,
             is_complete: false,
+            is_judged: false,
             is_checked: false,
             link_fingerprint: link.fingerprint,
             names,
-            script,
-            sampled: None,
+            script: None,
+            plan: None,
+            playhead: None,
+            is_sampled: false,
             sliders: Sliders::default(),
             is_adjusted: false,
             shows_curve: false,
@@ -130,6 +142,15 @@ impl LiveFigure {
         live.instance.sync_to_playhead();
         live.request_seek(link.moment.map_or(Time::ZERO, Time::us));
         Box::new(live)
+    }
+
+    /// Returns the main result at the playhead, given the verdicts and metrics there.
+    fn headline(&self, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+        let headline = self.instance.headline(self.now(), verdicts, metrics);
+        match &self.plan {
+            Some(plan) => plan.result(headline, self.now()),
+            None => headline,
+        }
     }
 
     /// Returns the timeline marks of the computed part of the run, in time order.
@@ -175,6 +196,7 @@ impl LiveFigure {
         self.link_has_time = false;
         self.is_end_checked = false;
         self.is_complete = false;
+        self.is_judged = false;
         self.is_checked = false;
         self.link_fingerprint = None;
     }
@@ -221,16 +243,12 @@ impl Figure for LiveFigure {
     }
 
     fn enlarge_curve(&mut self, id: &str) {
-        self.sliders.enlarged = Some(id.to_owned());
+        self.sliders.select(id);
     }
 
     fn enlarged_curve(&mut self) -> Option<&'static str> {
         self.current_curves()?;
         self.sliders.enlarged_curve().map(|(_, curve)| curve.spec.id)
-    }
-
-    fn confirm_typical_run(&mut self) -> bool {
-        self.replace_untypical_run()
     }
 
     fn link(&self, with_moment: bool) -> Link {
@@ -265,6 +283,10 @@ impl Figure for LiveFigure {
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }
         let checking = self.instance.check_run(!running);
+        if !running && !checking && !self.is_judged {
+            self.is_judged = true;
+            self.judge_linked_script();
+        }
         checking || running
     }
 
@@ -337,7 +359,11 @@ impl Figure for LiveFigure {
                     return self.adjust_settings(&link.pairs).warning.map_or(Ok(()), Err);
                 }
                 self.forget_script();
-                self.change(&link.pairs, Some(link.ev))
+                let result = self.change(&link.pairs, Some(link.ev));
+                if let Some(moment) = link.moment {
+                    self.request_seek(Time::us(moment));
+                }
+                result
             }
             Action::Sample(code) => self.show_chosen_run(code),
             // The page handles these actions.
@@ -385,10 +411,12 @@ impl Figure for LiveFigure {
         }
         let computed = self.instance.computed_until();
         let jumps = self.instance.time_jumps(target).into_iter();
-        let to_item =
-            |(to, label): TimeJump| MenuItem::in_menu(Action::Seek(to.as_us().to_string()), label);
+        let to_item = |(to, label): TimeJump| {
+            MenuItem::in_menu(Action::Seek(to.as_us().to_string()), label).under_more()
+        };
         let mut items: Vec<_> = jumps.filter(|(to, _)| *to <= computed).map(to_item).collect();
         items.extend(self.instance.menu(target));
+        crate::action::limit_first_level(&mut items);
         items.iter_mut().for_each(|item| self.names.apply(&mut item.label));
         items
     }
@@ -413,15 +441,25 @@ impl Figure for LiveFigure {
     fn report(&self) -> Report {
         let (verdicts, metrics) =
             (self.instance.verdicts(self.now()), self.instance.metrics(self.now()));
-        let whole = self.instance.computed_until();
-        let headline = self.instance.headline(self.now(), &verdicts, &metrics);
+        let headline = self.headline(&verdicts, &metrics);
+        let explain = || match &self.plan {
+            Some(plan) => plan.explanation(&*self.instance),
+            None => self.instance.explanation(self.instance.computed_until()),
+        };
         // A run that counts steps can always be continued by the reader.
         let is_over =
             self.entry.clock == Clock::Time && self.is_checked && self.now() >= self.end();
         self.names.in_report(Report {
             headline: if is_over { headline.at_end() } else { headline },
-            explanation: self.is_adjusted.then(|| self.instance.explanation(whole)).flatten(),
-            note: self.sampled.map(Sampled::note),
+            explanation: self.is_adjusted.then(explain).flatten(),
+            note: self
+                .is_sampled
+                .then_some("This is one of the runs that were sampled for the chart."),
+            earlier_outcome: self
+                .plan
+                .as_ref()
+                .filter(|_| self.script.is_some())
+                .and_then(Plan::earlier_outcome),
             verdicts,
             metrics,
             tasks: self.instance.tasks(),
@@ -442,7 +480,7 @@ impl Figure for LiveFigure {
     fn reason(&self) -> Option<Reason> {
         let at = self.now();
         let (verdicts, metrics) = (self.instance.verdicts(at), self.instance.metrics(at));
-        let reason = self.instance.reason(&self.instance.headline(at, &verdicts, &metrics))?;
+        let reason = self.instance.reason(&self.headline(&verdicts, &metrics))?;
         Some(Reason { text: self.names.applied(reason.text), ..reason })
     }
 
@@ -478,7 +516,7 @@ impl Figure for LiveFigure {
 
     fn text_alternative(&self) -> TextAlternative {
         match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
-            Some((curves, curve)) => curves.table(curve),
+            Some((curves, curve)) => curves.table(curve, &curves.enlarged_series(curve)),
             None => self.names.in_table(self.instance.text_alternative()),
         }
     }

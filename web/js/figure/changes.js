@@ -10,12 +10,13 @@ import { isStandalone } from "../site/addresses.js";
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
+ * @param {boolean} [isExplained] true if the caption should explain the effect of the change
  * @returns {Issue | null | undefined} the problem with the value, if there is one
  */
-export function setParameter(figure, id, value) {
+export function setParameter(figure, id, value, isExplained = false) {
   const [now, events] = [figure.moment, figure.call("events")];
   const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && now >= figure.call("end");
-  const issue = figure.call("set", id, value);
+  const issue = isExplained ? figure.call("adjust", id, value)?.warning : figure.call("set", id, value);
   figure.rerun(now);
   // A reader who has seen the end of one run sees the next run from its beginning.
   if (sawEnd && figure.call("events") !== events) {
@@ -27,7 +28,7 @@ export function setParameter(figure, id, value) {
 
 /**
  * Sets a parameter for one of the figure's own controls. A menu that changes the subject opens that
- * subject's example, and a setting that derails a script shows a typical run instead.
+ * subject's example. Any other control keeps the scene: it may stretch a script, and the playhead follows the outcome.
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
@@ -36,11 +37,11 @@ export function setParameter(figure, id, value) {
 export function adjustParameter(figure, id, value) {
   const { entry, guide } = figure;
   figure.notes?.tasks?.recordSetting(id);
-  // An author's story and a task keep their own runs.
-  if (guide.isScripted || figure.notes?.tasks?.isActive) return setParameter(figure, id, value);
-  if (id === entry.subject && openSubject(figure, value)) return null;
-  // Without its caption, a figure could not say that it shows another run.
-  if (!entry.curves || !guide.el.offsetParent) return setParameter(figure, id, value);
+  // A task is about the times of its own run.
+  if (figure.notes?.tasks?.isActive) return setParameter(figure, id, value);
+  if (id === entry.subject && !guide.isScripted && openSubject(figure, value)) return null;
+  // A run that counts steps has no times to stretch.
+  if (entry.clock) return setParameter(figure, id, value, true);
   const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
   figure.rerun(adjustment?.moment ?? now);
@@ -79,7 +80,9 @@ export function perform(figure, { kind, code }) {
   if (issue) figure.notes?.edits.refuse(issue.message);
   // A change of settings can take effect and still have a warning.
   if (issue && figure.call("link", false) === before) return figure.status(issue.message);
-  const now = figure.call("now");
+  // Settings may name the time from which they replay the run.
+  const replayFrom = kind === "set" ? new URLSearchParams(code).get("t") : null;
+  const now = replayFrom ? Math.round(Number(replayFrom) * 1e6) : figure.call("now");
   const intervention = figure.rerun(now)?.findLast(({ at }) => at === now);
   if (kind === "look" || kind === "seek") return;
   if (kind === "sample") figure.stage.look(0);
@@ -90,7 +93,7 @@ export function perform(figure, { kind, code }) {
   // A run that counts steps plays the steps that the action has added.
   if (figure.entry.clock) return void (figure.call("end") > now && autoplay(figure));
   if (now >= figure.call("end")) return;
-  if (kind === "intervene") figure.narrator.playTo(() => figure.call("consequence", now));
+  if (kind === "intervene" || replayFrom) figure.narrator.playTo(() => figure.call("consequence", now));
   // Settings that bring their own scenario have returned the playhead to the start.
   else if (kind === "set" && now === 0 && /(^|&)ev=/.test(code)) figure.narrator.playTo(() => figure.call("representative_time"));
 }

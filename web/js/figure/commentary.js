@@ -54,6 +54,8 @@ export class Commentary {
    */
   tellsResult({ playing, narrator }, isOpening, isExplained) {
     if (this.isNarrating) return playing || narrator.isAtOutcome;
+    // Such a view measures other runs, so its numbers would seem to contradict the result's.
+    if (this.#isTimeless && !this.#isMainView) return true;
     if (isOpening && !this.replacingOpening) return true;
     if (this.#subject === "view" && this.#description) return false;
     return isExplained || (!this.#isTimeless && narrator.isAtOutcome);

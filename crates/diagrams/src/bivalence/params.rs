@@ -97,7 +97,7 @@ params! {
         /// The input values of p1, p2 and p3.
         "inputs" inputs: Choice(Inputs) = Inputs::I110, label "inputs";
         /// The scheduler chooses each next message until you choose one yourself.
-        "player" player: Choice(Player) = Player::Adversary, label "message scheduler";
+        "player" player: Choice(Player) = Player::Adversary, label "scheduler at the start";
         /// The process that crashed before its first step. The theorem allows at most one.
         "crashed" crashed: Choice(CrashedProcess) = CrashedProcess::None, label "crashed process";
         /// Timeouts eventually become reliable, so a process can wait for every process that has not crashed. Until then, the adversary can make them expire early. [Dwork, Lynch & Stockmeyer 1988]

@@ -2,6 +2,7 @@
 
 use super::diagram::IN_TIME;
 use crate::kit::cluster::ClusterReport;
+use crate::kit::parts::text::earlier_by;
 use check::analysis::evidence::{ActionKind, EvidenceKind};
 use figure::{Headline, Tone};
 use machine::Time;
@@ -22,8 +23,8 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
             ActionKind::Read => ("Read on an expired lease", format!("{holder} answered a read")),
             ActionKind::Load => ("Load on an expired lease", format!("{holder} loaded the data")),
         };
-        let delay = duration(action.late.unwrap_or(Time::ZERO).as_us());
-        let sentence = format!("{event}, although the lease had ended {delay} earlier.");
+        let when = earlier_by(action.late.unwrap_or(Time::ZERO));
+        let sentence = format!("{event}, although the lease had ended {when}.");
         return result(Tone::Violated, title, sentence, IN_TIME.0);
     }
     if let Some((_, epoch)) = ledger.refused.last() {

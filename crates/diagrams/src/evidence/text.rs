@@ -101,9 +101,9 @@ pub fn describe_action(ledger: &Ledger, action: &ActionRecord) -> String {
 pub fn describe_action_in_detail(ledger: &Ledger, action: &ActionRecord) -> String {
     let Some(late) = action.late else { return describe_action(ledger, action) };
     format!(
-        "{} The lease had ended {} earlier. Writes by later holders that this action ignored: {}.",
+        "{} The lease had ended {}. Writes by later holders that this action ignored: {}.",
         describe_action(ledger, action),
-        number::duration(late.as_us()),
+        crate::kit::parts::text::earlier_by(late),
         ledger.missed_writes(action)
     )
 }

@@ -56,6 +56,7 @@ impl ClusterDiagram for Frontier {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Store = AnyStore;
+    const MAP_SHOWS_LATENCY: bool = false;
     const DRAWS_SERVERS: bool = false;
 
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {

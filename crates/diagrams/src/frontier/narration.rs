@@ -29,10 +29,9 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
         let timed = finished
             .filter_map(|operation| Some((operation.ended? - operation.invoked, operation)));
         if let Some((latency, slowest)) = timed.max_by_key(|(latency, _)| *latency) {
-            let (region, time) =
-                (sites.region_name_of(slowest.id.client), duration(latency.as_us()));
-            let text =
-                format!("The slowest {verb} of this run starts in {region}, and takes {time}.");
+            // The chart and the result have the latency, which they average over several runs.
+            let region = sites.region_name_of(slowest.id.client);
+            let text = format!("The slowest {verb} of this run starts in {region}.");
             let cue = Cue::new(slowest.invoked, text).until(slowest.invoked + latency);
             cues.push(cue.named(format!("slowest {verb}")));
         }

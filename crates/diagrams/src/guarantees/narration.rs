@@ -150,8 +150,8 @@ pub fn reason(
             }
         };
         let text = format!(
-            "{client} read a value that had been overwritten {} earlier. {} {cause}.",
-            duration(age.as_us()),
+            "{client} read a value that had been overwritten {}. {} {cause}.",
+            crate::kit::parts::text::earlier_by(age),
             capitalize(&service)
         );
         let targets = [ChainTarget::Service(trip.service), ChainTarget::Row(Axis::Recency as u8)];

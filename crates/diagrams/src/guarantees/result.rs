@@ -10,6 +10,7 @@ use super::diagram::{
 };
 use super::lattice::{Axis, FRESH, LINEARIZABLE, within};
 use crate::kit::cluster::ClusterReport;
+use crate::kit::parts::text::earlier_by;
 use figure::{Headline, Tone};
 use machine::Time;
 use scene::number;
@@ -181,8 +182,9 @@ fn surviving_guarantees(
         (Some(age), _) if missed_own_write => {
             format!("A client missed its own write, and reads were up to {age} stale.")
         }
-        (Some(age), true) => {
-            format!("A client read a value that had been overwritten {age} earlier.")
+        (Some(_), true) => {
+            let when = earlier_by(Time::us(staleness(report).unwrap_or_default()));
+            format!("A client read a value that had been overwritten {when}.")
         }
         (Some(age), false) => {
             format!(

@@ -13,7 +13,7 @@ use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings}
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
-use super::{narration, text_alternative};
+use super::{narration, replay, text_alternative};
 use crate::kit::cluster::{
     ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, sample,
 };
@@ -416,6 +416,10 @@ impl ClusterDiagram for Latency {
                 .collect();
         }
         params.texts.sites().menu(target)
+    }
+
+    fn replacement_action(params: &Params, run: &Run<Store>, item: &MenuItem) -> Option<Action> {
+        replay::action(params, run, item)
     }
 
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {

@@ -16,7 +16,7 @@ use crate::kit::cluster::{
     ClusterMonitor, MessageKind, Role, Run, draw_partition_mark, process_name,
 };
 use crate::kit::geography::{Map, Projection, Sites, move_apart};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::label::{extent, first_fit};
 use crate::kit::parts::text::capitalize;
 use crate::kit::parts::traveller::{progress, traveller};
 use figure::RunTarget;
@@ -66,6 +66,17 @@ impl Positions {
     /// Returns a node's position. Any node that is not a replica is taken for the reader's client.
     fn of(&self, node: NodeId) -> Point {
         self.servers.get(node.index()).copied().unwrap_or(self.client)
+    }
+
+    /// Returns true if a link between two replicas, or a lane beside it, passes through `rect`.
+    fn has_link_through(&self, rect: Rect) -> bool {
+        const SAMPLES: u8 = 64;
+        let rect = rect.inset(-3.0, -3.0);
+        let crosses = |from: &Point, to: &Point| {
+            (0..=SAMPLES)
+                .any(|step| rect.contains(from.lerp(*to, f32::from(step) / f32::from(SAMPLES))))
+        };
+        self.servers.iter().any(|from| self.servers.iter().any(|to| crosses(from, to)))
     }
 }
 
@@ -315,18 +326,26 @@ impl Track<'_> {
                 (-1.0, 0.0, TEXT.end()),
                 (0.0, -outward, TEXT.middle()),
             ];
-            let mut choices = [&*name_and_value, &*name, region]
-                .into_iter()
-                .flat_map(|text| candidates.map(|candidate| (text, candidate)));
-            choices.find_map(|(text, (x, y, style))| {
-                first_fit(
-                    scene,
-                    area.inset(-40.0, 0.0),
-                    at.offset(x * 20.0, y * 26.0),
-                    &[text],
-                    style.bold(),
-                )
-            });
+            let mut place = |texts: &[&str], avoids_links: bool| {
+                let mut choices =
+                    texts.iter().flat_map(|text| candidates.map(|side| (*text, side)));
+                choices.find_map(|(text, (x, y, style))| {
+                    let (at, style) = (at.offset(x * 20.0, y * 26.0), style.bold());
+                    if avoids_links && positions.has_link_through(extent(at, text, style)) {
+                        return None;
+                    }
+                    first_fit(scene, area.inset(-40.0, 0.0), at, &[text], style)
+                })
+            };
+            if place(&[&name_and_value], true).is_some() {
+                continue;
+            }
+            // The name and the value may still find room on different sides.
+            if place(&[&name], true).is_some() {
+                place(&[&value], true);
+            } else {
+                place(&[&name_and_value, &name, region], false);
+            }
         }
     }
 

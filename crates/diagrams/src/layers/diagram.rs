@@ -10,7 +10,7 @@ use super::attacks::AttackTrials;
 use super::draw::MapView;
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
-use super::narration::{map_reason, route_cues};
+use super::narration::{map_explanation, map_reason, route_cues};
 use super::navigation::{Navigation, search_results};
 use super::normalize::normalize;
 use super::params::Subject;
@@ -26,8 +26,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
 use figure::{
-    Claim, Cue, Entry, Frame, Headline, LogLine, MenuItem, Metric, Reason, TextAlternative,
-    Verdict, VerdictStatus,
+    Claim, Cue, Entry, Explanation, Frame, Headline, LogLine, MenuItem, Metric, Reason,
+    TextAlternative, Verdict, VerdictStatus,
 };
 use machine::Time;
 use params::Warning;
@@ -229,6 +229,12 @@ impl Diagram for Layers {
             CurrentView::Map(_) => map_verdicts(at.params),
             CurrentView::Workbench(workbench) => workbench.verdicts(),
         }
+    }
+
+    /// A selected node has a caption of its own.
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
+        let shows_path = at.params.values.show == Subject::Map && at.params.texts.node().is_none();
+        shows_path.then(|| map_explanation(at.params))
     }
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {

@@ -11,7 +11,7 @@ use super::route::{NARRATION_LEAD, Route, applies, assumptions, missing};
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use super::workbench::Workbench;
-use figure::{Cue, Reason, RunTarget, VerdictStatus};
+use figure::{Cue, Explanation, Reason, RunTarget, VerdictStatus};
 use machine::{NodeSet, Time};
 use scene::Target;
 
@@ -84,6 +84,27 @@ pub fn map_reason(params: &Settings) -> Reason {
         text => format!("{}, so this limit applies.", text.trim_end_matches('.')),
     };
     Reason::new(format!("{premise} {consequence}"), targets)
+}
+
+/// Explains the effect of the assumptions on the chosen limit and on its protocols.
+pub fn map_explanation(params: &Settings) -> Explanation {
+    let path = Path::new(params);
+    let limit = title(path.limit);
+    let unusable = path.implementations.iter().find(|node| !applies(params, node));
+    let cause = match (missing(params, path.limit).first(), unusable) {
+        (Some(assumption), _) => {
+            format!("The limit “{limit}” does not apply, because you do not assume {assumption}.")
+        }
+        (None, Some(node)) => format!(
+            "The limit “{limit}” applies. {protocol} cannot be used, because it needs {unmet}.",
+            protocol = title(node),
+            unmet = missing(params, node).join(" and "),
+        ),
+        (None, None) => format!(
+            "The limit “{limit}” applies, and all its protocols can be used. Your assumptions also decide which other limits follow."
+        ),
+    };
+    Explanation { cause, cure: None }
 }
 
 impl Route {

@@ -229,7 +229,7 @@ fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
 /// Returns a mode's promise to clients.
 pub fn promise(policy: Policy, mode: usize) -> &'static str {
     match (policy, mode) {
-        (Policy::Cp, NORMAL) => "returns the latest data",
+        (Policy::Cp, NORMAL) => "never returns stale data",
         (Policy::Cp, _) => "refuses every request",
         (Policy::Ap, _) => "answers every request",
     }

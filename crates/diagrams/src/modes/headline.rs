@@ -51,7 +51,7 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
 }
 
 /// Returns `count` with the noun "false alarm".
-pub fn false_alarms_text(count: usize) -> String {
+fn false_alarms_text(count: usize) -> String {
     format!("{count} false alarm{}", if count == 1 { "" } else { "s" })
 }
 

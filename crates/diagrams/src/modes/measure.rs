@@ -3,10 +3,9 @@
 //! In a *false alarm*, a replica enters degraded mode although it can reach a majority.
 
 use super::diagram::duration_text;
-use super::headline::false_alarms_text;
 use super::params::{Params, System};
 use super::periods::{self, ModePeriod};
-use figure::curves::{Measure, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::{Cure, Explanation};
 use machine::{Ratio, Time};
 use scene::Token;
@@ -21,7 +20,9 @@ pub fn measure(params: &Params) -> Measure {
             unit: Unit::Named("requests/s"),
             colour: Token::Green,
         };
-        return Measure::new("In the last second", vec![goodput]);
+        let plot = Plot::lines("final goodput", &[("goodput", "goodput")])
+            .note("Goodput counts the useful answers in the last second of each run.");
+        return Measure::new("In the last second", vec![goodput], vec![plot]);
     }
     let time =
         |id, label, clause, colour| Series { id, label, clause, unit: Unit::Milliseconds, colour };
@@ -29,7 +30,10 @@ pub fn measure(params: &Params) -> Measure {
         time("false-alarms", "false alarms", "false alarms last {}", Token::Red),
         time("late", "late reactions", "late reactions last {}", Token::Gray),
     ];
-    Measure::new("Summed over all replicas", series).stacked()
+    let parts = [("late", "reacting late"), ("false-alarms", "false alarms")];
+    let plot = Plot::lines("time in the wrong mode", &parts)
+        .note("Each time is the sum over all replicas, for a whole run.");
+    Measure::new("Summed over all replicas", series, vec![plot])
 }
 
 /// Divides the total time in the wrong mode into false alarms and late reactions.
@@ -59,20 +63,18 @@ pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanatio
             return None;
         }
         let cause = format!(
-            "The partition lasts {}, but a replica waits {timeout} before it degrades. Both sides \
-             stay in normal mode.",
-            duration_text(unaware_time)
+            "A replica waits {timeout} before it degrades, which is longer than the partition lasts. \
+             Both sides stay in normal mode."
         );
         let cure = (safe_timeout * 2 < unaware_time).then(|| cure("Shorten the timeout"));
         return Some(Explanation { cause, cure });
     }
-    let alarms = false_alarms_text(alarms);
     let loss = params.network.loss;
     let is_too_slow = params.detection < latency * 2;
     if loss > Ratio::ZERO && !is_too_slow {
         let cause = format!(
             "The timeout spans four heartbeats, and {} of them are lost. Consecutive losses look \
-             like a partition: {alarms} in all.",
+             like a partition, and raise false alarms.",
             Unit::Percent.format(loss.as_f64() * 100.0)
         );
         let (label, settings) = ("Remove the message loss", vec![("loss", "0%".to_owned())]);
@@ -80,7 +82,7 @@ pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanatio
     }
     let cause = format!(
         "Each heartbeat takes about {}, so the first one or a slow one misses the timeout of \
-         {timeout}. The run has {alarms} in all.",
+         {timeout} and raises a false alarm.",
         duration_text(latency)
     );
     is_too_slow.then(|| Explanation { cause, cure: Some(cure("Raise the timeout")) })

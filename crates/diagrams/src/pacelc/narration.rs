@@ -12,7 +12,6 @@ use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use figure::{Cue, Headline, Reason};
 use machine::Time;
 use protocols::store::client::{Op, Outcome};
-use scene::number::duration;
 
 /// Returns the cues of a run.
 pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
@@ -60,7 +59,8 @@ fn narrate_request(
     let elapsed = latency(request);
     let verb = if let Op::Read(_) = request.op { "read" } else { "write" };
     let (reachable, total) = side_size(report, request);
-    let subject = format!("The {verb} from {region} ({})", report.name(home));
+    let request_name = format!("The {verb} from {region}");
+    let subject = format!("{request_name} ({})", report.name(home));
     // The latency shows whether the client's own replica answered alone.
     let home_trip =
         sites.region_round_trip(sites.region_of(request.id.client), sites.region_of(home));
@@ -74,27 +74,28 @@ fn narrate_request(
     let (Some(ended), Some(outcome)) = (request.ended, request.outcome) else {
         return vec![Cue::new(request.invoked, opening)];
     };
-    let elapsed = duration(elapsed.as_us());
     let cause = report.cause(request).map(|cause| format!(", because {cause}")).unwrap_or_default();
     let (text, name) = match outcome {
-        Outcome::Refused => (format!("It is refused{cause}."), format!("{verb} refused")),
-        Outcome::Unknown => (format!("It times out{cause}."), format!("{verb} timed out")),
+        Outcome::Refused => {
+            (format!("{request_name} is refused{cause}."), format!("{verb} refused"))
+        }
+        Outcome::Unknown => {
+            (format!("{request_name} times out{cause}."), format!("{verb} timed out"))
+        }
         Outcome::Read(..) if request.stale.is_some() => {
             let cause = if reachable < total {
                 "writes cannot cross the partition"
             } else {
                 "a write has not arrived yet"
             };
-            (format!("It takes {elapsed}, but is stale: {cause}."), "stale read".to_owned())
+            (format!("{request_name} is stale, because {cause}."), "stale read".to_owned())
         }
         _ if reachable < total => {
             let text = format!("{}, and succeeds.", opening.trim_end_matches('.'));
             return vec![Cue::new(request.invoked, text).until(ended).outcome()];
         }
-        Outcome::Read(..) => {
-            (format!("It returns the latest value, after {elapsed}."), verb.to_owned())
-        }
-        Outcome::Written => (format!("It is acknowledged after {elapsed}."), verb.to_owned()),
+        Outcome::Read(..) => (format!("{request_name} returns the latest value."), verb.to_owned()),
+        Outcome::Written => (format!("{request_name} is acknowledged."), verb.to_owned()),
     };
     vec![
         Cue::new(request.invoked, opening).until(ended),

@@ -19,7 +19,7 @@ const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
     (["", "Store"], [0.215, 0.54]),
     (["Modelled", "on"], [0.165, 0.0]),
     (["Measured", "class"], [0.085, 0.21]),
-    (["Median", "latency"], [0.07, 0.0]),
+    (["Median", "request"], [0.07, 0.0]),
     (["Failed requests", "in a partition"], [0.13, 0.0]),
     (["Stale reads", "in a partition"], [0.13, 0.0]),
     (["Tests were", "linearizable"], [0.095, 0.0]),

@@ -62,8 +62,8 @@ impl ReportInput<'_> {
         if let Some((by, of)) = self.false_suspicion() {
             let others = match suspects[by.index()].minus(down).len() - 1 {
                 0 => String::new(),
-                1 => " It also suspects 1 other live node.".to_owned(),
-                count => format!(" It also suspects {count} other live nodes."),
+                1 => " It also suspects 1 other live node in the cluster.".to_owned(),
+                count => format!(" It also suspects {count} other live nodes in the cluster."),
             };
             let sentence =
                 format!("Node {by} believes that {of} has crashed, but {of} is up.{others}");

@@ -1,5 +1,6 @@
 //! The diagrams, through their public interface.
 
+mod agreeing_texts;
 mod all_diagrams;
 mod alt_text;
 mod bivalence;

@@ -77,7 +77,7 @@ fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
 fn a_partition_that_is_shorter_than_the_timeout_goes_unnoticed() {
     let mut figure = adjusted(opening(), "wait=5s");
     assert_eq!(figure.report().headline.title, "Partition went unnoticed");
-    apply_cure(figure.as_mut(), "lasts 1.5 s");
+    apply_cure(figure.as_mut(), "longer than the partition lasts");
     assert_eq!(figure.report().headline.title, "Partition detected late");
 }
 

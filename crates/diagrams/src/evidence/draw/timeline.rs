@@ -179,6 +179,15 @@ impl Timeline<'_> {
         scene.add_hit(Hit::new(RunTarget::Process(&node.to_string()), name, hit_area));
     }
 
+    /// Returns true if the holder has relied on a lease, or if its grant may still be on the way.
+    fn is_usable(&self, lease: usize) -> bool {
+        let (picture, ledger) = (self.picture, &self.picture.ledger);
+        let evidence = &ledger.evidence[lease];
+        let age = evidence.end_time().unwrap_or(picture.now).saturating_sub(evidence.granted_at);
+        age < picture.context.params.network.latency * 2
+            || ledger.reliances.iter().any(|reliance| reliance.evidence == lease)
+    }
+
     /// Draws a replica's leases, the periods in which it relied on a lease that had ended, and its
     /// pauses and crashes.
     fn draw_replica(&self, scene: &mut Scene, replica: NodeId) {
@@ -191,14 +200,25 @@ impl Timeline<'_> {
             if let Some(rect) =
                 self.bar_rect(y, evidence.granted_at, evidence.end_time().unwrap_or(picture.now))
             {
-                draw_tinted_box(scene, rect, Token::Green, 1.5);
+                let is_usable = self.is_usable(index);
+                draw_tinted_box(
+                    scene,
+                    rect,
+                    if is_usable { Token::Green } else { Token::Gray },
+                    1.5,
+                );
                 let name = text::short_name(evidence);
                 let renewals = picture.ledger.renewals.iter().filter(|(_, lease)| *lease == index);
                 let long = match renewals.count() {
                     0 | 1 => String::new(),
                     count => format!("{name}, renewed {count} times"),
                 };
-                self.label(scene, rect, &[&long, &name]);
+                if is_usable {
+                    self.label(scene, rect, &[&long, &name]);
+                } else {
+                    let long = format!("{name}: granted, but {replica} cannot rely on it");
+                    self.label(scene, rect, &[&long, &format!("{name}: unusable"), &name]);
+                }
                 scene.add_hit(
                     Hit::pointer_only(target, text::name(evidence), rect).symbol("active"),
                 );

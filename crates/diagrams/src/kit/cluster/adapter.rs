@@ -6,9 +6,9 @@
 use super::config::Run;
 use super::diagram::{ClusterDiagram, DrawContext};
 use super::legend::LEGEND;
+use super::menu;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
-use super::{menu, sample};
 use crate::kit::entry::base_entry;
 use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
@@ -52,7 +52,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     type Run = Run<C::Store>;
     const MEASURE: Option<fn(&C::Params) -> Measure> = Some(C::measure);
     /// The link keys of the sliders for latency, message loss and crashes.
-    const CONDITIONS: &'static [&'static str] = &["lat", "loss", "crash"];
+    const CONDITIONS: &'static [&'static str] = &["lat", "scale", "loss", "crash"];
 
     fn make_steady(params: &mut C::Params, inputs: &mut Vec<Input>) {
         C::make_steady(params, inputs);
@@ -70,8 +70,8 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         C::config(params).clients.pace == super::param_groups::Pace::Manual
     }
 
-    fn request_results(&self, at: RunAt<'_, Self>) -> Vec<u64> {
-        sample::request_results(&self.report(at))
+    fn milestones(at: RunAt<'_, Self>) -> Vec<figure::Milestone> {
+        super::milestones::milestones(at.run, at.now)
     }
 
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
@@ -198,6 +198,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
         let mut items = self.diagram.menu(at.params, target);
+        items.extend(C::server_commands(at.run, target).unwrap_or_default());
         items.extend(self.monitor.menu(at.run, target));
         if !C::HAS_PARTITION_BUTTON
             && let Some(partition) = self.monitor.partition_button(at.run)
@@ -208,8 +209,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
             let partition = menu::minority_partition_item(Self::notation(at.params));
             menu::hide_button(&mut items, target, partition);
         }
-        if let Some(commands) = C::server_commands(at.run, target) {
-            items.extend(commands);
+        for item in &mut items {
+            if let Some(action) = C::replacement_action(at.params, at.run, item) {
+                item.action = action;
+            }
         }
         items
     }

@@ -38,6 +38,9 @@ pub trait ClusterDiagram: Default + 'static {
     const DRAWS_SERVERS: bool = true;
     /// False if the figure has no button for a partition, even after the reader selects servers.
     const HAS_PARTITION_BUTTON: bool = true;
+    /// False if the result averages latencies over other runs. The world map then leaves out the
+    /// latency of a single request, which would seem to contradict the result.
+    const MAP_SHOWS_LATENCY: bool = true;
 
     /// Returns the configuration of the run.
     fn config(params: &Self::Params) -> ClusterConfig<'_, Self::Store>;
@@ -221,7 +224,17 @@ pub trait ClusterDiagram: Default + 'static {
         Vec::new()
     }
 
-    /// Returns the commands for a server, which follow the shared actions in its menu.
+    /// Returns the action that a menu item performs in place of its usual one, if there is one.
+    fn replacement_action(
+        params: &Self::Params,
+        run: &Run<Self::Store>,
+        item: &MenuItem,
+    ) -> Option<Action> {
+        let _ = (params, run, item);
+        None
+    }
+
+    /// Returns the commands for a server, which precede the shared actions in its menu.
     fn server_commands(run: &Run<Self::Store>, target: &Target) -> Option<Vec<MenuItem>> {
         let _ = (run, target);
         None

@@ -6,6 +6,7 @@ use super::monitor::ClusterMonitor;
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::text;
+use crate::kit::parts::text::earlier_by;
 use figure::{Headline, Tone, VerdictStatus};
 use protocols::store::client::{Op, Outcome};
 use scene::{Rect, Scene, Token, number};
@@ -65,9 +66,12 @@ impl ClusterReport<'_> {
         }
         let (total, holds) = (self.total(), linearizable.status == VerdictStatus::Holds);
         if available.status == VerdictStatus::Violated {
-            let (failed, ended) = (total.refused + total.unanswered, total.ended());
+            // The picture also shows the requests that were lost on the way to their replica.
+            let timed_out = total.unanswered + total.lost_in_network;
+            let (failed, ended) =
+                (total.refused + timed_out, total.ended() + total.lost_in_network);
             let verb = if failed == 1 { "was" } else { "were" };
-            let timeouts = if total.unanswered > 0 { " or timed out" } else { "" };
+            let timeouts = if timed_out > 0 { " or timed out" } else { "" };
             // A history without an answer is linearizable, but that says nothing about the store.
             let is_tested = holds && failed < ended;
             let rest = if is_tested { ", but the history is still linearizable" } else { "" };
@@ -106,11 +110,11 @@ impl ClusterReport<'_> {
                 (_, Outcome::Read(newer, _)) => ("a read of", newer),
                 _ => return None,
             };
-            let gap = number::duration((later.invoked - earlier.ended?).as_us());
+            let when = earlier_by(later.invoked - earlier.ended?);
             let client = text::client(self.names, later.id.client);
             let (old, new) = (text::assignment(key, value), text::assignment(key, newer));
             (value != newer).then(|| {
-                format!("{client} read {old}, although {subject} {new} had finished {gap} earlier.")
+                format!("{client} read {old}, although {subject} {new} had finished {when}.")
             })
         };
         Some(stale_read().unwrap_or_else(|| {

@@ -59,6 +59,8 @@ pub struct MapView<'a, S: ObservableStore> {
     pub monitor: &'a ClusterMonitor,
     /// The coastlines.
     pub map: &'a Map,
+    /// True if the heading has the latency of the reader's last request.
+    pub shows_latency: bool,
 }
 
 impl<S: ObservableStore> MapView<'_, S> {
@@ -99,8 +101,12 @@ impl<S: ObservableStore> MapView<'_, S> {
             self.sites.region_of(sender) != self.sites.region_of(receiver)
         });
         let (took, hops) = (number::duration(took.as_us()), hops.count());
-        let brief = format!("Your last {verb} took {took}");
         let plural = if hops == 1 { "" } else { "s" };
+        if !self.shows_latency {
+            let brief = format!("Your last {verb} waited for {hops} message{plural}");
+            return (format!("{brief} between regions"), brief);
+        }
+        let brief = format!("Your last {verb} took {took}");
         (format!("{brief}, and waited for {hops} message{plural} between regions"), brief)
     }
 

@@ -45,7 +45,8 @@ pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
     scene.rect(canvas, 0.0, Style::fill(Token::Surface));
     let DrawContext { params, run, monitor } = context;
     let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
-        let map_view = |monitor| MapView { sites: params.texts.sites(), run, monitor, map };
+        let (sites, shows_latency) = (params.texts.sites(), C::MAP_SHOWS_LATENCY);
+        let map_view = |monitor| MapView { sites, run, monitor, map, shows_latency };
         match view {
             CHART => chart(area, scene),
             MAP if map_view(&*monitor).draw(area, scene) => {}

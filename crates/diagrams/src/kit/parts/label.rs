@@ -9,7 +9,7 @@ const HEIGHT: f32 = 1.02;
 const OVERLAP_RANGE: f32 = 60.0;
 
 /// Returns the rectangle that a line of text occupies when it is vertically centred on `at`.
-fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
+pub fn extent(at: Point, text: &str, style: TextStyle) -> Rect {
     let (width, size) = (metrics::text_width(text, style.font), style.font.size);
     let before = match style.anchor {
         Anchor::Start => 0.0,

@@ -2,8 +2,9 @@
 //! that their wording agrees.
 
 use figure::names::value::marked;
-use machine::NodeSet;
+use machine::{NodeSet, Time};
 use protocols::store::client::{Key, Value};
+use scene::number;
 use sim::{Intervention, NodeNames};
 
 /// The size of the largest group of a partition whose members are listed by name.
@@ -31,6 +32,14 @@ pub fn value_or(written: Value, initial: &str) -> String {
 /// Formats a register and its value: `x=7`, or `x=–` if it was never written.
 pub fn register(name: Key, value: Value) -> String {
     format!("{}={}", key(name), value_or(value, "\u{2013}"))
+}
+
+/// Formats the time by which one event precedes another: `210 ms earlier`, or `just before`.
+pub fn earlier_by(gap: Time) -> String {
+    if gap == Time::ZERO {
+        return "just before".to_owned();
+    }
+    format!("{} earlier", number::duration(gap.as_us()))
 }
 
 /// Describes an intervention: `crash A`. A command to a client is described as a read or a write of

@@ -125,6 +125,7 @@ impl StateMachine<'_> {
     /// nothing is drawn if no wording fits.
     fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 3] {
         match (mode, policy) {
+            (NORMAL, Policy::Cp) => [promise(policy, mode), "is never stale", ""],
             (NORMAL, Policy::Ap) => [promise(policy, mode), "always answers", ""],
             (DEGRADED, Policy::Ap) => [
                 "answers, but reads may be stale and writes may conflict",

@@ -44,6 +44,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         let style = if side < 0.0 { style.end() } else { style };
         first_fit(scene, area, at.offset(side * (radius + status_gap), 0.0), &[&status], style);
     }
+    // The result also counts the suspicions of the other nodes.
+    if picture.params.nodes > 2 {
+        let note = format!("2 of {} nodes shown", picture.params.nodes);
+        let at = right.offset(radius + status_gap, 18.0);
+        first_fit(scene, area.inset(0.0, -4.0), at, &[&note], TextStyle::new(13.0).muted());
+    }
 }
 
 /// Draws a node, and returns its status: crashed, paused, or its opinion of the other node.

@@ -228,7 +228,7 @@ impl Strip<'_> {
         let [.., bend, tip] = order_line(scene, bar, self.bar(second), follows_lane);
         scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
         let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
-        let gap = number::duration(gap.as_us());
+        let gap = if gap == Time::ZERO { "just".to_owned() } else { number::duration(gap.as_us()) };
         let noun = |op: &ClientOperation| if let Op::Read(_) = op.op { "read" } else { "write" };
         let (first_noun, second_noun) = (noun(first), noun(second));
         let second_noun = if first_noun == second_noun {

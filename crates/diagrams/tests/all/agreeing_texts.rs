@@ -1,0 +1,150 @@
+//! The picture, the result, the caption and the menus of one screen agree with each other.
+
+use crate::helpers::{finish, opening, run};
+use figure::export::{HistoryEvent, HistoryEventKind};
+use figure::{Action, ActionId, Figure, Frame, MenuLevel};
+use machine::Time;
+use scene::{Item, Scene, Target};
+
+fn scene(figure: &mut dyn Figure, view: &str, width: f32) -> Scene {
+    let view = figure.entry().view_index(Some(view)).expect("a view");
+    let mut scene = Scene::default();
+    let height = if width < 400.0 { 330.0 } else { 460.0 };
+    figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
+    scene
+}
+
+/// Returns the texts of a view, one in each line.
+fn picture(figure: &mut dyn Figure, view: &str) -> String {
+    let texts = scene(figure, view, 902.0).items.into_iter().filter_map(|item| match item {
+        Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
+        _ => None,
+    });
+    texts.collect::<Vec<_>>().join("\n")
+}
+
+fn caption(figure: &dyn Figure) -> String {
+    figure.narration().cue_at(figure.now()).expect("a cue").text.replace('\u{a0}', " ")
+}
+
+fn explanation(figure: &dyn Figure) -> String {
+    figure.report().explanation.expect("an explanation").cause.replace('\u{a0}', " ")
+}
+
+/// Opens a diagram's page, and changes one setting as its control does.
+fn after_change(diagram: &str, id: &str, value: &str) -> Box<dyn Figure> {
+    let mut figure = opening(diagram);
+    let now = figure.now();
+    let moment = figure.adjust(id, value).moment;
+    while figure.work(10_000) {}
+    figure.seek(moment.unwrap_or(now));
+    figure
+}
+
+/// Presses a button, and plays to its consequence.
+fn press(figure: &mut dyn Figure, id: ActionId) {
+    let mut buttons = figure.menu(&Target::default()).into_iter();
+    let button = buttons.find(|item| item.id == Some(id)).expect("the button");
+    assert_eq!(figure.apply_action(&button.action), Ok(()));
+    while figure.work(10_000) {}
+    figure.seek(figure.narration().consequence(figure.now()));
+}
+
+#[test]
+fn menus_start_with_plain_actions() {
+    let first_level = |link: &str, target: &str| -> Vec<String> {
+        let items = run(link).menu(&Target::parse(target)).into_iter();
+        items.filter(|item| item.level == MenuLevel::First).map(|item| item.label).collect()
+    };
+    let cap = "cap?mode=cp&part=none&keys=3&len=1s";
+    assert_eq!(first_level(cap, "n:c1"), ["Read x", "Write x"]);
+    assert_eq!(first_level(cap, "n:B"), ["Crash B", "Pause B", "Partition B from the others"]);
+    assert_eq!(first_level("evidence?len=1s", "n:A")[..2], ["Crash A", "Pause A"]);
+}
+
+#[test]
+fn a_partition_on_the_latency_map_replays_the_read() {
+    let mut figure = opening("latency");
+    press(figure.as_mut(), ActionId::Partition);
+    assert_eq!(figure.report().headline.title, "No read succeeded");
+    assert_eq!(caption(figure.as_ref()), "The linearizable read fails after 2 s.");
+    for view in ["curve", "map"] {
+        assert!(!picture(figure.as_mut(), view).contains("295 ms"), "{view}");
+    }
+    press(figure.as_mut(), ActionId::Heal);
+    assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
+    assert_eq!(caption(figure.as_ref()), "The linearizable read returns x = 2 after 295 ms.");
+}
+
+#[test]
+fn a_partition_before_the_read_happens_at_the_playhead() {
+    let mut figure = opening("latency");
+    figure.seek(Time::ms(800));
+    assert_eq!(figure.menu(&Target::default())[0].action, Action::Intervene("pC".to_owned()));
+}
+
+#[test]
+fn a_gap_of_zero_is_called_just_before() {
+    let start = "cap?copies=5&part=none&clients=2&pace=manual&values=ordered&sync=0ms&len=2s\
+                 &ev=ic1-1@0.6,pCD@0.85,ic1-1@0.95";
+    let mut figure = run(start);
+    figure.seek(figure.narration().consequence(Time::ms(950)));
+    let read = Action::Intervene("ic2-0".to_owned());
+    assert_eq!(figure.apply_action(&read), Ok(()));
+    finish(figure.as_mut());
+    let sentence = figure.report().headline.sentence;
+    assert!(sentence.ends_with("had finished just before."), "{sentence}");
+    assert!(!picture(figure.as_mut(), "cluster").contains("finished 0"));
+}
+
+#[test]
+fn the_result_counts_every_failed_request_of_the_picture() {
+    let link = "cap?mode=cp&loss=50%&len=4s";
+    let figure = run(link);
+    let is_failure = |event: &&HistoryEvent| {
+        matches!(event.kind, HistoryEventKind::Fail | HistoryEventKind::Info)
+            && event.at < figure.end()
+    };
+    let failed = figure.history().iter().filter(is_failure).count();
+    let sentence = figure.report().headline.sentence;
+    assert!(sentence.starts_with(&format!("{failed} of ")), "{sentence}");
+}
+
+#[test]
+fn frontier_has_only_the_averaged_latencies() {
+    let mut figure = opening("frontier");
+    assert_eq!(caption(figure.as_ref()), "The slowest read of this run starts in Singapore.");
+    let map = picture(figure.as_mut(), "map");
+    assert!(map.contains("Your last read waited for 2 messages") && !map.contains(" ms"), "{map}");
+}
+
+#[test]
+fn modes_states_each_number_once() {
+    let mut figure = after_change("modes", "wait", "5s");
+    assert!(picture(figure.as_mut(), "modes").contains("Normal: never returns stale data"));
+    assert!(!explanation(figure.as_ref()).contains("1.5 s"));
+    let figure = after_change("modes", "wait", "20ms");
+    assert!(!explanation(figure.as_ref()).contains("false alarms"));
+}
+
+#[test]
+fn partitions_says_that_it_draws_two_nodes() {
+    assert!(picture(opening("partitions").as_mut(), "faults").contains("2 of 5 nodes shown"));
+}
+
+#[test]
+fn a_lease_that_its_holder_cannot_use_is_marked() {
+    let mut figure = run("evidence?buffer=200ms&jitter=0%&pace=manual&len=4s&lat=500ms");
+    assert!(picture(figure.as_mut(), "lifecycle").contains("cannot rely on it"));
+    assert!(!picture(opening("evidence").as_mut(), "lifecycle").contains("cannot rely on it"));
+}
+
+#[test]
+fn a_caption_names_its_subject() {
+    let figure = after_change("pacelc", "p", "available");
+    assert!(caption(figure.as_ref()).starts_with("The read from Seattle is stale"));
+    assert_eq!(
+        explanation(after_change("layers", "loss", "off").as_ref()),
+        "The limit “CAP theorem” does not apply, because you do not assume message loss."
+    );
+}
