@@ -108,8 +108,8 @@ function addToCaption(spans, source, styles) {
 
 /** @param {Draft} draft @returns {Step} */
 function stepOf({ data, spans: all, questions, answers, alt }) {
-  const unknown = Object.keys(data).find((key) => /^data-(?!(t|src|view|highlight)$)/.test(key));
-  if (unknown) throw new Error(`unknown attribute ${unknown}; expected data-t, data-src, data-view or data-highlight`);
+  const unknown = Object.keys(data).find((key) => /^data-(?!(t|src|view|highlight|alt)$)/.test(key));
+  if (unknown) throw new Error(`unknown attribute ${unknown}; expected data-t, data-src, data-view, data-highlight or data-alt`);
   const time = (data["data-t"] ?? "0").trim().replace(/\d$/, "$&s");
   if (!/\d/.test(time)) throw new Error(`data-t="${time}" is not a time such as 1.5s or 200ms`);
   const trimmed = all.map((span, index) => (index < all.length - 1 ? span : { ...span, text: span.text.replace(/ $/, "") }));
