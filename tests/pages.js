@@ -71,11 +71,11 @@
     return times;
   };
 
-  /** Moves the last slider to two fifths of its range, and returns the times to the coarse and to the final curves. */
+  /** Moves the last slider to two fifths of its range, and returns the times to its coarse and to its final chart. */
   const curveTimes = async () => {
     await settled();
     const until = async (test) => {
-      while (!test(visible(".curve").map((curve) => curve.dataset.progress))) await sleep(10);
+      while (!test(visible(".runs-chart").map((curve) => curve.dataset.progress))) await sleep(10);
       return performance.now();
     };
     const slider = visible("[type=range]").at(-1);

@@ -123,7 +123,7 @@ export class Player {
     /**
      * Returns the curves of the sliders, as far as their runs are computed.
      */
-    curves(): wire.CurvesView | undefined;
+    chart(width: number, height: number): wire.ChartView | undefined;
     /**
      * Returns a full description of a target.
      */

@@ -87,6 +87,10 @@ retired: Array<[string, string]>,
  */
 curves: boolean,
 /**
+ * The id of the slider that the chart below the controls shows at first, if there is a chart.
+ */
+charted: string | null,
+/**
  * True if runs have a client history.
  */
 history: boolean,
@@ -450,68 +454,9 @@ warning?: Issue,
  */
 moment?: number, };
 
-/**
- * The curves of a figure, as a page shows them.
- */
-export type CurvesView = {
-/**
- * The start of the sentence that gives the measure at the present settings.
- */
-lead: string,
-/**
- * The rest of that sentence, which is also the legend. It is empty until the sample is complete.
- */
-clauses: Array<Clause>,
-/**
- * True if the runs are too long to sample, so that no curves will come.
- */
-unavailable: boolean,
-/**
- * The chart of each slider.
- */
-tracks: Array<Track>, };
+export type ChartView = { slider: string, title: string, note: string, gist: string, progress: Progress, width: number, height: number, marker: number, span: [number, number], layers: Array<Layer>, labels: Array<Label>, };
 
-/**
- * The value of one quantity in words, with the quantity's legend symbol.
- */
-export type Clause = {
-/**
- * The text, such as "35 % of requests fail".
- */
-text: string,
-/**
- * The part of the text that is the value, such as "35 %". It is empty if there is no value.
- */
-value: string,
-/**
- * The name of the colour's CSS custom property.
- */
-colour: string,
-/**
- * True if the quantity is drawn as an area. Otherwise it is a line.
- */
-filled: boolean, };
-
-/**
- * The chart of one slider.
- */
-export type Track = {
-/**
- * The id of the slider's parameter.
- */
-id: string,
-/**
- * The progress of the curve.
- */
-progress: Progress,
-/**
- * The curve in one sentence. It is empty until the curve is final.
- */
-gist: string,
-/**
- * One layer for each quantity.
- */
-shapes: Array<Layer>, };
+export type Label = { text: string, name: string, x: number, y: number, colour: string, bold: boolean, };
 
 /**
  * The progress of a curve.
@@ -533,7 +478,7 @@ colour: string,
 /**
  * True for an area, and false for a line.
  */
-filled: boolean, };
+fill: number, dashed: boolean, };
 
 /**
  * One sampled run: the link of its settings, its seed and, once it is computed, its values.

@@ -17,6 +17,7 @@ pub static ENTRY: Entry = Entry {
         "During a partition, a store can answer every request or stay linearizable. It cannot guarantee both.",
     ),
     hint: "Click a client to read or write, a replica to crash it, or a link to cut it.",
+    charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: &[
         View::new("cluster", "Cluster"),

@@ -37,7 +37,8 @@ pub static ENTRY: Entry = Entry {
         "A lease can expire while its holder is paused. The storage needs a fencing token to \
          reject the holder's late write.",
     ),
-    hint: "Click a replica's name to pause or crash it. The Cluster tab has all servers and links.",
+    hint: "Click a replica's name to pause or crash it. The view Cluster, under Inspect, has all servers and links.",
+    charted: Some("pause"),
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,
     claims: &[diagram::IN_TIME],

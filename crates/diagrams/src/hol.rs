@@ -48,6 +48,7 @@ pub static ENTRY: Entry = Entry {
          whose data it carried.",
     ),
     hint: "Click a packet to drop it from both connections.",
+    charted: Some("k"),
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,
     views: &[

@@ -36,6 +36,7 @@ pub(crate) mod facts;
 pub(crate) mod geography;
 pub(crate) mod item_results;
 pub(crate) mod one_of;
+pub(crate) mod outcomes;
 pub(crate) mod parts;
 pub(crate) mod plot;
 pub(crate) mod replica_row;

@@ -42,6 +42,7 @@ pub static ENTRY: Entry = Entry {
     ),
     hint: "Click a node in the picture to make it fail, then watch how long the system takes to \
      react.",
+    charted: Some("wait"),
     controls: &[
         "mode",
         "load",

@@ -51,6 +51,7 @@ pub static ENTRY: Entry = Entry {
          had crashed.",
     ),
     hint: "Choose a kind of fault, or click a link or a node to make it fail.",
+    charted: Some("to"),
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: &[

@@ -17,6 +17,7 @@
 mod diagram;
 mod draw;
 mod inversions;
+mod measure;
 mod narration;
 mod overlap;
 mod params;
@@ -37,6 +38,7 @@ pub static ENTRY: Entry = Entry {
         "A read is sure to see the last completed write only if every read quorum overlaps every write quorum.",
     ),
     hint: "Lower R or W until the two quorums separate. Click a replica to crash it, or a client to send a request.",
+    charted: Some("r"),
     controls: &["n", "r", "w", "lat", "loss", "crash"],
     choices: 3,
     samples: Some(PasteBox::Quorums),

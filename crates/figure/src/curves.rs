@@ -1,4 +1,4 @@
-//! The curves of a figure's sliders: a diagram's measure across each slider's whole range.
+//! The curve of one of a figure's sliders: a diagram's measure across that slider's whole range.
 //!
 //! Each point of a curve is a sample of [`RUNS`] runs with the seeds 1, 2, 3 and so on. A sampled
 //! run depends only on its link and its seed, so any thread or worker can compute it. Results are
@@ -11,13 +11,15 @@
 mod chart;
 pub mod grid;
 mod measure;
+mod plot;
 pub mod sampling;
+mod summary;
 mod text;
-mod track;
 
 pub(crate) use chart::{ChartTarget, draw_chart};
 pub use measure::{Estimate, Measure, Sample, Series, Unit, occurred, percent};
-pub use track::{Clause, CurvesView, Layer, Progress, Track};
+pub use plot::{Plot, Remark};
+pub use summary::{ChartView, Label, Layer};
 
 use params::Spec;
 use serde::Serialize;
@@ -29,8 +31,6 @@ pub const RUNS: usize = 16;
 const COARSE_RUNS: usize = 4;
 /// The number of settings whose results are kept although no curve uses them.
 const SPARE_SETTINGS: usize = 1_000;
-/// The distance from the median that a missing value counts as, in the search for a typical run.
-const MISSING_DISTANCE: f64 = 2.0;
 
 /// One sampled run: the link of its settings, its seed and, once it is computed, its values.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -42,6 +42,19 @@ pub struct SampledRun {
     pub seed: u32,
     /// The measured values.
     pub values: Vec<Option<f64>>,
+}
+
+/// The progress of a curve.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum Progress {
+    /// Too few runs are computed to draw the curve.
+    Pending,
+    /// Every second point has a few runs.
+    Coarse,
+    /// Every point has all its runs.
+    Final,
 }
 
 /// A value of a slider, and the link of the runs that are sampled there.
@@ -64,15 +77,15 @@ pub struct SliderCurve {
     pub points: Vec<CurvePoint>,
 }
 
-/// The settings at which a figure's curves are sampled.
+/// The settings at which a figure's curve is sampled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CurvePlan {
     /// The measured quantities.
     pub measure: Measure,
     /// The link of the sample at the present settings.
     pub present: String,
-    /// The curves, in the order of their sliders.
-    pub curves: Vec<SliderCurve>,
+    /// The curve, unless no slider has one.
+    pub curve: Option<SliderCurve>,
 }
 
 /// A plan, the results so far, and the runs that remain.
@@ -109,12 +122,12 @@ impl Curves {
         &self.plan
     }
 
-    /// Queues the present sample first, then the coarse curves, and then the remaining runs.
+    /// Queues the present sample first, then the coarse curve, and then the remaining runs.
     fn fill_queue(&mut self) {
-        let CurvePlan { present, curves, .. } = &self.plan;
+        let CurvePlan { present, curve, .. } = &self.plan;
         let mut queue: VecDeque<_> = (0..RUNS).map(|run| (present.clone(), run)).collect();
         for is_coarse_pass in [true, false] {
-            for curve in curves {
+            if let Some(curve) = curve {
                 for (point, is_coarse) in curve.with_coarseness() {
                     let coarse_runs = if is_coarse { COARSE_RUNS } else { 0 };
                     let runs = if is_coarse_pass { 0..coarse_runs } else { coarse_runs..RUNS };
@@ -210,51 +223,27 @@ impl Curves {
     fn known_points<'a>(&self, curve: &'a SliderCurve) -> Vec<&'a CurvePoint> {
         curve.points.iter().filter(|point| self.has_enough_runs(point)).collect()
     }
-
-    /// Returns the seed of a typical run at the present settings, once their sample is complete. A
-    /// run is typical if it is among the quarter that is closest to the medians. The seed
-    /// `preferred` is returned if its run is typical, and otherwise that of the closest run.
-    #[must_use]
-    pub fn typical_seed(&self, preferred: u32) -> Option<u32> {
-        let link = &self.plan.present;
-        if !self.is_complete(link) {
-            return None;
-        }
-        // Each run's distance from the medians, summed over the quantities.
-        let mut distances = [0.0; RUNS];
-        for series in 0..self.plan.measure.series.len() {
-            let values = self.values(link, series);
-            let Some(statistics) = check::analysis::statistics::Summary::of(&values).statistics
-            else {
-                continue;
-            };
-            // Dividing by this scale makes quantities with different units comparable.
-            let scale = statistics.p99.max(f64::MIN_POSITIVE);
-            // A run is penalized if only one of its value and the median is zero, because the
-            // occurrence of an event matters more than its frequency.
-            let penalty =
-                |value: f64| if (value > 0.0) == (statistics.p50 > 0.0) { 0.0 } else { 1.0 };
-            for (distance, value) in distances.iter_mut().zip(values) {
-                *distance += value.map_or(MISSING_DISTANCE, |value| {
-                    penalty(value) + (value - statistics.p50).abs() / scale
-                });
-            }
-        }
-        let closer_runs = |run: usize| distances.iter().filter(|it| **it < distances[run]).count();
-        let closest_seed = (0..RUNS).find(|run| closer_runs(*run) == 0)? as u32 + 1;
-        let is_preferred_typical = closer_runs(preferred as usize - 1) < RUNS / 4;
-        Some(if is_preferred_typical { preferred } else { closest_seed })
-    }
 }
 
 impl CurvePlan {
     fn links(&self) -> impl Iterator<Item = &String> {
-        let points = self.curves.iter().flat_map(|curve| &curve.points);
+        let points = self.curve.iter().flat_map(|curve| &curve.points);
         points.map(|point| &point.link).chain([&self.present])
     }
 }
 
 impl SliderCurve {
+    /// Returns the smallest and the largest value that the other settings allow.
+    fn ends(&self) -> [u64; 2] {
+        [self.points.first(), self.points.last()].map(|it| it.map_or(self.present, |it| it.value))
+    }
+
+    /// Returns the position of a value between the curve's ends, from 0 to 1.
+    fn position(&self, value: u64) -> f32 {
+        let [from, to] = self.ends().map(|end| grid::position(self.spec, end));
+        ((grid::position(self.spec, value) - from) / (to - from).max(f32::EPSILON)).clamp(0.0, 1.0)
+    }
+
     /// Returns each point, with true if it belongs to the coarse curve. The coarse curve has both
     /// ends and every second point of the grid.
     fn with_coarseness(&self) -> impl Iterator<Item = (&CurvePoint, bool)> {

@@ -46,6 +46,9 @@ pub struct Entry {
     pub controls: &'static [&'static str],
     /// The number of leading `controls` that an embedded figure shows by default.
     pub choices: usize,
+    /// The id of the slider that the chart below the controls shows at first. A diagram without one
+    /// has no such chart, but it may still have the view "Many runs".
+    pub charted: Option<&'static str>,
     /// The id of the menu that changes the subject, if there is one. Choosing one of its entries
     /// opens the first example that has this entry, because each subject needs its own scenario.
     pub subject: Option<&'static str>,
@@ -98,6 +101,7 @@ impl Entry {
             purpose: "",
             controls: &[],
             choices: 1,
+            charted: None,
             subject: None,
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
@@ -188,7 +192,7 @@ const ALL_VIEWS: &str = "all";
 
 /// The view that enlarges a slider's curve.
 static MANY_RUNS: View = View::new("runs", "Many runs")
-    .about("Each dot is one run with steady traffic, and the line is their mean. Click a dot to open that run.")
+    .about("The chart shows many runs at each value of one slider. Each dot is one run. Click a dot to open it.")
     .timeless();
 
 /// A verdict's id and its label when it holds.

@@ -85,6 +85,8 @@ pub struct Schema {
     retired: &'static [(&'static str, &'static str)],
     /// True if the sliders have curves. The last view is then "Many runs".
     curves: bool,
+    /// The id of the slider that the chart below the controls shows at first, if there is a chart.
+    charted: Option<&'static str>,
     /// True if runs have a client history.
     history: bool,
     /// Models that can be explored, by name.
@@ -118,6 +120,7 @@ impl Schema {
             views: entry.tabs().collect(),
             retired: entry.retired,
             curves: entry.sampler.is_some(),
+            charted: entry.charted,
             history: entry.history,
             models: entry.models,
             samples: entry.samples,

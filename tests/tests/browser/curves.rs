@@ -1,12 +1,11 @@
-//! The curves on the sliders, the view "Many runs", and the picture after a slider has moved.
+//! The chart below the sliders, the view "Many runs", and the picture after a slider has moved.
 
 use crate::host_page::{eval_on_figure, show_in_column, wait_until_true};
 use crate::reader::Reader;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 
 const ARE_FINAL: &str =
-    "const all = [...document.querySelectorAll('.side > .controls .row:not([hidden]) .curve')];
-    return all.length && all.every((it) => it.dataset.progress === 'final' && it.firstChild)";
+    "return document.querySelector('.runs-chart[data-progress=final] .layers path')";
 
 /// Counts the workers that a page starts in `window.workers`.
 const COUNT_WORKERS: &str = "window.workers = 0;
@@ -20,26 +19,22 @@ fn open_with_early_script(script: &str, link: &str) -> Reader {
     reader
 }
 
-/// Returns the estimate for the current settings and the summary of one curve, computed natively.
-fn native_texts(link: &str, id: &str) -> [String; 2] {
+/// Waits until the chart has the title and the text alternative that are computed natively.
+fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
     let (mut figure, _) = lab::open::link(link).expect("a link");
     let entry = figure.entry();
-    figure.choose_curves(vec![id.to_owned()]);
+    figure.enlarge_curve(id);
     let curves = figure.curves().expect("curves");
     curves.complete(entry);
-    [curves.sentence(), curves.gist(&curves.plan().curves[0])]
-}
-
-fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
-    let [sentence, gist] = native_texts(link, id);
+    let view = curves.view(280.0, 120.0).expect("a chart");
     let script = format!(
-        "const range = document.querySelector('[data-see=\"control:{id}\"] [type=range]');
-         const gist = document.getElementById(range.getAttribute('aria-describedby').split(' ').at(-1));
-         return document.querySelector('.estimate').textContent === {} && gist.textContent === {}",
-        serde_json::json!(sentence),
-        serde_json::json!(gist),
+        "const chart = document.querySelector('.runs-chart button');
+         const gist = document.getElementById(chart?.getAttribute('aria-describedby'));
+         return chart?.firstChild.textContent === {} && gist.textContent === {}",
+        serde_json::json!(view.title),
+        serde_json::json!(view.gist),
     );
-    reader.wait_for(&format!("{sentence} {gist}"), &script);
+    reader.wait_for(&view.gist, &script);
 }
 
 #[test]
@@ -48,7 +43,7 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
     let reader = open_with_early_script(COUNT_WORKERS, "cap/");
     let link = &lessons::of("cap").first_example().link;
     reader.wait_for("final curves", ARE_FINAL);
-    wait_for_native_texts(&reader, link, "loss");
+    wait_for_native_texts(&reader, link, "lat");
     assert_eq!(reader.run("return workers", &[]), 0);
 
     reader.press_named("consistent (CP)");
@@ -61,7 +56,7 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn curves_are_computed_without_workers_too() {
     let reader = open_with_early_script("window.Worker = undefined", "cap/?len=1s&t=1");
-    wait_for_native_texts(&reader, "cap?len=1s", "crash");
+    wait_for_native_texts(&reader, "cap?len=1s", "lat");
 }
 
 #[test]
@@ -70,10 +65,20 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
     let drop_worker_messages = "Worker.prototype.postMessage = () => {}";
     let reader = open_with_early_script(drop_worker_messages, "cap/");
     reader.wait_for("final curves", ARE_FINAL);
+    let chart = "document.querySelector('.runs-chart')";
+    reader.wait_for_text(".runs-chart", "correct: 94");
+    reader.press_named("consistent (CP)");
+    let is_outdated = format!(
+        "return {chart}.dataset.progress === 'pending' && {chart}.querySelector('.band')
+             && !{chart}.textContent.includes('correct:')"
+    );
+    reader.wait_for("the old bands without their numbers", &is_outdated);
     reader.type_param("message loss", "25%");
-    let progress = "return [...document.querySelectorAll('.side > .controls .curve, .estimate')]
-        .map((it) => it.dataset.progress).join() === 'final,pending,final,pending'";
-    reader.wait_for("only the results that do not depend on the loss", progress);
+    reader.wait_for_text(".runs-chart", "by message loss");
+    reader.wait_for(
+        "no band of the other slider",
+        &format!("return !{chart}.querySelector('.band')"),
+    );
 }
 
 #[test]
@@ -82,9 +87,9 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
     let reader = open_with_early_script("", "cap/");
     reader.press_named("consistent (CP)");
     reader.type_param("latency", "200ms");
-    reader.wait_for_text(".caption", "this is a typical run. A vote takes 400 ms to come back");
-    reader.wait_for_text(".estimate", "of requests fail");
-    reader.wait_for("the shown run's link", "return /lat=200ms.*seed=/.test(location.search)");
+    reader.wait_for_text(".caption", "A vote takes 400 ms to come back");
+    reader.wait_for_text(".runs-chart", "failed: 100");
+    reader.wait_for("the shown run's link", "return /lat=200ms/.test(location.search)");
     reader.press_named("Raise the election timeout");
     reader.wait_for("the fix in the link", "return location.search.includes('et=1.2s')");
     reader.wait_for("the fix button to disappear", "return document.querySelector('.cure').hidden");
@@ -96,7 +101,9 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
 fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
     let reader = open_with_early_script("", "cap/");
     reader.type_param("message loss", "4%");
-    reader.press_named("Many runs");
+    reader.wait_for_text(".runs-chart", "by message loss");
+    reader.run("document.querySelector('.runs-chart button').focus()", &[]);
+    reader.press(suite::browser::key::ENTER);
     reader.wait_for("the curve's link", "return location.search.endsWith('view=runs&curve=loss')");
     reader.wait_for("final curves", ARE_FINAL);
     let dot = ".hits [aria-label^='Run 5, with message loss 4 %']";
@@ -121,13 +128,16 @@ fn a_mechanism_opens_its_own_example() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn an_embed_draws_the_curves_of_its_own_sliders_and_keeps_its_script() {
+fn an_embed_charts_its_own_sliders_and_keeps_its_script() {
     let link = &lessons::of("cap").first_example().link;
     let element =
         format!("<bivalent-figure src='{link}&t=1.42' params='timeout,loss'></bivalent-figure>");
     let browser = Browser::with_curves(Screen::DESKTOP, Theme::Light);
     show_in_column(&browser, &element);
-    wait_until_true(&browser, "shown('.curve[data-progress=final]').length === 2");
+    wait_until_true(
+        &browser,
+        "shown('.runs-chart[data-progress=final]')[0]?.textContent.includes('request timeout')",
+    );
     eval_on_figure(&browser, "inside('[data-see=\"control:loss\"] [type=text]').value = '30%'");
     let change =
         "inside('[data-see=\"control:loss\"] [type=text]').dispatchEvent(new Event('change'))";

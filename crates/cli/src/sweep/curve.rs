@@ -1,6 +1,6 @@
-//! `bivalent sweep --curve`: prints the curve that a page draws on a slider's track.
+//! `bivalent sweep --curve`: prints the curve that a page charts for a slider.
 //!
-//! A diagram's *measure* has one or two quantities (*series*), such as the share of failed
+//! A diagram's *measure* has a few quantities (*series*), such as the share of failed
 //! requests. The *curve* has a point for each of several values of the slider. At each point, the
 //! measure is estimated from [`RUNS`] runs with different seeds.
 
@@ -61,7 +61,7 @@ pub fn run(
     let entry = figure.entry();
     figure.choose_curves(vec![key.to_owned()]);
     let curves = figure.curves().ok_or_else(|| anyhow!("--curve: the link is too long"))?;
-    let Some(curve) = curves.plan().curves.first().cloned() else {
+    let Some(curve) = curves.plan().curve.clone() else {
         bail!("--curve: {key} has no effect with the other settings of this link");
     };
     let interrupt = Interrupt::install()?;
@@ -134,15 +134,16 @@ fn format_csv(curves: &Curves, curve: &SliderCurve) -> String {
 }
 
 fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
-    let curve_table = curves.table(curve);
+    let all: Vec<usize> = (0..curves.plan().measure.series.len()).collect();
+    let curve_table = curves.table(curve, &all);
     let rows: Vec<_> = [curve_table.header].into_iter().chain(curve_table.rows).collect();
     let current_link = &curves.plan().present;
-    // The columns are the slider's value and one or two series.
-    let columns = &[Align::Right, Align::Left, Align::Left][..rows[0].len()];
+    let mut columns = vec![Align::Right];
+    columns.extend(all.iter().map(|_| Align::Left));
     let parts = [
         format!("{current_link}, seeds 1 to {RUNS}\n"),
-        wrapped(&curves.sentence(), 0) + "\n",
-        table(columns, &rows) + "\n",
+        wrapped(&curves.sentence(&all), 0) + "\n",
+        table(&columns, &rows) + "\n",
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
         wrapped(&curve_table.caption, 0),
     ];

@@ -14,13 +14,14 @@ fn a_curve_is_an_array_of_points_that_the_page_also_has() {
     let json = printed.json();
     let points = json.as_array().expect("an array");
     assert_eq!((points.len(), &points[12]["value"]), (13, &"50%".into()));
-    for (printed, point) in points.iter().zip(&curves.plan().curves[0].points) {
+    for (printed, point) in points.iter().zip(&curves.plan().curve.as_ref().expect("a curve").points) {
         let mean = curves.estimate(&point.link, 0).map(|estimate| estimate.mean);
         assert_eq!(printed["measures"]["failed"]["mean"].as_f64(), mean);
         assert_eq!(printed["runs"], 16);
     }
     let csv = bivalent("sweep cap?mode=cp&len=2s --curve loss --csv").out;
     assert!(csv.starts_with("loss,runs,failed_mean,failed_low,failed_high,stale_mean,"), "{csv}");
+    assert!(csv.contains(",stale_high,correct_mean,correct_low,correct_high\n"), "{csv}");
     assert_eq!(csv.lines().count(), 14);
 }
 

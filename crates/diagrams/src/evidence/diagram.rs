@@ -138,7 +138,7 @@ impl ClusterDiagram for Evidence {
     }
 
     fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
-        measure::sample(Self::build_run(params, inputs, events), params.length)
+        measure::sample(params, &inputs, events)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {

@@ -1,21 +1,23 @@
 //! The measure on the sliders: late actions, and the time in which nobody may act.
 
-use super::diagram::Store;
-use super::params::{Params, Validator};
-use crate::kit::cluster::Run;
+use super::diagram::Evidence;
+use super::params::{HolderClock, Params, Validator};
+use crate::kit::cluster::ClusterDiagram as _;
 use crate::kit::cluster::sample::STEADY_TRAFFIC;
+use crate::kit::outcomes::{self, RunOutcome};
 use check::analysis::evidence::Ledger;
-use figure::curves::{Measure, Sample, Series, Unit, occurred, percent};
+use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use figure::run::Run as _;
-use machine::Time;
+use machine::{Ratio, Time};
 use scene::Token;
+use sim::Input;
 
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(params: &Params) -> Measure {
     let late = Series {
         id: "late",
-        label: "runs with a late action",
-        clause: "{} of runs have a late action",
+        label: "tested runs with a late action",
+        clause: "{} of the tested runs have a late action",
         unit: Unit::PercentOfRuns,
         colour: Token::Red,
     };
@@ -24,18 +26,55 @@ pub fn measure(params: &Params) -> Measure {
         _ => ("time without a lease holder", "nobody holds the lease {} of the time"),
     };
     let vacant = Series { id: "vacant", label, clause, unit: Unit::Percent, colour: Token::Gray };
-    Measure::new(STEADY_TRAFFIC, vec![vacant, late])
+    let bands = outcomes::series(
+        ["runs with a late action", "{} of all runs have a late action"],
+        ["runs that prevent it", "{} prevent a late action"],
+    );
+    let parts = [("violating", "late action"), ("untested", "not tested"), ("safe", "prevented")];
+    let note = match params.is_raft() {
+        true => "Not tested: no leader is replaced without noticing it.",
+        false => "Not tested: no holder tries to act after its lease has expired.",
+    };
+    let plots =
+        vec![Plot::bands("outcomes", &parts).note(note), Plot::lines(label, &[("vacant", label)])];
+    Measure::new(STEADY_TRAFFIC, [vacant, late].into_iter().chain(bands).collect(), plots)
 }
 
 /// Computes a run to its end, and measures it.
-pub fn sample(mut run: Run<Store>, length: Time) -> Sample {
-    while run.work(u32::MAX) {}
-    if run.hit_limit() {
-        return Sample::new();
-    }
-    let ledger = run.record().record.evidence_at(length);
+pub fn sample(params: &Params, inputs: &[Input], events: u64) -> Sample {
+    let length = params.length;
+    let ledger_of = |params: &Params| {
+        let mut run = Evidence::build_run(params, inputs.to_vec(), events);
+        while run.work(u32::MAX) {}
+        (!run.hit_limit()).then(|| run.record().record.evidence_at(length))
+    };
+    let has_late_action = |ledger: &Ledger| ledger.late_actions().next().is_some();
+    let Some(ledger) = ledger_of(params) else { return Sample::new() };
+    let is_late = has_late_action(&ledger);
+    let is_tested = if params.is_raft() {
+        let (_, after_end) = ledger.reliance_time(None, length);
+        after_end > Time::ZERO
+    } else {
+        let control = Some(undefended(params)).filter(|control| !is_late && control != params);
+        !ledger.refused.is_empty()
+            || control
+                .and_then(|control| ledger_of(&control))
+                .is_some_and(|it| has_late_action(&it))
+    };
+    let outcome = RunOutcome::of(is_late, is_tested);
     let vacant = percent(vacant_time(&ledger, length).as_us(), length.as_us());
-    vec![vacant, occurred(ledger.late_actions().next().is_some())]
+    [vacant, outcome.if_tested(is_late)].into_iter().chain(outcome.values()).collect()
+}
+
+/// Returns the settings of a control run, in which a threat does lead to a late action.
+fn undefended(params: &Params) -> Params {
+    Params {
+        checks: Validator::Holder,
+        // With a write buffer, the threat is the buffered write, against which no clock helps.
+        clock: if params.buffer > Time::ZERO { params.clock } else { HolderClock::Ticks },
+        assumed: if params.drift > Ratio::ZERO { Ratio::ZERO } else { params.assumed },
+        ..params.clone()
+    }
 }
 
 /// Returns the time up to `end` in which no replica relied on evidence that was still valid.

@@ -3,7 +3,7 @@
 use super::costs::{self, Cost, Costs, dollars};
 use super::params::Params;
 use super::suspicions;
-use figure::curves::{Measure, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::{Cure, Explanation};
 use scene::Token;
 use scene::number::duration;
@@ -22,7 +22,8 @@ pub fn measure() -> Measure {
         unit: Unit::Dollars,
         colour: Token::Blue,
     };
-    Measure { is_random: false, ..Measure::new("With these settings", vec![cost]) }
+    let plot = Plot::lines("yearly cost", &[("cost", "cost")]);
+    Measure { is_random: false, ..Measure::new("With these settings", vec![cost], vec![plot]) }
 }
 
 /// Returns the yearly cost, rounded as the figure shows it. It does not depend on the seed. The

@@ -4,8 +4,9 @@ use super::claim::Witness;
 use super::diagram::Triangle;
 use super::params::Params;
 use super::report::{AGREEMENT, ReportInput, TERMINATION, VALIDITY};
+use crate::kit::outcomes::{self, RunOutcome};
 use figure::curves::sampling::CompletedRun;
-use figure::curves::{Measure, Sample, Series, Unit, occurred};
+use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, occurred};
 use figure::diagram::RunPlan;
 use figure::run::Run as _;
 use figure::{Cure, Explanation, VerdictStatus};
@@ -22,16 +23,37 @@ pub fn measure(params: &Params) -> Measure {
     let share =
         |id, label, clause, colour| Series { id, label, clause, unit: Unit::PercentOfRuns, colour };
     let undecided = share("undecided", "undecided runs", "{} of runs stay undecided", Token::Gray);
-    let (label, clause) = match witness {
-        Witness::AlwaysZero => ("runs with an invalid decision", "{} decide an invalid value"),
-        _ => ("runs that disagree", "{} disagree"),
+    let (violating, [label, clause]) = match witness {
+        Witness::AlwaysZero => (
+            ["runs with an invalid decision", "{} of all runs decide an invalid value"],
+            [
+                "tested runs with an invalid decision",
+                "{} of the tested runs decide an invalid value",
+            ],
+        ),
+        _ => (
+            ["runs that disagree", "{} of all runs disagree"],
+            ["tested runs that disagree", "{} of the tested runs disagree"],
+        ),
     };
     let conditions = match witness {
         Witness::AfterGst => "After 60 timely message delays",
         _ => "After 60 message delays",
     };
-    let series = vec![undecided, share("unsafe", label, clause, Token::Red)];
-    Measure::new(conditions, series).stacked()
+    let mut series = vec![undecided, share("unsafe", label, clause, Token::Red)];
+    series.extend(outcomes::series(violating, ["decided runs", "{} decide correctly"]));
+    let parts = [
+        ("undecided", "undecided"),
+        ("violating", "unsafe"),
+        ("untested", "not tested"),
+        ("safe", "decided"),
+    ];
+    let remarks = vec![Remark {
+        series: "undecided",
+        sliders: &["loss", "crashes"],
+        text: "A fault can break the adversary's tie. FLP needs only one run that never ends.",
+    }];
+    Measure { remarks, ..Measure::new(conditions, series, vec![Plot::bands("outcomes", &parts)]) }
 }
 
 /// Returns the length that gives a protocol equally many steps at every latency.
@@ -41,6 +63,7 @@ pub fn sampled_length(params: &Params) -> Time {
 }
 
 /// Computes a run, and classifies it by its verdicts. An unsafe run does not count as undecided.
+/// If the protocol is known to be unsafe, a correct decision only means that it was not tested.
 pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
     let Some(completed) = CompletedRun::of(plan) else { return Sample::new() };
     let at = completed.at_end();
@@ -48,7 +71,12 @@ pub fn sample(plan: RunPlan<'_, Triangle>) -> Sample {
     let is_violated = |index: usize| verdicts[index].status == VerdictStatus::Violated;
     let is_unsafe = is_violated(AGREEMENT) || is_violated(VALIDITY);
     let is_decided = verdicts[TERMINATION].status == VerdictStatus::Holds;
-    vec![occurred(!is_unsafe && !is_decided), occurred(is_unsafe)]
+    let expected = Witness::of(at.params).claim().expected_to_hold;
+    let is_undecided = !is_unsafe && !is_decided;
+    let is_tested = is_undecided || expected[AGREEMENT] && expected[VALIDITY];
+    let outcome = RunOutcome::of(is_unsafe, is_tested);
+    let bands = if is_undecided { [occurred(false); 3] } else { outcome.values() };
+    [occurred(is_undecided), outcome.if_tested(is_unsafe)].into_iter().chain(bands).collect()
 }
 
 /// Explains an outcome that differs from the protocol's claim, and offers the setting that restores

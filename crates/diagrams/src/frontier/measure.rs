@@ -6,7 +6,7 @@ use super::measurement::Coverage;
 use super::params::{Axis, Params, Settings};
 use super::{plans, trials};
 use crate::kit::cluster::param_groups::Pace;
-use figure::curves::{Measure, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use scene::Token;
 
 /// Returns the two axes. An axis that faults can only worsen comes first.
@@ -36,10 +36,9 @@ fn series(axis: Axis, colour: Token) -> Series {
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(settings: &Settings) -> Measure {
     let [first, second] = ordered_axes(settings);
-    Measure::new(
-        "In a larger sample",
-        vec![series(first, Token::Blue), series(second, Token::Cyan)],
-    )
+    let series = [series(first, Token::Blue), series(second, Token::Cyan)];
+    let plot = Plot::lines("your design", &series.map(|series| (series.id, series.label)));
+    Measure::new("In a larger sample", series.to_vec(), vec![plot])
 }
 
 /// Measures each design in one run, so that the mark of the user's design shows the values of the

@@ -1,5 +1,5 @@
 //! The measure on the sliders: the share of runs that violate the invariant, without and with the
-//! mechanism.
+//! mechanism. A run tests the mechanism only if it violates the invariant without it.
 //!
 //! Most mechanisms matter only if a fault hits the right replica at the right time, and the seed
 //! decides which replica that is. The sampled runs therefore use the search's settings and its
@@ -8,7 +8,8 @@
 use super::nemesis;
 use super::params::{Guard, Params};
 use super::seed_search::SeedSearch;
-use figure::curves::{Measure, Sample, Series, Unit, occurred};
+use crate::kit::outcomes::{self, RunOutcome};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use machine::Time;
 use scene::Token;
 use sim::Input;
@@ -21,7 +22,7 @@ pub fn measure() -> Measure {
     let without = Series {
         id: "without",
         label: "violating runs without the mechanism",
-        clause: "{} violate the invariant without the mechanism",
+        clause: "{} of the tested runs violate the invariant without the mechanism",
         unit: Unit::PercentOfRuns,
         colour: Token::Red,
     };
@@ -32,7 +33,13 @@ pub fn measure() -> Measure {
         colour: Token::Blue,
         ..without
     };
-    Measure::new("Under targeted faults", vec![without, with])
+    let bands = outcomes::series(
+        ["violated despite the mechanism", "{} of all runs violate it despite the mechanism"],
+        ["violated only without the mechanism", "the mechanism prevents a violation in {}"],
+    );
+    let parts = [("violating", "violated"), ("untested", "not tested"), ("safe", "prevented")];
+    let series = [without, with].into_iter().chain(bands).collect();
+    Measure::new("Under targeted faults", series, vec![Plot::bands("outcomes", &parts)])
 }
 
 /// Replaces the scenario with that of the search, and keeps the settings of the visible sliders.
@@ -62,7 +69,10 @@ pub fn sample(params: &Params) -> Sample {
         let (_, violated_at) = nemesis::attack(&Params { on, ..params.clone() });
         violated_at.is_some()
     };
-    [false, true].map(|on| occurred(violates(on))).to_vec()
+    let [without, with] = [false, true].map(violates);
+    let outcome = RunOutcome::of(with, without);
+    let tested = [without, with].map(|violates| outcome.if_tested(violates));
+    tested.into_iter().chain(outcome.values()).collect()
 }
 
 /// Adds the requests and the faults of the attack on the store that lacks the mechanism.

@@ -3,7 +3,7 @@
 use super::measure::measure as measure_lane;
 use super::paired_run::{PairedRun, dropped};
 use super::params::Params;
-use figure::curves::{Measure, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use scene::Token;
 use sim::Input;
 
@@ -20,7 +20,9 @@ pub fn measure(params: &Params) -> Measure {
     ];
     let is_shortened = params.packets > PACKETS_MAX.into();
     let conditions = if is_shortened { "On average over 400 packets" } else { "On average" };
-    Measure::new(conditions, series)
+    let plot = Plot::lines("extra delay", &[("tcp-mean", "TCP"), ("quic-mean", "QUIC")])
+        .note("The delay is the average over all frames, including those that are on time.");
+    Measure::new(conditions, series, vec![plot])
 }
 
 /// Shortens a long transfer. The dropped packets stay, because their numbers are the same in every

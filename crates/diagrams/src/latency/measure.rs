@@ -5,13 +5,13 @@
 
 use super::diagram::Store;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
-use crate::kit::cluster::sample::{FAILED, STEADY_TRAFFIC, failed_share};
+use crate::kit::cluster::sample::{request_measure, request_shares};
 use crate::kit::cluster::{ClusterReport, Run, explanation, leaders};
 use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
 use check::{History, OpStatus, RegisterOp};
 use figure::Explanation;
-use figure::curves::{Measure, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use scene::Token;
@@ -71,7 +71,12 @@ pub fn measure() -> Measure {
         unit: Unit::Milliseconds,
         colour: Token::Blue,
     };
-    Measure::new(STEADY_TRAFFIC, vec![read, FAILED])
+    let mut measure = request_measure();
+    measure.series.insert(0, read);
+    let latency = Plot::lines("read latency", &[("read", "your median read")])
+        .note("The clients keep sending requests. A failed read counts as its timeout.");
+    measure.plots.push(latency.for_sliders(&["scale"]));
+    measure
 }
 
 /// Measures the history of a sampled run. If most reads failed, the clients' timeout stands for
@@ -86,7 +91,7 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
             .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked)),
     );
     let latency = median.map(|median| median.latency().unwrap_or(params.values.clients.timeout));
-    vec![latency.map(|latency| latency.as_us() as f64 / 1_000.0), failed_share(history)]
+    [latency.map(Time::as_ms_f64)].into_iter().chain(request_shares(history)).collect()
 }
 
 /// Explains a leader in another region, failed requests, or the freshness of the weakest level.

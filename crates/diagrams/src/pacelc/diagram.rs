@@ -22,7 +22,7 @@ use crate::kit::cluster::{
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
-use figure::curves::Measure;
+use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
@@ -112,7 +112,23 @@ impl ClusterDiagram for Pacelc {
 
     /// The tree separates the partition from the rest of the run, but the curves do not.
     fn measure(_: &Params) -> Measure {
-        Measure { conditions: "Over the whole run", ..sample::request_measure() }
+        let mut measure = Measure { conditions: "Over the whole run", ..sample::request_measure() };
+        measure.series.push(Series {
+            id: "read",
+            label: "median read without a partition",
+            clause: "the median read without a partition takes {}",
+            unit: Unit::Milliseconds,
+            colour: scene::Token::Blue,
+        });
+        measure.plots[0].note = "These shares cover whole runs, with and without the partition.";
+        let latency = Plot::lines("read latency", &[("read", "median read")])
+            .note("Only reads outside the partition count. A failed read counts as its timeout.");
+        measure.plots.push(latency.for_sliders(&["scale"]));
+        measure
+    }
+
+    fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
+        sample::shares_and_read_latency(&Self::config(params), inputs, events)
     }
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {

@@ -6,7 +6,7 @@ use super::params::{HeartbeatChoice, Params};
 use super::record::Record;
 use super::run;
 use check::analysis::statistics::mean;
-use figure::curves::{Measure, Sample, Series, Unit, percent};
+use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::{Cure, Explanation};
 use machine::{Ratio, Time};
 use protocols::detector::estimate::Method;
@@ -37,7 +37,36 @@ pub fn measure(_params: &Params) -> Measure {
         unit: Unit::Milliseconds,
         colour: Token::Blue,
     };
-    Measure::new("With one real crash", vec![suspected, detection])
+    let trusted = Series {
+        id: "trusted",
+        label: "time without false suspicion",
+        clause: "they are trusted {} of the time",
+        colour: Token::Blue,
+        ..suspected
+    };
+    let shares = [("suspected", "falsely suspected"), ("trusted", "trusted")];
+    let both = [("suspected", "falsely suspected"), ("detects", "crash detected in")];
+    let plots = vec![
+        Plot::bands("suspicion", &shares)
+            .note("The chart divides the time in which one node watches another live node."),
+        Plot::lines("suspicion", &both)
+            .note("Each run ends with a real crash. Each line has its own scale.")
+            .for_sliders(&["to", "p50"]),
+    ];
+    let remarks = vec![
+        Remark {
+            series: "suspected",
+            sliders: &["crashes"],
+            text: "A suspicion of a node behind the partition is correct once that node crashes.",
+        },
+        Remark {
+            series: "detects",
+            sliders: &["base"],
+            text: "If the last heartbeats before a crash are lost, the timeout starts early.",
+        },
+    ];
+    let series = vec![suspected, detection, trusted];
+    Measure { remarks, ..Measure::new("With one real crash", series, plots) }
 }
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.
@@ -85,10 +114,8 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     // A randomly crashed node may restart before it is suspected. Without random crashes, a missed
     // crash has an unknown detection time, so there is no mean.
     let is_known = quality.missed == 0 || params.crashes > 0;
-    vec![
-        percent(quality.falsely_suspected.as_us(), quality.uptime.as_us()),
-        mean(&times).filter(|_| is_known),
-    ]
+    let suspected = percent(quality.falsely_suspected.as_us(), quality.uptime.as_us());
+    vec![suspected, mean(&times).filter(|_| is_known), suspected.map(|share| 100.0 - share)]
 }
 
 /// Explains false suspicions over healthy links, or a partition that no node notices.

@@ -93,6 +93,14 @@ impl ClusterDiagram for Register {
         cluster_config(params)
     }
 
+    fn measure(params: &Params) -> figure::curves::Measure {
+        super::measure::measure(params)
+    }
+
+    fn make_steady(params: &mut Params, inputs: &mut Vec<sim::Input>) {
+        super::measure::make_steady(params, inputs);
+    }
+
     fn normalize(params: &mut Params) -> Vec<Warning> {
         system::normalize(params)
     }

@@ -1,33 +1,19 @@
 //! Walks the visible controls of every diagram from its opening, and checks what must always hold.
 
-use crate::first_screen::{SIZES, draw, picture_problems, result_problem};
+use crate::first_screen::{picture_problems, result_problem};
 use crate::helpers::{assert_none, opening, selected, subject_example, visible_controls};
-use figure::curves::{Curves, SliderCurve, grid};
+use figure::curves::grid;
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
 use params::Spec;
-use seeds::{all_seeds, cases, scaled};
+use seeds::{cases, scaled};
 use sim::Rng;
 
 /// The number of seeded pairs of moves in each diagram, with all seeds.
 const PAIRS: u32 = 6;
 
-/// The longest sentence about a sample and the longest cause that fit their boxes, in characters.
-const SAMPLE_SENTENCE_MAX: usize = 120;
+/// The longest cause that fits its box, in characters.
 const CAUSE_MAX: usize = 145;
-
-/// The curves on which more faults do improve the first quantity, for some entry of the diagram's
-/// first menu: the diagram, the slider and the reason.
-const EXCEPTIONS: &[(&str, &str, &str)] = &[
-    ("flp-triangle", "loss", "The adversary needs every vote to keep the processes undecided."),
-    ("flp-triangle", "crashes", "The survivors wait for each other, so they see the same votes."),
-    ("latency", "crash", "An election can move the leader closer to the reader."),
-    ("partitions", "crashes", "A suspicion of a partitioned node is correct once it has crashed."),
-];
-
-/// The diagram whose first quantity is neither availability nor cost. It counts violations, and
-/// faults leave fewer finished requests that could reveal one.
-const COUNTS_VIOLATIONS: &str = "guardian";
 
 /// A control and the value to which a reader moves it.
 type Move = (&'static str, String);
@@ -150,10 +136,8 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     let mut problems: Vec<_> =
         with_syntax.map(|warning| format!("link syntax in {warning:?}")).collect();
     present_mean(figure.as_mut());
-    figure.confirm_typical_run();
-    let sentence = figure.curves().map(|curves| curves.sentence()).unwrap_or_default();
-    if sentence.chars().count() > SAMPLE_SENTENCE_MAX || sentence.contains("too long") {
-        problems.push(format!("the sample's sentence is {sentence:?}"));
+    if figure.curves().is_some_and(|curves| curves.is_too_long()) {
+        problems.push("the runs are too long to sample".to_owned());
     }
     while figure.work(10_000) || figure.work_auxiliary(100_000) {}
     problems.extend(picture_problems(figure.as_mut(), 0));
@@ -187,63 +171,6 @@ fn every_move_gives_a_true_and_legible_result() {
     assert_none(&problems);
 }
 
-/// Finds two points of a curve at which the later one is better beyond both intervals.
-fn improvement(curves: &Curves, curve: &SliderCurve) -> Option<String> {
-    let estimates = curve
-        .points
-        .iter()
-        .filter_map(|point| Some((point.value, curves.estimate(&point.link, 0)?)));
-    let estimates: Vec<_> = estimates.collect();
-    estimates.iter().enumerate().find_map(|(index, (value, later))| {
-        let (before, earlier) =
-            estimates[..index].iter().find(|(_, estimate)| estimate.low > later.high + 0.001)?;
-        let [before, value] = [before, value].map(|value| curve.spec.display(*value));
-        Some(format!("improves from {earlier:?} at {before} to {later:?} at {value}"))
-    })
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn more_loss_and_more_crashes_never_help() {
-    let (mut problems, mut unneeded) = (Vec::new(), EXCEPTIONS.to_vec());
-    // Only a run of all cases can show that an exception is not needed.
-    unneeded.retain(|(id, ..)| all_seeds() && selected().iter().any(|entry| entry.id == *id));
-    for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
-        let first = visible_controls(opening(entry.id).as_ref())[0];
-        for choice in cases(moves_of(first), entry.number.into()) {
-            let mut figure = opening(entry.id);
-            apply(&mut figure, &choice);
-            let sliders = visible_controls(figure.as_ref()).into_iter();
-            let faults =
-                sliders.filter(|spec| ["message loss", "node crashes"].contains(&spec.label));
-            figure.choose_curves(faults.map(|spec| spec.id.to_owned()).collect());
-            let curves = figure.curves().expect("curves");
-            curves.complete(entry);
-            for curve in &curves.plan().curves {
-                let key = (entry.id, choice.1.as_str(), curve.spec.id);
-                if entry.id == COUNTS_VIOLATIONS {
-                    let mut runs =
-                        curve.points.iter().flat_map(|point| curves.values(&point.link, 1));
-                    if runs.any(|value| value != Some(0.0)) {
-                        problems.push(format!("{key:?} has a violation with the mechanism"));
-                    }
-                    continue;
-                }
-                let Some(found) = improvement(curves, curve) else { continue };
-                match EXCEPTIONS
-                    .iter()
-                    .find(|(diagram, slider, _)| (*diagram, *slider) == (entry.id, curve.spec.id))
-                {
-                    Some(exception) => unneeded.retain(|other| other != exception),
-                    None => problems.push(format!("{key:?} {found}")),
-                }
-            }
-        }
-    }
-    problems.extend(unneeded.iter().map(|exception| format!("{exception:?} is no exception")));
-    assert_none(&problems);
-}
-
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_offered_cure_helps() {
@@ -265,28 +192,6 @@ fn every_offered_cure_helps() {
             if warnings > 0 || !(is_better || after.1.is_none()) {
                 problems.push(format!("{} {change:?}: {before:?} becomes {after:?}", entry.id));
             }
-        }
-    }
-    assert_none(&problems);
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn every_enlarged_curve_of_an_opening_is_legible_and_has_its_dots() {
-    let mut problems = Vec::new();
-    for entry in cases(selected().into_iter().filter(|entry| entry.sampler.is_some()), 1) {
-        let mut figure = opening(entry.id);
-        let curves = figure.curves().expect("curves");
-        curves.complete(entry);
-        let ids: Vec<_> = curves.plan().curves.iter().map(|curve| curve.spec.id).collect();
-        for id in ids {
-            figure.enlarge_curve(id);
-            let mut found = picture_problems(figure.as_mut(), entry.views.len());
-            if draw(figure.as_mut(), entry.views.len(), SIZES[0]).hits.len() < 16 {
-                found.push("it has too few dots".to_owned());
-            }
-            problems
-                .extend(found.into_iter().map(|problem| format!("{}, {id}: {problem}", entry.id)));
         }
     }
     assert_none(&problems);

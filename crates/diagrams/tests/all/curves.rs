@@ -73,24 +73,29 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
 }
 
 #[test]
-fn coarse_curves_come_first_and_a_slider_keeps_its_own_curve() {
+fn the_coarse_curve_comes_first_and_a_slider_keeps_its_own_curve() {
+    let progress = |figure: &mut dyn Figure| {
+        let curves = figure.curves().expect("curves");
+        curves.progress(curves.plan().curve.as_ref().expect("a curve"))
+    };
     let mut figure = opening("cap");
     let entry = figure.entry();
-    let curves = figure.curves().expect("curves");
-    let progress = |curves: &Curves| -> Vec<Progress> {
-        curves.plan().curves.iter().map(|curve| curves.progress(curve)).collect()
-    };
-    assert_eq!(progress(curves), [Progress::Pending; 3]);
-    let mut first = curves.take_pending(RUNS + 3 * 7 * 4);
-    first.iter_mut().for_each(|run| entry.sample(run));
-    curves.add_results(first);
-    assert_eq!(progress(curves), [Progress::Coarse; 3]);
-    curves.complete(entry);
-    assert!(curves.plan().curves.iter().all(|curve| curve.points.len() >= 12));
+    figure.enlarge_curve("loss");
+    assert_eq!(progress(figure.as_mut()), Progress::Pending);
+    // The present value is one of the seven points of the coarse curve.
+    for (count, expected) in [(RUNS + 6 * 4, Progress::Coarse), (usize::MAX, Progress::Final)] {
+        let curves = figure.curves().expect("curves");
+        let mut runs = curves.take_pending(count);
+        assert!(runs.len() <= 13 * RUNS, "only one curve is computed");
+        runs.iter_mut().for_each(|run| entry.sample(run));
+        curves.add_results(runs);
+        assert_eq!(progress(figure.as_mut()), expected);
+    }
 
     figure.adjust("loss", "25%");
-    let expected = [Progress::Pending, Progress::Final, Progress::Pending];
-    assert_eq!(progress(figure.curves().expect("curves")), expected);
+    assert_eq!(progress(figure.as_mut()), Progress::Final);
+    figure.enlarge_curve("lat");
+    assert_eq!(progress(figure.as_mut()), Progress::Pending);
 }
 
 #[test]
@@ -98,64 +103,8 @@ fn runs_that_are_too_long_are_not_sampled() {
     let mut figure = open("cap?len=3600s&rate=100");
     let computed = curves(figure.as_mut(), &["loss"]);
     assert_eq!(computed.runs(&computed.plan().present).count(), 1);
-    assert!(computed.sentence().contains("too long to sample"), "{}", computed.sentence());
-}
-
-#[test]
-fn message_loss_does_not_hide_the_violation_of_a_first_example() {
-    for id in ["cap", "guardian", "evidence"] {
-        let mut figure = adjusted(id, &[("loss", "10%")]);
-        assert!(figure.report().note.is_some_and(|note| note.contains("typical run")), "{id}");
-        let series = usize::from(id != "guardian");
-        assert!(means(figure.as_mut())[series] > 0.0, "{id}");
-        figure.confirm_typical_run();
-        assert!(!figure.confirm_typical_run(), "{id} must settle on one run");
-        assert_ne!(figure.report().headline.tone, Tone::Waiting, "{id}");
-    }
-}
-
-#[test]
-fn the_link_of_a_typical_run_replays_it_without_a_warning() {
-    for (id, key, value) in
-        [("cap", "loss", "10%"), ("guardian", "lat", "300ms"), ("evidence", "crash", "60")]
-    {
-        let mut shown = adjusted(id, &[(key, value)]);
-        let mut replayed = open(&shown.permalink(true).to_string());
-        while replayed.work(10_000) {}
-        assert_eq!(replayed.warnings(), [], "{id}");
-        assert_eq!((replayed.now(), replayed.hash()), (shown.now(), shown.hash()), "{id}");
-        assert_eq!(replayed.report().headline, shown.report().headline, "{id}");
-    }
-}
-
-#[test]
-fn resetting_the_slider_restores_the_script() {
-    let untouched = opening("cap");
-    let restored = adjusted("cap", &[("loss", "30%"), ("loss", "0%")]);
-    assert_eq!(restored.link(true), untouched.link(true));
-    assert_eq!(restored.report().note, None);
-}
-
-#[test]
-fn a_slower_script_stays_and_is_shown_once_its_read_has_returned() {
-    let figure = adjusted("cap", &[("lat", "60ms"), ("mode", "ap")]);
-    let report = figure.report();
-    assert_eq!((report.note, report.headline.title.as_str()), (None, "Not linearizable"));
-    assert!(figure.now() >= Time::ms(1_420));
-}
-
-#[test]
-fn the_script_is_kept_after_set_param_or_an_intervention() {
-    let script = opening("cap").link(false).ev;
-    let mut programmatic = opening("cap");
-    programmatic.set_param("loss", "10%").expect("a valid value");
-    assert_eq!(programmatic.link(false).ev, script);
-
-    let mut intervened = opening("cap");
-    intervened.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
-    let with_crash = intervened.link(false).ev;
-    intervened.adjust("loss", "10%");
-    assert_eq!((intervened.link(false).ev, intervened.report().note), (with_crash, None));
+    let note = computed.view(280.0, 120.0).expect("a chart").note;
+    assert!(note.contains("too long to sample"), "{note}");
 }
 
 #[test]
@@ -202,7 +151,7 @@ fn each_mechanism_has_an_example_that_fails_without_it() {
     for value in (spec.min..=spec.max).map(|value| spec.text(value)) {
         let mut figure = crate::helpers::subject_example(entry, &value).expect(&value);
         assert_eq!(figure.report().headline.tone, Tone::Violated, "{value}");
-        let [without, with] = means(figure.as_mut())[..] else { panic!("two quantities") };
+        let [without, with, ..] = means(figure.as_mut())[..] else { panic!("two quantities") };
         assert!(without > with, "{value}: {without} % without and {with} % with the mechanism");
         finish(figure.as_mut());
         assert_ne!(violated(figure.as_ref()), [""; 0], "{value}");

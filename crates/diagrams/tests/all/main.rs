@@ -9,6 +9,7 @@ mod cap_membership;
 mod cap_picture;
 mod commit_blocking;
 mod consensus_faults;
+mod chart;
 mod controls;
 mod counterexample_links;
 mod curves;

@@ -4,7 +4,7 @@ use crate::helpers::{finish, open, run};
 use figure::curves::SampledRun;
 use figure::{Action, Figure};
 
-/// Returns the mean of each series at the settings of a link.
+/// Returns the mean of each series at the settings of a link, or NaN if it has none.
 pub fn means(link: &str) -> Vec<f64> {
     let mut figure = open(link);
     figure.choose_curves(Vec::new());
@@ -12,7 +12,7 @@ pub fn means(link: &str) -> Vec<f64> {
     let curves = figure.curves().expect("a measure");
     curves.complete(entry);
     let plan = curves.plan();
-    let mean = |series| curves.estimate(&plan.present, series).expect("an estimate").mean;
+    let mean = |series| curves.estimate(&plan.present, series).map_or(f64::NAN, |it| it.mean);
     (0..plan.measure.series.len()).map(mean).collect()
 }
 

@@ -1,10 +1,13 @@
 //! The view "Many runs": one slider's curve with axes, intervals and a dot for each run.
 //!
-//! From top to bottom, the view has a title, a note, one panel for each unit of the measured
-//! quantities, and the slider's axis. A *point* is a value of the slider at which runs are sampled.
-//! Its dots are spread over a narrow column by seed. A dashed line marks the present value.
+//! From top to bottom, the view has a title, a note, one or more panels, and the slider's axis. The
+//! first panel enlarges the small chart, and the others have the measure's remaining quantities. A
+//! *point* is a value of the slider at which runs are sampled. Its dots form a narrow column. A
+//! dashed line marks the present value.
 
-use super::{CurvePoint, Curves, Progress, RUNS, Series, SliderCurve, grid};
+use super::plot::outline;
+use super::text::TOO_LONG;
+use super::{CurvePoint, Curves, Progress, RUNS, Sample, Series, SliderCurve, Unit};
 use scene::chart::Axis;
 use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, targets};
@@ -62,7 +65,7 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
         return;
     };
     if curves.is_too_long() {
-        draw_paragraph(scene, area, &curves.lead(), TEXT);
+        draw_paragraph(scene, area, TOO_LONG, TEXT);
         return;
     }
     let measure = &curves.plan.measure;
@@ -72,29 +75,59 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
     };
     let title_style = TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold();
     let below_title = draw_paragraph(scene, area, &title, title_style);
+    let panels = curves.panels(curve);
     let note = match curves.progress(curve) {
-        Progress::Final if scene.print || is_small => {
-            "Dots are runs. Bands are 95\u{a0}% intervals."
+        Progress::Final if scene.print || is_small => "Dots are runs.",
+        Progress::Final if panels[0].is_stacked => {
+            "Each dot is one run: click it to see that run. Areas are shares of all runs together."
         }
         Progress::Final => {
             "Each dot is one run: click it to see that run. Lines are means, and bands are 95\u{a0}% intervals."
         }
         Progress::Pending | Progress::Coarse => "The runs are still being computed.",
     };
-    let chart = draw_paragraph(scene, below_title, note, TEXT.muted());
-    // Quantities with different units get a panel each.
-    let indices: Vec<usize> = (0..measure.series.len()).collect();
-    let unit = |index: &usize| measure.series[*index].unit.symbol();
-    let panels: Vec<&[usize]> = indices.chunk_by(|a, b| unit(a) == unit(b)).collect();
+    let remark = curves.remark(curve, &curves.enlarged_series(curve));
+    let note = remark.map_or_else(|| note.to_owned(), |remark| format!("{note} {remark}"));
+    let chart = draw_paragraph(scene, below_title, &note, TEXT.muted());
     let height = (chart.h - BOTTOM_MARGIN) / panels.len() as f32;
-    for (row, series) in panels.iter().enumerate() {
+    for (row, content) in panels.iter().enumerate() {
         let top = chart.y + row as f32 * height + PANEL_GAP;
         let bounds = Rect { y: top, h: height - PANEL_GAP, ..chart };
-        let panel = Panel::new((curves, curve), series, bounds, scene);
+        let panel = Panel::new((curves, curve), content, bounds, scene);
         panel.draw(scene);
         if row + 1 == panels.len() {
             panel.draw_slider_axis(scene);
         }
+    }
+}
+
+/// The indices of a panel's quantities, and true if they are bands.
+struct PanelContent {
+    series: Vec<usize>,
+    is_stacked: bool,
+}
+
+impl Curves {
+    /// Divides the measure's plots into panels, starting with the slider's own plot. No quantity
+    /// appears twice, and lines with different units get a panel each.
+    fn panels(&self, curve: &SliderCurve) -> Vec<PanelContent> {
+        let measure = &self.plan.measure;
+        let unit = |index: &usize| measure.series[*index].unit.symbol();
+        let mut panels: Vec<PanelContent> = Vec::new();
+        for plot in [measure.plot(curve.spec.id)].into_iter().chain(&measure.plots) {
+            let (mut series, is_stacked) = (measure.indices(plot), plot.is_stacked);
+            series.retain(|index| panels.iter().all(|panel| !panel.series.contains(index)));
+            if !is_stacked || series.len() == plot.parts.len() {
+                let groups = series.chunk_by(|a, b| unit(a) == unit(b));
+                panels.extend(groups.map(|it| PanelContent { series: it.to_vec(), is_stacked }));
+            }
+        }
+        panels
+    }
+
+    /// Returns the quantities that the view "Many runs" shows.
+    pub(crate) fn enlarged_series(&self, curve: &SliderCurve) -> Vec<usize> {
+        self.panels(curve).into_iter().flat_map(|panel| panel.series).collect()
     }
 }
 
@@ -114,6 +147,7 @@ struct Panel<'a> {
     curve: &'a SliderCurve,
     /// The indices of the quantities.
     series: &'a [usize],
+    is_stacked: bool,
     /// The vertical axis.
     axis: Axis,
     plot: Rect,
@@ -123,10 +157,11 @@ impl<'a> Panel<'a> {
     /// Draws the legend at the top of `bounds`, and lays out the plot below it.
     fn new(
         (curves, curve): (&'a Curves, &'a SliderCurve),
-        series: &'a [usize],
+        content: &'a PanelContent,
         bounds: Rect,
         scene: &mut Scene,
     ) -> Self {
+        let (series, is_stacked) = (&content.series[..], content.is_stacked);
         let all_series = &curves.plan.measure.series;
         let mut cursor = Point::new(bounds.x, bounds.y + LINE_HEIGHT / 2.0);
         for &index in series {
@@ -137,7 +172,14 @@ impl<'a> Panel<'a> {
             if overflows_line && cursor.x > bounds.x {
                 cursor = Point::new(bounds.x, cursor.y + LINE_HEIGHT);
             }
-            scene.mark(cursor.offset(5.0, 0.0), SHAPES[index % 2], 5.0, Style::fill(colour));
+            let symbol = cursor.offset(5.0, 0.0);
+            if is_stacked {
+                let square = Rect::around(symbol, 6.0, 6.0);
+                scene.rect(square, 0.0, band_style(&all_series[index]));
+                scene.rect(square, 0.0, Style::stroke(Token::Muted, 0.75));
+            } else {
+                scene.mark(symbol, SHAPES[index % 2], 5.0, Style::fill(colour));
+            }
             scene.text_middle(cursor.offset(LEGEND_INDENT, 0.0), text, TEXT);
             cursor.x += width;
         }
@@ -154,7 +196,14 @@ impl<'a> Panel<'a> {
         let is_share = all_series[series[0]].unit.is_percent();
         let y_max = if is_share { 100.0 } else { values.fold(0.0, f64::max) };
         let ticks = ((plot.h / TICK_SPACING) as usize).clamp(1, TICKS_MAX);
-        Self { curves, curve, series, axis: Axis::linear("", (0.0, y_max), ticks), plot }
+        Self {
+            curves,
+            curve,
+            series,
+            is_stacked,
+            axis: Axis::linear("", (0.0, y_max), ticks),
+            plot,
+        }
     }
 
     /// Returns the width of the column in which the dots of one point are spread.
@@ -163,10 +212,13 @@ impl<'a> Panel<'a> {
         (COLUMN_SHARE * self.plot.w / columns as f32).min(COLUMN_WIDTH_MAX)
     }
 
-    /// Returns the x of a slider's value. The first and the last column stay inside the plot.
+    /// Returns the area between the first and the last point, whose columns stay inside the plot.
+    fn track(&self) -> Rect {
+        self.plot.inset(self.column_width() / 2.0 + 6.0, 0.0)
+    }
+
     fn x(&self, value: u64) -> f32 {
-        let track = self.plot.inset(self.column_width() / 2.0 + 6.0, 0.0);
-        track.x + track.w * grid::position(self.curve.spec, value)
+        self.track().x + self.track().w * self.curve.position(value)
     }
 
     fn y(&self, value: f64) -> f32 {
@@ -185,15 +237,30 @@ impl<'a> Panel<'a> {
             };
             scene.text_middle(at.offset(-6.0, 0.0), label, TEXT.muted().end());
         }
+        for (rank, &series) in self.series.iter().enumerate() {
+            if self.is_stacked {
+                self.draw_band(scene, rank)
+            } else {
+                self.draw_means(scene, series)
+            }
+        }
         let present = Point::new(self.x(self.curve.present), plot.y);
         scene.line(present, present.offset(0.0, plot.h), Style::stroke(Token::Ink, 1.25).dashed());
-        for &series in self.series {
-            self.draw_means(scene, series);
-        }
-        for &series in self.series {
-            for (index, point) in self.curve.points.iter().enumerate() {
-                self.draw_runs(scene, series, (index, point));
+        for point in self.curve.points.iter().enumerate() {
+            if self.is_stacked {
+                self.draw_stacked_runs(scene, point);
+            } else {
+                self.series.iter().for_each(|series| self.draw_runs(scene, *series, point));
             }
+        }
+    }
+
+    /// Draws the band that has `rank` others below it.
+    fn draw_band(&self, scene: &mut Scene, rank: usize) {
+        let (series, below) = (self.series[rank], Some(&self.series[..rank]));
+        let style = band_style(&self.curves.plan.measure.series[series]);
+        for columns in self.curves.stretches(self.curve, (series, below), (self.track(), 100.0)) {
+            scene.path().polyline(outline(&columns)).close().draw(style);
         }
     }
 
@@ -219,33 +286,68 @@ impl<'a> Panel<'a> {
         }
     }
 
-    /// Draws a dot for each run of a point. The keyboard reaches the runs at the present value.
-    fn draw_runs(&self, scene: &mut Scene, series: usize, (index, point): (usize, &CurvePoint)) {
-        let all_series = &self.curves.plan.measure.series;
-        let spec = self.curve.spec;
-        let column_width = self.column_width();
-        let radius = (column_width / 11.0).clamp(1.75, 3.0);
-        for (seed, values) in self.curves.runs(&point.link) {
+    /// Draws a dot for each run of a point, at its value of one quantity.
+    fn draw_runs(&self, scene: &mut Scene, series: usize, point: (usize, &CurvePoint)) {
+        let quantity = &self.curves.plan.measure.series[series];
+        for (seed, values) in self.curves.runs(&point.1.link) {
             let Some(Some(value)) = values.get(series) else { continue };
-            let run = seed as usize - 1;
-            let offset = column_width * (run as f32 / (RUNS - 1) as f32 - 0.5);
-            let at = Point::new(self.x(point.value) + offset, self.y(*value));
-            scene.mark(
-                at,
-                SHAPES[series % 2],
-                radius,
-                Style::fill(all_series[series].colour).alpha(DOT_ALPHA),
-            );
-            let label = format!(
-                "Run {seed}, with {} {}: {}",
-                spec.label,
-                spec.display(point.value),
-                all_series[series].describe_run(*value)
-            );
-            let hit =
-                Hit::new(ChartTarget::Run(index * RUNS + run), label, Rect::around(at, 3.0, 3.0));
-            scene.add_hit(Hit { focusable: point.value == self.curve.present, ..hit });
+            let dot = Dot { seed, height: *value, is_spread: true };
+            let symbol = (SHAPES[series % 2], quantity.colour);
+            self.draw_dot(scene, point, dot, (symbol, &quantity.describe_run(*value)));
         }
+    }
+
+    /// Draws a dot for each run of a point. If the bands are shares of runs, a run lies in its band.
+    /// Otherwise, it lies where its own good outcomes would begin.
+    fn draw_stacked_runs(&self, scene: &mut Scene, point: (usize, &CurvePoint)) {
+        let all_series = &self.curves.plan.measure.series;
+        let runs = self.curves.runs(&point.1.link);
+        let value = |values: &Sample, series: usize| values.get(series).copied().flatten();
+        let symbol = (Shape::Circle, Token::Ink);
+        if all_series[self.series[0]].unit == Unit::PercentOfRuns {
+            let share = 100.0 / runs.clone().count() as f64;
+            let mut height = share / 2.0;
+            for &series in self.series {
+                for (seed, _) in runs.clone().filter(|(_, it)| value(it, series) > Some(0.0)) {
+                    let text = all_series[series].describe_run(100.0);
+                    let dot = Dot { seed, height, is_spread: false };
+                    self.draw_dot(scene, point, dot, (symbol, &text));
+                    height += share;
+                }
+            }
+            return;
+        }
+        let good = self.series[self.series.len() - 1];
+        for (seed, values) in runs {
+            let Some(good) = value(values, good) else { continue };
+            let clause = |it: &usize| Some(all_series[*it].describe_run(value(values, *it)?));
+            let text = self.series.iter().filter_map(clause).collect::<Vec<_>>().join("; ");
+            let dot = Dot { seed, height: 100.0 - good, is_spread: true };
+            self.draw_dot(scene, point, dot, (symbol, &text));
+        }
+    }
+
+    /// Draws the dot of one run. The keyboard reaches the runs at the present value.
+    fn draw_dot(
+        &self,
+        scene: &mut Scene,
+        (index, point): (usize, &CurvePoint),
+        Dot { seed, height, is_spread }: Dot,
+        ((shape, colour), text): ((Shape, Token), &str),
+    ) {
+        let (spec, width, run) = (self.curve.spec, self.column_width(), seed as usize - 1);
+        let offset = if is_spread { width * (run as f32 / (RUNS - 1) as f32 - 0.5) } else { 0.0 };
+        let at = Point::new(self.x(point.value) + offset, self.y(height));
+        scene.mark(
+            at,
+            shape,
+            (width / 11.0).clamp(1.75, 3.0),
+            Style::fill(colour).alpha(DOT_ALPHA),
+        );
+        let label =
+            format!("Run {seed}, with {} {}: {text}", spec.label, spec.display(point.value));
+        let hit = Hit::new(ChartTarget::Run(index * RUNS + run), label, Rect::around(at, 3.0, 3.0));
+        scene.add_hit(Hit { focusable: point.value == self.curve.present, ..hit });
     }
 
     /// Labels the horizontal axis. The present value comes first, then both ends, and then the
@@ -274,6 +376,20 @@ impl<'a> Panel<'a> {
         let title = Point::new(self.plot.center().x, baseline + AXIS_LINE_HEIGHT);
         scene.text(title, capitalized(spec.label), TEXT.bold().middle());
     }
+}
+
+/// The place of a run in its point's column.
+#[derive(Clone, Copy)]
+struct Dot {
+    seed: u32,
+    /// The value on the vertical axis.
+    height: f64,
+    /// True if the seed determines a horizontal offset, so that equal runs do not hide each other.
+    is_spread: bool,
+}
+
+fn band_style(series: &Series) -> Style {
+    Style::fill(series.colour).alpha(series.band_alpha())
 }
 
 fn capitalized(text: &str) -> String {

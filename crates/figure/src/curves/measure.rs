@@ -3,6 +3,7 @@
 //! A slider's *curve* charts these quantities across the slider's range. At each of its points, the
 //! same settings are run with several seeds, and an [`Estimate`] summarizes those runs.
 
+use super::{Plot, Remark};
 use check::analysis::statistics::{Summary, wilson_interval};
 use scene::chart::format_short;
 use scene::{Token, number};
@@ -13,25 +14,22 @@ use serde::Serialize;
 pub struct Measure {
     /// The conditions of the sampled runs, as the start of a sentence: "With steady traffic".
     pub conditions: &'static str,
-    /// One or two quantities. A [`Sample`] has one value for each of them.
+    /// The quantities. A [`Sample`] has one value for each of them. They are columns of the CSV
+    /// output, so new ones go last.
     pub series: Vec<Series>,
-    /// True if the quantities are parts of one whole, so that a slider's track stacks them.
-    pub stacked: bool,
+    /// The charts of the quantities. There is at least one.
+    pub plots: Vec<Plot>,
+    /// The explanations of curves that run against intuition.
+    pub remarks: Vec<Remark>,
     /// False if every seed gives the same values, so that the number of runs means nothing.
     pub is_random: bool,
 }
 
 impl Measure {
-    /// Creates a measure whose quantities are drawn separately.
+    /// Creates a measure of random runs, without remarks.
     #[must_use]
-    pub fn new(conditions: &'static str, series: Vec<Series>) -> Self {
-        Self { conditions, series, stacked: false, is_random: true }
-    }
-
-    /// Stacks the quantities.
-    #[must_use]
-    pub fn stacked(self) -> Self {
-        Self { stacked: true, ..self }
+    pub fn new(conditions: &'static str, series: Vec<Series>, plots: Vec<Plot>) -> Self {
+        Self { conditions, series, plots, remarks: Vec::new(), is_random: true }
     }
 }
 
@@ -139,11 +137,12 @@ pub struct Estimate {
 
 impl Estimate {
     /// Estimates a quantity from its value in each run. Returns `None` if fewer than half of the
-    /// runs have a value, because so few would not represent the sample.
+    /// runs have a value, because so few would not represent the sample. A share of runs
+    /// needs only one value, because it leaves out the runs that were not tested.
     #[must_use]
     pub fn of(unit: Unit, values: &[Option<f64>]) -> Option<Self> {
         let summary = Summary::of(values);
-        let has_enough_values = summary.n >= summary.skipped;
+        let has_enough_values = summary.n >= summary.skipped || unit == Unit::PercentOfRuns;
         let statistics = summary.statistics.filter(|_| has_enough_values)?;
         let mean = statistics.mean;
         if unit == Unit::PercentOfRuns {

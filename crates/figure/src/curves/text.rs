@@ -1,10 +1,14 @@
 //! The curves as text: the measure at the present settings, and the gist of each curve.
 
-use super::{Curves, Estimate, Measure, RUNS, SliderCurve};
+use super::{Curves, Estimate, RUNS, SliderCurve};
 use crate::TextAlternative;
 
 /// A step between two points is a cliff if it exceeds this share of the curve's whole range.
 const CLIFF: f64 = 0.3;
+
+/// The reason why runs beyond the event limit have no curve.
+pub(super) const TOO_LONG: &str =
+    "These runs are too long to sample. Shorten the run to see a chart.";
 
 /// A slider's value and the estimate there.
 struct PointEstimate {
@@ -18,47 +22,29 @@ fn differ(a: &PointEstimate, b: &PointEstimate) -> bool {
 }
 
 impl Curves {
-    /// Returns the start of the sentence about the present settings.
-    pub(super) fn lead(&self) -> String {
+    /// Returns the sentence that gives the `shown` quantities at the present settings.
+    #[must_use]
+    pub fn sentence(&self, shown: &[usize]) -> String {
         if self.is_too_long() {
-            return "These runs are too long to sample. Shorten the run to see curves.".to_owned();
+            return TOO_LONG.to_owned();
         }
-        match &self.plan.measure {
-            Measure { conditions, is_random: true, .. } => {
-                format!("{conditions} ({RUNS}\u{a0}runs):")
-            }
-            Measure { conditions, .. } => format!("{conditions},"),
+        let (measure, link) = (&self.plan.measure, &self.plan.present);
+        let clause = |index: &usize| measure.series[*index].describe(self.estimate(link, *index));
+        let clauses = shown.iter().map(clause).collect::<Vec<_>>().join("; ");
+        match measure.is_random {
+            true => format!("{} ({RUNS}\u{a0}runs): {clauses}.", measure.conditions),
+            false => format!("{}, {clauses}.", measure.conditions),
         }
     }
 
-    /// Returns one clause for each quantity, or none until the present sample is complete.
-    pub(super) fn clauses(&self) -> Vec<String> {
-        let link = &self.plan.present;
-        if !self.is_complete(link) || self.is_too_long() {
-            return Vec::new();
-        }
-        let all_series = self.plan.measure.series.iter().enumerate();
-        all_series.map(|(index, series)| series.describe(self.estimate(link, index))).collect()
-    }
-
-    /// Returns the sentence that gives the measure at the present settings.
+    /// Summarizes the curves of the `shown` quantities in one sentence.
     #[must_use]
-    pub fn sentence(&self) -> String {
-        match self.clauses() {
-            clauses if clauses.is_empty() => self.lead(),
-            clauses => format!("{} {}.", self.lead(), clauses.join(", and ")),
-        }
-    }
-
-    /// Summarizes a curve in one sentence.
-    #[must_use]
-    pub fn gist(&self, curve: &SliderCurve) -> String {
+    pub fn gist(&self, curve: &SliderCurve, shown: &[usize]) -> String {
         let points = self.known_points(curve);
         let [Some(first), Some(last)] = [points.first(), points.last()] else {
             return String::new();
         };
-        let trends =
-            (0..self.plan.measure.series.len()).map(|series| self.describe_trend(curve, series));
+        let trends = shown.iter().map(|series| self.describe_trend(curve, *series));
         let (from, to) = (curve.spec.display(first.value), curve.spec.display(last.value));
         format!("From {from} to {to}: {}.", trends.collect::<Vec<_>>().join("; "))
     }
@@ -105,23 +91,23 @@ impl Curves {
         format!("{label} from {} to {}{detail}", mean(first), mean(last))
     }
 
-    /// Returns a curve as a table, with one row for each point.
+    /// Returns the curves of the `shown` quantities as a table, with one row for each point.
     #[must_use]
-    pub fn table(&self, curve: &SliderCurve) -> TextAlternative {
+    pub fn table(&self, curve: &SliderCurve, shown: &[usize]) -> TextAlternative {
         let series = &self.plan.measure.series;
-        let labels = series.iter().map(|it| it.label);
+        let labels = shown.iter().map(|index| series[*index].label);
         let row = |point: &super::CurvePoint| {
-            let cell = |(index, series): (usize, &super::Series)| {
-                let format = |value| series.unit.format(value);
+            let cell = |&index: &usize| {
+                let format = |value| series[index].unit.format(value);
                 self.estimate(&point.link, index).map_or("no value".to_owned(), |it| {
                     format!("{} ({} to {})", format(it.mean), format(it.low), format(it.high))
                 })
             };
-            let cells = series.iter().enumerate().map(cell);
+            let cells = shown.iter().map(cell);
             [curve.spec.display(point.value)].into_iter().chain(cells).collect()
         };
         TextAlternative {
-            caption: self.gist(curve),
+            caption: self.gist(curve, shown),
             header: [curve.spec.label].into_iter().chain(labels).map(str::to_owned).collect(),
             rows: self.known_points(curve).into_iter().map(row).collect(),
         }

@@ -1,4 +1,4 @@
-//! Plans the curves of a figure's sliders, and shows the runs that are sampled for them.
+//! Plans the curve of one of a figure's sliders, and shows the runs that are sampled for it.
 //!
 //! A slider's *curve* charts the diagram's measure across the slider's range. Each point is a
 //! *sample*: runs with steady traffic that differ only in their seed. A sample is identified by its
@@ -19,9 +19,9 @@ pub struct Sliders {
     curves: Option<Curves>,
     /// True if the plan of `curves` belongs to the present settings.
     is_current: bool,
-    /// The sliders that a caller has chosen. By default, they are the visible ones.
+    /// The sliders that a caller has offered for the curve. By default, they are the visible ones.
     chosen: Option<Vec<String>>,
-    /// The slider whose curve the view "Many runs" enlarges.
+    /// The slider that has the curve, if it is among the chosen ones. Otherwise, the first has.
     pub enlarged: Option<String>,
 }
 
@@ -31,7 +31,15 @@ impl Sliders {
         self.is_current = false;
     }
 
-    /// Chooses the sliders that have curves.
+    /// Selects the slider that has the curve.
+    pub fn select(&mut self, id: &str) {
+        if self.enlarged.as_deref() != Some(id) {
+            self.enlarged = Some(id.to_owned());
+            self.invalidate();
+        }
+    }
+
+    /// Chooses the sliders that can have the curve.
     pub fn choose(&mut self, ids: Vec<String>) {
         if self.chosen.as_ref() != Some(&ids) {
             self.chosen = Some(ids);
@@ -42,9 +50,7 @@ impl Sliders {
     /// Returns the curve that the view "Many runs" shows.
     pub fn enlarged_curve(&self) -> Option<(&Curves, &SliderCurve)> {
         let curves = self.curves.as_ref()?;
-        let all = &curves.plan().curves;
-        let named = all.iter().find(|curve| Some(curve.spec.id) == self.enlarged.as_deref());
-        Some((curves, named.or(all.first())?))
+        Some((curves, curves.plan().curve.as_ref()?))
     }
 
     /// Returns the action for a dot in the view "Many runs", or `None` for another target.
@@ -90,7 +96,7 @@ fn plan_curve(entry: &Entry, params: &Params, ev: &str, index: usize) -> SliderC
 
 impl LiveFigure {
     /// Returns the reader's own settings and interventions. They differ from those of the shown
-    /// run while a sampled run replaces a script.
+    /// run if its script is stretched.
     pub(super) fn reader_scenario(&self) -> (&Params, String) {
         match &self.script {
             Some(script) => (&script.params, script.ev.clone()),
@@ -110,13 +116,14 @@ impl LiveFigure {
             Some(ids) => ids.iter().filter_map(|id| slider_index(id)).collect(),
             None => self.entry.controls.iter().filter_map(|id| slider_index(id)).collect(),
         };
-        let curves =
-            indices.into_iter().map(|index| plan_curve(self.entry, params, &ev, index)).collect();
+        let selected = self.sliders.enlarged.as_deref().and_then(slider_index);
+        let index = selected.filter(|index| indices.contains(index)).or(indices.first().copied());
+        let curve = index.map(|index| plan_curve(self.entry, params, &ev, index));
         // Workers receive only links, so the settings must fit in one.
         self.fits_in_link().then(|| CurvePlan {
             measure,
             present: sample_link(self.entry, params, &ev),
-            curves,
+            curve,
         })
     }
 

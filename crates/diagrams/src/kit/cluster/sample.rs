@@ -4,13 +4,13 @@
 //! checks of invariants, but it has the same events as the run that a figure shows for its link.
 
 use super::config::ClusterConfig;
-use super::report::ClusterReport;
 use super::store::{Cluster, ObservableStore};
 use super::trial::HistoryRecorder;
+use check::analysis::statistics::percentile;
 use check::history::staleness::staleness;
 use check::{History, OpStatus, RegisterOp};
-use figure::curves::{Measure, Sample, Series, Unit, percent};
-use machine::Time;
+use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
+use machine::{Ratio, Time};
 use params::Parameters;
 use protocols::store::client::{ClientNote, Note, OpId, Outcome, Value};
 use scene::Token;
@@ -24,7 +24,7 @@ pub const STEADY_TRAFFIC: &str = "With steady traffic";
 const STEADY_RATE: &str = "4";
 
 /// The share of the finished requests that were refused or timed out.
-pub const FAILED: Series = Series {
+const FAILED: Series = Series {
     id: "failed",
     label: "failed requests",
     clause: "{} of requests fail",
@@ -41,10 +41,33 @@ const STALE: Series = Series {
     colour: Token::Red,
 };
 
+/// The share of the finished requests that neither failed nor were stale reads.
+const CORRECT: Series = Series {
+    id: "correct",
+    label: "correct requests",
+    clause: "{} are correct",
+    unit: Unit::Percent,
+    colour: Token::Blue,
+};
+
 /// Returns the measure whose values [`request_shares`] gives.
 #[must_use]
 pub fn request_measure() -> Measure {
-    Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE]).stacked()
+    let parts = [("failed", "failed"), ("stale", "stale"), ("correct", "correct")];
+    let plot = Plot::bands("requests", &parts)
+        .note("In these runs, the clients keep sending reads and writes.");
+    let remark = |sliders, text| Remark { series: STALE.id, sliders, text };
+    let remarks = vec![
+        remark(
+            &["lat", "scale"],
+            "A read is stale only after a finished write, and slow writes finish later or fail.",
+        ),
+        remark(
+            &["loss", "crash"],
+            "Stale reads become rarer only because requests fail or wait for a retry.",
+        ),
+    ];
+    Measure { remarks, ..Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE, CORRECT], vec![plot]) }
 }
 
 /// Replaces a script of requests with steady traffic, and keeps the faults.
@@ -75,41 +98,58 @@ pub fn history<S: ObservableStore>(
     inputs: Vec<Input>,
     events: u64,
 ) -> Option<History<RegisterOp>> {
+    simulate(config, inputs, events).map(|recorder| recorder.requests.history)
+}
+
+/// Simulates a run, and returns its [`request_shares`] followed by the median latency of the reads
+/// that started without a partition. A failed read counts as its timeout.
+#[must_use]
+pub fn shares_and_read_latency<S: ObservableStore>(
+    config: &ClusterConfig<'_, S>,
+    inputs: Vec<Input>,
+    events: u64,
+) -> Sample {
+    let Some(recorder) = simulate(config, inputs, events) else { return Sample::new() };
+    let (history, timeout) = (&recorder.requests.history, config.clients.timeout);
+    let is_healthy = |at| recorder.partitioned.iter().rfind(|it| it.0 <= at).is_none_or(|it| !it.1);
+    let reads = history.ops().iter().filter(|op| matches!(op.data, RegisterOp::Read(_)));
+    let latency = |op: &check::Op<RegisterOp>| {
+        let latency = op.ended? - op.invoked;
+        Some(if op.end == OpStatus::Ok { latency } else { latency.max(timeout) })
+    };
+    let mut latencies: Vec<_> =
+        reads.filter(|op| is_healthy(op.invoked)).filter_map(latency).collect();
+    machine::sort(&mut latencies);
+    let mut sample = request_shares(history);
+    sample.push(percentile(&latencies, Ratio::percent(50)).map(Time::as_ms_f64));
+    sample
+}
+
+fn simulate<S: ObservableStore>(
+    config: &ClusterConfig<'_, S>,
+    inputs: Vec<Input>,
+    events: u64,
+) -> Option<RequestRecorder> {
     let mut setup = config.setup();
     (setup.inputs, setup.limits.events) = (inputs, events);
     let mut recorder = RequestRecorder::default();
     let mut world = World::new(&setup, &mut recorder);
     world.run(&setup, config.length, &mut recorder);
-    (!world.exhausted(&setup)).then_some(recorder.requests.history)
+    (!world.exhausted(&setup)).then_some(recorder)
 }
 
-/// Returns the share of the finished requests that failed.
-#[must_use]
-pub fn failed_share(history: &History<RegisterOp>) -> Option<f64> {
-    let failed = |status| matches!(status, OpStatus::Failed | OpStatus::Unknown);
-    percent(history.ops().iter().filter(|op| failed(op.end)).count() as u64, finished(history))
-}
-
-/// Returns the shares of the finished requests that failed and that were stale reads.
+/// Returns the shares of the finished requests that failed, were stale reads, and were correct.
 #[must_use]
 pub fn request_shares(history: &History<RegisterOp>) -> Sample {
-    let stale = staleness(history.ops()).into_iter().filter(|read| read.versions > 0).count();
-    vec![failed_share(history), percent(stale as u64, finished(history))]
+    let has_failed = |status| matches!(status, OpStatus::Failed | OpStatus::Unknown);
+    let failed = history.ops().iter().filter(|op| has_failed(op.end)).count() as u64;
+    let stale = staleness(history.ops()).into_iter().filter(|it| it.versions > 0).count() as u64;
+    let all = finished(history);
+    [failed, stale, all - failed - stale].map(|count| percent(count, all)).to_vec()
 }
 
 fn finished(history: &History<RegisterOp>) -> u64 {
     history.ops().iter().filter(|op| op.end != OpStatus::Pending).count() as u64
-}
-
-/// Encodes the result of each finished request as a number, so that runs can be compared.
-pub(super) fn request_results(report: &ClusterReport<'_>) -> Vec<u64> {
-    let results = report.operations().iter().filter_map(|op| op.ended_by(report.now));
-    let number = |outcome| match outcome {
-        Outcome::Written => 0,
-        Outcome::Refused | Outcome::Unknown => 1,
-        Outcome::Read(value, _) => 2 + u64::from(value),
-    };
-    results.map(number).collect()
 }
 
 /// Records the history as a figure checks it: a read that returns several conflicting values counts
@@ -119,6 +159,8 @@ struct RequestRecorder {
     requests: HistoryRecorder,
     /// The conflicting values that a server has found for each read.
     siblings: Vec<(OpId, [Value; 4])>,
+    /// The time of each change of connectivity, with true if some link is then cut.
+    partitioned: Vec<(Time, bool)>,
 }
 
 impl RequestRecorder {
@@ -133,6 +175,9 @@ impl RequestRecorder {
 
 impl<S: ObservableStore> Observer<Cluster<S>> for RequestRecorder {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        if let SimEvent::ConnectivityChanged(blocked) = event {
+            self.partitioned.push((at, blocked.any()));
+        }
         let SimEvent::Noted(_, note) = *event else { return };
         match note {
             Note::Server(note) => self.siblings.extend(S::siblings(note)),

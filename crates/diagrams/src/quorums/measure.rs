@@ -1,0 +1,77 @@
+//! The sampled runs, which test whether a read can miss a write.
+//!
+//! Steady traffic rarely shows a stale read, because a write usually reaches every replica soon
+//! after its quorum. A script is therefore replaced with *trials*. In each trial, a partition keeps
+//! a write on exactly W replicas, and a client on the other side then reads. The read is stale if
+//! its side has R replicas, that is, if R + W ≤ N. Otherwise it waits until the partition heals.
+
+use super::params::{Params, QuorumKind, ReplicaPlacement, Settings};
+use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::sample;
+use figure::curves::Measure;
+use machine::{NodeId, NodeSet, Time};
+use sim::{Input, Intervention};
+
+/// The number of trials in a run.
+const TRIALS: u64 = 3;
+/// The time between the steps of a trial, besides the time that they may take.
+const PAUSE: Time = Time::ms(50);
+/// The longest run that a link allows.
+const LONGEST: Time = Time::s(600);
+/// The commands that make a client read and write the register.
+const READ: u32 = 0;
+const WRITE: u32 = 1;
+
+fn has_trials(settings: &Settings) -> bool {
+    settings.clients.pace == Pace::Manual
+        && settings.system == QuorumKind::Counts
+        && settings.placement == ReplicaPlacement::Even
+}
+
+/// Returns the measure: the shares of failed, stale and correct requests.
+pub fn measure(params: &Params) -> Measure {
+    let mut measure = sample::request_measure();
+    if has_trials(&params.values) {
+        measure.conditions = "With each write kept on W replicas";
+        measure.plots[0].note =
+            "Each write is followed by a read, while a partition keeps the write on W replicas.";
+        measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
+    }
+    measure
+}
+
+/// Replaces a script's requests and network faults with the trials.
+pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+    use Intervention::{Crash, Pause, Restart, Resume};
+    if !has_trials(&params.values) {
+        return sample::make_steady(params.values.replicas, params, inputs);
+    }
+    let settings = &mut params.values;
+    settings.clients.count = 2;
+    let (replicas, stores) = (settings.replicas as u8, settings.write_quorum as usize);
+    // The first client is at replica 0, and the second one at the middle replica.
+    let (writer, reader, reader_home) = (NodeId(replicas), NodeId(replicas + 1), replicas / 2);
+    let others = (0..replicas).filter(|replica| *replica != reader_home);
+    let side: NodeSet = others.take(stores).map(NodeId).collect();
+    // Among several writers, a write first asks R replicas for their versions. If it needs the other
+    // side for that, the partition starts when the answers are back, before the value arrives there.
+    let must_ask = !settings.single_writer && settings.read_quorum > settings.write_quorum;
+    let cut = if must_ask { settings.network.latency * 51 / 20 } else { Time::ZERO };
+    let timeout = settings.clients.timeout;
+    let step = timeout * settings.clients.tries + PAUSE;
+    settings.length = (PAUSE + step * (2 * TRIALS)).max(Time::s(1)).min(LONGEST);
+    inputs.retain(|it| matches!(it.intervention, Crash(_) | Restart { .. } | Pause(_) | Resume(_)));
+    let mut add = |at, intervention| {
+        let index = inputs.partition_point(|input| input.at <= at);
+        inputs.insert(index, Input { at, intervention });
+    };
+    for start in (0..TRIALS).map(|trial| PAUSE + step * (2 * trial)) {
+        add(start, Intervention::Command { node: writer, code: WRITE });
+        add(start + step, Intervention::Command { node: reader, code: READ });
+        if stores < replicas.into() {
+            add(start + cut.min(step), Intervention::Partition(vec![side]));
+            add(start + step + timeout * 7 / 8, Intervention::Heal);
+        }
+    }
+    inputs.retain(|input| input.at <= settings.length);
+}

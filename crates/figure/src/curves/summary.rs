@@ -1,0 +1,289 @@
+//! The small chart below a figure's sliders, laid out in pixels for a page to draw as SVG.
+//!
+//! A vertical *marker* shows the slider's present value. Each band or line has a label, which gives
+//! its present value beside the marker. A band that is absent there is named where it is widest.
+
+use super::plot::{Column, outline};
+use super::text::TOO_LONG;
+use super::{Curves, Progress, SliderCurve, grid};
+use scene::metrics::text_width;
+use scene::{Point, Rect, TextStyle, Token, number, tokens};
+use serde::Serialize;
+
+const TEXT: TextStyle = TextStyle::new(13.0);
+const LINE_HEIGHT: f32 = 15.0;
+/// The height of the slider's values below the plot.
+const AXIS_HEIGHT: f32 = 18.0;
+/// The distance of a label from the marker and from the plot's sides.
+const GAP: f32 = 5.0;
+/// The top of a plot of lines, as a multiple of the largest mean. It leaves room for the labels.
+const HEADROOM: f64 = 1.25;
+/// The distance between the places that are tried for a label.
+const STEP: f32 = 3.0;
+/// The axis names every value of a slider that has at most this many.
+const NAMED_VALUES_MAX: usize = 9;
+
+/// The chart of one slider.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ChartView {
+    /// The id of the slider's parameter.
+    pub slider: &'static str,
+    /// The title.
+    pub title: String,
+    /// The sentence under the chart.
+    pub note: &'static str,
+    /// The chart as text. It is empty until the curve is final.
+    pub gist: String,
+    /// The progress of the curve.
+    pub progress: Progress,
+    /// The width of the plot.
+    pub width: f32,
+    /// The height of the plot.
+    pub height: f32,
+    /// The x of the slider's present value.
+    pub marker: f32,
+    /// The positions of the plot's two sides on the slider's track, from 0 to 1.
+    pub span: [f32; 2],
+    /// The bands or lines.
+    pub layers: Vec<Layer>,
+    /// The labels of the bands or lines, and of the axes.
+    pub labels: Vec<Label>,
+}
+
+/// A band or a line.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Layer {
+    /// An SVG path. It has gaps where the sample has no value.
+    pub path: String,
+    /// The name of the colour's CSS custom property.
+    pub colour: &'static str,
+    /// The opacity of a band's fill. It is 0 for a line.
+    pub fill: f32,
+    /// True for a dashed line, which differs from the plot's other line without colour.
+    pub dashed: bool,
+}
+
+/// A text in the chart.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Label {
+    /// The text, such as "stale: 12 %".
+    pub text: String,
+    /// The text while the slider moves, which lacks the present value.
+    pub name: String,
+    /// The x of the text's start.
+    pub x: f32,
+    /// The y of the text's middle.
+    pub y: f32,
+    /// The name of the colour's CSS custom property.
+    pub colour: &'static str,
+    /// True for bold text.
+    pub bold: bool,
+}
+
+impl Label {
+    fn new(text: String, colour: Token, bold: bool) -> Self {
+        Self { name: text.clone(), text, x: 0.0, y: 0.0, colour: tokens::name(colour), bold }
+    }
+
+    /// Returns the area that the text covers.
+    #[must_use]
+    pub fn bounds(&self) -> Rect {
+        let style = if self.bold { TEXT.bold() } else { TEXT };
+        let width = text_width(&self.text, style.font);
+        Rect::new(self.x, self.y - LINE_HEIGHT / 2.0, width, LINE_HEIGHT)
+    }
+}
+
+impl Curves {
+    /// Lays out the chart in the given size. Returns `None` if no slider has a curve.
+    #[must_use]
+    pub fn view(&self, width: f32, height: f32) -> Option<ChartView> {
+        let (curve, measure) = (self.plan.curve.as_ref()?, &self.plan.measure);
+        let (plot, progress) = (measure.plot(curve.spec.id), self.progress(curve));
+        let area = Rect::new(0.0, 0.0, width, height - AXIS_HEIGHT);
+        let (quantity, slider, shown) = (plot.quantity, curve.spec.label, measure.indices(plot));
+        let mut view = ChartView {
+            slider: curve.spec.id,
+            title: format!("Many runs: {quantity} by {slider}"),
+            note: plot.note,
+            gist: String::new(),
+            progress,
+            width,
+            height: area.h,
+            marker: width * curve.position(curve.present),
+            span: curve.ends().map(|value| grid::position(curve.spec, value)),
+            layers: Vec::new(),
+            labels: Vec::new(),
+        };
+        view.label_axis(curve, area);
+        if self.is_too_long() {
+            (view.note, view.progress) = (TOO_LONG, Progress::Final);
+        } else if progress != Progress::Pending {
+            self.add_parts(&mut view, curve, area);
+        }
+        if progress == Progress::Final && !self.is_too_long() {
+            view.note = self.remark(curve, &shown).unwrap_or(plot.note);
+            view.gist = format!("{} {}", self.sentence(&shown), self.gist(curve, &shown));
+        }
+        Some(view)
+    }
+
+    /// Returns the largest mean of those `shown` quantities that have the unit of `series`.
+    fn largest_mean(&self, curve: &SliderCurve, series: usize, shown: &[usize]) -> f64 {
+        let unit = |index: usize| self.plan.measure.series[index].unit;
+        let mut largest = f64::MIN_POSITIVE;
+        for &index in shown.iter().filter(|index| unit(**index) == unit(series)) {
+            let points = self.known_points(curve).into_iter();
+            let estimates = points.filter_map(|point| self.estimate(&point.link, index));
+            largest = estimates.fold(largest, |largest, estimate| largest.max(estimate.mean));
+        }
+        largest
+    }
+
+    fn add_parts(&self, view: &mut ChartView, curve: &SliderCurve, area: Rect) {
+        let (measure, present) = (&self.plan.measure, &self.plan.present);
+        let plot = measure.plot(curve.spec.id);
+        let shown = measure.indices(plot);
+        let mut labels = Vec::new();
+        for (rank, (&index, (_, name))) in shown.iter().zip(&plot.parts).enumerate() {
+            let series = &measure.series[index];
+            let top = match plot.is_stacked {
+                true => 100.0,
+                false => self.largest_mean(curve, index, &shown) * HEADROOM,
+            };
+            let below = plot.is_stacked.then(|| &shown[..rank]);
+            let stretches = self.stretches(curve, (index, below), (area, top));
+            view.layers.push(Layer {
+                path: path(&stretches, plot.is_stacked),
+                colour: tokens::name(series.colour),
+                fill: if plot.is_stacked { f32::from(series.band_alpha()) / 255.0 } else { 0.0 },
+                dashed: !plot.is_stacked && rank > 0,
+            });
+            // Text in these colours would have too little contrast.
+            let is_pale = matches!(series.colour, Token::Gray | Token::Yellow | Token::Green);
+            let colour = if is_pale { Token::Ink } else { series.colour };
+            let mut label = Label::new((*name).to_owned(), colour, true);
+            let columns = stretches.concat();
+            let is_present = !plot.is_stacked || column_at(&columns, view.marker).thickness() > 0.0;
+            let estimate = self.estimate(present, index).filter(|_| self.is_complete(present));
+            if let Some(estimate) = estimate.filter(|_| is_present) {
+                label.text = format!("{name}: {}", series.unit.format(estimate.mean));
+            }
+            if is_present && !columns.is_empty() || columns.iter().any(|it| it.thickness() > 0.0) {
+                labels.push((label, columns, is_present));
+            }
+        }
+        // The labels beside the marker choose their places first.
+        for pass in [true, false] {
+            for (label, columns, _) in labels.iter().filter(|(.., is_present)| *is_present == pass)
+            {
+                view.place(label.clone(), columns, area, (plot.is_stacked, pass));
+            }
+        }
+    }
+}
+
+impl ChartView {
+    fn is_free(&self, bounds: Rect) -> bool {
+        self.labels.iter().all(|other| !other.bounds().inset(-GAP, 0.0).overlaps(bounds))
+    }
+
+    /// Names the slider's ends, its present value and some values between, as far as they fit.
+    fn label_axis(&mut self, curve: &SliderCurve, area: Rect) {
+        let values = grid::values(curve.spec);
+        let [first, last] = curve.ends();
+        let is_short = curve.points.len() <= NAMED_VALUES_MAX;
+        let between = if is_short { &values[..] } else { &values[values.len() / 2..][..1] };
+        for &value in [first, last, curve.present].iter().chain(between) {
+            let is_present = value == curve.present;
+            let colour = if is_present { Token::Ink } else { Token::Muted };
+            let mut label = Label::new(curve.spec.display(value), colour, is_present);
+            let width = label.bounds().w;
+            label.x = (area.w * curve.position(value) - width / 2.0).min(area.w - width).max(0.0);
+            label.y = area.bottom() + AXIS_HEIGHT / 2.0 + 2.0;
+            if (first..=last).contains(&value) && self.is_free(label.bounds()) {
+                self.labels.push(label);
+            }
+        }
+    }
+
+    /// Adds the label of a band or line at the best place that is free and clear of the marker.
+    fn place(&mut self, mut label: Label, columns: &[Column], area: Rect, kind: (bool, bool)) {
+        let (is_band, is_present) = kind;
+        let width = label.bounds().w;
+        let marker = Rect::new(self.marker - GAP + 1.0, area.y, 2.0 * GAP - 2.0, area.h);
+        let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
+        let mut best = None;
+        for x in steps(area.w - width - 2.0 * GAP).map(|x| x + GAP) {
+            let under = [0.0, 0.5, 1.0].map(|share| column_at(columns, x + width * share));
+            let distance = (self.marker - x - width).max(x - self.marker);
+            for top in steps(area.h - LINE_HEIGHT) {
+                let bounds = Rect::new(x, top, width, LINE_HEIGHT);
+                let misfit: f32 = under.iter().map(|it| it.misfit(bounds, is_band)).sum();
+                let cost = misfit + if is_present { distance } else { 0.0 };
+                let is_better = best.is_none_or(|(lowest, _)| cost < lowest);
+                if is_better && !bounds.overlaps(marker) && self.is_free(bounds) {
+                    best = Some((cost, bounds));
+                }
+            }
+        }
+        if let Some((_, bounds)) = best {
+            (label.x, label.y) = (bounds.x, bounds.center().y);
+            self.labels.push(label);
+        }
+    }
+}
+
+impl Column {
+    fn thickness(self) -> f32 {
+        self.lower_y - self.upper_y
+    }
+
+    /// Returns the cost of a label at `bounds`. A label belongs inside a band, and beside a line or
+    /// a band that is too thin for it.
+    fn misfit(self, bounds: Rect, is_band: bool) -> f32 {
+        let middle = self.lower_y.midpoint(self.upper_y);
+        let offset = (bounds.center().y - middle).abs();
+        let missing = (LINE_HEIGHT - self.thickness()).max(0.0);
+        if is_band && missing < LINE_HEIGHT / 4.0 {
+            let outside = (self.upper_y - bounds.y).max(bounds.bottom() - self.lower_y).max(0.0);
+            return outside + offset / 20.0;
+        }
+        let gap = offset - self.thickness().midpoint(LINE_HEIGHT) - 1.0;
+        // Covering the band or line costs more than keeping a distance from it.
+        missing + gap.max(-3.0 * gap)
+    }
+}
+
+/// Interpolates the edges of a band or line at `x`.
+fn column_at(columns: &[Column], x: f32) -> Column {
+    let next = columns.partition_point(|column| column.x < x);
+    match (columns[..next].last(), columns.get(next)) {
+        (Some(a), Some(b)) if b.x > x => {
+            let between = |from: f32, to: f32| from + (to - from) * (x - a.x) / (b.x - a.x);
+            Column {
+                x,
+                lower_y: between(a.lower_y, b.lower_y),
+                upper_y: between(a.upper_y, b.upper_y),
+            }
+        }
+        (before, after) => *after.or(before).unwrap_or(&Column { x, lower_y: 0.0, upper_y: 0.0 }),
+    }
+}
+
+fn path(stretches: &[Vec<Column>], is_band: bool) -> String {
+    let mut path = String::new();
+    for columns in stretches {
+        let count = if is_band { 2 * columns.len() } else { columns.len() };
+        for (index, Point { x, y }) in outline(columns).take(count).enumerate() {
+            path.push(if index == 0 { 'M' } else { 'L' });
+            number::push_pixels(&mut path, x);
+            path.push(' ');
+            number::push_pixels(&mut path, y);
+        }
+    }
+    path
+}
