@@ -196,11 +196,6 @@ export class Guide {
     this.#commentary.setSubject("view");
   }
 
-  /** Returns to the example's opening moment. */
-  showOpening() {
-    this.goTo(OPENING, true);
-  }
-
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
   suspend() {
     this.active = false;
