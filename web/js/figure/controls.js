@@ -7,6 +7,8 @@ import { button, clamp, h, show, slide, text } from "./dom.js";
 const WRITE = { duration: (raw) => `${raw}us`, share: (raw) => `${raw / 1e4}%`, rate: (raw) => `${raw / 1e3}` };
 const STOPS = 200;
 /** The number of visible controls that fit beside the picture at their full height. */
+const ROOMY_ROWS = 4;
+/** The number of visible controls that fit beside the picture at their full height. */
 
 /** The raw value at a stop of a range on a log scale. A range that begins at nothing keeps it as its first stop. */
 function fromStop({ min, max, step }, stop) {
@@ -260,6 +262,7 @@ export class Controls {
       show(row.el, !when || when[1].split("|").includes(of[when[0]]));
       row.el.classList.toggle("moved", values[at].text !== row.spec.default);
     });
+    this.el.classList.toggle("crowded", this.el.querySelectorAll(".row:not([hidden])").length > ROOMY_ROWS);
     if (this.helped?.el.hidden) text(this.help, "");
   }
 }
