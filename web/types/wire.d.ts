@@ -633,6 +633,10 @@ explanation?: Explanation,
  */
 note?: string,
 /**
+ * The time at which the outcome was before the reader changed the network, if it has moved.
+ */
+earlier_outcome?: number,
+/**
  * The verdicts.
  */
 verdicts: Array<Verdict>,

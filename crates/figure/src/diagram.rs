@@ -12,7 +12,7 @@ use crate::export::{HistoryEvent, TraceEvent};
 use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Cue, Explanation, Fingerprint, Frame, Headline, Reason};
+use crate::{Cue, Explanation, Fingerprint, Frame, Headline, Milestone, Reason};
 use machine::Time;
 use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
@@ -122,11 +122,18 @@ pub trait Diagram: Sized + 'static {
         false
     }
 
-    /// Returns a number for the result of each request up to `at.now`. Two runs of a script have
-    /// the same numbers if their clients saw the same.
-    fn request_results(&self, at: RunAt<'_, Self>) -> Vec<u64> {
+    /// Returns the events up to `at.now` for which the steps of a script wait. They must come from
+    /// the run alone, because the run need not be checked.
+    fn milestones(at: RunAt<'_, Self>) -> Vec<Milestone> {
         let _ = at;
         Vec::new()
+    }
+
+    /// Returns the period in which a run without a script shows its point, if a slider can move that
+    /// period away from the playhead.
+    fn outcome_period(at: RunAt<'_, Self>) -> Option<(Time, Time)> {
+        let _ = at;
+        None
     }
 
     /// Resets the diagram's state after the run has been rebuilt.

@@ -26,6 +26,9 @@ export class Moments {
   #width = 0;
   #paths = { cuts: s("path", { class: "cuts" }), done: s("path", { class: "done" }), ticks: s("path", { class: "ticks" }) };
   #names = s("g", {});
+  /** @type {number | undefined} the time of the outcome before the reader changed the network */
+  #earlierOutcome;
+  #earlierMark = s("circle", { class: "earlier", cy: TRACK, r: 7 });
   #tip = h("div.tip", { hidden: true });
 
   /**
@@ -33,7 +36,7 @@ export class Moments {
    * @param {(time: number) => string} format returns a time as text
    */
   constructor(track, format) {
-    track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#names));
+    track.prepend(s("svg", { class: "marks", "aria-hidden": "true" }, ...Object.values(this.#paths), this.#earlierMark, this.#names));
     track.append(this.#tip);
     track.addEventListener("pointermove", ({ clientX }) => this.#hover(clientX - track.getBoundingClientRect().left, format));
     new ResizeObserver(([{ contentRect }]) => {
@@ -70,6 +73,13 @@ export class Moments {
     this.#drawPartitions();
   }
 
+  /** @param {number | undefined} time the time of the outcome before the reader changed the network, if it has moved */
+  showEarlierOutcome(time) {
+    this.#earlierOutcome = time;
+    this.#earlierMark.setAttribute("visibility", time == null ? "hidden" : "visible");
+    this.#earlierMark.setAttribute("cx", String(this.#x(time ?? 0)));
+  }
+
   /** @param {number} end the time at the right end of the track */
   setEnd(end) {
     this.#end = end;
@@ -101,6 +111,7 @@ export class Moments {
       return s("text", { x, y: BASELINE, "text-anchor": x < ticks[index] ? "end" : "start" }, new Text(name));
     };
     this.#names.replaceChildren(...this.#cues.flatMap(label));
+    this.showEarlierOutcome(this.#earlierOutcome);
     this.#drawPartitions();
     this.#drawComputed();
   }
@@ -120,7 +131,8 @@ export class Moments {
 
   /** @param {number} x @param {(time: number) => string} format */
   #hover(x, format) {
-    const near = this.#cues.find(({ at }) => Math.abs(this.#x(at) - x) < 6);
+    const earlier = this.#earlierOutcome == null ? [] : [{ at: this.#earlierOutcome, name: "the outcome before your change" }];
+    const near = [...this.#cues, ...earlier].find(({ at }) => Math.abs(this.#x(at) - x) < 6);
     show(this.#tip, Boolean(near));
     if (near) text(this.#tip, `${format(near.at)}: ${near.name}`);
     this.#tip.style.left = `${x}px`;

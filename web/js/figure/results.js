@@ -46,6 +46,7 @@ export class Results {
       this.#explain(report);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
+      transport.moments.showEarlierOutcome(report.earlier_outcome);
       figure.changed();
     }
     transport.moments.showComputed(figure.call("computed"));

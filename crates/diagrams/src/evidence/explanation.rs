@@ -25,16 +25,12 @@ pub fn explanation(
     if params.is_raft() || vacant * 4 < report.now {
         return explain_failures(params, run, report);
     }
-    let effect = format!(
-        "For {} of these {}, no replica knows that it holds a valid lease.",
-        duration(vacant.as_us()),
-        duration(report.now.as_us())
-    );
     if params.lease < round_trip * USEFUL_ROUND_TRIPS {
         let cause = format!(
-            "A lease lasts {}, but obtaining or renewing it takes {}. {effect}",
-            duration(params.lease.as_us()),
-            duration(round_trip.as_us()),
+            "A lease lasts {lease}, but obtaining or renewing it takes {trip}. A replica therefore \
+             often lacks a lease that it can trust.",
+            lease = duration(params.lease.as_us()),
+            trip = duration(round_trip.as_us()),
         );
         let lease = round_trip * USEFUL_ROUND_TRIPS;
         let settings = [("lease", lease), ("len", lease * 3)];
@@ -45,6 +41,6 @@ pub fn explanation(
     if params.network.loss == Ratio::ZERO {
         return explain_failures(params, run, report);
     }
-    let cause = format!("Requests for the lease, grants and renewals get lost. {effect}");
+    let cause = "Requests for the lease, grants and renewals get lost. A replica therefore often lacks a lease that it can trust.".to_owned();
     Some(Explanation { cause, cure: None })
 }

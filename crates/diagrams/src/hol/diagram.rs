@@ -78,6 +78,10 @@ impl Diagram for Hol {
         curves::sample(&Self::build_run(plan))
     }
 
+    fn outcome_period(at: RunAt<'_, Self>) -> Option<(Time, Time)> {
+        narration::main_stall(at.run)
+    }
+
     fn notation(_params: &Params) -> NodeNames {
         NAMES
     }

@@ -22,6 +22,13 @@ struct Gap<'a> {
     lost: Vec<&'a PacketRecord>,
 }
 
+impl Gap<'_> {
+    /// Returns true if an intervention has dropped one of the packets.
+    fn is_manual(&self) -> bool {
+        self.lost.iter().any(|packet| packet.lost == Some(LossReason::Dropped))
+    }
+}
+
 /// Returns the narration, given the measurements at the end of the run.
 pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
     let (gaps, end) = (gaps(run), run.end());
@@ -33,8 +40,7 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
     let mut cues = vec![Cue::new(Time::ZERO, introduction).until(first_gap_at)];
     let mut is_summarized = false;
     for (index, gap) in gaps.iter().enumerate() {
-        let is_manual = gap.lost.iter().any(|packet| packet.lost == Some(LossReason::Dropped));
-        if index < GAPS_MAX || is_manual {
+        if index < GAPS_MAX || gap.is_manual() {
             cues.extend(gap_cues(run, gap));
             is_summarized = false;
         } else if !is_summarized {
@@ -56,6 +62,13 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
         cues.push(Cue::new(tcp_done.max(quic_done), text).until(end).named("done"));
     }
     cues
+}
+
+/// Returns the period of the first gap that the reader has caused, or else of the first gap.
+pub fn main_stall(run: &PairedRun) -> Option<(Time, Time)> {
+    let gaps = gaps(run);
+    let gap = gaps.iter().find(|gap| gap.is_manual()).or(gaps.first())?;
+    Some((gap.from, gap.to.unwrap_or_else(|| run.end()).max(gap.from)))
 }
 
 /// Returns the gaps of the TCP receiver in order. Overlapping losses form one gap.

@@ -37,6 +37,7 @@ mod diagram;
 mod draw;
 mod legend;
 mod menu;
+mod milestones;
 mod monitor;
 mod overview;
 pub mod raft_admin;

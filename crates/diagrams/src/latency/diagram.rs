@@ -29,6 +29,7 @@ use figure::{
     Tone, Verdict, VerdictStatus,
 };
 use machine::{NodeId, Ratio, Time};
+use params::Parameters as _;
 use params::Warning;
 use protocols::latency::Latency as LatencyModel;
 use protocols::store::any::OneOfThree::{self, First, Second, Third};
@@ -126,6 +127,26 @@ fn own_prediction(params: &Params) -> LatencyModel {
     predicted_latency(&params.values, sites, sites.own_client_index)
 }
 
+/// Returns the result of a run in which the reader's client in `region` has read once.
+fn single_read(latency: Median, region: &str, is_stale: bool) -> Headline {
+    let Median::Answered(latency) = latency else {
+        let sentence = format!("The read from {region} was refused or timed out.");
+        return Headline::new(Tone::Measured, "Your read fails", sentence);
+    };
+    let title = format!("Your read takes {}", number::duration(latency.as_us()));
+    let sentence = if is_stale {
+        format!("At this level, the read from {region} returned a stale value.")
+    } else {
+        format!("At this level, the read from {region} missed no finished write.")
+    };
+    Headline::new(Tone::Measured, title, sentence)
+}
+
+/// Returns true if all requests are interventions.
+fn is_scripted(params: &Params) -> bool {
+    params.values.clients.pace == crate::kit::cluster::param_groups::Pace::Manual
+}
+
 impl ClusterDiagram for Latency {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
@@ -156,6 +177,21 @@ impl ClusterDiagram for Latency {
         params.texts.set_conditions(&params.values.network);
         params.values.clients.count = params.texts.sites().clients.len() as u64;
         warnings
+    }
+
+    /// A script names its clients by number, so the reader's client keeps its number on another
+    /// network.
+    fn propagate_change(before: &Params, after: &mut Params) {
+        let is_new_network = before.values.spread != after.values.spread;
+        if !is_scripted(after) || !is_new_network || before.text("from") != after.text("from") {
+            return;
+        }
+        let mut normalized = after.clone();
+        Self::normalize(&mut normalized);
+        let sites = normalized.texts.sites();
+        if let Some(&region) = sites.clients.get(before.texts.sites().own_client_index) {
+            figure::debug_assert_ok(&after.set_text("from", &sites.matrix.regions()[region].id));
+        }
     }
 
     fn measure(_: &Params) -> Measure {
@@ -256,6 +292,13 @@ impl ClusterDiagram for Latency {
         let region = sites.own_region_name();
         let reads = if count == 1 { "read" } else { "reads" };
         let median = match Median::of(sites, report) {
+            // A script's one read is an example, and claims no median.
+            Some(median) if count == 1 && is_scripted(params) => {
+                return Headline {
+                    verdict: verdicts.first().map(|it| it.id),
+                    ..single_read(median, region, stale > 0)
+                };
+            }
             Some(Median::Answered(_))
                 if count < MEDIAN_READS_MIN && params.values.has_random_faults() =>
             {

@@ -140,6 +140,7 @@ impl Diagram for Systems {
     type Params = Params;
     type Run = SystemRun;
     const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+    const CONDITIONS: &'static [&'static str] = Replicas::CONDITIONS;
 
     /// Heartbeats are steady traffic already. Interventions on single messages are removed, because
     /// a message's id differs from run to run.
@@ -162,6 +163,14 @@ impl Diagram for Systems {
             SystemAt::Replicas(at) => measure::wrong_times(&mode_periods(at)),
             SystemAt::Server(run) => vec![Some(report::goodput(run, now))],
         }
+    }
+
+    fn is_scripted(params: &Params) -> bool {
+        params.system != System::Server && Replicas::is_scripted(params)
+    }
+
+    fn milestones(at: RunAt<'_, Self>) -> Vec<figure::Milestone> {
+        as_replicas(at).map_or_else(Vec::new, Replicas::milestones)
     }
 
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {

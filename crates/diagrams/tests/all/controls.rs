@@ -1,7 +1,7 @@
 //! Walks the visible controls of every diagram from its opening, and checks what must always hold.
 
 use crate::first_screen::{picture_problems, result_problem};
-use crate::helpers::{assert_none, opening, selected, subject_example, visible_controls};
+use crate::helpers::{assert_none, open, opening, selected, subject_example, visible_controls};
 use figure::curves::grid;
 use figure::{Access, Entry, Figure, HistoryEventKind, Report, Tone, VerdictStatus};
 use machine::Time;
@@ -125,16 +125,62 @@ fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
     Some(curves.estimate(&curves.plan().present, 0)?.mean)
 }
 
+/// The parts of a scene that no slider changes, unless they are its subject.
+#[derive(Debug, PartialEq)]
+struct Cast {
+    /// The codes of the requests and faults, in order.
+    steps: Vec<String>,
+    /// The settings that choose the nodes, the clients and the traffic.
+    settings: Vec<(&'static str, Option<String>)>,
+}
+
+fn cast(figure: &dyn Figure, moved: &str) -> Cast {
+    let ids = ["n", "clients", "pace", "rate", "part", "seed", "chain", "store"].into_iter();
+    Cast {
+        steps: figure.interventions().into_iter().map(|step| step.code).collect(),
+        settings: ids.filter(|id| *id != moved).map(|id| (id, figure.param_value(id))).collect(),
+    }
+}
+
+/// Moves a control, and checks that a slider keeps the scene and shows an outcome that its link
+/// replays. Returns the problems, and the warning that the reader sees.
+fn checked_move(figure: &mut Box<dyn Figure>, change: &Move) -> (Vec<String>, Option<String>) {
+    let (entry, id) = (figure.entry(), change.0);
+    let before = cast(figure.as_ref(), id);
+    let warning = apply(figure, change);
+    let mut problems = Vec::new();
+    if !entry.specs.iter().any(|spec| spec.id == id && grid::is_slider(spec)) {
+        return (problems, warning);
+    }
+    let after = cast(figure.as_ref(), id);
+    if after != before {
+        problems.push(format!("the scene {before:?} becomes {after:?}"));
+    }
+    let report = figure.report();
+    // A result may wait for auxiliary runs, or for an event whose delay the caption explains.
+    let is_scripted = figure.param_value("pace").is_some_and(|pace| pace == "manual");
+    if is_scripted && report.headline.tone == Tone::Waiting && report.explanation.is_none() {
+        problems.push(format!("the outcome is not on screen: {:?}", report.headline));
+    }
+    if is_scripted && open(&figure.link(true).to_string()).hash() != figure.hash() {
+        problems.push("the link opens another run".to_owned());
+    }
+    (problems, warning)
+}
+
 fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     let mut figure = opening(entry.id);
     // The opening measures 2,400 designs in several runs each, which would take minutes here.
     if entry.id == "frontier" {
         figure.adjust("runs", "1");
     }
-    let warnings: Vec<_> = walk.iter().filter_map(|change| apply(&mut figure, change)).collect();
-    let with_syntax = warnings.iter().filter(|warning| warning.contains(['=', '@']));
-    let mut problems: Vec<_> =
-        with_syntax.map(|warning| format!("link syntax in {warning:?}")).collect();
+    let mut problems = Vec::new();
+    for change in walk {
+        let (found, warning) = checked_move(&mut figure, change);
+        problems.extend(found);
+        let with_syntax = warning.filter(|warning| warning.contains(['=', '@']));
+        problems.extend(with_syntax.map(|warning| format!("link syntax in {warning:?}")));
+    }
     present_mean(figure.as_mut());
     if figure.curves().is_some_and(|curves| curves.is_too_long()) {
         problems.push("the runs are too long to sample".to_owned());
@@ -158,7 +204,7 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn every_move_gives_a_true_and_legible_result() {
+fn every_move_keeps_the_scene_and_gives_a_true_and_legible_result() {
     let mut problems = Vec::new();
     for entry in selected() {
         for walk in cases(walks(entry), entry.number.into()) {
@@ -171,6 +217,26 @@ fn every_move_gives_a_true_and_legible_result() {
     assert_none(&problems);
 }
 
+/// Applies the offered cure, which must lower the sample's mean or leave no problem to explain. One
+/// run of a script can be unlucky, so there the next offered cure may do it instead.
+fn cure_problem(figure: &mut Box<dyn Figure>) -> Option<String> {
+    figure.report().explanation?.cure?;
+    let before = (present_mean(figure.as_mut()), figure.report().explanation);
+    let is_scripted = figure.param_value("pace").is_some_and(|pace| pace == "manual");
+    for _ in 0..=u8::from(is_scripted) {
+        let Some(cure) = figure.report().explanation.and_then(|it| it.cure) else { break };
+        if let Some(warning) = cure.settings.iter().filter_map(|it| apply(figure, it)).last() {
+            return Some(warning);
+        }
+        let mean = present_mean(figure.as_mut());
+        let is_better = mean.is_some() && (before.0.is_none() || mean < before.0);
+        if is_better || figure.report().explanation.is_none() {
+            return None;
+        }
+    }
+    Some(format!("{before:?} becomes {:?}", figure.report().explanation))
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_offered_cure_helps() {
@@ -179,19 +245,9 @@ fn every_offered_cure_helps() {
         for change in moves(opening(entry.id).as_ref()) {
             let mut figure = opening(entry.id);
             apply(&mut figure, &change);
-            let Some(cure) = figure.report().explanation.and_then(|explanation| explanation.cure)
-            else {
-                continue;
-            };
-            let before = (present_mean(figure.as_mut()), figure.report().explanation);
-            let warnings =
-                cure.settings.iter().filter_map(|setting| apply(&mut figure, setting)).count();
-            let after = (present_mean(figure.as_mut()), figure.report().explanation);
-            // A cure must lower the mean, or leave no problem to explain.
-            let is_better = after.0.is_some() && (before.0.is_none() || after.0 < before.0);
-            if warnings > 0 || !(is_better || after.1.is_none()) {
-                problems.push(format!("{} {change:?}: {before:?} becomes {after:?}", entry.id));
-            }
+            problems.extend(
+                cure_problem(&mut figure).map(|it| format!("{} {change:?}: {it}", entry.id)),
+            );
         }
     }
     assert_none(&problems);

@@ -3,7 +3,6 @@
 use crate::helpers::{amount, finish, open, opening, run, selected, violated};
 use figure::curves::{Curves, Progress, RUNS, SampledRun};
 use figure::{Action, Figure, Frame, Tone};
-use machine::Time;
 use scene::{Scene, Target};
 
 /// Computes the curves of the given sliders.

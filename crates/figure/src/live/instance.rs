@@ -11,7 +11,7 @@ use crate::export::{HistoryEvent, TraceEvent};
 use crate::link_inputs::valid_inputs;
 use crate::run::{InputOf, Notation, Run};
 use crate::{Action, Cue, Explanation, Fingerprint, Frame, Headline, InterventionRecord, LogLine};
-use crate::{Mark, MenuItem, Metric, Reason, TextAlternative, Verdict, WorkItems};
+use crate::{Mark, MenuItem, Metric, Milestone, Reason, TextAlternative, Verdict, WorkItems};
 use machine::Time;
 use params::Warning;
 use scene::{Point, Scene, Target};
@@ -65,7 +65,8 @@ pub trait Instance {
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
     #[cfg(feature = "files")]
     fn history(&self) -> Vec<HistoryEvent>;
-    fn request_results(&self, now: Time) -> Vec<u64>;
+    fn milestones(&self, now: Time) -> Vec<Milestone>;
+    fn outcome_period(&self) -> Option<(Time, Time)>;
     fn verdicts(&self, now: Time) -> Vec<Verdict>;
     fn metrics(&self, now: Time) -> Vec<Metric>;
     fn headline(&self, now: Time, verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
@@ -284,8 +285,12 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         self.diagram.history(self.at(self.run.now()))
     }
 
-    fn request_results(&self, now: Time) -> Vec<u64> {
-        self.diagram.request_results(self.at(now))
+    fn milestones(&self, now: Time) -> Vec<Milestone> {
+        D::milestones(self.at(now))
+    }
+
+    fn outcome_period(&self) -> Option<(Time, Time)> {
+        D::outcome_period(self.at(self.computed_until()))
     }
 
     fn verdicts(&self, now: Time) -> Vec<Verdict> {

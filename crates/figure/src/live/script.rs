@@ -1,251 +1,260 @@
-//! Keeps the picture meaningful while a reader changes the settings of a scripted scenario.
+//! Plans the run of a script under the settings that a reader has chosen.
 //!
-//! A *script* is a few timed requests. Its *intended outcome* is the one that it has under the
-//! network conditions of the opened link. Other conditions can *derail* it, which means that it
-//! ends with another outcome: one lost message is enough. After each change, the figure shows:
-//!
-//! - the script, unless it is derailed. If the outcome merely comes later, the playhead follows it.
-//! - otherwise a typical *sampled run*: one of the runs with steady traffic from which the sliders'
-//!   curves are computed. The script is kept, and returns once it is no longer derailed.
+//! A *script* is a few timed requests and faults. Other settings never replace it, but they can
+//! [stretch](super::stretch) its times. Its *intended* outcome is the one that it has without
+//! random faults, at the latency of the opened link. The *conditions* of the network can *derail*
+//! it, which means that its outcome differs: one lost message is enough.
 
-use super::LiveFigure;
 use super::any_params::Params;
+use super::experiment::{Experiment, Outcome, headline};
 use super::instance::Instance;
-use crate::{Adjustment, Figure, VerdictStatus};
+use super::stretch::{Factor, LENGTH, Stretched, Timing, with_length};
+use crate::curves::grid;
+use crate::{Cure, Explanation, Headline, Tone};
 use machine::Time;
-use params::{Link, Spec, Warning};
+use params::{Kind, Spec};
 
-/// The number of steps from the reader's chosen time to the end, in the search for a late outcome.
-const SEARCH_STEPS: u64 = 32;
-/// The seed of the sampled run that is shown until the complete sample identifies a typical run.
-const FIRST_SEED: u32 = 1;
+/// The link key of the latency in the diagrams that set it as a duration.
+const LATENCY: &str = "lat";
 
-/// The scripted scenario of the opened link, with the reader's changes to its settings.
+/// The script of the opened link, with the reader's changes to its settings.
 pub struct Script {
-    /// The settings.
+    /// The settings, with the length of the run before it is stretched.
     pub params: Params,
-    /// The requests and faults, in the syntax of the link key `ev`.
+    /// The steps at their original times, in the syntax of the link key `ev`.
     pub ev: String,
-    /// The settings of the opened link.
+    specs: &'static [Spec],
     opened: Params,
-    /// The playhead after the last change of settings, if there was one.
-    playhead: Option<Playhead>,
-    /// The most recently computed intended outcomes, as a cache.
-    intended: Option<IntendedOutcomes>,
+    opened_run: Box<dyn Instance>,
+    /// The timing of the last reference run, with that run's settings, as a cache.
+    timing: Option<(Params, Timing)>,
+    /// The experiment for the last chosen time, as a cache.
+    experiment: Option<(Time, Experiment)>,
+    /// The last intended outcome, as a cache.
+    intended: Option<Intended>,
 }
 
-/// The position of the playhead in a script.
-#[derive(Clone, Copy)]
-struct Playhead {
-    /// The time that the reader chose to look at.
-    chosen: Time,
-    /// The time that is shown in its place. It is later if the settings delay the outcome.
-    shown: Time,
-}
-
-/// The outcomes of the script under `params`, at the time `moment` and at the end.
-struct IntendedOutcomes {
+/// The outcome of a script without the reader's changes to the conditions.
+struct Intended {
     params: Params,
-    moment: Time,
-    at_moment: Outcome,
-    at_end: Outcome,
+    chosen: Time,
+    outcome: Outcome,
+    shown_at: Time,
+    has_explanation: bool,
 }
 
-/// The results of a script up to some time.
-#[derive(PartialEq)]
-struct Outcome {
-    request_results: Vec<u64>,
-    /// The ids of the violated properties.
-    violated: Vec<&'static str>,
+/// A run of a script that is ready to be shown.
+#[derive(Clone)]
+pub struct Plan {
+    /// The settings, with the length that the stretched script needs.
+    pub params: Params,
+    pub script: Stretched,
+    /// The time of the outcome.
+    pub outcome_at: Time,
+    /// The time of the intended outcome.
+    intended_at: Time,
+    /// The time from which the run is derailed, if it is.
+    derailed_at: Option<Time>,
+    /// True if the intended outcome is a violation.
+    expects_violation: bool,
+    /// False if the settings have left nothing to explain.
+    needs_explanation: bool,
+    /// The settings that restore the intended conditions.
+    restoring_settings: Vec<(&'static str, String)>,
 }
 
-/// The reason why the figure shows a sampled run.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Sampled {
-    /// The settings have derailed the script. The field is the seed of the typical run.
-    Typical(u32),
-    /// The reader has chosen the run in the view "Many runs".
-    Chosen,
-}
-
-impl Sampled {
-    /// Returns the note that explains the sampled run to the reader.
-    pub fn note(self) -> &'static str {
-        match self {
-            Self::Typical(_) => "These settings disturb the example, so this is a typical run.",
-            Self::Chosen => "This is one of the runs that were sampled for the curve.",
+/// Returns `params` without message loss and random crashes.
+pub fn without_faults(params: &Params, specs: &[Spec]) -> Params {
+    let mut calm = params.clone();
+    for (index, spec) in specs.iter().enumerate() {
+        if spec.fault && params.conditions().contains(&spec.id) {
+            calm.set(index, 0);
         }
     }
-}
-
-fn outcome(run: &dyn Instance, now: Time) -> Outcome {
-    let verdicts = run.verdicts(now).into_iter();
-    let violated = verdicts.filter(|it| it.status == VerdictStatus::Violated).map(|it| it.id);
-    Outcome { request_results: run.request_results(now), violated: violated.collect() }
-}
-
-fn end_of(run: &dyn Instance) -> Time {
-    run.known_end().unwrap_or_else(|| run.computed_until())
+    calm
 }
 
 impl Script {
     /// Returns the script of a run. Returns `None` if the run's requests are not scripted, or if
-    /// the diagram has no sampled runs that could replace them.
-    pub fn of(params: &Params, ev: String) -> Option<Self> {
-        (params.measure().is_some() && params.is_scripted() && !ev.is_empty()).then(|| Self {
-            params: params.clone(),
+    /// the run is too long to be repeated for each change.
+    pub fn of(params: &Params, ev: String, specs: &'static [Spec]) -> Option<Self> {
+        let opened_run =
+            (params.is_scripted() && !ev.is_empty()).then(|| params.complete(&ev))??;
+        let (params, opened) = (params.clone(), params.clone());
+        Some(Self {
+            params,
             ev,
-            opened: params.clone(),
-            playhead: None,
+            specs,
+            opened,
+            opened_run,
+            timing: None,
+            experiment: None,
             intended: None,
         })
     }
 
-    /// Returns the present settings with the network conditions of the opened link. A fault rate
-    /// that the reader has lowered stays low.
-    fn intended_params(&self, specs: &[Spec]) -> Params {
+    /// Returns the present settings, with the opened link's value for each selected parameter.
+    fn with_opened(&self, is_selected: impl Fn(&Spec) -> bool) -> Params {
         let mut params = self.params.clone();
-        for (index, spec) in specs.iter().enumerate() {
-            let (opened, present) = (self.opened.get(index), self.params.get(index));
-            if self.params.conditions().contains(&spec.id) {
-                params.set(index, if spec.fault { opened.min(present) } else { opened });
-            }
+        for (index, _) in self.specs.iter().enumerate().filter(|(_, spec)| is_selected(spec)) {
+            params.set(index, self.opened.get(index));
         }
+        params.normalize();
         params
     }
 
-    /// Returns the first time from `moment` on at which the script has the outcome that was
-    /// intended for `moment`, or `moment` itself if the search finds none. Returns `None` if the
-    /// settings derail the script.
-    fn time_of_intended_outcome(&mut self, specs: &[Spec], moment: Time) -> Option<Time> {
-        let params = self.intended_params(specs);
-        if *params == *self.params {
-            return Some(moment);
+    /// Returns the opened and the present value of a parameter.
+    fn values(&self, id: &str) -> Option<(u64, u64)> {
+        let index = self.specs.iter().position(|spec| spec.id == id)?;
+        Some((self.opened.get(index), self.params.get(index)))
+    }
+
+    /// Stretches the script for `params`, and computes that run.
+    fn run(
+        &mut self,
+        params: &Params,
+        factor: Factor,
+    ) -> Option<(Params, Stretched, Box<dyn Instance>)> {
+        // Choices and counts change the script's subject, so the reference run has them too.
+        let is_count = |spec: &Spec| matches!(spec.kind, Kind::Count { .. });
+        let reference = self.with_opened(|spec| grid::is_slider(spec) && !is_count(spec));
+        if **params == *reference {
+            let run = params.complete(&self.ev)?;
+            return Some((reference, Stretched::unchanged(&*run), run));
         }
-        let is_cached =
-            self.intended.as_ref().is_some_and(|it| *it.params == *params && it.moment == moment);
-        if !is_cached {
-            // Keep the script if its run is too long to compare.
-            let Some(run) = params.complete(&self.ev) else { return Some(moment) };
-            let [at_moment, at_end] = [moment, end_of(&*run)].map(|now| outcome(&*run, now));
-            self.intended = Some(IntendedOutcomes { params, moment, at_moment, at_end });
+        if self.timing.as_ref().is_none_or(|(known, _)| **known != *reference) {
+            let timing = Timing::of(&*reference.complete(&self.ev)?);
+            self.timing = Some((reference, timing));
         }
-        let intended = self.intended.as_ref()?;
-        let Some(run) = self.params.complete(&self.ev) else { return Some(moment) };
-        let end = end_of(&*run);
-        if outcome(&*run, end) != intended.at_end {
-            return None;
+        let script = self.timing.as_ref()?.1.stretch(params, self.specs, factor);
+        let (opened_length, length) = self.values(LENGTH)?;
+        let is_shortened = length < opened_length;
+        let end = if is_shortened { Time::us(length) } else { script.end().max(Time::us(length)) };
+        let params = with_length(params, self.specs, end);
+        let run = params.complete(&script.ev)?;
+        Some((params, script, run))
+    }
+
+    fn intended(&mut self, experiment: &Experiment, chosen: Time) -> Option<&Intended> {
+        let conditions = self.params.conditions();
+        let params = self.with_opened(|spec| conditions.contains(&spec.id));
+        let params = without_faults(&params, self.specs);
+        if self.intended.as_ref().is_none_or(|it| *it.params != *params || it.chosen != chosen) {
+            let (_, script, run) = self.run(&params, (1, 1))?;
+            let outcome = experiment.outcome_in(&*run, &script);
+            let has_explanation = run.explanation(outcome.at).is_some();
+            let shown_at = experiment.shown_time(&*run, &outcome);
+            self.intended = Some(Intended { params, chosen, outcome, shown_at, has_explanation });
         }
-        let step = end.saturating_sub(moment).as_us() / SEARCH_STEPS;
-        let mut times = (0..=SEARCH_STEPS).map(|index| moment + Time::us(step * index));
-        Some(times.find(|now| outcome(&*run, *now) == intended.at_moment).unwrap_or(moment))
+        self.intended.as_ref()
+    }
+
+    /// Plans the run for the present settings. `chosen` is the reader's time in the opened run.
+    /// Returns `None` if a run is too long.
+    pub fn plan(&mut self, chosen: Time) -> Option<Plan> {
+        let waiting = self.plan_with(chosen, (1, 1))?;
+        // Some steps must happen while a message is in flight, so waiting makes them miss it. They
+        // keep their order if all distances change with the latency.
+        let latencies = self.values(LATENCY).filter(|(opened, present)| opened != present);
+        let factor = latencies.filter(|_| waiting.derailed_at.is_some());
+        let scaled = factor.and_then(|(opened, present)| self.plan_with(chosen, (present, opened)));
+        Some(scaled.filter(|plan| plan.derailed_at.is_none()).unwrap_or(waiting))
+    }
+
+    fn plan_with(&mut self, chosen: Time, factor: Factor) -> Option<Plan> {
+        let (params, script, run) = self.run(&self.params.clone(), factor)?;
+        self.judge((params, script), &*run, chosen)
+    }
+
+    /// Compares a run of the script, which has the settings `params`, with the intended one.
+    pub fn judge(
+        &mut self,
+        (params, script): (Params, Stretched),
+        run: &dyn Instance,
+        chosen: Time,
+    ) -> Option<Plan> {
+        self.experiment.take_if(|(known, _)| *known != chosen);
+        let define = || (chosen, Experiment::of(&*self.opened_run, chosen));
+        let (experiment, specs) =
+            (self.experiment.get_or_insert_with(define).1.clone(), self.specs);
+        let intended = self.intended(&experiment, chosen)?;
+        let mut outcome = experiment.outcome_in(run, &script);
+        let derailed_at = outcome.compare(run, &intended.outcome);
+        let outcome_at = experiment.shown_time(run, &outcome);
+        let keeps_point =
+            outcome.violation.is_some() && outcome.violation == intended.outcome.violation;
+        let restoring_settings = specs.iter().enumerate().filter_map(|(index, spec)| {
+            let value = intended.params.get(index);
+            let differs = params.conditions().contains(&spec.id) && params.get(index) != value;
+            differs.then(|| (spec.id, spec.text(value)))
+        });
+        Some(Plan {
+            outcome_at,
+            expects_violation: intended.outcome.violation.is_some(),
+            intended_at: intended.shown_at,
+            derailed_at: derailed_at.map(|at| at.min(outcome_at)),
+            needs_explanation: derailed_at.is_some() && !keeps_point || intended.has_explanation,
+            restoring_settings: restoring_settings.collect(),
+            params,
+            script,
+        })
     }
 }
 
-impl LiveFigure {
-    /// Applies a reader's change of settings. See [`Figure::adjust`].
-    pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
-        self.is_adjusted = true;
-        let Some(mut script) = self.script.take() else { return self.adjust_shown_run(pairs) };
-        let (params, value_warning) = Self::params_after(&script.params, pairs);
-        let sets_seed = pairs.iter().any(|(id, _)| self.entry.seed().is_some_and(|it| it.id == id));
-        let reseeds_sampled_run = sets_seed && self.sampled.is_some();
-        if reseeds_sampled_run || !params.is_scripted() {
-            // The reader has left the script, so it is not put back.
-            return self.adjust_shown_run(pairs);
-        }
-        script.params = params;
+impl Plan {
+    /// Returns the time of the intended outcome, if the conditions have moved the outcome visibly.
+    pub fn earlier_outcome(&self) -> Option<Time> {
+        let distance = self.outcome_at.as_us().abs_diff(self.intended_at.as_us());
+        let end = self.script.end();
+        (distance > end.as_us() / 50 && self.intended_at <= end).then_some(self.intended_at)
+    }
 
-        let time_before = self.requested_time();
-        // The earlier choice holds, unless the reader has since moved the playhead in the script.
-        let chosen = match script.playhead {
-            Some(playhead) if playhead.shown == time_before || self.sampled.is_some() => {
-                playhead.chosen
-            }
-            _ => time_before,
-        };
-        let mut removal_warning = None;
-        if let Some(shown) = script.time_of_intended_outcome(self.entry.specs, chosen) {
-            removal_warning = self.show_script(&mut script, shown);
-            script.playhead = Some(Playhead { chosen, shown });
-        } else {
-            self.show_typical_run(&script);
-            script.playhead = Some(Playhead { chosen, shown: chosen });
-        }
-        self.script = Some(script);
-        self.sliders.invalidate();
-
-        let time_after = self.requested_time();
-        Adjustment {
-            warning: value_warning.or(removal_warning),
-            moment: (time_after != time_before).then_some(time_after),
+    /// Returns true if `headline`, the result at `now`, reports a test that the run did not make.
+    fn is_untested(&self, headline: &Headline, now: Time) -> bool {
+        let Some(derailed_at) = self.derailed_at else { return false };
+        match headline.tone {
+            Tone::Holds => headline.verdict.is_some() && now >= derailed_at,
+            Tone::Waiting => now >= self.outcome_at,
+            Tone::Measured => self.expects_violation && now >= self.outcome_at,
+            Tone::Violated => false,
         }
     }
 
-    /// Applies a change directly to the shown run, which from then on is the reader's own.
-    fn adjust_shown_run(&mut self, pairs: &[(String, String)]) -> Adjustment {
-        self.sampled = None;
-        Adjustment { warning: self.change(pairs, None).err(), moment: None }
+    /// Returns the result at `now`. It has no tick if the conditions have prevented the experiment.
+    pub fn result(&self, headline: Headline, now: Time) -> Headline {
+        if !self.is_untested(&headline, now) {
+            return headline;
+        }
+        let sentence = "The situation that this example tests did not arise in this run.";
+        Headline::new(Tone::Measured, "Not tested", sentence)
     }
 
-    /// Shows the script at `time`, unless it is already shown with its settings. Returns a warning
-    /// if those settings have removed interventions.
-    fn show_script(&mut self, script: &mut Script, time: Time) -> Option<Warning> {
-        let replaces_sampled_run = self.sampled.take().is_some();
-        if !replaces_sampled_run && *script.params == *self.params {
+    /// Returns the reason why the settings have changed the outcome of `run`, if they have.
+    pub fn explanation(&self, run: &dyn Instance) -> Option<Explanation> {
+        let at = self.outcome_at;
+        let restore =
+            Cure { label: "Restore the network", settings: self.restoring_settings.clone() };
+        let restore = self.derailed_at.map(|_| restore);
+        if let Some(own) = self.needs_explanation.then(|| run.explanation(at)).flatten() {
+            return Some(Explanation { cure: own.cure.or(restore), ..own });
+        }
+        if self.derailed_at.is_none() || !self.is_untested(&headline(run, at), at) {
             return None;
         }
-        let restored_ev = replaces_sampled_run.then(|| script.ev.clone());
-        let removal_warning = self.rerun(script.params.clone(), restored_ev);
-        self.request_seek(time);
-        // The script keeps only the interventions that remain.
-        script.ev = self.instance.ev();
-        removal_warning
-    }
-
-    /// Shows a sampled run in place of a derailed script.
-    fn show_typical_run(&mut self, script: &Script) {
-        let seed = if let Some(Sampled::Typical(seed)) = self.sampled { seed } else { FIRST_SEED };
-        self.show_sampled_run((&script.params, &script.ev), seed);
-        self.sampled = Some(Sampled::Typical(seed));
-    }
-
-    /// Replaces the sampled run that is shown instead of a script, if the complete sample shows
-    /// that the run is not typical. Returns true if it was replaced.
-    pub(super) fn replace_untypical_run(&mut self) -> bool {
-        let Some(Sampled::Typical(shown_seed)) = self.sampled else { return false };
-        let typical = self.current_curves().and_then(|curves| curves.typical_seed(shown_seed));
-        let Some(seed) = typical.filter(|seed| *seed != shown_seed) else { return false };
-        let (params, ev) = self.reader_scenario();
-        self.show_sampled_run((&params.clone(), &ev), seed);
-        self.sampled = Some(Sampled::Typical(seed));
-        true
-    }
-
-    /// Shows the run of a dot in the view "Many runs". `code` has the slider's value and then the
-    /// seed: `loss=4%&seed=3`.
-    pub(super) fn show_chosen_run(&mut self, code: &str) -> Result<(), Warning> {
-        let (Link { mut pairs, .. }, _warnings) = Link::parse(code);
-        let Some(seed) = pairs.pop().and_then(|(_, seed)| seed.parse().ok()) else {
-            let message = "The sample has no such run.".to_owned();
-            return Err(Warning { key: "seed".to_owned(), message });
+        let cause = match self.restoring_settings[..] {
+            [("loss", _)] => {
+                "With message loss, the example takes another course. The situation that it tests \
+                 does not arise, so this run proves nothing."
+            }
+            [("crash", _)] => {
+                "With random crashes, the example takes another course. The situation that it \
+                 tests does not arise, so this run proves nothing."
+            }
+            _ => {
+                "On this network, the example takes another course. The situation that it tests \
+                 does not arise, so this run proves nothing."
+            }
         };
-        let (params, ev) = self.reader_scenario();
-        let (params, _) = Self::params_after(params, &pairs);
-        let now = self.now();
-        self.show_sampled_run((&params, &ev), seed);
-        if let Some(script) = &mut self.script {
-            script.params = params;
-            script.playhead.get_or_insert(Playhead { chosen: now, shown: now });
-        }
-        self.sampled = Some(Sampled::Chosen);
-        self.is_adjusted = true;
-        Ok(())
-    }
-
-    /// Discards the script, so that no later change of settings replaces the shown run.
-    pub(super) fn forget_script(&mut self) {
-        (self.script, self.sampled) = (None, None);
-        self.sliders.invalidate();
+        Some(Explanation { cause: cause.to_owned(), cure: restore })
     }
 }

@@ -25,8 +25,6 @@ const ROUNDING_US: u64 = 100_000;
 /// The failed requests of a run, by their circumstances.
 #[derive(Default)]
 struct Failures {
-    /// The number of requests that have finished.
-    finished: usize,
     /// The number of requests that have failed.
     failed: usize,
     /// The failed requests that got no answer. The others were refused.
@@ -46,7 +44,6 @@ impl Failures {
             let (Some(outcome), Some(ended)) = (request.ended_by(report.now), request.ended) else {
                 continue;
             };
-            failures.finished += 1;
             if !matches!(outcome, Outcome::Refused | Outcome::Unknown) {
                 continue;
             }
@@ -67,16 +64,6 @@ impl Failures {
                 usize::from(overlapping.any(|outage| outage.node == home && outage.is_crash));
         }
         failures
-    }
-
-    /// Returns a clause such as "3 of the run's 40 requests fail". It names the run, because the
-    /// result beside it counts only up to the playhead.
-    fn clause(&self, count: usize, verb: &str) -> String {
-        let ending = if count == 1 { "s" } else { "" };
-        match self.finished {
-            1 => format!("the run's only request {verb}s"),
-            all => format!("{count} of the run's {all} requests {verb}{ending}"),
-        }
     }
 }
 
@@ -118,21 +105,26 @@ pub fn explain_failures<S: ObservableStore>(
     let round_trips = if loss.is_some() { 2 } else { 4 };
     let requests_are_too_slow = failures.without_fault > 0 && round_trip * round_trips >= timeout;
     if round_trip >= timeout || requests_are_too_slow {
-        let several = if round_trip < timeout { ", and a request needs several" } else { "" };
-        let cause = format!(
-            "A round trip between replicas takes {}{several}. Clients wait only {}, and {}.",
-            duration(round_trip.as_us()),
-            duration(timeout.as_us()),
-            failures.clause(failures.failed, "fail"),
-        );
+        let (trip, wait) = (duration(round_trip.as_us()), duration(timeout.as_us()));
+        let cause = if round_trip < timeout {
+            format!(
+                "A request needs several round trips of {trip}, but a client gives up after {wait}. \
+                 A slow network looks like a partition."
+            )
+        } else {
+            format!(
+                "A round trip now takes {trip}, but a client gives up after {wait}. A slow network \
+                 looks like a partition."
+            )
+        };
         let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
         return Some(Explanation { cause, cure: cure("Raise the request timeout", settings) });
     }
     if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
         let cause = format!(
-            "The network loses {} of all messages, and {} no answer in time.",
-            spec.display(loss),
-            failures.clause(failures.timeouts, "get"),
+            "The network loses {share} of all messages, and a client gives up when no answer comes within {wait}.",
+            share = spec.display(loss),
+            wait = duration(timeout.as_us()),
         );
         let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
         let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
@@ -175,13 +167,11 @@ fn explain_slow_votes(
         return None;
     }
     let cause = format!(
-        "A vote takes {} to come back, but a candidate gives up after {} to {}. {} of {} terms end \
-         without a leader.",
-        duration(round_trip.as_us()),
-        duration(election_timeout.as_us()),
-        duration(election_timeout.as_us() * 2),
-        elections.terms - elections.won.min(elections.terms),
-        elections.terms,
+        "A vote takes {trip} to come back, but a candidate gives up after {shortest} to {longest}. \
+         Most elections therefore end without a leader.",
+        trip = duration(round_trip.as_us()),
+        shortest = duration(election_timeout.as_us()),
+        longest = duration(election_timeout.as_us() * 2),
     );
     let raised_timeout = round_trip * 3;
     // Clients start after three election timeouts.
@@ -196,10 +186,9 @@ fn explain_crashes(params: &impl Parameters, failures: &Failures) -> Option<Expl
     if crash_rate == 0 || failures.at_crashed_replica == 0 {
         return None;
     }
-    let cause = format!(
-        "Each client talks to one replica, so {} because that replica has crashed.",
-        failures.clause(failures.at_crashed_replica, "fail"),
-    );
+    let cause =
+        "Each client talks to one replica, so its request fails while that replica is down."
+            .to_owned();
     let downtime = setting(params, "down")
         .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
     let settings = downtime.map(|(spec, _)| (spec.id, spec.text(SHORT_DOWNTIME.as_us())));

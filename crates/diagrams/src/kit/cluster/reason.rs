@@ -96,6 +96,9 @@ impl ClusterReport<'_> {
         }
         let outages = self.record.outages(ended);
         let is_down = outages.iter().any(|outage| outage.covers(home, operation.invoked));
+        let stopped_neighbour = outages.iter().find(|outage| {
+            outage.to > operation.invoked && side.contains(outage.node) && !self.has_leaders
+        });
         if is_down {
             Some(format!("its replica {} is not running", self.name(home)))
         } else if operation.lost_in_network {
@@ -109,7 +112,10 @@ impl ClusterReport<'_> {
             match (self.has_leaders, is_minority) {
                 (true, true) => Some(format!("{names} {verb} not a majority")),
                 (true, false) => lacks_leader.then(|| "its side has no leader yet".to_owned()),
-                (false, _) => Some(format!("its side of the partition has only {names}")),
+                (false, _) => Some(match stopped_neighbour.map(|outage| self.name(outage.node)) {
+                    Some(stopped) => format!("its side has only {names}, and {stopped} was down"),
+                    None => format!("its side of the partition has only {names}"),
+                }),
             }
         } else {
             let is_leaderless = self.has_leaders && self.leader_before(ended).is_none();

@@ -1,0 +1,160 @@
+//! Finds the outcome of a script in any of its runs.
+//!
+//! A script is an *experiment*: it sets up a situation, and then tests the store. The *outcome* is
+//! the moment that shows the result of that test. It is defined by the events that precede it in
+//! the opened run, so it can be found again under other settings.
+
+use super::instance::Instance;
+use super::stretch::{Stretched, end_of};
+use crate::milestone::{Milestone, MilestoneId, find};
+use crate::{Headline, Tone, VerdictStatus};
+use machine::Time;
+
+/// The time by which the playhead passes an event, so that the picture shows its effect.
+const MARGIN: Time = Time::ms(10);
+
+/// The outcome in the opened run, with the events that lead to it.
+#[derive(Clone)]
+pub struct Experiment {
+    at: Time,
+    /// The responses and the ends of pauses up to the outcome.
+    milestones: Vec<Milestone>,
+    /// The id of the property that the main result reports as violated.
+    violation: Option<&'static str>,
+    /// The time from the deciding event to the outcome, unless the narration moves on in between.
+    delay: Option<Time>,
+}
+
+/// The results of a run at its outcome.
+pub struct Outcome {
+    /// The time of the outcome.
+    pub at: Time,
+    /// The experiment's milestones in this run, as far as the run has reached them.
+    milestones: Vec<Option<Milestone>>,
+    /// The id of the property that the main result reports as violated.
+    pub violation: Option<&'static str>,
+}
+
+/// Returns the main result of a checked run at the time `at`.
+pub fn headline(run: &dyn Instance, at: Time) -> Headline {
+    run.headline(at, &run.verdicts(at), &run.metrics(at))
+}
+
+/// Returns the id of the property that the main result at `at` reports as violated.
+fn violation(run: &dyn Instance, at: Time) -> Option<&'static str> {
+    let headline = headline(run, at);
+    headline.verdict.filter(|_| headline.tone == Tone::Violated)
+}
+
+/// Returns the time at which the property `id` is first violated in the whole run.
+fn violation_time(run: &dyn Instance, id: &str) -> Option<Time> {
+    let mut verdicts = run.verdicts(end_of(run)).into_iter();
+    verdicts.find(|it| it.id == id && it.status == VerdictStatus::Violated)?.since
+}
+
+/// Returns the earliest time at which the opened run has made its point: after the violation that
+/// its final result reports, or else after its last response.
+fn earliest_outcome(run: &dyn Instance) -> Time {
+    let end = end_of(run);
+    let violated_at = headline(run, end).verdict.and_then(|id| violation_time(run, id));
+    let responses = run.milestones(end).into_iter().filter(is_response);
+    let decided = violated_at.or_else(|| responses.map(|it| it.at).max());
+    decided.map_or(Time::ZERO, |at| end.min(at + MARGIN))
+}
+
+/// Returns the time of the first sentence of the narration that follows the event at `decided`.
+fn next_sentence(run: &dyn Instance, decided: Time) -> Time {
+    let times = run.narrate(end_of(run)).into_iter().map(|cue| cue.at);
+    times.filter(|at| *at > decided + MARGIN).min().unwrap_or(Time::MAX)
+}
+
+fn is_response(milestone: &Milestone) -> bool {
+    matches!(milestone.id, MilestoneId::Response(..))
+}
+
+impl Experiment {
+    /// Defines the outcome of the opened run as the reader's `chosen` time, unless the run makes its
+    /// point only later.
+    pub fn of(opened: &dyn Instance, chosen: Time) -> Self {
+        let has_result = violation(opened, chosen).is_some();
+        let at = if has_result { chosen } else { chosen.max(earliest_outcome(opened)) };
+        let mut milestones = opened.milestones(at);
+        milestones.retain(|it| is_response(it) || matches!(it.id, MilestoneId::Resume(_)));
+        let violation = violation(opened, at);
+        let outcome =
+            Outcome { at, milestones: milestones.iter().copied().map(Some).collect(), violation };
+        let experiment = Self { at, milestones, violation, delay: None };
+        let decided = experiment.decided_at(opened, &outcome);
+        let narrated = decided.filter(|decided| next_sentence(opened, *decided) > at);
+        Self { delay: narrated.map(|decided| at.saturating_sub(decided)), ..experiment }
+    }
+
+    /// Returns the outcome in a completely computed run of the script `script`.
+    pub fn outcome_in(&self, run: &dyn Instance, script: &Stretched) -> Outcome {
+        let end = end_of(run);
+        let reached = run.milestones(end);
+        let milestones: Vec<_> =
+            self.milestones.iter().map(|it| find(&reached, it.id).copied()).collect();
+        let (last_step, mut at, before_next_step) = script.locate(self.at);
+        for (original, reached_at) in self.times(&milestones, end) {
+            let distance = self.at - original;
+            at = at.max(reached_at + distance.min(MARGIN));
+            if original >= last_step {
+                at = at.max(before_next_step.min(reached_at + distance));
+            }
+        }
+        let at = at.min(end);
+        Outcome { at, milestones, violation: violation(run, at) }
+    }
+
+    /// Returns the original time of each milestone, with its time in a run that ends at `end`. A
+    /// request that never ends counts as ending with the run.
+    fn times(&self, reached: &[Option<Milestone>], end: Time) -> Vec<(Time, Time)> {
+        let times = |(original, reached): (&Milestone, &Option<Milestone>)| {
+            let at = reached.map(|it| it.at).or(is_response(original).then_some(end))?;
+            Some((original.at, at))
+        };
+        self.milestones.iter().zip(reached).filter_map(times).collect()
+    }
+
+    /// Returns the time of the event that has decided an outcome: the violation that the opened run
+    /// has too, or else the last milestone.
+    fn decided_at(&self, run: &dyn Instance, outcome: &Outcome) -> Option<Time> {
+        let violation = outcome.violation.filter(|id| Some(*id) == self.violation);
+        let times = self.times(&outcome.milestones, end_of(run));
+        let last_milestone = times.into_iter().map(|(_, at)| at).max();
+        violation.and_then(|id| violation_time(run, id)).or(last_milestone)
+    }
+
+    /// Returns the time at which an outcome is shown. If the narration has moved on by the outcome,
+    /// it is an earlier time with the same result, at which the caption tells the deciding event.
+    pub fn shown_time(&self, run: &dyn Instance, outcome: &Outcome) -> Time {
+        let earlier = || {
+            let (delay, decided) = (self.delay?, self.decided_at(run, outcome)?);
+            let next = Some(next_sentence(run, decided)).filter(|next| *next <= outcome.at)?;
+            let at = (decided + delay).min(next - Time::us(1));
+            let [early, late] = [at, outcome.at].map(|at| headline(run, at));
+            ((early.tone, early.verdict) == (late.tone, late.verdict)).then_some(at)
+        };
+        earlier().unwrap_or(outcome.at)
+    }
+}
+
+impl Outcome {
+    /// Compares this outcome of `run` with the `intended` one. Returns the time from which the two
+    /// differ, if they do. If the intended violation merely comes later, the outcome moves there.
+    pub fn compare(&mut self, run: &dyn Instance, intended: &Self) -> Option<Time> {
+        let result = |milestone: &Option<Milestone>| milestone.map(|it| it.result);
+        let pairs = self.milestones.iter().zip(&intended.milestones);
+        let different = pairs.filter(|(own, intended)| result(own) != result(intended));
+        let first_difference = different.map(|(own, _)| own.map_or(self.at, |it| it.at)).min();
+        let missing = intended.violation.filter(|_| self.violation.is_none());
+        let Some(id) = missing.filter(|_| first_difference.is_none()) else {
+            return first_difference;
+        };
+        let Some(late) = violation_time(run, id) else { return Some(self.at) };
+        self.at = self.at.max(end_of(run).min(late + MARGIN));
+        self.violation = violation(run, self.at);
+        None
+    }
+}
