@@ -136,8 +136,8 @@ fn no_panel_or_dialog_traps_the_keyboard() {
 fn the_keyboard_drops_a_message_in_flight_in_each_view() {
     let reader = Reader::still(Screen::DESKTOP);
     for view in ["cluster", "lanes"] {
-        reader.open_page(&format!("cap/?mode=cp&t=0.51&view={view}"));
-        reader.wait_for_alt_text("The cluster at 0.51 s");
+        reader.open_page(&format!("cap/?mode=cp&t=0.21&view={view}"));
+        reader.wait_for_alt_text("The cluster at 0.21 s");
         reader.run("document.querySelector('.area .objects').focus()", &[]);
         reader.press(key::ENTER);
         reader.wait_for_text(".menu :focus", "due");

@@ -32,11 +32,11 @@ export class AltText {
 
   #schedule() {
     clearTimeout(this.#timer);
-    const { playing, entry } = this.#figure;
+    const { playing, working, isChanged, entry } = this.#figure;
     // A description is too slow to make in every frame. The caption narrates a picture that plays.
-    if (!playing) return void (this.#timer = setTimeout(() => this.#describe(), DELAY));
-    this.#ownState ??= "";
-    this.#show(this.#own || entry.title);
+    if (playing || working) this.#show((!isChanged && this.#own) || entry.title);
+    if (playing) this.#ownState ??= "";
+    else this.#timer = setTimeout(() => this.#describe(), DELAY);
   }
 
   #describe() {

@@ -8,6 +8,9 @@ const PAGE_LENGTH = 8;
 /** @import { Hit } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
+/** @param {string} target */
+const isMessage = (target) => target.startsWith("m:");
+
 /**
  * Makes the button that lists those objects. It is visible only while it has the focus.
  * @param {Figure} figure
@@ -18,7 +21,7 @@ export function objectsButton(figure) {
     // Messages would arrive while the reader chooses.
     figure.pause();
     const objects = objectsWithMenus(figure);
-    if (objects.length) openList(figure, el, objects);
+    if (objects.length) openList(figure, objects);
     else figure.status("No message or other object has a menu at this moment.");
   });
   el.className = "objects";
@@ -39,7 +42,7 @@ function objectsWithMenus(figure) {
   for (const [target, hit] of byTarget) {
     if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
     const menu = figure.call("menu", target);
-    if (menu.some(({ action }) => action.kind === "intervene")) (target.startsWith("m:") ? messages : changeable).push(hit);
+    if (menu.some(({ action }) => action.kind === "intervene")) (isMessage(target) ? messages : changeable).push(hit);
     else if (menu.length || figure.notes?.why(target).length) others.push(hit);
   }
   return [...messages, ...changeable, ...others];
@@ -47,18 +50,20 @@ function objectsWithMenus(figure) {
 
 /**
  * @param {Figure} figure
- * @param {HTMLElement} opener
  * @param {Hit[]} objects
  */
-function openList(figure, opener, objects) {
+function openList(figure, objects) {
   const { stage } = figure;
   const choices = objects.slice(0, PAGE_LENGTH).map((hit) => ({
-    label: figure.call("describe", hit.target) ?? hit.label,
+    // A message's own label does not name its sender and receiver.
+    label: (isMessage(hit.target) && figure.call("describe", hit.target)) || hit.label,
     point: () => figure.highlights.set("point", [hit.target]),
     pick: () => stage.open(stage.inWindow(hit)),
   }));
   const rest = objects.slice(PAGE_LENGTH);
-  const more = rest.length ? [{ label: `Show more objects (${rest.length})`, pick: () => openList(figure, opener, rest) }] : [];
+  const more = rest.length ? [{ label: `Show more objects (${rest.length})`, pick: () => openList(figure, rest) }] : [];
   const closed = () => figure.highlights.set("point", []);
-  figure.later("menu", { rect: opener.getBoundingClientRect(), title: "Objects in the picture", choices: [...choices, ...more], closed });
+  // The list opens beside the picture if there is room, so that the highlighted object stays visible.
+  const { right, top } = stage.area.getBoundingClientRect();
+  figure.later("menu", { rect: new DOMRect(right, top), title: "Objects in the picture", choices: [...choices, ...more], closed });
 }

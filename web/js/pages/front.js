@@ -4,13 +4,14 @@ import { h } from "../figure/shell.js";
 
 /** @param {import("../figure/figure.js").Figure} figure a figure that shows an example's opening */
 export function showAsFront(figure) {
-  const { root, stage, guide, controls, entry } = figure;
+  const { root, stage, controls, entry } = figure;
   const frame = /** @type {HTMLElement} */ (root.querySelector(".plate"));
   const link = /** @type {HTMLAnchorElement} */ (document.querySelector(".begin"));
   const page = link.href;
   const [choice] = controls.rows.filter(({ spec }) => spec.id === entry.controls[0]);
   frame.hidden = true;
-  frame.before(h("div.front", {}, stage.area, h("div", {}, guide.el, choice.el, link)));
+  // The picture leaves `stage.pin`, which keeps the caption and any answer to "Show the causes".
+  frame.before(h("div.front", {}, stage.area, h("div", {}, stage.pin, choice.el, link)));
   /** Opens the example for the chosen value, whose sentence explains the new picture. */
   const openExample = (/** @type {Event} */ event) => {
     const { value } = /** @type {HTMLInputElement} */ (event.target);
