@@ -9,7 +9,7 @@ const CHARACTER_WIDTH = 6.6;
 /** The distance between a name and its tick, in CSS pixels. */
 const GAP = 4;
 /** The y coordinates of the slider's track and of the names' baseline. */
-const [TRACK, BASELINE] = [14.5, 37];
+const [TRACK, BASELINE] = [14, 37];
 
 /** @import { Cue, Mark } from "../../types/page.d.ts" */
 
