@@ -9,8 +9,21 @@ pub struct Milestone {
     pub id: MilestoneId,
     /// The time of the event in this run.
     pub at: Time,
-    /// A number for a response's result. It is the same in two runs if the client saw the same.
-    pub result: u64,
+    /// The result of a response, or `Done` for another event.
+    pub result: MilestoneResult,
+}
+
+/// The result of a request, as its client sees it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MilestoneResult {
+    /// A write has succeeded.
+    Done,
+    /// A read has returned this value.
+    Read(u64),
+    /// The store has refused the request.
+    Refused,
+    /// The client has given up.
+    TimedOut,
 }
 
 /// The identity of a [`Milestone`].

@@ -121,6 +121,8 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
             assert_ne!(reopened(&*figure).report().headline.tone, Tone::Holds, "{value}");
         }
     }
+    let fenced = moved(opening("evidence"), &[("check", "storage"), ("loss", "13%")]);
+    assert_eq!(title(&*fenced), "Not tested");
     // A pause that is shorter than the lease is a test, which the store passes.
     let harmless = moved(opening("evidence"), &[("pause", "200ms")]);
     assert_eq!(harmless.report().headline.tone, Tone::Holds);

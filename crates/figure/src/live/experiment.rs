@@ -6,7 +6,7 @@
 
 use super::instance::Instance;
 use super::stretch::{Stretched, end_of};
-use crate::milestone::{Milestone, MilestoneId, find};
+use crate::milestone::{Milestone, MilestoneId, MilestoneResult, find};
 use crate::{Headline, Tone, VerdictStatus};
 use machine::Time;
 
@@ -141,6 +141,15 @@ impl Experiment {
 }
 
 impl Outcome {
+    /// Returns true if this outcome has the violation of the `intended` one, so that the narration
+    /// still tells the point. Failed requests are no such point, because a fault can cause them too.
+    pub fn keeps_point(&self, intended: &Self) -> bool {
+        use MilestoneResult::{Refused, TimedOut};
+        let mut results = intended.milestones.iter().flatten().map(|it| it.result);
+        let has_failure = results.any(|result| matches!(result, Refused | TimedOut));
+        self.violation.is_some() && self.violation == intended.violation && !has_failure
+    }
+
     /// Compares this outcome of `run` with the `intended` one. Returns the time from which the two
     /// differ, if they do. If the intended violation merely comes later, the outcome moves there.
     pub fn compare(&mut self, run: &dyn Instance, intended: &Self) -> Option<Time> {

@@ -181,8 +181,7 @@ impl Script {
         let mut outcome = experiment.outcome_in(run, &script);
         let derailed_at = outcome.compare(run, &intended.outcome);
         let outcome_at = experiment.shown_time(run, &outcome);
-        let keeps_point =
-            outcome.violation.is_some() && outcome.violation == intended.outcome.violation;
+        let keeps_point = outcome.keeps_point(&intended.outcome);
         let restoring_settings = specs.iter().enumerate().filter_map(|(index, spec)| {
             let value = intended.params.get(index);
             let differs = params.conditions().contains(&spec.id) && params.get(index) != value;

@@ -3,7 +3,7 @@
 use super::config::Run;
 use super::record::EventKind;
 use super::store::ObservableStore;
-use figure::{Milestone, MilestoneId};
+use figure::{Milestone, MilestoneId, MilestoneResult};
 use machine::Time;
 use protocols::store::client::{ClientNote, Outcome};
 
@@ -15,9 +15,10 @@ pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone>
     for &(at, note) in &record.history {
         let ClientNote::Returned(id, outcome) = note else { continue };
         let result = match outcome {
-            Outcome::Written => 0,
-            Outcome::Refused | Outcome::Unknown => 1,
-            Outcome::Read(value, _) => 2 + u64::from(value),
+            Outcome::Written => MilestoneResult::Done,
+            Outcome::Read(value, _) => MilestoneResult::Read(value.into()),
+            Outcome::Refused => MilestoneResult::Refused,
+            Outcome::Unknown => MilestoneResult::TimedOut,
         };
         let id = MilestoneId::Response(id.client.0 - servers, id.number);
         milestones.push(Milestone { id, at, result });
@@ -29,13 +30,17 @@ pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone>
             EventKind::Resumed => resumes.next().map(MilestoneId::Resume),
             _ => None,
         };
-        milestones.extend(id.map(|id| Milestone { id, at: event.at, result: 0 }));
+        milestones.extend(id.map(|id| Milestone {
+            id,
+            at: event.at,
+            result: MilestoneResult::Done,
+        }));
     }
     for (index, evidence) in record.evidence_at(now).evidence.iter().enumerate() {
         milestones.push(Milestone {
             id: MilestoneId::Grant(index),
             at: evidence.granted_at,
-            result: 0,
+            result: MilestoneResult::Done,
         });
     }
     milestones.retain(|milestone| milestone.at <= now);
