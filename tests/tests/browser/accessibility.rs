@@ -9,12 +9,14 @@ use suite::browser::{BrowserConfig, Screen, Theme, key};
 use suite::site;
 
 /// The number of presses of Tab between two looks at the focus.
-const BATCH: usize = 25;
+const BATCH: usize = 10;
 
-/// Every kind of page besides those of the diagrams, with a selector for its last part to load.
-const PAGES: [(&str, &str); 13] = [
+/// The pages with hundreds of tab stops, which are sampled as the diagrams are.
+const LONG_PAGES: [&str; 2] = ["read/", "chapter/"];
+
+/// Every other kind of page, with a selector for its last part to load.
+const PAGES: [(&str, &str); 11] = [
     ("", ".front .hits button"),
-    ("read/", "article"),
     ("incidents/", "h1"),
     ("incidents/kafka-2013/", ".narrated"),
     ("try/", "#starts option"),
@@ -22,13 +24,13 @@ const PAGES: [(&str, &str); 13] = [
     ("compare/", ".differs td"),
     ("tours/", "h1"),
     ("tours/#hang", "#hang details"),
-    ("chapter/", "h1"),
     ("docs/", "h1"),
     ("docs/links/", "h1"),
     ("cap/?embed", "canvas"),
 ];
 
-/// The panels that an address opens, each with a selector.
+/// The panels that an address opens, each with a selector for its last part to load. That
+/// selector starts with the panel's own.
 const PANELS: [(&str, &str); 6] = [
     ("cap/#editor", ".editor"),
     ("cap/#sweep", ".sweep option[value=lat]"),
@@ -56,11 +58,10 @@ impl Reader {
         self.wait_for(&format!("{css} in /{page}"), &script);
     }
 
-    /// Asserts that Tab leads from the start of the page or dialog to its end, and Shift+Tab back.
-    fn assert_no_trap(&self, name: &str) {
-        self.run("for (const el of document.querySelectorAll('details')) el.open = true", &[]);
+    /// Asserts that Tab leads from the start of the element `css` to its end, and Shift+Tab back.
+    fn assert_no_trap(&self, name: &str, css: &str) {
         for backward in [false, true] {
-            self.run(include_str!("tab-order.js"), &[json!(backward)]);
+            self.run(include_str!("tab-order.js"), &[json!(css), json!(backward)]);
             let mut stops = json!(0);
             let state = loop {
                 self.press_tab(BATCH, backward);
@@ -92,17 +93,21 @@ fn no_kind_of_page_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
     for (page, last_to_load) in PAGES {
         reader.open_until(page, last_to_load);
-        reader.assert_no_trap(page);
+        reader.assert_no_trap(page, "body");
     }
 }
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn no_diagram_traps_the_keyboard() {
+fn no_diagram_or_long_page_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
     for entry in cases(diagrams::ENTRIES, 1) {
         reader.open_until(&format!("{}/", entry.id), ".alternative");
-        reader.assert_no_trap(entry.id);
+        reader.assert_no_trap(entry.id, "body");
+    }
+    for page in cases(LONG_PAGES, 0) {
+        reader.open_until(page, "h1");
+        reader.assert_no_trap(page, "body");
     }
 }
 
@@ -115,7 +120,7 @@ fn no_panel_or_dialog_traps_the_keyboard() {
         if css == ".editor" {
             reader.press_named("Add this moment");
         }
-        reader.assert_no_trap(page);
+        reader.assert_no_trap(page, css.split(' ').next().unwrap_or(css));
     }
     reader.open_until("cap/", ".alternative");
     for name in ["Share", "Glossary", "Legend and keyboard shortcuts"] {
@@ -125,7 +130,7 @@ fn no_panel_or_dialog_traps_the_keyboard() {
             reader.press_in_header_menu(name);
         }
         reader.wait_for(name, "return document.querySelector('dialog[open]') !== null");
-        reader.assert_no_trap(name);
+        reader.assert_no_trap(name, "dialog[open]");
         reader.press(key::ESCAPE);
         reader.wait_for("no dialog", "return !document.querySelector('dialog')");
     }

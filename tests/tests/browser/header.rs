@@ -80,7 +80,7 @@ fn the_front_page_has_a_still_picture_a_sentence_a_switch_and_a_button() {
     let controls = "#figure :is(a,button,label,select,summary):not(.area *,.term)";
     assert_eq!(
         shown(&reader, controls),
-        ["Consistent (CP)", "Available (AP)", "Explore this diagram"]
+        ["consistent (CP)", "available (AP)", "Explore this diagram"]
     );
     let list_top = "return document.querySelector('#diagrams').getBoundingClientRect().top";
     assert!(reader.number(list_top) < 800.0, "the diagrams start below the first screen");

@@ -1,9 +1,11 @@
-// Follows the focus while a test presses Tab. Two added buttons mark the ends of the page, or of its open dialog.
+// Follows the focus while a test presses Tab. Two added buttons mark the ends of the part that is tested.
 
-const [backward] = arguments;
-const within = document.querySelector("dialog[open]") ?? document.body;
+const [css, backward] = arguments;
+const within = document.querySelector(css);
 for (const old of document.querySelectorAll(".tab-end")) old.remove();
 const ends = [0, 1].map(() => Object.assign(document.createElement("button"), { className: "tab-end hide" }));
+for (const end of ends) end.style.display = "block";
+for (const fold of within.querySelectorAll("details")) fold.open = true;
 within.prepend(ends[0]);
 within.append(ends[1]);
 const [start, goal] = backward ? ends.reverse() : ends;
