@@ -8,6 +8,8 @@ use scene::{Point, Rect, Scene};
 const PROBES: u64 = 12;
 /// The number of times that the interval before the first successful probe is halved.
 const BISECTIONS: usize = 6;
+/// An effect that has only just begun is hard to see, so this fraction of the run is added.
+const AFTERMATH_DIVISOR: u64 = 20;
 
 /// Places the note that invites the reader's first click. Returns its rectangle, and the point on
 /// its edge that is nearest to the object.
@@ -50,7 +52,8 @@ pub fn completion(figure: &mut dyn Figure, task: &str) -> Option<Time> {
             }
             *(if is_completed(middle) { &mut after } else { &mut before }) = middle;
         }
-        Time::us(after)
+        let later = end.min(after + end / AFTERMATH_DIVISOR);
+        Time::us(if index > 0 && is_completed(later) { later } else { after })
     });
     figure.seek(Time::us(now));
     found

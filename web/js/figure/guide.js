@@ -38,6 +38,8 @@ export class Guide {
   #renderedStory = null;
   /** The caption for a run whose settings have changed the lesson, or "". */
   #explanation = "";
+  /** @type {string[]} the controls that the guide changed on its way to the current step */
+  #changed = [];
   #commentary = new Commentary();
   /** @type {Span[] | undefined} the parts of the caption that is shown, unless it is plain */
   #spans;
@@ -128,6 +130,7 @@ export class Guide {
     this.index = exact?.steps.findIndex(isShown) ?? OPENING;
     this.active = Boolean(exact);
     this.predictions = [];
+    this.#changed = this.#changedControls();
     this.figure.notes?.tasks?.leave();
     this.#commentary.setSubject(this.figure.playing ? "playhead" : "run");
     if (exact && this.index === OPENING && !touched) playback.startPreview();
@@ -246,6 +249,7 @@ export class Guide {
     if (index < this.index) this.predictions.length = index;
     this.index = index;
     this.active = true;
+    this.#changed = this.#changedControls();
     this.figure.notes?.tasks?.leave();
     this.#commentary.setSubject("run");
     this.el.style.minHeight = "";
@@ -369,15 +373,16 @@ export class Guide {
       this.figure.dispatchEvent(new Event("story"));
     }
     this.figure.transport.moments.conceal(this.horizon);
-    this.highlight(this.step ? [...this.step.highlight, ...this.#changedControls()] : []);
+    this.highlight(this.step ? [...this.step.highlight, ...this.#changed] : []);
     this.figure.notes?.showOpen(this.active ? this.example : null);
   }
 
-  /** Returns the visible controls that a diagram's guide has changed since the previous step. An author chooses a story's highlights. */
+  /** Returns the visible controls that a diagram's guide has changed since the previous step. A story, or a step that names a control, has none. */
   #changedControls() {
-    const { figure, index } = this;
+    const { figure, index, step } = this;
     const before = this.example?.steps[index - 1]?.link;
-    if (this.story || index <= OPENING + 1 || !before || before === this.step?.link) return [];
+    if (this.story || index <= OPENING + 1 || !step || !before || before === step.link) return [];
+    if (step.highlight.some((item) => item.startsWith("control:"))) return [];
     const player = new figure.Player(before);
     const [earlier, current] = [player.values(), figure.call("values")];
     player.free();
