@@ -26,6 +26,8 @@ fn a_partitioned_store_refuses_requests_or_returns_stale_values() {
     assert!(refused > 50.0 && stale == 0.0, "{refused} % refused, {stale} % stale");
     let (refused, stale) = minority_percentages(&reader, "one replica, wall clock");
     assert!(refused == 0.0 && stale > 0.0, "{refused} % refused, {stale} % stale");
+    // The table measures other runs, so the result's sentence with its own numbers is hidden.
+    reader.wait_for("no second failure rate", "return document.querySelector('.summary.told')");
 
     // The selected store behaves in the same way in the main run.
     reader.seek(8.0);

@@ -195,6 +195,8 @@ pub struct Curve<'a> {
     pub race: Option<&'a Race>,
     /// The time of the playhead.
     pub now: Time,
+    /// True if the main run has faults, which the runs of the other levels lack.
+    pub has_faults: bool,
 }
 
 impl Curve<'_> {
@@ -214,11 +216,11 @@ impl Curve<'_> {
         let table = Table::new(area, longest);
         let light_x = light_round_trip.map(|time| table.scale.x(time.as_us()));
         let region = sites.own_region_name();
-        let title = match self.params.values.has_random_faults() {
+        let title = match self.has_faults {
             true => format!("Median from {region} (faults in shaded row only)"),
             false => format!("Median read latency from {region}"),
         };
-        let short_title = match self.params.values.has_random_faults() {
+        let short_title = match self.has_faults {
             true => "Median (faults in shaded row only)",
             false => "Median read latency",
         };

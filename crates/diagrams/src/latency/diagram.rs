@@ -264,7 +264,10 @@ impl ClusterDiagram for Latency {
             let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
             scene.rect(area, 0.0, Style::fill(Token::Surface));
             let median = Median::of(params.texts.sites(), &report);
-            Curve { params, costs, median, race, now: report.now }.draw(chart, scene);
+            let has_faults = params.values.has_random_faults()
+                || report.was_partitioned()
+                || report.has_crash_or_pause();
+            Curve { params, costs, median, race, now: report.now, has_faults }.draw(chart, scene);
             return Track { params, run, monitor, map: &self.map, race }.draw(map_area, scene);
         }
         // `draw_views` numbers the views without the main picture.

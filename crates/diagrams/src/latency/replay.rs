@@ -17,21 +17,21 @@ const LEAD: Time = Time::ms(1);
 /// The time for which the run continues after the read's timeout.
 const MARGIN: Time = Time::ms(400);
 
-/// Returns the action that replaces `item`'s own, if the item partitions or heals the network after
-/// the last scripted read has begun.
+/// Returns the action that replaces `item`'s own, if the item partitions the network after the last
+/// scripted read has begun, or heals such a partition.
 pub fn action(params: &Params, run: &Run<Store>, item: &MenuItem) -> Option<Action> {
     let (settings, client) = (&params.values, params.texts.sites().own_client());
     // An even code reads a key.
     let is_own_read = |input: &&Input| matches!(input.intervention, Intervention::Command { node, code } if node == client && code % 2 == 0);
     let read = run.inputs().iter().rfind(is_own_read)?.at;
     let Action::Intervene(code) = &item.action else { return None };
-    if settings.clients.pace != Pace::Manual || run.now() <= read {
+    if settings.clients.pace != Pace::Manual {
         return None;
     }
     let (names, start) = (Latency::config(params).names(), read.saturating_sub(LEAD));
     let mut inputs = run.inputs().to_vec();
     match item.id? {
-        ActionId::Partition => {
+        ActionId::Partition if run.now() > read => {
             let position = inputs.partition_point(|input| input.at <= start);
             inputs.insert(position, Input { at: start, intervention: names.read(code).ok()? });
         }

@@ -319,12 +319,13 @@ impl Track<'_> {
             let outward = if at.y < mean_y - 20.0 { -1.0 } else { 1.0 };
             let name_and_value =
                 if value.is_empty() { name.clone() } else { format!("{name}: {value}") };
-            // Each text, from the longest, is tried on all four sides of the replica.
+            // Each text, from the longest, is tried on all four sides of the replica, and at a corner.
             let candidates = [
                 (0.0, outward, TEXT.middle()),
                 (1.0, 0.0, TEXT),
                 (-1.0, 0.0, TEXT.end()),
                 (0.0, -outward, TEXT.middle()),
+                (-0.7, 0.6 * outward, TEXT.end()),
             ];
             let mut place = |texts: &[&str], avoids_links: bool| {
                 let mut choices =

@@ -4,7 +4,8 @@ use crate::helpers::{finish, opening, run};
 use figure::export::{HistoryEvent, HistoryEventKind};
 use figure::{Action, ActionId, Figure, Frame, MenuLevel};
 use machine::Time;
-use scene::{Item, Scene, Target};
+use scene::metrics::text_width;
+use scene::{Anchor, Item, Rect, Scene, Target};
 
 fn scene(figure: &mut dyn Figure, view: &str, width: f32) -> Scene {
     let view = figure.entry().view_index(Some(view)).expect("a view");
@@ -71,6 +72,7 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     for view in ["curve", "map"] {
         assert!(!picture(figure.as_mut(), view).contains("295 ms"), "{view}");
     }
+    assert!(picture(figure.as_mut(), "curve").contains("faults in shaded row only"));
     press(figure.as_mut(), ActionId::Heal);
     assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
     assert_eq!(caption(figure.as_ref()), "The linearizable read returns x = 2 after 295 ms.");
@@ -81,6 +83,34 @@ fn a_partition_before_the_read_happens_at_the_playhead() {
     let mut figure = opening("latency");
     figure.seek(Time::ms(800));
     assert_eq!(figure.menu(&Target::default())[0].action, Action::Intervene("pC".to_owned()));
+}
+
+#[test]
+fn no_route_crosses_a_region_name_on_a_phone() {
+    let mut figure = opening("latency");
+    let scene = scene(figure.as_mut(), "curve", 368.0);
+    let centre = |name: &str| {
+        let hit = scene.hits.iter().find(|hit| hit.target.as_str() == name);
+        hit.expect(name).rect.center()
+    };
+    let names = scene.items.iter().filter_map(|item| match item {
+        Item::Text { at, text, font, anchor, .. } if text.starts_with("Virginia") => {
+            let width = text_width(text, *font);
+            let shift = match anchor {
+                Anchor::Start => 0.0,
+                Anchor::Middle => width / 2.0,
+                Anchor::End => width,
+            };
+            Some(Rect::new(at.x - shift, at.y - font.size * 0.7, width, font.size * 0.7))
+        }
+        _ => None,
+    });
+    let [name] = names.collect::<Vec<_>>()[..] else { panic!("the leader's region has one name") };
+    for other in ["n:B", "n:C"] {
+        let mut route =
+            (0..100_u8).map(|step| centre("n:A").lerp(centre(other), f32::from(step) / 100.0));
+        assert!(!route.any(|point| name.contains(point)), "{other}");
+    }
 }
 
 #[test]
