@@ -77,7 +77,8 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
     // This step changes the store, and its question is answered.
     assert_eq!(reader.count(".row.lit[data-see='control:mode']"), 1);
     assert_eq!(reader.count(".row.lit"), 1);
-    reader.wait_for_text(".marks", "healed");
+    let marks = "return document.querySelector('.marks').textContent.includes('healed')";
+    reader.wait_for("a later mark", marks);
     reader.press_named("Next");
     reader.wait_for_step(&steps[steps.len() - 1]);
 
