@@ -8,7 +8,7 @@
 use super::any_params::Params;
 use super::experiment::{Experiment, Outcome, headline};
 use super::instance::Instance;
-use super::stretch::{Factor, LENGTH, Stretched, Timing, with_length};
+use super::stretch::{Factor, LENGTH, Stretched, Timing, end_of, with_length};
 use crate::curves::grid;
 use crate::{Cure, Explanation, Headline, Tone};
 use machine::Time;
@@ -118,15 +118,17 @@ impl Script {
         // Choices and counts change the script's subject, so the reference run has them too.
         let is_count = |spec: &Spec| matches!(spec.kind, Kind::Count { .. });
         let reference = self.with_opened(|spec| grid::is_slider(spec) && !is_count(spec));
-        if **params == *reference {
-            let run = params.complete(&self.ev)?;
-            return Some((reference, Stretched::unchanged(&*run), run));
-        }
         if self.timing.as_ref().is_none_or(|(known, _)| **known != *reference) {
             let timing = Timing::of(&*reference.complete(&self.ev)?);
             self.timing = Some((reference, timing));
         }
-        let script = self.timing.as_ref()?.1.stretch(params, self.specs, factor);
+        let (_, timing) = self.timing.as_ref()?;
+        // One run with the original times is cheaper than the trial runs, and often enough.
+        let original = (factor == (1, 1)).then(|| params.complete(&self.ev)).flatten();
+        if let Some(run) = original.filter(|run| timing.fits(&**run)) {
+            return Some((params.clone(), Stretched::unchanged(&*run), run));
+        }
+        let script = timing.stretch(params, self.specs, factor);
         let (opened_length, length) = self.values(LENGTH)?;
         let is_shortened = length < opened_length;
         let end = if is_shortened { Time::us(length) } else { script.end().max(Time::us(length)) };
@@ -135,15 +137,26 @@ impl Script {
         Some((params, script, run))
     }
 
-    fn intended(&mut self, experiment: &Experiment, chosen: Time) -> Option<&Intended> {
+    /// Returns the intended outcome. `known` is a computed run, which may be the intended one.
+    fn intended(
+        &mut self,
+        (experiment, chosen): (&Experiment, Time),
+        known: (&Params, &Stretched, &dyn Instance),
+    ) -> Option<&Intended> {
         let conditions = self.params.conditions();
         let params = self.with_opened(|spec| conditions.contains(&spec.id));
         let params = without_faults(&params, self.specs);
         if self.intended.as_ref().is_none_or(|it| *it.params != *params || it.chosen != chosen) {
-            let (_, script, run) = self.run(&params, (1, 1))?;
-            let outcome = experiment.outcome_in(&*run, &script);
+            let (known_params, known_script, known_run) = known;
+            let is_known = *with_length(&params, self.specs, end_of(known_run)) == **known_params;
+            let computed = if is_known { None } else { Some(self.run(&params, (1, 1))?) };
+            let (script, run) = match &computed {
+                Some((_, script, run)) => (script, &**run),
+                None => (known_script, known_run),
+            };
+            let outcome = experiment.outcome_in(run, script);
             let has_explanation = run.explanation(outcome.at).is_some();
-            let shown_at = experiment.shown_time(&*run, &outcome);
+            let shown_at = experiment.shown_time(run, &outcome);
             self.intended = Some(Intended { params, chosen, outcome, shown_at, has_explanation });
         }
         self.intended.as_ref()
@@ -177,7 +190,7 @@ impl Script {
         let define = || (chosen, Experiment::of(&*self.opened_run, chosen));
         let (experiment, specs) =
             (self.experiment.get_or_insert_with(define).1.clone(), self.specs);
-        let intended = self.intended(&experiment, chosen)?;
+        let intended = self.intended((&experiment, chosen), (&params, &script, run))?;
         let mut outcome = experiment.outcome_in(run, &script);
         let derailed_at = outcome.compare(run, &intended.outcome);
         let outcome_at = experiment.shown_time(run, &outcome);

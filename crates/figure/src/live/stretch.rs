@@ -2,7 +2,8 @@
 //!
 //! A script's *steps* are its interventions, followed by the end of the run. In the *reference
 //! run*, the steps have their original times. Under other settings, a step keeps at least its
-//! original distance from the previous step, and from each [`Milestone`] between the two.
+//! original distance from the previous step, and half its distance from each [`Milestone`] between
+//! the two. A small change of settings therefore moves no step.
 
 use super::any_params::Params;
 use super::instance::Instance;
@@ -61,6 +62,17 @@ impl Timing {
         Self { steps: run.inputs(), milestones: run.milestones(end), end }
     }
 
+    /// Returns true if no step has to wait in `run`, which has the original times.
+    pub fn fits(&self, run: &dyn Instance) -> bool {
+        let reached = run.milestones(Time::MAX);
+        self.milestones.iter().all(|milestone| {
+            let steps = self.steps.iter().map(|step| step.at);
+            let next_step = steps.filter(|at| *at > milestone.at).fold(self.end, Time::min);
+            let latest = next_step - distance_min(milestone, next_step - milestone.at);
+            find(&reached, milestone.id).is_some_and(|it| it.at <= latest)
+        })
+    }
+
     /// Returns the script for the settings `params`. `factor` scales every distance after the first
     /// step, except the distance to the end.
     pub fn stretch(&self, params: &Params, specs: &[Spec], factor: Factor) -> Stretched {
@@ -79,7 +91,7 @@ impl Timing {
             let reached = trial_run((params, specs), &codes.join(","), &awaited, new);
             for milestone in awaited {
                 let reached_at = find(&reached, milestone.id).map(|it| it.at);
-                let distance = distance(milestone.at).min(milestone.id.distance_max());
+                let distance = distance_min(milestone, distance(milestone.at));
                 new = new.max(reached_at.map_or(new, |at| at + distance));
             }
             if new != original {
@@ -94,6 +106,11 @@ impl Timing {
         codes.extend(late_steps.map(|step| format!("{}@{}", step.code, step.at + delay)));
         Stretched { ev: codes.join(","), times }
     }
+}
+
+/// Returns the distance that a step keeps from a milestone, given their original distance.
+fn distance_min(milestone: &Milestone, original: Time) -> Time {
+    (original / 2).min(milestone.id.distance_max())
 }
 
 /// Runs the steps `ev` until it has reached the `awaited` milestones, and returns those that it has
