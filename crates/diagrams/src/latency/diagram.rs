@@ -295,8 +295,12 @@ impl ClusterDiagram for Latency {
         let region = sites.own_region_name();
         let reads = if count == 1 { "read" } else { "reads" };
         let median = match Median::of(sites, report) {
-            // A script's one read is an example, and claims no median.
-            Some(median) if count == 1 && is_scripted(params) => {
+            // Under faults, a script's one read is only an example, and claims no median.
+            Some(median)
+                if count == 1
+                    && is_scripted(params)
+                    && (failed > 0 || params.values.has_random_faults()) =>
+            {
                 return Headline {
                     verdict: verdicts.first().map(|it| it.id),
                     ..single_read(median, region, stale > 0)
