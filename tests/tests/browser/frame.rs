@@ -97,7 +97,7 @@ fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
         let sizes = eval_on_figure(&reader, "[figure.offsetHeight, inside('.area').offsetHeight]");
         let [whole, picture] = [0, 1].map(|index| sizes[index].as_u64().expect("a height"));
         assert!(whole <= 520 && picture >= 360, "{id}: {picture} of {whole} pixels");
-        let extras = "shown('.views, .dropdown, .guide-me, .deeds, .chart-slot, .sections').length";
-        assert_eq!(eval_on_figure(&reader, extras), 0, "{id}");
+        let extras = ".views, .dropdown, .guide-me, .deeds, .chart-slot, .sections";
+        wait_until_true(&reader, &format!("!shown('{extras}').length"));
     }
 }

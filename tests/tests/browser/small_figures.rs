@@ -21,7 +21,7 @@ fn a_small_figure_shows_only_the_requested_parts() {
     );
     let shown = "[...figure.shadowRoot.querySelectorAll('.chip,.bar button,.row,.tab,.caption,.notes')]\
                  .filter(el => el.checkVisibility()).map(el => el.dataset.see ?? el.className)";
-    let expected = json!(["verdict:linearizable", "control:mode", "control:lat", "play"]);
+    let expected = json!(["play", "verdict:linearizable", "control:mode", "control:lat"]);
     assert_eq!(eval_on_figure(&browser, shown), expected);
     let offers_only_partitions = "[...figure.shadowRoot.querySelectorAll('.deeds button')].filter(el => el.checkVisibility())\
                 .every(el => /^part/i.test(el.textContent))";

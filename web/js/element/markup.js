@@ -34,7 +34,7 @@ const BASE_STYLE = [
   "@container (min-width:620px){.root{--high:466px;--foot:30px}.root.guided{--guide:160px}}",
   "@container (min-width:860px){.root{--high:600px}}",
   ".root.small{--high:440px;--foot:0px}@container (max-width:479.98px){.root.small{--high:484px}}",
-  "@container (max-width:479.98px){:host([params]:not([against])) .root.small{--high:524px}}",
+  "@container (max-width:479.98px){:host([params]:not([against])) .root.small{--high:554px}}",
   "@container (min-width:584px){:host([against]) .root.small{--high:560px}}",
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
