@@ -456,7 +456,7 @@ moment?: number, };
 
 export type ChartView = { slider: string, title: string, note: string, gist: string, progress: Progress, width: number, height: number, marker: number, span: [number, number], layers: Array<Layer>, labels: Array<Label>, };
 
-export type Label = { text: string, name: string, x: number, y: number, colour: string, bold: boolean, };
+export type Label = { text: string, name: string, x: number, y: number, colour: string, bold: boolean, outlined: boolean, };
 
 /**
  * The progress of a curve.

@@ -49,7 +49,7 @@ pub static ENTRY: Entry = Entry {
         "A chain of services guarantees no more than its weakest service, and often less.",
     ),
     hint: "Click a service to change or remove it. Click the clients to send a request.",
-    charted: Some("loss"),
+    charted: Some("cache"),
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,

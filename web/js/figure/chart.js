@@ -94,8 +94,8 @@ function layer({ path, colour, fill, dashed }) {
 }
 
 /** @param {Label} label */
-function label({ text: words, x, y, colour, bold }) {
-  const el = s("text", { x, y, class: bold ? "bold" : "" }, words);
+function label({ text: words, x, y, colour, bold, outlined }) {
+  const el = s("text", { x, y, class: outlined ? "outlined" : "", "font-weight": bold ? 700 : 400 }, new Text(words));
   el.style.setProperty("color", `var(--${colour})`);
   return el;
 }

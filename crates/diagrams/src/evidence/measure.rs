@@ -6,7 +6,7 @@ use crate::kit::cluster::ClusterDiagram as _;
 use crate::kit::cluster::sample::STEADY_TRAFFIC;
 use crate::kit::outcomes::{self, RunOutcome};
 use check::analysis::evidence::Ledger;
-use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
+use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use figure::run::Run as _;
 use machine::{Ratio, Time};
 use scene::Token;
@@ -31,13 +31,19 @@ pub fn measure(params: &Params) -> Measure {
         ["runs that prevent it", "{} prevent a late action"],
     );
     let parts = [("violating", "late action"), ("untested", "not tested"), ("safe", "prevented")];
-    let note = match params.is_raft() {
+    let note = match params.checks == Validator::Majority {
         true => "Not tested: no leader is replaced without noticing it.",
         false => "Not tested: no holder tries to act after its lease has expired.",
     };
     let plots =
         vec![Plot::bands("outcomes", &parts).note(note), Plot::lines(label, &[("vacant", label)])];
-    Measure::new(STEADY_TRAFFIC, [vacant, late].into_iter().chain(bands).collect(), plots)
+    let remarks = vec![Remark {
+        series: "violating",
+        sliders: &["lat", "loss", "crash"],
+        text: "Faults are no cure. They only prevent the test, in which a former holder tries to act.",
+    }];
+    let series = [vacant, late].into_iter().chain(bands).collect();
+    Measure { remarks, ..Measure::new(STEADY_TRAFFIC, series, plots) }
 }
 
 /// Computes a run to its end, and measures it.
@@ -51,7 +57,7 @@ pub fn sample(params: &Params, inputs: &[Input], events: u64) -> Sample {
     let has_late_action = |ledger: &Ledger| ledger.late_actions().next().is_some();
     let Some(ledger) = ledger_of(params) else { return Sample::new() };
     let is_late = has_late_action(&ledger);
-    let is_tested = if params.is_raft() {
+    let is_tested = if params.checks == Validator::Majority {
         let (_, after_end) = ledger.reliance_time(None, length);
         after_end > Time::ZERO
     } else {
@@ -69,7 +75,7 @@ pub fn sample(params: &Params, inputs: &[Input], events: u64) -> Sample {
 /// Returns the settings of a control run, in which a threat does lead to a late action.
 fn undefended(params: &Params) -> Params {
     Params {
-        checks: Validator::Holder,
+        checks: if params.is_raft() { params.checks } else { Validator::Holder },
         // With a write buffer, the threat is the buffered write, against which no clock helps.
         clock: if params.buffer > Time::ZERO { params.clock } else { HolderClock::Ticks },
         assumed: if params.drift > Ratio::ZERO { Ratio::ZERO } else { params.assumed },

@@ -17,6 +17,7 @@ use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
     PropertyViolation, Run, sample,
 };
+use figure::curves::{Measure, Sample};
 use figure::{
     Action, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, RunTarget,
     TextAlternative, Verdict, VerdictStatus,
@@ -184,6 +185,16 @@ impl ClusterDiagram for Guarantees {
         sample::make_steady(params.values.replicas, params, inputs);
         params.values.length =
             params.values.length.max(Self::config(params).begin + SAMPLED_TRAFFIC);
+    }
+
+    fn measure(_: &Params) -> Measure {
+        sample::measure_with_retries()
+    }
+
+    fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
+        let config = Self::config(params);
+        let shares = |history| sample::shares_with_retries(&history, config.clients.timeout);
+        sample::history(&config, inputs, events).map_or_else(Sample::new, shares)
     }
 
     fn on_checked(&mut self, params: &Params, report: Option<&ClusterReport<'_>>) {

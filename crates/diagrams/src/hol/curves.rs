@@ -20,8 +20,8 @@ pub fn measure(params: &Params) -> Measure {
     ];
     let is_shortened = params.packets > PACKETS_MAX.into();
     let conditions = if is_shortened { "On average over 400 packets" } else { "On average" };
-    let plot = Plot::lines("extra delay", &[("tcp-mean", "TCP"), ("quic-mean", "QUIC")])
-        .note("The delay is the average over all frames, including those that are on time.");
+    let plot = Plot::lines("average delay", &[("tcp-mean", "TCP"), ("quic-mean", "QUIC")])
+        .note("The average covers all data. Data that no loss holds back has no delay.");
     Measure::new(conditions, series, vec![plot])
 }
 

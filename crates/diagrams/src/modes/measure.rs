@@ -30,9 +30,9 @@ pub fn measure(params: &Params) -> Measure {
         time("false-alarms", "false alarms", "false alarms last {}", Token::Red),
         time("late", "late reactions", "late reactions last {}", Token::Gray),
     ];
-    let parts = [("late", "reacting late"), ("false-alarms", "false alarms")];
-    let plot = Plot::lines("time in the wrong mode", &parts)
-        .note("Each time is the sum over all replicas, for a whole run.");
+    let parts = [("late", "late in total"), ("false-alarms", "false alarms")];
+    let plot = Plot::lines("wrong mode", &parts)
+        .note("Each line adds up the time that all replicas together spend in the wrong mode.");
     Measure::new("Summed over all replicas", series, vec![plot])
 }
 

@@ -45,12 +45,12 @@ pub fn measure(_params: &Params) -> Measure {
         ..suspected
     };
     let shares = [("suspected", "falsely suspected"), ("trusted", "trusted")];
-    let both = [("suspected", "falsely suspected"), ("detects", "crash detected in")];
+    let both = [("suspected", "suspected"), ("detects", "detection")];
     let plots = vec![
         Plot::bands("suspicion", &shares)
-            .note("The chart divides the time in which one node watches another live node."),
+            .note("These shares of time cover all pairs of live nodes, not only A and B."),
         Plot::lines("suspicion", &both)
-            .note("Each run ends with a real crash. Each line has its own scale.")
+            .note("The share of time covers all pairs of live nodes. Each run adds one crash to detect.")
             .for_sliders(&["to", "p50"]),
     ];
     let remarks = vec![

@@ -56,7 +56,7 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     // Among several writers, a write first asks R replicas for their versions. If it needs the other
     // side for that, the partition starts when the answers are back, before the value arrives there.
     let must_ask = !settings.single_writer && settings.read_quorum > settings.write_quorum;
-    let cut = if must_ask { settings.network.latency * 51 / 20 } else { Time::ZERO };
+    let cut = if must_ask { settings.network.latency * 53 / 20 } else { Time::ZERO };
     let timeout = settings.clients.timeout;
     let step = timeout * settings.clients.tries + PAUSE;
     settings.length = (PAUSE + step * (2 * TRIALS)).max(Time::s(1)).min(LONGEST);

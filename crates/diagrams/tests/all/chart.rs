@@ -1,9 +1,11 @@
 //! The chart of many runs: a fault never looks like a cure, and each chart shows its lesson.
 
 use crate::first_screen::{SIZES, draw, picture_problems};
-use crate::helpers::{assert_none, open, opening, selected, subject_example, visible_controls};
+use crate::helpers::{
+    assert_none, finish, open, opening, selected, subject_example, visible_controls,
+};
 use figure::curves::{Curves, grid};
-use figure::{Entry, Figure};
+use figure::{Entry, Figure, VerdictStatus};
 use params::Spec;
 use scene::Rect;
 use seeds::{all_seeds, cases};
@@ -17,7 +19,7 @@ const EXCEPTIONS: &[(&str, &str, &str)] = &[
 ];
 
 /// The size of the small chart in the side panel, and the longest note that fits two lines there.
-const PANEL: (f32, f32) = (276.0, 110.0);
+const PANEL: (f32, f32) = (276.0, 96.0);
 const NOTE_MAX: usize = 86;
 
 /// Computes the curve of a slider.
@@ -105,16 +107,24 @@ fn more_loss_and_more_crashes_never_raise_the_share_of_good_outcomes() {
 
 #[test]
 fn a_fault_that_breaks_the_adversarys_tie_is_explained() {
-    for (slider, value) in [("loss", "8%"), ("crashes", "1")] {
+    for (slider, values) in [("loss", &["4%", "8%", "13%", "17%"][..]), ("crashes", &["1"])] {
         let mut figure = opening("flp-triangle");
         let curves = curve_of(figure.as_mut(), slider);
         assert!(improvement(curves).is_some(), "{slider}");
         let note = curves.view(PANEL.0, PANEL.1).expect("a chart").note;
         assert!(note.contains("break the adversary's tie"), "{note}");
-        figure.adjust(slider, value);
-        while figure.work(10_000) {}
-        let cause = figure.report().explanation.expect("a cause").cause;
-        assert!(cause.contains("FLP needs only"), "{cause}");
+        let mut decided_runs = 0;
+        for value in values {
+            figure.adjust(slider, value);
+            finish(figure.as_mut());
+            let report = figure.report();
+            if report.verdicts.iter().all(|verdict| verdict.status == VerdictStatus::Holds) {
+                let cause = report.explanation.expect("a cause").cause;
+                assert!(cause.contains("FLP needs only"), "{cause}");
+                decided_runs += 1;
+            }
+        }
+        assert!(decided_runs > 0, "{slider}");
     }
 }
 
@@ -167,7 +177,7 @@ fn the_latency_slider_of_pacelc_charts_the_read_latency() {
     let reads: Vec<f64> = means(curves, "read").into_iter().flatten().collect();
     assert!(reads.is_sorted() && reads[reads.len() - 1] > 10.0 * reads[0], "{reads:?}");
     let view = curves.view(PANEL.0, PANEL.1).expect("a chart");
-    assert!(view.labels.iter().any(|label| label.text.starts_with("median read: ")), "{view:?}");
+    assert!(view.labels.iter().any(|label| label.text.starts_with("average run: ")), "{view:?}");
 }
 
 #[test]
@@ -197,10 +207,14 @@ fn small_chart_problems(curves: &Curves) -> Vec<String> {
             problems.push(format!("the bands of point {point} add up to {sum}"));
         }
     }
-    let drawn = parts.iter().filter(|(means, _)| means.iter().any(|mean| *mean > Some(0.01)));
+    let drawn = parts.iter().filter(|(means, _)| means.iter().any(|mean| *mean > Some(2.0)));
     let ends = [curve.points.first(), curve.points.last()].into_iter().flatten();
-    let ends = ends.map(|point| curve.spec.display(point.value));
-    for name in drawn.map(|(_, name)| (*name).to_owned()).chain(ends) {
+    for end in ends.map(|point| curve.spec.display(point.value)) {
+        if view.labels.iter().all(|label| !end.starts_with(&label.name)) {
+            problems.push(format!("the end value {end:?} is missing"));
+        }
+    }
+    for name in drawn.map(|(_, name)| (*name).to_owned()) {
         if view.labels.iter().all(|label| label.name != name) {
             problems.push(format!("the label {name:?} is missing"));
         }

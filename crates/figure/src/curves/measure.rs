@@ -108,7 +108,7 @@ impl Unit {
         match self {
             Self::Percent | Self::PercentOfRuns => match value {
                 _ if value > 0.0 && value < 0.5 => "under 1\u{a0}%".to_owned(),
-                _ if (99.5..100.0).contains(&value) => "over 99\u{a0}%".to_owned(),
+                _ if (99.5..99.999_999).contains(&value) => "over 99\u{a0}%".to_owned(),
                 _ => number::decimal(value, 0) + "\u{a0}%",
             },
             Self::Milliseconds => {

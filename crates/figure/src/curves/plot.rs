@@ -82,9 +82,10 @@ impl Series {
     /// Returns the opacity of the quantity's band, out of 255. A fault stands out most.
     pub(super) const fn band_alpha(&self) -> u8 {
         match self.colour {
-            Token::Red => 200,
-            Token::Gray | Token::Yellow => 130,
-            _ => 40,
+            Token::Red => 140,
+            Token::Gray => 90,
+            Token::Yellow => 80,
+            _ => 32,
         }
     }
 }

@@ -18,6 +18,10 @@ const AXIS_HEIGHT: f32 = 18.0;
 const GAP: f32 = 5.0;
 /// The top of a plot of lines, as a multiple of the largest mean. It leaves room for the labels.
 const HEADROOM: f64 = 1.25;
+/// A band that is never thicker than this has no label.
+const VISIBLE_THICKNESS: f32 = 1.5;
+/// The cost of a label that the marker crosses. Other costs are distances in pixels.
+const CROSSING_COST: f32 = 500.0;
 /// The distance between the places that are tried for a label.
 const STEP: f32 = 3.0;
 /// The axis names every value of a slider that has at most this many.
@@ -81,11 +85,14 @@ pub struct Label {
     pub colour: &'static str,
     /// True for bold text.
     pub bold: bool,
+    /// True if the text needs an outline in the background's colour, because it lies outside a band.
+    pub outlined: bool,
 }
 
 impl Label {
     fn new(text: String, colour: Token, bold: bool) -> Self {
-        Self { name: text.clone(), text, x: 0.0, y: 0.0, colour: tokens::name(colour), bold }
+        let (name, colour) = (text.clone(), tokens::name(colour));
+        Self { name, text, x: 0.0, y: 0.0, colour, bold, outlined: false }
     }
 
     /// Returns the area that the text covers.
@@ -143,47 +150,77 @@ impl Curves {
         largest
     }
 
+    /// Returns a quantity at the present settings, once their sample is complete. A band that lies
+    /// on the bands `below` is rounded at its edges, so that all bands add up to 100 %.
+    fn present_value(&self, series: usize, below: Option<&[usize]>) -> Option<f64> {
+        let link = Some(&self.plan.present).filter(|link| self.is_complete(link))?;
+        let mean = |series: &usize| self.estimate(link, *series).map(|it| it.mean);
+        let value = mean(&series)?;
+        let Some(below) = below.filter(|_| (1.0..=99.0).contains(&value)) else {
+            return Some(value);
+        };
+        let base: f64 = below.iter().filter_map(mean).sum();
+        Some((base + value).round() - base.round())
+    }
+
     fn add_parts(&self, view: &mut ChartView, curve: &SliderCurve, area: Rect) {
-        let (measure, present) = (&self.plan.measure, &self.plan.present);
+        let measure = &self.plan.measure;
         let plot = measure.plot(curve.spec.id);
         let shown = measure.indices(plot);
-        let mut labels = Vec::new();
+        let mut requests = Vec::new();
         for (rank, (&index, (_, name))) in shown.iter().zip(&plot.parts).enumerate() {
-            let series = &measure.series[index];
-            let top = match plot.is_stacked {
-                true => 100.0,
-                false => self.largest_mean(curve, index, &shown) * HEADROOM,
-            };
-            let below = plot.is_stacked.then(|| &shown[..rank]);
+            let (series, is_band) = (&measure.series[index], plot.is_stacked);
+            let largest = |among: &[usize]| self.largest_mean(curve, index, among);
+            let top = if is_band { 100.0 } else { largest(&shown) * HEADROOM };
+            let below = is_band.then(|| &shown[..rank]);
             let stretches = self.stretches(curve, (index, below), (area, top));
             view.layers.push(Layer {
-                path: path(&stretches, plot.is_stacked),
+                path: path(&stretches, is_band),
                 colour: tokens::name(series.colour),
-                fill: if plot.is_stacked { f32::from(series.band_alpha()) / 255.0 } else { 0.0 },
-                dashed: !plot.is_stacked && rank > 0,
+                fill: if is_band { f32::from(series.band_alpha()) / 255.0 } else { 0.0 },
+                dashed: !is_band && rank > 0,
             });
             // Text in these colours would have too little contrast.
             let is_pale = matches!(series.colour, Token::Gray | Token::Yellow | Token::Green);
             let colour = if is_pale { Token::Ink } else { series.colour };
-            let mut label = Label::new((*name).to_owned(), colour, true);
             let columns = stretches.concat();
-            let is_present = !plot.is_stacked || column_at(&columns, view.marker).thickness() > 0.0;
-            let estimate = self.estimate(present, index).filter(|_| self.is_complete(present));
-            if let Some(estimate) = estimate.filter(|_| is_present) {
-                label.text = format!("{name}: {}", series.unit.format(estimate.mean));
+            let Some(&peak) = columns.iter().min_by(|a, b| a.upper_y.total_cmp(&b.upper_y)) else {
+                continue;
+            };
+            let here = column_at(&columns, view.marker);
+            let mut request = |label, near, order| {
+                requests
+                    .push((order, LabelRequest { label, columns: columns.clone(), near, is_band }));
+            };
+            let mut label = Label::new((*name).to_owned(), colour, true);
+            // Labels with values choose their places first, from the bottom up.
+            if !is_band || here.thickness() > 0.0 {
+                if let Some(value) = self.present_value(index, below) {
+                    label.text = format!("{name}: {}", series.unit.format(value));
+                }
+                request(label, Some(view.marker), -here.lower_y as i32);
+            } else if columns.iter().any(|it| it.thickness() > VISIBLE_THICKNESS) {
+                request(label, None, 1);
             }
-            if is_present && !columns.is_empty() || columns.iter().any(|it| it.thickness() > 0.0) {
-                labels.push((label, columns, is_present));
+            // A line's highest value gives its scale.
+            if !is_band && here.upper_y - peak.upper_y > LINE_HEIGHT {
+                let text = series.unit.format(largest(&[index]));
+                request(Label::new(text, colour, false), Some(peak.x), 1);
             }
         }
-        // The labels beside the marker choose their places first.
-        for pass in [true, false] {
-            for (label, columns, _) in labels.iter().filter(|(.., is_present)| *is_present == pass)
-            {
-                view.place(label.clone(), columns, area, (plot.is_stacked, pass));
-            }
+        while let Some(next) = (0..requests.len()).min_by_key(|index| requests[*index].0) {
+            view.place(requests.remove(next).1, area);
         }
     }
+}
+
+/// A label that still needs a place at its band or line.
+struct LabelRequest {
+    label: Label,
+    columns: Vec<Column>,
+    /// The x to which the label should be close.
+    near: Option<f32>,
+    is_band: bool,
 }
 
 impl ChartView {
@@ -200,7 +237,11 @@ impl ChartView {
         for &value in [first, last, curve.present].iter().chain(between) {
             let is_present = value == curve.present;
             let colour = if is_present { Token::Ink } else { Token::Muted };
-            let mut label = Label::new(curve.spec.display(value), colour, is_present);
+            // The title already names the things that a whole number counts.
+            let (number, text) = (value.to_string(), curve.spec.display(value));
+            let is_count = matches!(curve.spec.kind, params::Kind::Count { .. });
+            let text = if is_count && !text.ends_with('×') { number } else { text };
+            let mut label = Label::new(text, colour, is_present);
             let width = label.bounds().w;
             label.x = (area.w * curve.position(value) - width / 2.0).min(area.w - width).max(0.0);
             label.y = area.bottom() + AXIS_HEIGHT / 2.0 + 2.0;
@@ -210,28 +251,35 @@ impl ChartView {
         }
     }
 
-    /// Adds the label of a band or line at the best place that is free and clear of the marker.
-    fn place(&mut self, mut label: Label, columns: &[Column], area: Rect, kind: (bool, bool)) {
-        let (is_band, is_present) = kind;
+    /// Adds a label at the best place that is free.
+    fn place(&mut self, request: LabelRequest, area: Rect) {
+        let LabelRequest { mut label, columns, near, is_band } = request;
         let width = label.bounds().w;
         let marker = Rect::new(self.marker - GAP + 1.0, area.y, 2.0 * GAP - 2.0, area.h);
         let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
-        let mut best = None;
+        let taken: Vec<Rect> = self.labels.iter().map(|it| it.bounds().inset(-GAP, 0.0)).collect();
+        let mut best: Option<(f32, Rect, bool)> = None;
         for x in steps(area.w - width - 2.0 * GAP).map(|x| x + GAP) {
-            let under = [0.0, 0.5, 1.0].map(|share| column_at(columns, x + width * share));
-            let distance = (self.marker - x - width).max(x - self.marker);
+            let under = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| column_at(&columns, x + width * it));
+            let distance = near.map_or(0.0, |near| (near - x - width).max(x - near).max(0.0));
             for top in steps(area.h - LINE_HEIGHT) {
                 let bounds = Rect::new(x, top, width, LINE_HEIGHT);
                 let misfit: f32 = under.iter().map(|it| it.misfit(bounds, is_band)).sum();
-                let cost = misfit + if is_present { distance } else { 0.0 };
-                let is_better = best.is_none_or(|(lowest, _)| cost < lowest);
-                if is_better && !bounds.overlaps(marker) && self.is_free(bounds) {
-                    best = Some((cost, bounds));
+                let crossing = if bounds.overlaps(marker) { CROSSING_COST } else { 0.0 };
+                let cost = misfit + 3.0 * distance + crossing;
+                let is_better = best.is_none_or(|(lowest, ..)| cost < lowest);
+                if is_better && taken.iter().all(|other| !other.overlaps(bounds)) {
+                    let y = bounds.center().y;
+                    let inside = under.iter().filter(|it| (it.upper_y..it.lower_y).contains(&y));
+                    best = Some((cost, bounds, 2 * inside.count() > under.len()));
                 }
             }
         }
-        if let Some((_, bounds)) = best {
-            (label.x, label.y) = (bounds.x, bounds.center().y);
+        if let Some((_, bounds, is_inside)) = best {
+            (label.x, label.y, label.outlined) = (bounds.x, bounds.center().y, !is_inside);
+            if is_inside {
+                label.colour = tokens::name(Token::Ink);
+            }
             self.labels.push(label);
         }
     }
@@ -248,13 +296,13 @@ impl Column {
         let middle = self.lower_y.midpoint(self.upper_y);
         let offset = (bounds.center().y - middle).abs();
         let missing = (LINE_HEIGHT - self.thickness()).max(0.0);
-        if is_band && missing < LINE_HEIGHT / 4.0 {
+        if is_band && missing < 1.0 {
             let outside = (self.upper_y - bounds.y).max(bounds.bottom() - self.lower_y).max(0.0);
             return outside + offset / 20.0;
         }
         let gap = offset - self.thickness().midpoint(LINE_HEIGHT) - 1.0;
         // Covering the band or line costs more than keeping a distance from it.
-        missing + gap.max(-3.0 * gap)
+        missing + gap.max(-6.0 * gap)
     }
 }
 

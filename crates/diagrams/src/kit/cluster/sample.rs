@@ -60,14 +60,43 @@ pub fn request_measure() -> Measure {
     let remarks = vec![
         remark(
             &["lat", "scale"],
-            "A read is stale only after a finished write, and slow writes finish later or fail.",
+            "Fewer reads are stale on a slow network, because slow writes finish later or fail.",
         ),
         remark(
             &["loss", "crash"],
-            "Stale reads become rarer only because requests fail or wait for a retry.",
+            "This is no cure: stale reads become rarer as requests fail or wait for a retry.",
         ),
     ];
     Measure { remarks, ..Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE, CORRECT], vec![plot]) }
+}
+
+/// Returns the measure whose values [`shares_with_retries`] gives.
+#[must_use]
+pub fn measure_with_retries() -> Measure {
+    let mut measure = request_measure();
+    let (label, clause) = ("correct at the first attempt", "{} are correct at the first attempt");
+    measure.series[2] = Series { label, clause, ..CORRECT };
+    let (label, clause) = ("correct after a retry", "{} are correct after a retry");
+    measure.series.push(Series { id: "retried", label, clause, colour: Token::Yellow, ..CORRECT });
+    measure.plots[0].parts.insert(2, ("retried", "retried"));
+    measure
+}
+
+/// Returns the [`request_shares`], but separates the correct requests that outlasted a `timeout`.
+/// Where an old value expires during that wait, message loss would otherwise look like a cure.
+#[must_use]
+pub fn shares_with_retries(history: &History<RegisterOp>, timeout: Time) -> Sample {
+    let (ops, mut sample) = (history.ops(), request_shares(history));
+    let is_retried = |op: &check::Op<RegisterOp>| {
+        op.end == OpStatus::Ok && op.ended.is_some_and(|ended| ended - op.invoked > timeout)
+    };
+    let stale =
+        staleness(ops).into_iter().filter(|it| it.versions > 0 && is_retried(&ops[it.read]));
+    let count = ops.iter().filter(|op| is_retried(op)).count() - stale.count();
+    let retried = percent(count as u64, finished(history));
+    sample[2] = sample[2].zip(retried).map(|(correct, retried)| correct - retried);
+    sample.push(retried);
+    sample
 }
 
 /// Replaces a script of requests with steady traffic, and keeps the faults.
