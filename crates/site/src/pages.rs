@@ -90,7 +90,7 @@ impl<'a> Site<'a> {
             path => page.path,
             title => page.title,
             description => page.description,
-            alt_texts => self.alt_texts().clone().into_iter().collect::<Value>(),
+            alt_texts => Value::from(self.alt_texts().clone()),
             reference_title => reference::PAGE.title,
             ..content
         };

@@ -78,6 +78,8 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert_reference_is_valid(&dir);
     assert_links_resolve(&dir.join("read/index.html"));
     assert!(gallery.contains("href=\"./cap/\">Explore this diagram<"), "{gallery}");
+    let tours = fs::read_to_string(dir.join("tours/index.html")).expect("the tours");
+    assert!(tours.contains(" alt=\"The cluster at "), "no image of a step is described");
     assert_cards_have_a_title_and_a_picture(&dir);
     assert_metadata(&dir, None);
     assert!(worker.contains("\"chapter/\""), "not cached: {worker}");
