@@ -34,8 +34,8 @@ pub enum MilestoneId {
     Response(u8, u32),
     /// A leader is elected, after this number of earlier elections.
     Election(usize),
-    /// A lease is granted, after this number of earlier grants.
-    Grant(usize),
+    /// The holder of the lease with this index has loaded the data, and can serve requests.
+    Load(usize),
     /// A paused process resumes, after this number of earlier pauses.
     Resume(usize),
 }
@@ -47,15 +47,15 @@ impl MilestoneId {
     pub const fn wait_max(self) -> Time {
         match self {
             Self::Response(..) | Self::Resume(_) => Time::s(60),
-            Self::Election(_) | Self::Grant(_) => Time::s(2),
+            Self::Election(_) | Self::Load(_) => Time::s(2),
         }
     }
 
-    /// Returns the longest distance that a step keeps from this event. A step needs only that the
-    /// lease exists, and a longer distance could move it past a fault with a fixed time.
+    /// Returns the longest distance that a step keeps from this event. A step needs only that a
+    /// holder is ready, and a longer distance could move it past a fault with a fixed time.
     #[must_use]
     pub const fn distance_max(self) -> Time {
-        if let Self::Grant(_) = self { Time::ms(100) } else { Time::MAX }
+        if let Self::Load(_) = self { Time::ms(20) } else { Time::MAX }
     }
 }
 

@@ -74,7 +74,7 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     }
     assert!(picture(figure.as_mut(), "curve").contains("faults in shaded row only"));
     press(figure.as_mut(), ActionId::Heal);
-    assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your read takes 295 ms");
+    assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
     assert_eq!(caption(figure.as_ref()), "The linearizable read returns x = 2 after 295 ms.");
 }
 

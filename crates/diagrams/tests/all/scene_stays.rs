@@ -111,6 +111,13 @@ fn a_step_that_must_catch_a_message_in_flight_keeps_its_place() {
 }
 
 #[test]
+fn a_request_waits_for_the_new_holder_of_a_lease() {
+    let figure = moved(opening("evidence"), &[("lat", "140ms")]);
+    assert_eq!(title(&*figure), "Late write accepted");
+    assert!(figure.end() < Time::s(6), "a request has timed out: {}", figure.link(false));
+}
+
+#[test]
 fn a_fault_that_prevents_the_experiment_gets_no_tick() {
     for (key, value) in [("lat", "180ms"), ("lat", "500ms"), ("loss", "12%"), ("loss", "50%")] {
         let figure = moved(opening("evidence"), &[(key, value)]);

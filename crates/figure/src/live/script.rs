@@ -55,6 +55,8 @@ pub struct Plan {
     intended_at: Time,
     /// The time from which the run is derailed, if it is.
     derailed_at: Option<Time>,
+    /// True if the run still has the intended violation.
+    keeps_point: bool,
     /// True if the intended outcome is a violation.
     expects_violation: bool,
     /// False if the settings have left nothing to explain.
@@ -169,7 +171,7 @@ impl Script {
         // Some steps must happen while a message is in flight, so waiting makes them miss it. They
         // keep their order if all distances change with the latency.
         let latencies = self.values(LATENCY).filter(|(opened, present)| opened != present);
-        let factor = latencies.filter(|_| waiting.derailed_at.is_some());
+        let factor = latencies.filter(|_| waiting.derailed_at.is_some() && !waiting.keeps_point);
         let scaled = factor.and_then(|(opened, present)| self.plan_with(chosen, (present, opened)));
         Some(scaled.filter(|plan| plan.derailed_at.is_none()).unwrap_or(waiting))
     }
@@ -202,6 +204,7 @@ impl Script {
         });
         Some(Plan {
             outcome_at,
+            keeps_point,
             expects_violation: intended.outcome.violation.is_some(),
             intended_at: intended.shown_at,
             derailed_at: derailed_at.map(|at| at.min(outcome_at)),

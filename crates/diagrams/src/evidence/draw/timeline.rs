@@ -11,6 +11,7 @@
 use super::{ACTIONS_MAX, LARGE_WIDTH, Picture, State, WINDOW_LEASES, draw_tinted_box, text};
 use crate::evidence::target::EvidenceTarget;
 use crate::kit::cluster::Outage;
+use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::assignment;
 use crate::kit::parts::label::first_fit;
 use check::analysis::evidence::{ActionKind, ActionRecord};
@@ -52,6 +53,10 @@ struct Timeline<'a> {
 pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let params = picture.context.params;
     let default_window = (params.lease * WINDOW_LEASES).max(Time::s(4));
+    // A script that has been stretched keeps its pause in view.
+    let is_scripted = params.clients.pace == Pace::Manual;
+    let needed = if is_scripted { picture.now.min(default_window * 3) } else { Time::ZERO };
+    let default_window = default_window.max(needed);
     let zoomed_us = default_window.as_us() as f32 * zoom;
     let window = Time::us(zoomed_us as u64).min(params.length).max(Time::ms(1));
     let from = picture.now.saturating_sub(window);

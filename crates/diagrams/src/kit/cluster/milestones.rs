@@ -1,13 +1,14 @@
 //! The events of a store's run for which the steps of a script wait.
 
-use super::config::Run;
+use super::config::{Run, latency};
 use super::record::EventKind;
 use super::store::ObservableStore;
+use check::analysis::evidence::ActionKind;
 use figure::{Milestone, MilestoneId, MilestoneResult};
 use machine::Time;
 use protocols::store::client::{ClientNote, Outcome};
 
-/// Returns the responses, the elections, the grants of leases and the ends of pauses up to `now`.
+/// Returns the responses, the elections, the lease holders' loads and the ends of pauses up to `now`.
 pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone> {
     let record = &run.record().record;
     let servers = run.setup().machine.workload.servers;
@@ -36,12 +37,16 @@ pub fn milestones<S: ObservableStore>(run: &Run<S>, now: Time) -> Vec<Milestone>
             result: MilestoneResult::Done,
         }));
     }
-    for (index, evidence) in record.evidence_at(now).evidence.iter().enumerate() {
-        milestones.push(Milestone {
-            id: MilestoneId::Grant(index),
-            at: evidence.granted_at,
-            result: MilestoneResult::Done,
-        });
+    let ledger = record.evidence_at(now);
+    let loads = ledger.actions.iter().filter(|action| action.act.kind == ActionKind::Load);
+    for load in loads {
+        // The holder is ready when the storage's answer has arrived.
+        let (id, at) = (MilestoneId::Load(load.evidence), load.at + latency(run));
+        // A holder repeats its request until it gets an answer.
+        if milestones.iter().any(|known| known.id == id) {
+            continue;
+        }
+        milestones.push(Milestone { id, at, result: MilestoneResult::Done });
     }
     milestones.retain(|milestone| milestone.at <= now);
     milestones
