@@ -300,6 +300,7 @@ mod tests {
         let block = r#"```bivalent
 cap?len=1s
 caption = "say \"x\" *now* <script>alert(1)</script> [a](b)"
+alt = "say \"x\" *now* <script>alert(1)</script> [a](b)"
 ```
 "#;
         let paper = expand(block, PAPER).expect("a valid block");
