@@ -14,7 +14,9 @@ fn a_curve_is_an_array_of_points_that_the_page_also_has() {
     let json = printed.json();
     let points = json.as_array().expect("an array");
     assert_eq!((points.len(), &points[12]["value"]), (13, &"50%".into()));
-    for (printed, point) in points.iter().zip(&curves.plan().curve.as_ref().expect("a curve").points) {
+    for (printed, point) in
+        points.iter().zip(&curves.plan().curve.as_ref().expect("a curve").points)
+    {
         let mean = curves.estimate(&point.link, 0).map(|estimate| estimate.mean);
         assert_eq!(printed["measures"]["failed"]["mean"].as_f64(), mean);
         assert_eq!(printed["runs"], 16);

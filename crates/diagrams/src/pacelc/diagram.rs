@@ -120,9 +120,11 @@ impl ClusterDiagram for Pacelc {
             unit: Unit::Milliseconds,
             colour: scene::Token::Blue,
         });
-        measure.plots[0].note = "These shares cover whole runs. A card counts only the requests of its own branch.";
-        let latency = Plot::lines("median read", &[("read", "average run")])
-            .note("The median outside the partition varies by run. A failed read counts as its timeout.");
+        measure.plots[0].note =
+            "These shares cover whole runs. A card counts only the requests of its own branch.";
+        let latency = Plot::lines("median read", &[("read", "average run")]).note(
+            "The median outside the partition varies by run. A failed read counts as its timeout.",
+        );
         measure.plots.push(latency.for_sliders(&["scale"]));
         measure
     }

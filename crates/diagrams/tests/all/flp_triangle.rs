@@ -407,11 +407,7 @@ fn one_crash_blocks_the_protocol_that_tolerates_none() {
 #[test]
 fn the_curves_show_which_property_is_given_up() {
     for (give, shares) in [("none", [100.0, 0.0]), ("safe", [0.0, 100.0]), ("det", [0.0, 0.0])] {
-        assert_eq!(
-            means(&format!("flp-triangle?give={give}&lat=200ms"))[..2],
-            shares,
-            "{give}"
-        );
+        assert_eq!(means(&format!("flp-triangle?give={give}&lat=200ms"))[..2], shares, "{give}");
     }
 }
 

@@ -205,7 +205,9 @@ impl Curves {
             // A line's highest value gives its scale.
             if !is_band && here.upper_y - peak.upper_y > LINE_HEIGHT {
                 let text = series.unit.format(largest(&[index]));
-                request(Label::new(text, colour, false), Some(peak.x), 1);
+                let label = Label::new(text, colour, false);
+                let near = Some(peak.x);
+                requests.push((1, LabelRequest { label, columns: vec![peak], near, is_band }));
             }
         }
         while let Some(next) = (0..requests.len()).min_by_key(|index| requests[*index].0) {
