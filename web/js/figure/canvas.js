@@ -330,7 +330,11 @@ export class Stage {
 
   open({ target, label, rect }) {
     if (this.take(target, ({ direct }) => direct)) return;
-    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({ label: one.label, level: one.level, pick: () => this.figure.act(one.action) }));
+    const choices = (this.figure.call("menu", target) ?? []).map((one) => ({
+      label: one.label,
+      level: one.level,
+      pick: () => this.figure.act(one.action),
+    }));
     choices.push(...(this.figure.notes?.why(target) ?? []));
     this.point(choices.length ? null : { target, label, rect });
     if (!choices.length) return this.figure.status(this.figure.call("describe", target) ?? label);

@@ -8,7 +8,6 @@ const WRITE = { duration: (raw) => `${raw}us`, share: (raw) => `${raw / 1e4}%`, 
 const STOPS = 200;
 /** The number of visible controls that fit beside the picture at their full height. */
 const ROOMY_ROWS = 4;
-/** The number of visible controls that fit beside the picture at their full height. */
 
 /** The raw value at a stop of a range on a log scale. A range that begins at nothing keeps it as its first stop. */
 function fromStop({ min, max, step }, stop) {

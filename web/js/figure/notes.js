@@ -76,7 +76,9 @@ export class Notes {
   why(target) {
     const { figure } = this;
     const pick = () => figure.later("why", `${target}@${Math.round(figure.moment) / 1e6}`);
-    return !isStandalone && this.causal.includes(target?.split(":")[0]) ? [{ label: "Show the causes", level: "more", pick }] : [];
+    return !isStandalone && this.causal.includes(target?.split(":")[0])
+      ? [{ label: "Show the causes", level: /** @type {const} */ ("more"), pick }]
+      : [];
   }
 
   /** Puts that choice into a verdict's reason, when it is first opened. */

@@ -7,8 +7,7 @@ import { h, show } from "../figure/shell.js";
 /** @import { Term } from "../../types/page.d.ts" */
 
 /** Where a page has prose. */
-const PROSE =
-  ".purpose,.question,.caption .serif,.task .serif,.errata p:not(.source),.story,#insights h3+p,.duality h4+p";
+const PROSE = ".purpose,.question,.caption .serif,.task .serif,.errata p:not(.source),.story,#insights h3+p,.duality h4+p";
 
 /** @type {Promise<Term[]> | undefined} */
 let terms;
