@@ -37,7 +37,7 @@ pub fn action(params: &Params, run: &Run<Store>, item: &MenuItem) -> Option<Acti
         }
         // Only a partition that an earlier replay has added is taken back.
         ActionId::Heal => {
-            inputs.retain(|input| input.at != start || !input.intervention.changes_connectivity())
+            inputs.retain(|input| input.at != start || !input.intervention.changes_connectivity());
         }
         _ => return None,
     }

@@ -45,7 +45,7 @@ fn a_much_slower_network_shows_timeouts_and_its_cure_returns_the_stale_read() {
     assert_eq!(figure.report().earlier_outcome, Some(opening("cap").now()));
     let explanation = figure.report().explanation.expect("a cause");
     let cause = explanation.cause.replace('\u{a0}', " ");
-    assert!(cause.contains("takes 600 ms, but a client gives up after 400 ms"), "{cause}");
+    assert!(cause.contains("takes 600 ms, but a client waits only 400 ms"), "{cause}");
     for (id, value) in explanation.cure.expect("a cure").settings {
         figure = moved(figure, &[(id, &value)]);
     }

@@ -239,9 +239,9 @@ impl<'a> Panel<'a> {
         }
         for (rank, &series) in self.series.iter().enumerate() {
             if self.is_stacked {
-                self.draw_band(scene, rank)
+                self.draw_band(scene, rank);
             } else {
-                self.draw_means(scene, series)
+                self.draw_means(scene, series);
             }
         }
         let present = Point::new(self.x(self.curve.present), plot.y);

@@ -108,13 +108,13 @@ pub fn explain_failures<S: ObservableStore>(
         let (trip, wait) = (duration(round_trip.as_us()), duration(timeout.as_us()));
         let cause = if round_trip < timeout {
             format!(
-                "A request needs several round trips of {trip}, but a client gives up after {wait}. \
-                 A slow network looks like a partition."
+                "The slowest requests need several round trips of {trip}, but a client waits only \
+                 {wait} for each attempt."
             )
         } else {
             format!(
-                "A round trip now takes {trip}, but a client gives up after {wait}. A slow network \
-                 looks like a partition."
+                "A round trip now takes {trip}, but a client waits only {wait} for each attempt. A \
+                 slow network looks like a partition."
             )
         };
         let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
@@ -122,9 +122,8 @@ pub fn explain_failures<S: ObservableStore>(
     }
     if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
         let cause = format!(
-            "The network loses {share} of all messages, and a client gives up when no answer comes within {wait}.",
+            "The network loses {share} of all messages, so some requests get no answer in time.",
             share = spec.display(loss),
-            wait = duration(timeout.as_us()),
         );
         let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
         let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
@@ -187,7 +186,7 @@ fn explain_crashes(params: &impl Parameters, failures: &Failures) -> Option<Expl
         return None;
     }
     let cause =
-        "Each client talks to one replica, so its request fails while that replica is down."
+        "Replicas now crash and restart. A request can fail if a replica that it needs is down."
             .to_owned();
     let downtime = setting(params, "down")
         .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
