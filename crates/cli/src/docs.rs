@@ -41,10 +41,10 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 20] = pages!(
+const PAGES: [(&str, &str); 21] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
     "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
-    "compatibility" "contributing" "glossary" "your-data" "challenges"
+    "compatibility" "contributing" "glossary" "your-data" "challenges" "accessibility"
 );
 
 const REGION_START: &str = "<!-- generated: ";
