@@ -44,7 +44,7 @@ use figure::{Chart, Curve, Entry, View, page_text};
 pub static ENTRY: Entry = Entry {
     title: "Head-of-line blocking: TCP and QUIC",
     purpose: page_text(
-        "Over TCP, one lost packet stalls every stream. Over QUIC, it stalls only the streams \
+        "Over TCP, one lost packet can stall every stream. Over QUIC, it stalls only the streams \
          whose data it carried.",
     ),
     hint: "Click a packet to drop it from both connections.",

@@ -19,7 +19,8 @@ export function setParameter(figure, id, value, isExplained = false) {
   const issue = isExplained ? figure.call("adjust", id, value)?.warning : figure.call("set", id, value);
   figure.rerun(now);
   // A reader who has seen the end of one run sees the next run from its beginning.
-  if (sawEnd && figure.call("events") !== events) {
+  // With reduced motion, nothing would play from there, so a control leaves the playhead in place.
+  if (sawEnd && !(isExplained && figure.still) && figure.call("events") !== events) {
     figure.seek(0);
     autoplay(figure);
   }
@@ -76,7 +77,7 @@ export function perform(figure, { kind, code }) {
     const [id, query] = code.split("?");
     return void open(new URL(`${id}/${query ? `?${query}` : ""}`, figure.base), figure.page ? "_self" : "_blank");
   }
-  const [before, issue] = [figure.plain, figure.call("act", kind, code)];
+  const [before, shownTime, issue] = [figure.plain, figure.moment, figure.call("act", kind, code)];
   if (issue) figure.notes?.edits.refuse(issue.message);
   // A change of settings can take effect and still have a warning.
   if (issue && figure.call("link", false) === before) return figure.status(issue.message);
@@ -90,7 +91,10 @@ export function perform(figure, { kind, code }) {
   if (issue) figure.status(issue.message);
   else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
   if (figure.stage.isTimeless) return;
-  // A run that counts steps plays the steps that the action has added.
+  // A run that counts steps plays the steps that the action has added. With reduced motion, it skips to their end.
+  // A task may need several actions at one step.
+  const skips = figure.still && kind === "intervene" && now === shownTime && !figure.notes?.tasks?.isActive;
+  if (figure.entry.clock && skips) return figure.seek(figure.call("end"));
   if (figure.entry.clock) return void (figure.call("end") > now && autoplay(figure));
   if (now >= figure.call("end")) return;
   if (kind === "intervene" || replayFrom) figure.narrator.playTo(() => figure.call("consequence", now));

@@ -128,7 +128,8 @@ export class Loop {
     // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
     if ((this.#cut = !this.#cut && performance.now() - begun > 16)) return this.wake();
     this.#advance(elapsed);
-    if (this.#dirty && !playback.isSeeking) this.paint();
+    // A seek past the end of a run that counts steps waits for auxiliary work, while the result is already shown.
+    if (this.#dirty && (!playback.isSeeking || figure.entry.clock)) this.paint();
     if (!figure.player) return;
     figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));

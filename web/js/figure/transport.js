@@ -101,6 +101,7 @@ export class Transport {
     if (this.end !== end) {
       this.end = end;
       this.range.max = end;
+      slide(this.range, now);
       this.moments.setEnd(end);
     }
     if (this.now !== now) {

@@ -4,7 +4,7 @@
 //! shown at second n. A *threat* is a possible delivery that would settle the outcome.
 
 use super::game::{event, name, suspected};
-use super::params::Protocol;
+use super::params::{CoinRule, Params, Protocol};
 use super::play::{Chooser, Turn};
 use super::report::ReportInput;
 use super::snapshot::BOTH_DECIDED;
@@ -40,6 +40,46 @@ fn describe_outcomes(valency: Valency) -> &'static str {
         Valency::Undecidable => "No order of messages leads to a decision.",
         Valency::Unknown => "The possible decisions are not known yet.",
     }
+}
+
+/// Describes how the protocol escapes the theorem, or the property that it gives up. Returns `None`
+/// for a protocol that the theorem covers.
+pub fn describe_escape(params: &Params) -> Option<&'static str> {
+    Some(match (params.protocol, params.toss) {
+        (Protocol::BenOr, _) if params.clocks => {
+            "Once timeouts are reliable, each process waits for the votes of all running \
+             processes, so the adversary can no longer hide a vote."
+        }
+        (Protocol::BenOr, CoinRule::Local) => {
+            "After a tied vote, each process tosses its own coin. The adversary cannot control \
+             the coins, so a decision comes with probability 1."
+        }
+        (Protocol::BenOr, CoinRule::Common) => {
+            "After a tied vote, all processes use one shared coin. The adversary learns it too \
+             late, so a decision comes with probability 1."
+        }
+        (Protocol::BenOr, CoinRule::Early) => {
+            "The shared coin is revealed when a round begins, so the adversary can order that \
+             round's votes to work against the coin."
+        }
+        (Protocol::BenOr, _) => return None,
+        (Protocol::ChandraToueg, _) => {
+            "The failure detectors eventually stop suspecting one running process. The others \
+             then wait for its proposal, and decide."
+        }
+        (Protocol::WaitAll, _) => {
+            "Each process waits for all inputs and decides the smallest. The order of messages \
+             does not matter, but one crash blocks the others."
+        }
+        (Protocol::WaitOne, _) => {
+            "Each process waits for one other input and decides the smaller of the two. No crash \
+             blocks it, but two processes can disagree."
+        }
+        (Protocol::AlwaysZero, _) => {
+            "Each process decides 0, whatever the inputs are. That is not consensus, because 0 \
+             wins even if no process proposed it."
+        }
+    })
 }
 
 impl ReportInput<'_> {
@@ -89,8 +129,15 @@ impl ReportInput<'_> {
         let Some(before) = step.checked_sub(1) else {
             let task = "Processes p1, p2 and p3 must agree on 0 or 1.";
             let rule = match (self.params.protocol, valency) {
+                (Protocol::BenOr, Valency::Bivalent) if self.state_graph.tosses_coins() => {
+                    "They vote in rounds, and a coin toss picks the next value after a tied vote."
+                }
                 (Protocol::BenOr, Valency::Bivalent) => {
                     "They vote in rounds, and each counts only the first vote that it gets."
+                }
+                (Protocol::WaitAll, _) => "Each waits for all inputs, and decides the smallest.",
+                (Protocol::WaitOne, _) => {
+                    "Each waits for one other input, and decides the smaller of the two."
                 }
                 _ => describe_outcomes(valency),
             };
@@ -154,7 +201,7 @@ impl ReportInput<'_> {
             name(receiver)
         );
         let mut cues = vec![
-            cue(step, threat).named(format!("{only} ahead")),
+            cue(step, threat).named("order matters"),
             cue(
                 step + 1,
                 "The adversary delivers other messages first, so both values stay possible.",

@@ -2,6 +2,7 @@
 //! is shown at second n.
 
 use super::game::{PROCESSES, name, suspected};
+use super::narration::describe_escape;
 use super::params::{CrashedProcess, Params, Player, Protocol};
 use super::play::{Chooser, Run, describe_valency};
 use super::probability::{CurveUnit, UndecidedCurves};
@@ -87,8 +88,14 @@ impl ReportInput<'_> {
         self.state_graph.valency(self.run.state(0)) == Valency::Bivalent
     }
 
-    /// Explains why the adversary has nothing to keep open, and offers bivalent inputs if any exist.
+    /// Explains how the protocol escapes the theorem, or why the adversary has nothing to keep
+    /// open. In that case, it offers bivalent inputs if any exist.
     pub fn explanation(&self) -> Option<Explanation> {
+        // A reader who chooses the deliveries needs the caption for their effects.
+        let escape = describe_escape(self.params).filter(|_| self.params.player != Player::User);
+        if let Some(cause) = escape {
+            return Some(Explanation { cause: cause.to_owned(), cure: None });
+        }
         let is_flp = self.params.protocol == Protocol::BenOr
             && self.params.player == Player::Adversary
             && self.params.crashed == CrashedProcess::None

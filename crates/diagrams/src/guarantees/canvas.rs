@@ -262,7 +262,7 @@ impl Canvas<'_> {
             (_, Some(value)) => assignment(self.key(index), value),
             (Role::Cache(_), None) => match state.expired(index, self.key(index)) {
                 Some(value) => {
-                    let text = format!("{} expired", assignment(self.key(index), value));
+                    let text = format!("{}, now expired", assignment(self.key(index), value));
                     return Contents { text, is_expired: true };
                 }
                 None => "empty".to_owned(),

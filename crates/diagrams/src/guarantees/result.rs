@@ -59,7 +59,14 @@ pub fn measure(
     let (text, violated) = match (axis, staleness(report)) {
         (Axis::Availability, _) if answered < ended => {
             let text = format!("{} of {ended} requests failed", ended - answered);
-            return Measurement { text, two_lines: None, violated: true };
+            // The services' availability does not cover these faults.
+            let two_lines = (report.has_crash_or_pause() || report.was_partitioned()).then(|| {
+                [
+                    format!("{} of {ended} failed in", ended - answered),
+                    "a run with faults".to_owned(),
+                ]
+            });
+            return Measurement { text, two_lines, violated: true };
         }
         (Axis::Availability, _) if ended > 0 => {
             let lines = [format!("{answered} of {ended} requests"), "answered".to_owned()];

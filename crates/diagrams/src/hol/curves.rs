@@ -2,7 +2,7 @@
 
 use super::measure::measure as measure_lane;
 use super::paired_run::{PairedRun, dropped};
-use super::params::Params;
+use super::params::{Mode, Params};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use scene::Token;
 use sim::Input;
@@ -22,7 +22,12 @@ pub fn measure(params: &Params) -> Measure {
     let conditions = if is_shortened { "On average over 400 packets" } else { "On average" };
     let plot = Plot::lines("average delay", &[("tcp-mean", "TCP"), ("quic-mean", "QUIC")])
         .note("The average covers all data. Data that no loss holds back has no delay.");
-    Measure::new(conditions, series, vec![plot])
+    let mut plots = vec![plot.clone()];
+    if params.mode == Mode::Window {
+        let note = "At one stream, QUIC has no advantage, and may recover more slowly from a loss.";
+        plots.push(plot.note(note).for_sliders(&["k"]));
+    }
+    Measure::new(conditions, series, plots)
 }
 
 /// Shortens a long transfer. The dropped packets stay, because their numbers are the same in every

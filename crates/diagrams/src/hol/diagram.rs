@@ -216,6 +216,10 @@ impl Diagram for Hol {
         self.report_input(at).headline(at.now >= at.run.end())
     }
 
+    fn explanation(&self, at: RunAt<'_, Self>) -> Option<figure::Explanation> {
+        narration::explanation(at.params, at.run)
+    }
+
     fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
         narration::narrate(at.run, &self.at_end)
     }

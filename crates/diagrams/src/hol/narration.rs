@@ -3,10 +3,11 @@
 
 use super::measure::Measurements;
 use super::paired_run::PairedRun;
-use super::run::{Lane, PacketRecord, QUIC, TCP};
+use super::params::{Mode, Params};
+use super::run::{BYTES, Lane, PacketRecord, QUIC, TCP};
 use super::target::{HolTarget, lane_target};
 use super::text;
-use figure::{Cue, Reason};
+use figure::{Cue, Explanation, Reason};
 use machine::Time;
 use sim::LossReason;
 
@@ -56,7 +57,7 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
                 "All data was on time.".to_owned()
             }
             [tcp, quic] => {
-                format!("In all, {tcp} of the frames were late over TCP, and {quic} over QUIC.")
+                format!("In all, {tcp} of the data was late over TCP, and {quic} over QUIC.")
             }
         };
         cues.push(Cue::new(tcp_done.max(quic_done), text).until(end).named("done"));
@@ -136,28 +137,50 @@ fn stalled(run: &PairedRun, transport: usize, at: Time) -> Vec<(u32, bool)> {
     (0..run.workload.streams).filter_map(state).collect()
 }
 
-/// Describes how many streams one transport stalls at `at`, and why.
-fn describe_stall(run: &PairedRun, transport: usize, at: Time) -> Option<String> {
+/// Describes why one transport stalls streams at `at`. The sentence has no count, because a cue
+/// stays on screen while the number of stalled streams changes.
+fn describe_stall(run: &PairedRun, transport: usize, at: Time) -> Option<&'static str> {
     let stalled = stalled(run, transport, at);
     let blocks_others = stalled.iter().any(|(_, is_missing)| !is_missing);
-    let share = format!("{} of {}", stalled.len(), text::stream_count(run.workload.streams));
     Some(match (transport, blocks_others) {
         _ if stalled.is_empty() => return None,
-        (TCP, true) => format!(
-            "TCP delivers all data in one order, so it holds back later packets and stalls {share}."
-        ),
-        (TCP, false) => format!("TCP stalls {share}, because their own data is missing."),
-        (_, true) if run.workload.qpack => format!(
-            "QUIC stalls {share}, because compressed headers depend on another stream's data."
-        ),
-        (_, true) => format!("QUIC stalls {share}, because earlier data is late."),
-        (_, false) if stalled.len() == run.workload.streams as usize => {
-            format!("Every stream has lost data of its own, so QUIC also stalls {share}.")
+        (TCP, true) => {
+            "TCP delivers all data in one order, so it holds back the later packets of other streams."
         }
-        (_, false) => format!(
-            "QUIC orders each stream separately, so it stalls only {share}. The rest keep flowing."
-        ),
+        (TCP, false) => "TCP stalls a stream while that stream's own data is missing.",
+        (_, true) if run.workload.qpack => {
+            "QUIC stalls other streams too, because compressed headers depend on another stream's data."
+        }
+        (_, true) => "QUIC also stalls a stream while earlier data is late.",
+        (_, false) if stalled.len() == run.workload.streams as usize => {
+            "QUIC orders each stream separately, but that cannot help a stream whose own data is missing."
+        }
+        (_, false) => {
+            "QUIC orders each stream separately, so it stalls only the streams whose own data is missing."
+        }
     })
+}
+
+/// Explains a setting under which the transports differ less than usual, or the adaptive rate.
+pub fn explanation(params: &Params, run: &PairedRun) -> Option<Explanation> {
+    let has_loss = run.lanes[TCP].transmissions.iter().any(|packet| packet.lost.is_some());
+    // A packet of smaller frames carries several streams, so its loss can stall them all.
+    let is_resent_early = params.resend_after < params.streams && params.frame >= BYTES.into();
+    let cause = match params.mode {
+        _ if params.streams == 1 => {
+            "With one stream, a loss has no other stream to block, so QUIC has no advantage over TCP."
+        }
+        Mode::Window => {
+            "The sender adapts its rate with congestion control: it speeds up while packets \
+             arrive, and slows down after a loss."
+        }
+        Mode::Ideal if has_loss && is_resent_early => {
+            "At this latency, a lost packet is resent before every stream has had its turn, so a \
+             single loss does not stall all TCP streams."
+        }
+        Mode::Ideal => return None,
+    };
+    Some(Explanation { cause: cause.to_owned(), cure: None })
 }
 
 /// Explains the stalls at `now`, or else the earlier ones in `measured`.

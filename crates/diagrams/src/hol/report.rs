@@ -54,15 +54,12 @@ impl ReportInput<'_> {
             )
         } else if tcp.late_frames + quic.late_frames > 0 {
             let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);
-            format!("{over_tcp} of the frames were late over TCP, and {over_quic} over QUIC.")
+            format!("{over_tcp} of the data was late over TCP, and {over_quic} over QUIC.")
         } else if has_ended {
-            let sentence = format!(
-                "All {} frames were on time, so this run did not test blocking.",
-                tcp.frames
-            );
+            let sentence = "All data was on time, so this run did not test blocking.";
             return Headline::new(Tone::Measured, "No stream stalled", sentence);
         } else {
-            let sentence = format!("Frames delivered over TCP so far: {}, none late.", tcp.frames);
+            let sentence = "So far, all data has been on time.";
             return Headline::new(Tone::Waiting, "No stream has stalled yet", sentence);
         };
         let (tone, title, transport) = match (tcp.held > 0, quic.held > 0) {

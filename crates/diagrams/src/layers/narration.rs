@@ -96,7 +96,7 @@ pub fn map_explanation(params: &Settings) -> Explanation {
             format!("The limit “{limit}” does not apply, because you do not assume {assumption}.")
         }
         (None, Some(node)) => format!(
-            "The limit “{limit}” applies. {protocol} cannot be used, because it needs {unmet}.",
+            "{protocol} is ruled out: it needs {unmet}. “More settings” has further assumptions.",
             protocol = title(node),
             unmet = missing(params, node).join(" and "),
         ),

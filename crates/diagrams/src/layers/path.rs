@@ -77,12 +77,17 @@ impl Path {
         let follows = |node: &&MapNode| !node.needs[0].is_empty() && applies(params, node);
         let names: Vec<_> =
             NODES.iter().filter(is_other).filter(follows).map(|node| node.name).collect();
-        let short = match names.len() {
-            0 => return vec!["No other limit follows".to_owned()],
-            1 => "1 other limit follows".to_owned(),
-            count => format!("{count} other limits follow"),
-        };
-        vec![format!("{short}: {}", names.join(", ")), short]
+        let list = names.join(", ");
+        match names.len() {
+            0 => vec!["Your assumptions add no other limit".into(), "No limit added".into()],
+            1 => vec![format!("Your assumptions add this limit: {list}"), "1 limit added".into()],
+            count => vec![
+                format!("Your assumptions add these limits: {list}"),
+                format!("Limits added: {list}"),
+                format!("Your assumptions add {count} other limits"),
+                format!("{count} limits added"),
+            ],
+        }
     }
 
     /// Reports whether the limit applies, and how many of its implementations work.

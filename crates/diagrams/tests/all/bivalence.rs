@@ -450,3 +450,14 @@ fn inputs_that_fix_the_outcome_are_named_and_bivalent_inputs_are_offered() {
     crate::slider_helpers::apply_cure(figure.as_mut(), "one bivalent start");
     assert_eq!(figure.report().headline.title, "Still bivalent");
 }
+
+#[test]
+fn a_protocol_that_escapes_the_theorem_is_explained() {
+    for (protocol, phrase) in [("wait-one", "can disagree"), ("always-zero", "not consensus")] {
+        let mut figure = computed("bivalence?protocol=wait-all");
+        figure.adjust("protocol", protocol);
+        while figure.work(10_000) {}
+        let cause = figure.report().explanation.expect(protocol).cause;
+        assert!(cause.contains(phrase), "{cause}");
+    }
+}

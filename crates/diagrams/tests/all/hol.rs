@@ -53,3 +53,23 @@ fn every_preset_draws_in_every_view_at_every_moment() {
         }
     }
 }
+
+#[test]
+fn the_narration_of_a_stall_has_no_count_that_could_become_outdated() {
+    let cues = run("hol?loss=12%").narration().cues;
+    assert!(cues.iter().any(|cue| cue.text.contains("stalls only")));
+    assert!(cues.iter().all(|cue| !cue.text.contains("of 4 streams")), "{cues:?}");
+}
+
+#[test]
+fn a_setting_that_changes_the_lesson_is_explained() {
+    for (id, value, phrase) in
+        [("d", "1", "is resent before"), ("k", "1", "one stream"), ("mode", "window", "adapts")]
+    {
+        let mut figure = run("hol?loss=0%&ev=d20@0");
+        figure.adjust(id, value);
+        while figure.work(10_000) {}
+        let cause = figure.report().explanation.expect(id).cause;
+        assert!(cause.contains(phrase), "{cause}");
+    }
+}

@@ -1,7 +1,8 @@
 //! The small chart below a figure's sliders, laid out in pixels for a page to draw as SVG.
 //!
 //! A vertical *marker* shows the slider's present value. Each band or line has a label, which gives
-//! its present value beside the marker. A band that is absent there is named where it is widest.
+//! its present value, as near to the marker as its band has room. A band that is absent at the marker
+//! is named where it is widest.
 
 use super::plot::{Column, outline};
 use super::text::TOO_LONG;
@@ -21,7 +22,12 @@ const HEADROOM: f64 = 1.25;
 /// A band that is never thicker than this has no label.
 const VISIBLE_THICKNESS: f32 = 1.5;
 /// The cost of a label that the marker crosses. Other costs are distances in pixels.
-const CROSSING_COST: f32 = 500.0;
+const CROSSING_COST: f32 = 3_000.0;
+/// The cost of a band's label that lies partly on another band. It outweighs any distance from the
+/// marker.
+const OUTSIDE_COST: f32 = 1_500.0;
+/// The height of a label's letters, which must lie inside its band.
+const LETTER_HEIGHT: f32 = 9.0;
 /// The distance between the places that are tried for a label.
 const STEP: f32 = 3.0;
 /// The axis names every value of a slider that has at most this many.
@@ -268,7 +274,9 @@ impl ChartView {
                 let bounds = Rect::new(x, top, width, LINE_HEIGHT);
                 let misfit: f32 = under.iter().map(|it| it.misfit(bounds, is_band)).sum();
                 let crossing = if bounds.overlaps(marker) { CROSSING_COST } else { 0.0 };
-                let cost = misfit + 3.0 * distance + crossing;
+                let is_outside = is_band && !under.iter().all(|it| it.holds(bounds));
+                let outside = if is_outside { OUTSIDE_COST } else { 0.0 };
+                let cost = misfit + 3.0 * distance + crossing + outside;
                 let is_better = best.is_none_or(|(lowest, ..)| cost < lowest);
                 if is_better && taken.iter().all(|other| !other.overlaps(bounds)) {
                     let y = bounds.center().y;
@@ -290,6 +298,12 @@ impl ChartView {
 impl Column {
     fn thickness(self) -> f32 {
         self.lower_y - self.upper_y
+    }
+
+    /// Returns true if the letters of a label at `bounds` lie between the band's edges.
+    fn holds(self, bounds: Rect) -> bool {
+        let (y, half) = (bounds.center().y, LETTER_HEIGHT / 2.0);
+        self.upper_y <= y - half && y + half <= self.lower_y
     }
 
     /// Returns the cost of a label at `bounds`. A label belongs inside a band, and beside a line or

@@ -149,7 +149,7 @@ impl Panel<'_> {
         let measured = &measured[self.transport];
         let summary = match stalled {
             0 if measured.late_frames > 0 => {
-                format!("{} of frames late", text::late_share(measured))
+                format!("{} of data late", text::late_share(measured))
             }
             _ => format!("{stalled} of {} stalled", text::stream_count(workload.streams)),
         };

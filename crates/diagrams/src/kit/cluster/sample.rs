@@ -64,7 +64,7 @@ pub fn request_measure() -> Measure {
         ),
         remark(
             &["loss", "crash"],
-            "This is no cure: stale reads become rarer as requests fail or wait for a retry.",
+            "Faults are no cure: where the stale band narrows, requests fail or wait for a retry.",
         ),
     ];
     Measure { remarks, ..Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE, CORRECT], vec![plot]) }

@@ -389,6 +389,7 @@ impl MapView<'_> {
             let verb = match edge.relation {
                 Relation::Forces if has_one_relation && !limit_applies => "would force",
                 Relation::Forces if has_one_relation && patterns.len() > 1 => "forces a choice",
+                Relation::Escapes if has_one_relation && !limit_applies => "would be escaped by",
                 Relation::Escapes if has_one_relation => "is escaped by",
                 Relation::Escapes => "escaped by",
                 other => other.verb(),
