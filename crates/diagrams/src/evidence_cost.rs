@@ -34,7 +34,7 @@ use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 pub static ENTRY: Entry = Entry {
     title: "The cost of leases and heartbeats",
     purpose: page_text(
-        "A short lease or timeout needs many renewals, and a long one prolongs each outage. The cheapest lies in between.",
+        "A short lease or timeout needs many renewals, and a long one prolongs each outage. Prices decide which is cheapest.",
     ),
     hint: "Drag the yellow diamond to change the lifetime.",
     controls: &["kind", "life", "harm", "lat", "loss", "crashes"],
@@ -46,10 +46,10 @@ pub static ENTRY: Entry = Entry {
 };
 
 const VIEWS: &[View] = &[
-    View::new("trade-off", "Yearly cost").timeless().about("Short lifetimes cost renewal messages (blue), and long ones cost downtime after a crash (red). Their sum has a minimum."),
+    View::new("trade-off", "Yearly cost").timeless().about("Short lifetimes cost renewal messages (blue), and long ones cost downtime after a crash (red). The black line is their sum."),
     View::new("cost", "Message rate").timeless().about("Each line is one method of detecting a crash. With every method, a lifetime ten times as long needs a tenth of the messages."),
     View::new("dead", "Downtime").timeless().about("After a crash, a node is trusted until its last sign of life expires. With every method, this downtime grows with the lifetime."),
-    View::new("systems", "Real systems").with_tab().timeless().about("Real systems make the same trade. Leases and heartbeats last for seconds, and certificates last for months and need few messages."),
+    View::new("systems", "Real systems").with_tab().timeless().about("Real systems make the same trade. Leases last for seconds. TLS certificates last for months, because they need not detect crashes."),
     View::new("cluster", "Cluster").about("One run with a lease: the lock service grants it to one replica, and only that replica may write to the storage."),
     View::new("lanes", "Messages").about("Time runs to the right. After its holder crashes, requests fail until the lease expires and the lock service grants a new one."),
 ];

@@ -60,7 +60,7 @@ pub static ENTRY: Entry = Entry {
 
 const VIEWS: &[View] = &[
     View::new("designs", "Frontier").timeless().about(
-        "Each dot is one design: a protocol and its replicas' regions. No design that was tried clearly beats those on the yellow frontier.",
+        "Each dot is a protocol with a choice of regions. The best designs form the yellow frontier. Grey dots just past it are measurement noise.",
     ),
     geography::MAP_VIEW,
     geography::MESSAGES_VIEW,

@@ -86,6 +86,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
     let curves = chart.draw_curves(scene);
     let at = chart.draw_points(scene);
     chart.label_curves(scene, &curves);
+    chart.label_unusable(scene);
     let [one_second_x, ten_seconds_x] = [1.0, 10.0].map(|lifetime| chart.point(lifetime, 0.0).x);
     DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
@@ -255,7 +256,7 @@ impl<'a> Chart<'a> {
         };
         let title = format!("Cheapest: {} s", costs::format_rounded(lifetime));
         if lifetime > self.longest {
-            let text = format!("{title}\nbeyond the axis");
+            let text = format!("{title}\nbeyond the slider's range");
             let at = self.point(lifetime, cost).offset(0.0, -60.0);
             self.plot.draw_label(scene, (&text, Token::Ink), &[at], Point::new(0.0, -10.0));
             return;
@@ -264,12 +265,28 @@ impl<'a> Chart<'a> {
         let foot = Point::new(at.x, self.plot.rect.bottom());
         self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
         let price = dollars(cost);
-        let text = format!("{title}\n{price} a year");
+        let text = if lifetime <= SHORTEST {
+            format!("{title}\n{price} a year\nshortest lifetime tried")
+        } else {
+            format!("{title}\n{price} a year")
+        };
         self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
         draw_cheapest(scene, at);
         let label = format!("{title}, about {price} a year");
         let hit = Hit::new(CostTarget::Cheapest, label, Rect::around(at, 9.0, 9.0));
         scene.add_hit(hit.symbol("cheapest"));
+    }
+
+    /// Explains why the curves leave out the shortest lifetimes, if they do.
+    fn label_unusable(&mut self, scene: &mut Scene) {
+        let is_unusable =
+            |lifetime: &Time| !self.costs.get(self.params, self.params.kind, *lifetime).usable;
+        if let Some(lifetime) = costs::STANDARD_LIFETIMES.into_iter().rfind(is_unusable) {
+            let seconds = scene::chart::format_short(lifetime.as_s_f64());
+            let text = format!("No curve up to {seconds} s\ntoo short for this latency");
+            let anchors = [0.7, 0.9, 0.5].map(|height| self.plot.point(0.0, height));
+            self.plot.draw_label(scene, (&text, Token::Muted), &anchors, Point::new(6.0, 0.0));
+        }
     }
 
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.

@@ -139,7 +139,7 @@ impl Chart<'_> {
             false => Vec::new(),
         };
         if let Some((text, edge_middle)) = impossible {
-            canvas.label_impossible(text, edge_middle);
+            canvas.label_impossible(text, edge_middle, shows_non_linearizable);
         }
         // The labels of single designs may lie among the dots.
         canvas.plot.has_backdrops = true;
@@ -156,14 +156,14 @@ impl Chart<'_> {
         let name = match shows_non_linearizable {
             true => "Linearizable frontier",
             false if canvas.plot.rect.w > WIDE_PLOT => {
-                "Frontier\nlarge dots: best linearizable designs"
+                "Frontier (yellow line)\nbest linearizable designs"
             }
             false => "Frontier",
         };
+        canvas.reserve_impossible();
         canvas.label_frontier(&line, name);
         canvas.label_frontier(&overall_line, "Frontier of all designs");
-        let frontier_top = line.first().filter(|_| !self.is_detailed);
-        canvas.label_regions(frontier_top, shows_non_linearizable);
+        canvas.label_regions(&line);
     }
 
     /// Returns the end of an axis. Until all designs are measured, it depends only on the user's
@@ -255,6 +255,10 @@ impl Canvas<'_> {
     fn draw_axes(&mut self) {
         let [x, y] = self.axes.map(|axis| {
             let mut title = match self.has_values(axis) {
+                true if axis == Axis::Honest => {
+                    "replicas that must be honest, not Byzantine (%)".to_owned()
+                }
+                true if axis.is_configured() => format!("{} (% of replicas)", axis.label()),
                 true => axis.title(),
                 false => format!("{}: no such requests", axis.label()),
             };
@@ -433,9 +437,8 @@ impl Canvas<'_> {
         draw_user_mark(self.scene, at);
     }
 
-    /// Labels the regions on both sides of the frontier that starts at `top`, and shows the
-    /// progress.
-    fn label_regions(&mut self, top: Option<&Point>, shows_non_linearizable: bool) {
+    /// Labels the region behind the frontier `line`, and shows the progress.
+    fn label_regions(&mut self, line: &[Point]) {
         if let Some(percent) = self.chart.designs.progress() {
             let (text, at) = (format!("Measuring: {percent} %"), self.plot.point(0.0, 1.0));
             self.plot.draw_label(self.scene, (&text, Token::Ink), &[at], Point::new(6.0, 6.0));
@@ -448,18 +451,8 @@ impl Canvas<'_> {
             self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 1.0));
         }
         let (bounds, style) = (self.scene.bounds(), self.plot.text);
-        if let Some(top) = top {
-            let text = if self.plot.rect.w > WIDE_PLOT {
-                "Worse designs\nbeaten by the frontier"
-            } else {
-                "Worse"
-            };
-            // This label lies in the dominated region, among the dots.
-            self.plot.has_backdrops = true;
-            self.plot.draw_label(self.scene, (text, Token::Ink), &[*top], Point::new(9.0, 9.0));
-            if !shows_non_linearizable && self.chart.designs.are_all_measured() {
-                self.label_gap(top.x);
-            }
+        if !self.chart.is_detailed {
+            self.label_dominated(line);
         }
         if self.plot.rect.w > WIDE_PLOT {
             let axis_title_offset = X_TITLE_OFFSET_EM * style.font.size;
@@ -469,18 +462,24 @@ impl Canvas<'_> {
         }
     }
 
-    /// Labels the space between the latency bound and the frontier, which starts at `right`.
-    fn label_gap(&mut self, right: f32) {
+    /// Labels the region that the frontier `line` dominates, if it has room inside.
+    fn label_dominated(&mut self, line: &[Point]) {
+        let (&[top, ..], &[.., end]) = (line, line) else { return };
         let rect = self.plot.rect;
-        if right - rect.x < REGION_LABEL_WIDTH || !self.axes.iter().all(|axis| axis.is_time()) {
-            return;
-        }
-        let text = "No design found";
-        let at = Point::new(rect.x.midpoint(right), rect.y + rect.h * 0.25);
-        self.plot.draw_label(self.scene, (text, Token::Muted), &[at], Point::new(0.0, 1.0));
+        let text =
+            if rect.w > WIDE_PLOT { "Worse designs\nbeaten by the frontier" } else { "Worse" };
+        // Everything outside the region lies to the left of and below a corner of the staircase.
+        let outside =
+            line.iter().map(|at| Rect::new(rect.x, at.y, at.x - rect.x, rect.bottom() - at.y));
+        self.plot.occupied.extend(outside);
+        // This label lies among the dots.
+        self.plot.has_backdrops = true;
+        let anchors = [top, Point::new(end.x, top.y), end];
+        self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(9.0, 9.0));
     }
 
-    /// Labels a frontier along its last or first segment.
+    /// Labels a frontier along its last or first segment. A line leads from the label to the
+    /// frontier, so that the label is not taken for the name of a region.
     fn label_frontier(&mut self, line: &[Point], text: &str) {
         if let (&[top, first_corner, ..], &[.., last_corner, end]) = (line, line) {
             let anchors = [
@@ -489,7 +488,14 @@ impl Canvas<'_> {
                 top.lerp(first_corner, 0.3),
                 top.lerp(first_corner, 0.7),
             ];
-            self.plot.draw_label(self.scene, (text, Token::Ink), &anchors, Point::new(0.0, 9.0));
+            let pointer = anchors.into_iter().find_map(|at| {
+                let toward = Point::new(0.0, 9.0);
+                let label = self.plot.draw_label(self.scene, (text, Token::Ink), &[at], toward)?;
+                Some([at, label.nearest(at)])
+            });
+            if let Some(pointer) = pointer {
+                self.plot.draw_line(self.scene, &pointer, Style::stroke(Token::Muted, 1.25));
+            }
         }
     }
 

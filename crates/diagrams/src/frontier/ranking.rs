@@ -191,7 +191,7 @@ impl<'a> Rank<'a> {
             }
             Self::Behind(_, better) if !better.linearizable => {
                 let cause = "Your store is not linearizable, so it competes with all designs. \
-                             Limits for linearizable stores do not bind the better one.";
+                             Green dots are not linearizable either, so they can pass the limits.";
                 Some(Explanation { cause: cause.to_owned(), cure: None })
             }
             Self::Undecided if settings.runs < RUNS_MAX => {

@@ -53,6 +53,8 @@ struct Bar {
     level: ConsistencyLevel,
     latency: Time,
     source: Source,
+    /// True if the run on screen and the auxiliary run give different latencies.
+    differs_by_run: bool,
 }
 
 /// The origin of a level's latency.
@@ -216,12 +218,15 @@ impl Curve<'_> {
         let table = Table::new(area, longest);
         let light_x = light_round_trip.map(|time| table.scale.x(time.as_us()));
         let region = sites.own_region_name();
+        let has_prediction = bars.iter().any(|bar| bar.source == Source::Formula);
         let title = match self.has_faults {
             true => format!("Median from {region} (faults in shaded row only)"),
+            false if has_prediction => format!("Median from {region} (~ marks a prediction)"),
             false => format!("Median read latency from {region}"),
         };
         let short_title = match self.has_faults {
             true => "Median (faults in shaded row only)",
+            false if has_prediction => "Median (~ marks a prediction)",
             false => "Median read latency",
         };
         table.draw_frame(&[&title, short_title], scene);
@@ -257,7 +262,10 @@ impl Curve<'_> {
                     Source::Formula,
                 ),
             };
-            Bar { level, latency, source }
+            let text = |time: Time| number::duration(time.as_us());
+            let differs_by_run = source == Source::Shown
+                && auxiliary.is_some_and(|median| text(median) != text(latency));
+            Bar { level, latency, source, differs_by_run }
         })
     }
 
@@ -331,7 +339,14 @@ impl Curve<'_> {
             }
         };
         let end = rect.right().max(light_x.unwrap_or(0.0));
-        scene.text_middle(Point::new(end + 7.0, y), value, table.text.bold());
+        let (at, style) = (Point::new(end + 7.0, y), table.text.bold());
+        let qualified = format!("{value} in this run");
+        let has_room = at.x + text_width(&qualified, style.font) <= cell.right();
+        scene.text_middle(
+            at,
+            if bar.differs_by_run && has_room { qualified } else { value },
+            style,
+        );
         let label = format!("{}: {duration}, {source}", bar.level.label());
         scene.add_hit(Hit::new(target, label, cell).symbol(symbol));
     }
@@ -343,13 +358,14 @@ impl Curve<'_> {
         let style = table.text.token(Token::Red);
         let duration = number::duration(light_round_trip.as_us());
         let leader = sites.region_name(sites.leader);
-        let label =
-            format!("Light in fibre needs {duration} to reach the leader in {leader} and return");
+        let label = format!(
+            "For reads that go to {leader} and back, light in fibre alone needs {duration}"
+        );
         let text = if text_width(&label, style.font) < rows.w * 0.7 {
             label.clone()
         } else {
             ellipsize(
-                &format!("Light in fibre: {duration} to {leader} and back"),
+                &format!("Reads via {leader}: light alone needs {duration}"),
                 style.font,
                 rows.w,
             )

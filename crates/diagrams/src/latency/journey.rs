@@ -44,6 +44,10 @@ pub struct Journey {
     pub ended: Time,
     /// The value that the read returned, unless it failed.
     pub value: Option<Value>,
+    /// True if a replica refused the read.
+    pub is_refused: bool,
+    /// True if the client gave up before a response arrived.
+    pub is_timed_out: bool,
     /// True if a later write than that of `value` had finished before the read began.
     pub is_stale: bool,
     /// The number of crashes and changes of connectivity before the read ended.
@@ -57,6 +61,33 @@ impl Journey {
     /// Returns the time that the read took.
     pub fn latency(&self) -> Time {
         self.ended - self.invoked
+    }
+
+    /// Returns true if the response waited only for one message to the client's replica.
+    pub fn waits_one_way(&self) -> bool {
+        matches!(self.hops.as_slice(), [update, response] if update.from != response.to)
+    }
+
+    /// Returns each link on which round trips have finished by `now`, with their number and their
+    /// mean duration. A message belongs to at most one round trip, so that the durations add up.
+    pub fn round_trips(&self, now: Time) -> Vec<([NodeId; 2], u64, Time)> {
+        let mut unanswered: Vec<&Hop> = Vec::new();
+        let mut links: Vec<([NodeId; 2], u64, Time)> = Vec::new();
+        for hop in self.hops.iter().filter(|hop| hop.ended <= now && !hop.is_lost) {
+            let is_reverse = |earlier: &&Hop| (earlier.from, earlier.to) == (hop.to, hop.from);
+            let Some(index) = unanswered.iter().rposition(is_reverse) else {
+                unanswered.push(hop);
+                continue;
+            };
+            let outbound = unanswered.remove(index);
+            let time = hop.ended - hop.sent + (outbound.ended - outbound.sent);
+            let ends = [hop.from.min(hop.to), hop.from.max(hop.to)];
+            match links.iter_mut().find(|(other, ..)| *other == ends) {
+                Some((_, count, total)) => (*count, *total) = (*count + 1, *total + time),
+                None => links.push((ends, 1, time)),
+            }
+        }
+        links.into_iter().map(|(ends, count, total)| (ends, count, total / count)).collect()
     }
 
     /// Returns the same journey with its start moved to `start`.
@@ -163,6 +194,8 @@ impl Tracer {
                     invoked,
                     ended: at,
                     value,
+                    is_refused: outcome == Outcome::Refused,
+                    is_timed_out: self.response.is_none(),
                     is_stale,
                     faults,
                     hops,

@@ -127,9 +127,13 @@ fn narrate_race(race: &Race, sites: &Sites, report: &ClusterReport<'_>) -> Vec<C
 fn describe_result(racer: &RacingRead) -> String {
     let (name, time) = (racer.name(), duration(racer.read.latency().as_us()));
     match racer.value() {
+        _ if racer.read.is_refused => format!("The {name} is refused after {time}."),
         _ if racer.read.value.is_none() => format!("The {name} fails after {time}."),
         Some(value) if racer.read.is_stale => {
             format!("The {name} takes {time}, but returns the stale {value}.")
+        }
+        Some(value) if racer.level == ConsistencyLevel::Bounded && racer.read.waits_one_way() => {
+            format!("The {name} waits {time} for a one-way update, and returns {value}.")
         }
         Some(value) => format!("The {name} returns {value} after {time}."),
         // The read succeeded, but at another time than its rival, so its value is left out.

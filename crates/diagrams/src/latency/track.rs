@@ -21,6 +21,7 @@ use crate::kit::parts::text::capitalize;
 use crate::kit::parts::traveller::{progress, traveller};
 use figure::RunTarget;
 use machine::{NodeId, Time};
+use protocols::store::client::Value;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The colours of the weaker and of the stronger read.
@@ -143,13 +144,19 @@ impl Track<'_> {
             None => ("not started".to_owned(), TEXT.muted()),
             Some(racer) if now < racer.read.ended => ("waiting".to_owned(), TEXT.muted()),
             Some(racer) if racer.read.value.is_none() => {
-                ("failed".to_owned(), TEXT.bold().token(Token::Red))
+                let reason = match (racer.read.is_refused, racer.read.is_timed_out) {
+                    (true, _) => "refused",
+                    (_, true) => "timed out",
+                    _ => "failed",
+                };
+                (reason.to_owned(), TEXT.bold().token(Token::Red))
             }
             Some(racer) => match racer.value() {
                 Some(value) if racer.read.is_stale => {
                     (format!("{value} (stale)"), TEXT.bold().token(Token::Red))
                 }
-                Some(value) => (format!("{value} (latest)"), TEXT),
+                // A read that is not stale can still miss a write that has not finished.
+                Some(value) => (value, TEXT),
                 // The read really ran at another time than its rival, so its value is left out.
                 None => ("answered".to_owned(), TEXT),
             },
@@ -301,6 +308,16 @@ impl Track<'_> {
         scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol("client"));
     }
 
+    /// Returns true if a replica has answered a read of the race with another value than `value`.
+    fn has_changed_since_read(&self, server: usize, value: Value) -> bool {
+        self.racers().any(|(RacingRead { read, is_simultaneous, .. }, _)| {
+            *is_simultaneous
+                && read.ended <= self.now()
+                && read.value.is_some_and(|returned| returned != value)
+                && read.hops.last().is_some_and(|response| response.from.index() == server)
+        })
+    }
+
     /// Writes each replica's region and role, and in a scripted run also its value.
     fn draw_names(&self, positions: &Positions, area: Rect, scene: &mut Scene) {
         let clients = &self.params.values.clients;
@@ -314,7 +331,10 @@ impl Track<'_> {
                 format!("{region}{}", if summary.role == Role::Leader { " (leader)" } else { "" });
             // A key that has never been written has the value 0. The run's only key is key 0.
             let value = Some(summary.value).filter(|value| has_values && *value > 0);
-            let value = value.map(|value| assignment(0, value)).unwrap_or_default();
+            let value = value.map_or_else(String::new, |value| {
+                let text = assignment(0, value);
+                if self.has_changed_since_read(index, value) { format!("now {text}") } else { text }
+            });
             // The preferred side is above for a replica in the upper part, and below otherwise.
             let outward = if at.y < mean_y - 20.0 { -1.0 } else { 1.0 };
             let name_and_value =
@@ -370,18 +390,19 @@ impl Track<'_> {
             };
             traveller(scene, self.position(hop, positions), &[label], token, true);
         }
-        for (index, hop) in read.hops.iter().enumerate().filter(|(_, hop)| hop.ended <= now) {
-            let is_reverse =
-                |earlier: &&Hop| (earlier.from, earlier.to) == (hop.to, hop.from) && !hop.is_lost;
-            let Some(outbound) = read.hops[..index].iter().rfind(is_reverse) else { continue };
-            let (from, to) = (positions.of(hop.from), positions.of(hop.to));
+        for (ends, count, time) in read.round_trips(now) {
+            let [from, to] = ends.map(|node| positions.of(node));
             if from.distance(to) > SHORT_LABEL_LENGTH {
-                let time = number::duration(
-                    (hop.ended - hop.sent + (outbound.ended - outbound.sent)).as_us(),
-                );
-                let long = format!("{time} round trip");
-                let texts: &[&str] =
-                    if from.distance(to) < LONG_LABEL_LENGTH { &[&time] } else { &[&long, &time] };
+                let time = number::duration(time.as_us());
+                let (long, short) = match count {
+                    1 => (format!("{time} round trip"), time),
+                    _ => (format!("{count} round trips of {time}"), format!("{count} × {time}")),
+                };
+                let texts: &[&str] = if from.distance(to) < LONG_LABEL_LENGTH {
+                    &[&short]
+                } else {
+                    &[&long, &short]
+                };
                 traveller(scene, from.lerp(to, 0.5), texts, token, false);
             }
         }

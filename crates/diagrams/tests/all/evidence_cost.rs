@@ -215,3 +215,15 @@ fn the_examples_keep_their_crash_at_every_lifetime_and_offer_no_unseen_nodes() {
         );
     }
 }
+
+#[test]
+fn the_chart_explains_missing_curves_and_a_minimum_at_its_end() {
+    let shows = |query: &str, fragment: &str| {
+        let mut figure = run(&format!("evidence-cost?life=10s&{query}"));
+        let texts = crate::first_screen::main_texts(figure.as_mut());
+        texts.iter().any(|text| text.contains(fragment))
+    };
+    assert!(shows("harm=200&lat=500ms", "No curve up to 1 s"));
+    assert!(!shows("harm=200", "No curve"));
+    assert!(shows("harm=100000", "shortest lifetime tried"));
+}

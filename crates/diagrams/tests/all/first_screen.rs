@@ -173,3 +173,12 @@ fn a_diagram_has_at_most_three_tabs() {
         assert_eq!(Some(labels.as_slice()), expected, "{}", entry.id);
     }
 }
+
+/// Returns the texts of the main picture on a wide page.
+pub fn main_texts(figure: &mut dyn Figure) -> Vec<String> {
+    let text = |item| match item {
+        scene::Item::Text { text, .. } => Some(text),
+        _ => None,
+    };
+    draw(figure, 0, SIZES[0]).items.into_iter().filter_map(text).collect()
+}

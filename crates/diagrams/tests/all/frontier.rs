@@ -298,3 +298,10 @@ fn a_timeout_has_an_explanation_and_a_cure() {
     crate::slider_helpers::apply_cure(figure.as_mut(), "Clients wait only 1");
     assert!(metric(&figure.report(), "own-write") > 1_100.0);
 }
+
+#[test]
+fn the_impossible_region_names_its_condition_beside_designs_that_escape_it() {
+    let mut figure = opened("frontier?store=sloppy&runs=1");
+    let texts = crate::first_screen::main_texts(figure.as_mut());
+    assert!(texts.iter().any(|text| text == "Impossible if linearizable"), "{texts:?}");
+}

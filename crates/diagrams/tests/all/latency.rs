@@ -319,3 +319,17 @@ fn the_sampled_read_takes_its_round_trips_at_every_latency() {
         assert!((0.9..1.2).contains(&(sampled / expected)), "{scale}: {sampled} and {expected}");
     }
 }
+
+#[test]
+fn the_labels_of_a_race_agree_with_each_other() {
+    let count = |query: &str, fragment: &str| {
+        let script = "pace=manual&values=ordered&len=3s&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1";
+        let mut figure = crate::helpers::run(&format!("latency?{query}&{script}"));
+        let texts = crate::first_screen::main_texts(figure.as_mut());
+        texts.iter().filter(|text| text.contains(fragment)).count()
+    };
+    assert_eq!(count("level=index", "now x = 2"), 1, "Singapore has caught up");
+    assert_eq!(count("level=index", "~ marks a prediction"), 1);
+    assert_eq!(count("level=epaxos", "2 × 166 ms"), 1, "the read takes 332 ms");
+    assert_eq!(count("level=bounded&refuse=on", "refused"), 1);
+}

@@ -66,13 +66,28 @@ impl Canvas<'_> {
         Some((main.label, edge[0].lerp(edge[1], 0.5)))
     }
 
+    /// Keeps later labels out of the main region, or out of the largest rectangle in a triangle.
+    pub(super) fn reserve_impossible(&mut self) {
+        if let Some(main) = impossible_regions(self.chart.params, self.ends).first() {
+            let corners: Vec<Point> = main.corners.iter().map(|at| self.point(*at)).collect();
+            let (origin, far) = (corners[0], Outline::new(&corners).hit_corner);
+            self.plot.occupied.push(Rect::new(origin.x, far.y, far.x - origin.x, origin.y - far.y));
+        }
+    }
+
     /// Labels the impossible region inside if it is large, and at the middle of its edge otherwise.
-    pub(super) fn label_impossible(&mut self, text: &str, edge_middle: Point) {
+    /// `has_exceptions` is true if the chart shows designs that are not linearizable.
+    pub(super) fn label_impossible(
+        &mut self,
+        text: &str,
+        edge_middle: Point,
+        has_exceptions: bool,
+    ) {
         let origin = self.plot.point(0.0, 0.0);
         let mut text = text.to_owned();
         if self.axes.iter().all(|axis| axis.is_time()) {
             let rule = format!("read + write ≥ {} ms", latency_bound_ms(self.chart.params) as u64);
-            if self.label_triangle(&rule, edge_middle) {
+            if self.label_triangle(&rule, edge_middle, has_exceptions) {
                 return;
             }
             text = format!("Impossible if linearizable\nLimit: {rule}");
@@ -93,7 +108,7 @@ impl Canvas<'_> {
 
     /// Names the latency bound's triangle inside it, and states the `rule` at the lower end of its
     /// edge, whose middle is `edge_middle`. Returns false if there is no room.
-    fn label_triangle(&mut self, rule: &str, edge_middle: Point) -> bool {
+    fn label_triangle(&mut self, rule: &str, edge_middle: Point, has_exceptions: bool) -> bool {
         let (origin, style) = (self.plot.point(0.0, 0.0), self.plot.text);
         let edge_foot = Point::new(2.0 * edge_middle.x - origin.x, origin.y);
         let rule = format!("Limit for linearizable stores: {rule}");
@@ -104,18 +119,25 @@ impl Canvas<'_> {
         if is_small || edge_foot.x + width > self.plot.rect.right() {
             return false;
         }
+        let name = if has_exceptions { "Impossible if linearizable" } else { "Impossible" };
+        let name_width = text_width(name, title.font);
+        let mut at = origin.offset(8.0, -13.0);
+        if has_exceptions {
+            // The longer name ends at the edge, which leaves the origin to the fastest designs.
+            let height = 2.0 * (origin.y - edge_middle.y);
+            let room = (edge_foot.x - origin.x) * (1.0 - TRIANGLE_LABEL_HEIGHT / height);
+            if room < name_width + 16.0 {
+                return false;
+            }
+            at.x = origin.x + room - name_width;
+        }
         // The label moves if the user's design would cover it.
-        let at = origin.offset(8.0, -13.0);
         let is_covered = match self.chart.user_values {
             [Some(x), Some(y)] => self.point([x, y]).distance(at) < USER_MARK_CLEARANCE,
             _ => false,
         };
-        self.scene.text_middle(
-            if is_covered { at.offset(8.0, -3.0) } else { at },
-            "Impossible",
-            title,
-        );
-        self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, 90.0, 24.0));
+        self.scene.text_middle(if is_covered { at.offset(8.0, -3.0) } else { at }, name, title);
+        self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, name_width + 12.0, 24.0));
         self.scene.text_middle(edge_foot.offset(0.0, -35.0), rule, title);
         let reason = "the time for a message between the farthest users";
         self.scene.text_middle(edge_foot.offset(0.0, -16.0), reason, style);
