@@ -32,6 +32,7 @@ mod params;
 mod probe;
 mod seed_search;
 mod target;
+mod violation;
 
 pub use probe::EVENTS_MAX;
 

@@ -25,6 +25,7 @@ mod cost;
 mod diagram;
 mod encoding;
 mod experiment;
+mod explanation;
 mod followed;
 mod headline;
 mod leaf;
@@ -63,7 +64,7 @@ pub static ENTRY: Entry = Entry {
 const VIEWS: &[View] = &[
     View::new("tree", "Decision tree"),
     View::new("costs", "Real stores").with_tab().timeless().about(
-        "Each store was measured in separate tests that cut off its leader. The last column prices its delays, failures and stale reads. Click a row to run it.",
+        "Each row is a simulated model, tested separately with its leader cut off. The last column prices delays and errors. Click a row to run it.",
     ),
     geography::MAP_VIEW,
     geography::MESSAGES_VIEW,

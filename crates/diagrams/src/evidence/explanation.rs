@@ -1,12 +1,14 @@
-//! Explains why latency or message loss leaves the replicas without a lease.
+//! Explains why latency or message loss leaves the replicas without a lease, and how Raft treats
+//! a former leader.
 
 use super::diagram::Store;
 use super::measure::vacant_time;
-use super::params::Params;
+use super::params::{Params, Validator};
 use crate::kit::cluster::explanation::{cure, explain_failures, raise_duration};
 use crate::kit::cluster::{ClusterReport, Run};
 use figure::Explanation;
-use machine::Ratio;
+use figure::curves::{Unit, percent};
+use machine::{Ratio, Time};
 use scene::number::duration;
 
 /// The number of round trips for which a lease must last to be useful: one to obtain it, one to
@@ -19,16 +21,21 @@ pub fn explanation(
     run: &Run<Store>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
+    if params.is_raft() {
+        return explain_failures(params, run, report).or_else(|| explain_raft(params, report));
+    }
     let round_trip = params.network.latency * 2;
     let vacant = vacant_time(&report.evidence(), report.now);
     // Leases count as the cause only if nobody held one for at least a quarter of the time.
-    if params.is_raft() || vacant * 4 < report.now {
+    if vacant * 4 < report.now {
         return explain_failures(params, run, report);
     }
+    let vacant = Unit::Percent.format(percent(vacant.as_us(), report.now.as_us()).unwrap_or(0.0));
+    let elapsed = duration(report.now.as_us());
     if params.lease < round_trip * USEFUL_ROUND_TRIPS {
         let cause = format!(
-            "A lease lasts {lease}, but obtaining or renewing it takes {trip}. A replica therefore \
-             often lacks a lease that it can trust.",
+            "A lease lasts {lease}, but obtaining or renewing it takes {trip}. The replicas lacked a \
+             usable lease for {vacant} of the first {elapsed}.",
             lease = duration(params.lease.as_us()),
             trip = duration(round_trip.as_us()),
         );
@@ -41,6 +48,26 @@ pub fn explanation(
     if params.network.loss == Ratio::ZERO {
         return explain_failures(params, run, report);
     }
-    let cause = "Requests for the lease, grants and renewals get lost. A replica therefore often lacks a lease that it can trust.".to_owned();
+    let cause = format!(
+        "Some grants and renewals get lost, so the replicas lacked a usable lease for {vacant} of the \
+         first {elapsed}."
+    );
     Some(Explanation { cause, cure: None })
+}
+
+/// Explains why a Raft leader that outlived its term or lease did no harm.
+fn explain_raft(params: &Params, report: &ClusterReport<'_>) -> Option<Explanation> {
+    let ledger = report.evidence();
+    let (_, time_after_end) = ledger.reliance_time(None, report.now);
+    if time_after_end == Time::ZERO || ledger.late_actions().next().is_some() {
+        return None;
+    }
+    let cause = if params.checks == Validator::Majority {
+        "In Raft, the term is the fencing token. Each read and write needs a majority, which \
+         rejects a leader from an old term."
+    } else {
+        "A majority rejects late writes, but a leader with a lease answers reads alone. This run \
+         is lucky: no read came at the wrong moment."
+    };
+    Some(Explanation { cause: cause.to_owned(), cure: None })
 }

@@ -56,9 +56,6 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
         let sentence = "No replica has acted on a lease or a vote yet.".to_owned();
         return result(Tone::Waiting, "Waiting for an action", sentence, IN_TIME.0);
     }
-    let sentence = format!(
-        "Every action so far ({}) took effect while its evidence was valid.",
-        ledger.actions.len()
-    );
+    let sentence = "No replica has read or written after the end of its lease or term.".to_owned();
     result(Tone::Holds, "No late action so far", sentence, IN_TIME.0)
 }

@@ -30,11 +30,17 @@ pub fn measure(params: &Params) -> Measure {
         ["runs with a late action", "{} of all runs have a late action"],
         ["runs that prevent it", "{} prevent a late action"],
     );
-    let parts = [("violating", "late action"), ("untested", "not tested"), ("safe", "prevented")];
-    let note = match params.checks == Validator::Majority {
-        true => "Not tested: no leader is replaced without noticing it.",
-        false => "Not tested: no holder tries to act after its lease has expired.",
+    let (untested, note) = match params.checks {
+        Validator::Majority => {
+            ("no old leader", "An old leader is one that has been replaced without noticing it.")
+        }
+        Validator::Leader => (
+            "no late attempt",
+            "These runs add steady reads. An old leader that receives one can answer it late.",
+        ),
+        _ => ("no late attempt", "In a late attempt, a holder acts after its lease has expired."),
     };
+    let parts = [("violating", "late action"), ("untested", untested), ("safe", "prevented")];
     let plots =
         vec![Plot::bands("outcomes", &parts).note(note), Plot::lines(label, &[("vacant", label)])];
     let remarks = vec![Remark {

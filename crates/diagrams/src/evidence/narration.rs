@@ -13,7 +13,7 @@ use crate::kit::request_cues;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::{Cue, Reason};
 use machine::{NodeId, Time};
-use protocols::store::client::Op;
+use protocols::store::client::{Op, Outcome};
 use scene::number::duration;
 
 /// Returns the sentences that narrate a run.
@@ -69,6 +69,12 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
                 assignment(key, value)
             );
             cues.push(Cue::new(operation.invoked, text));
+        }
+        // The picture shows the storage's rejection, but not the client that learns of it.
+        let period = operation.invoked..=operation.ended.unwrap_or(Time::MAX);
+        let is_rejected = ledger.refused.iter().any(|(at, _)| period.contains(at));
+        if is_rejected && operation.outcome == Some(Outcome::Refused) {
+            continue;
         }
         // Only a failure or a stale read has a name. Other responses add nothing to the story.
         let response = narrator.response(operation).filter(|cue| !cue.name.is_empty());
@@ -145,7 +151,10 @@ fn action_cues(report: &ClusterReport<'_>, ledger: &Ledger) -> Vec<Cue> {
         let holder = ledger.evidence[action.evidence].holder;
         let (text, name) = match kind {
             _ if !is_late => (
-                format!("The storage accepts {} from {holder}.", written_value(report, action)),
+                format!(
+                    "The storage accepts {} from {holder}, as the first write with this lease.",
+                    written_value(report, action)
+                ),
                 "",
             ),
             ActionKind::Write => {

@@ -98,7 +98,7 @@ pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     let (cause, label, setting) =
         if u64::from(params.loss) > 0 && params.crashes <= expected_crashes {
             (
-                loss_cause(params, witness, is_decided),
+                loss_cause(report, witness, is_decided),
                 "Remove the message loss",
                 ("loss", "0%".to_owned()),
             )
@@ -123,13 +123,21 @@ pub fn explanation(report: &ReportInput<'_>) -> Option<Explanation> {
     Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
 }
 
-fn loss_cause(params: &Params, witness: Witness, is_decided: bool) -> String {
+fn loss_cause(report: &ReportInput<'_>, witness: Witness, is_decided: bool) -> String {
+    let (params, record) = (report.params, &report.run.record().record);
+    let is_endless = matches!(witness, Witness::Impossible | Witness::Undecided);
     let loss = Unit::Percent.format(params.loss.as_f64() * 100.0);
-    if is_decided && matches!(witness, Witness::Impossible | Witness::Undecided) {
+    if is_decided && is_endless {
         return format!(
             "With {loss} message loss, the adversary lacks a vote that it needs to prevent the \
              decision. FLP needs only one run that never ends."
         );
+    }
+    let without_decision = record.undecided(report.now).len() + record.down_at(report.now).len();
+    if is_endless && without_decision < params.processes as usize {
+        return "Message loss broke the adversary's tie, so some processes decided. The others \
+                still wait, because a lost message is never resent."
+            .to_owned();
     }
     let effect = match witness {
         Witness::AfterGst => "so Paxos has to retry its ballots",
@@ -147,8 +155,8 @@ fn crash_cause(params: &Params, witness: Witness, is_decided: bool) -> Option<St
                              sending its input blocks all the others."
             .to_owned(),
         Witness::Impossible | Witness::Undecided if is_decided => {
-            "After a crash, the others must wait for each other, so they see the same votes. FLP \
-             needs only the possibility of a crash."
+            "After a crash, the others wait for each other and see the same votes, so this run \
+             ends. FLP needs only one run that never ends."
                 .to_owned()
         }
         _ if crashes > 1 => {

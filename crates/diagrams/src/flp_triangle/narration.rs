@@ -71,7 +71,7 @@ impl ReportInput<'_> {
             );
             let later = recurrence.at + latency * 2;
             cues.push(Cue::new(recurrence.at, again).until(later).named("same votes"));
-            let forever = "The held messages arrive too late to count (red dots). The adversary can repeat this forever.";
+            let forever = "The held messages arrive too late to count. The adversary can repeat this forever.";
             cues.push(Cue::new(later, forever).until(later + latency * 6).named("no decision"));
         }
         cues

@@ -7,7 +7,7 @@ choice! {
     /// The property that the protocol gives up. It mirrors the five switches.
     pub enum GivenUp {
         /// Keep every property. No protocol can guarantee them all.
-        Nothing "none" => "nothing (impossible)",
+        Nothing "none" => "nothing (some runs never end)",
         /// Processes may decide differently.
         Safety "safe" => "safety",
         /// Processes may never decide.

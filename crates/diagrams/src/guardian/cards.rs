@@ -4,6 +4,7 @@ use super::chain;
 use super::draw::NARROW_WIDTH;
 use super::params::Params;
 use super::target::GuardianTarget;
+use super::violation::Wording;
 use crate::kit::parts::label::first_fit;
 use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
@@ -23,8 +24,10 @@ const SWITCH_RADIUS: f32 = 6.0;
 const SWITCH_SPACE: f32 = 28.0;
 
 /// Draws the cards side by side. A card has a whole sentence if that fits in two lines.
-pub fn draw(params: &Params, area: Rect, scene: &mut Scene) {
+pub fn draw(params: &Params, invariant: Wording, area: Rect, scene: &mut Scene) {
     let chain = chain::of(params.guard);
+    let (mut labels, mut sentences) = (chain.labels, chain.sentences());
+    [labels[0], sentences[0]] = invariant;
     let (gap, margin) = if area.w < NARROW_WIDTH { (4.0, 4.0) } else { (12.0, 10.0) };
     let w = ((area.w - 2.0 * gap) / 3.0).max(0.0);
     let mechanism = format!("Mechanism: {}", params.guard.label());
@@ -44,7 +47,7 @@ pub fn draw(params: &Params, area: Rect, scene: &mut Scene) {
         let rect = Rect { x: area.x + (w + gap) * index as f32, w, ..area };
         scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(22));
         scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.0));
-        let sentence = chain.sentences()[index];
+        let sentence = sentences[index];
         scene.add_hit(Hit::new(GuardianTarget::Chain(index), sentence, rect));
         let (inner, has_switch) = (rect.inset(margin, 0.0), index == MECHANISM && !scene.print);
         let at = Point::new(inner.x, rect.y + TITLE_OFFSET);
@@ -57,7 +60,7 @@ pub fn draw(params: &Params, area: Rect, scene: &mut Scene) {
         }
         let mut lines = wrap(sentence, TEXT.font, inner.w);
         if lines.len() > 2 {
-            lines = wrap(chain.labels[index], TEXT.font, inner.w);
+            lines = wrap(labels[index], TEXT.font, inner.w);
         }
         for (row, line) in lines.iter().enumerate() {
             first_fit(scene, rect, at.offset(0.0, LINE_HEIGHT * (row + 1) as f32), &[line], TEXT);
@@ -87,7 +90,8 @@ mod tests {
         for &guard in Guard::ALL {
             let mut scene = Scene { width: 375.0, height: 400.0, ..Scene::default() };
             let params = Params { guard, ..Params::default() };
-            draw(&params, Rect::new(10.0, 8.0, 355.0, HEIGHT), &mut scene);
+            let invariant = super::super::violation::usual_invariant(guard);
+            draw(&params, invariant, Rect::new(10.0, 8.0, 355.0, HEIGHT), &mut scene);
             let texts = scene.items.iter().filter_map(|item| match item {
                 Item::Text { text, .. } => Some(&**text),
                 _ => None,

@@ -72,7 +72,7 @@ static CHAINS: &[Chain] = &[
         guard: Guard::Flush,
         labels: ["Acknowledged writes survive", "Power failure", "Entries on disk"],
         threat: "Servers crash after acknowledging an entry.",
-        invariant: "No acknowledged write is lost.",
+        invariant: "No acknowledged write is lost, so no read is stale.",
         mechanism: "A server writes an entry to disk before acknowledging it.",
         stress_query: "jitter=0%&rate=3&len=1s",
         nemesis: Nemesis {
@@ -86,9 +86,9 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::OwnTerm,
-        labels: ["Commits are permanent", "Entry from an earlier term", "Raft's commit rule"],
+        labels: ["Leaders have all commits", "Entry from an earlier term", "Raft's commit rule"],
         threat: "A new leader finds an old entry on a majority.",
-        invariant: "A committed entry is never replaced.",
+        invariant: "Every new leader has all committed entries.",
         mechanism: "A leader counts replicas only for entries of its own term.",
         stress_query: "jitter=0%&rate=0.1",
         nemesis: Nemesis {
@@ -151,7 +151,7 @@ static CHAINS: &[Chain] = &[
         guard: Guard::Fencing,
         labels: ["Old leases have no effect", "Pause or clock drift", "Fencing tokens"],
         threat: "A lease holder is paused, or its clock drifts.",
-        invariant: "A superseded lease has no effect on the storage.",
+        invariant: "An old lease has no effect, so no read is stale.",
         mechanism: "The storage rejects tokens below the highest it has seen.",
         stress_query: "jitter=0%&rate=20&len=3s",
         nemesis: Nemesis {
@@ -240,9 +240,9 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Membership,
-        labels: ["Commits are permanent", "Two competing changes", "Raft's membership rule"],
+        labels: ["No stale reads", "Two competing changes", "Raft's membership rule"],
         threat: "Two leaders change the same configuration.",
-        invariant: "A committed entry is never replaced.",
+        invariant: "Every read sees the latest acknowledged write.",
         mechanism: "A leader commits an entry of its own term before any change.",
         stress_query: "n=4&jitter=0%&rate=0.1",
         nemesis: Nemesis {

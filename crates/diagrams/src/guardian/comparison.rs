@@ -10,6 +10,7 @@ use super::diagram::{Guardian, Store, byzantine, invariant_verdict};
 use super::draw::NARROW_WIDTH;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
+use super::violation::{self, usual_invariant, violated_invariant};
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterMonitor, DrawContext, Run, process_name};
 use crate::kit::parts::label::{first_fit, labelled_box};
@@ -41,7 +42,13 @@ pub fn draw(
     let (top, rest) = area.split_top(cards::HEIGHT);
     let gap_below_cards = if tall && !narrow { 14.0 } else { 6.0 };
     let below = rest.split_top(gap_below_cards).1;
-    cards::draw(params, top, scene);
+    let now = context.monitor.snapshot().at;
+    let violated_in = |(monitor, run): (&ClusterMonitor, &Run<Store>)| {
+        violated_invariant(params.guard, &monitor.report(run, monitor.snapshot().at))
+    };
+    let invariant = violated_in((context.monitor, context.run))
+        .or_else(|| violated_in(control.computed_until(now)?));
+    cards::draw(params, invariant.unwrap_or_else(|| usual_invariant(params.guard)), top, scene);
     let panels = if narrow {
         let half = Rect { h: (below.h / 2.0 - half_gap).max(0.0), ..below };
         [half, Rect { y: below.bottom() - half.h, ..half }]
@@ -49,7 +56,6 @@ pub fn draw(
         let half = Rect { w: below.w / 2.0 - half_gap, ..below };
         [half, Rect { x: below.right() - half.w, ..half }]
     };
-    let now = context.monitor.snapshot().at;
     let mut row = None;
     for (on, area) in [false, true].into_iter().zip(panels) {
         let panel = Panel { params, on, area, narrow };
@@ -170,11 +176,9 @@ impl Panel<'_> {
         };
         let is_violated = verdict.status == VerdictStatus::Violated;
         let holds = verdict.status == VerdictStatus::Holds && !verdict.waiting;
-        let detail = if is_violated && verdict.id == "linearizable" && report.has_stale_read() {
-            ": a client read a stale value".to_owned()
-        } else if is_violated {
-            format!(": {}", verdict.label.trim_start_matches("violated: "))
-        } else if holds && report.availability().status == VerdictStatus::Violated {
+        let detail = if is_violated {
+            format!(": {}", violation::describe(&verdict, &report))
+        } else if holds && report.operations().iter().any(|it| has_failed(it, report.now)) {
             ", but a request failed".to_owned()
         } else {
             String::new()
@@ -214,6 +218,11 @@ impl Panel<'_> {
             rect,
         ));
     }
+}
+
+/// Returns true if a request had been refused or had timed out by `now`.
+fn has_failed(operation: &ClientOperation, now: Time) -> bool {
+    matches!(operation.ended_by(now), Some(Outcome::Refused | Outcome::Unknown))
 }
 
 /// Returns the radius of `count` replicas in a row. Where there is room, they are far enough apart
@@ -308,10 +317,7 @@ fn draw_clients(
             continue;
         };
         let (labels, token) = request_labels(&latest[order], snapshot.at);
-        let has_failed = matches!(
-            latest[order].ended_by(snapshot.at),
-            Some(Outcome::Refused | Outcome::Unknown)
-        );
+        let has_failed = has_failed(&latest[order], snapshot.at);
         let token = if has_failed { Token::Ink } else { token };
         scene.rect(rect, 6.0, Style::fill(Token::Surface));
         if has_failed {

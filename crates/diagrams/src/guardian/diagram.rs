@@ -239,6 +239,11 @@ pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
     let invariant = match guard {
         Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
         Guard::OwnTerm | Guard::Membership if verdict.waiting => LEADER_COMPLETENESS.id,
+        // The rejection of an old token tests fencing, even if no read has returned a value.
+        Guard::Fencing if verdict.waiting && !report.evidence().refused.is_empty() => {
+            let explanation = "The storage has rejected a request with an old token.".to_owned();
+            return Verdict { waiting: false, explanation, ..verdict };
+        }
         _ => return verdict,
     };
     report.invariants().find(|candidate| candidate.id == invariant).unwrap_or(verdict)
@@ -394,8 +399,14 @@ impl ClusterDiagram for Guardian {
         };
         let headline = Headline::of(&verdict, title, sentence);
         // Raft's log invariants are listed as one verdict while all of them hold.
-        let is_listed = verdicts.iter().any(|listed| listed.id == verdict.id);
-        let headline = if is_listed { headline } else { headline.explained_by("log-safety") };
+        let headline = match verdicts.iter().find(|listed| listed.id == verdict.id) {
+            None => headline.explained_by("log-safety"),
+            // No listed verdict covers the rejection of an old token.
+            Some(listed) if listed.waiting && !verdict.waiting => {
+                Headline { verdict: None, ..headline }
+            }
+            Some(_) => headline,
+        };
         report.unless_forgery_untested(headline)
     }
 

@@ -5,6 +5,7 @@ use super::control_run::ControlRun;
 use super::diagram::{Guardian, invariant_verdict};
 use super::params::Guard;
 use super::target::GuardianTarget;
+use super::violation::usual_invariant;
 use crate::kit::cluster::DrawContext;
 use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 use crate::kit::parts::label::first_fit;
@@ -62,7 +63,12 @@ impl Picture<'_> {
             None => {
                 let (top, rest) = bounds.split_top(cards::HEIGHT + 12.0);
                 let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
-                cards::draw(self.context.params, top.inset(12.0, 6.0), scene);
+                cards::draw(
+                    self.context.params,
+                    usual_invariant(self.context.params.guard),
+                    top.inset(12.0, 6.0),
+                    scene,
+                );
                 self.draw_both_runs(right, frame.zoom, scene);
                 scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
                 (CLUSTER, left)

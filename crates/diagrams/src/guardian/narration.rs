@@ -2,16 +2,17 @@
 //!
 //! The main run and the control run get the same faults, but only one has the safety mechanism (the
 //! *guard*). A *cue* is one timed sentence. A cue that both runs share appears once, and any other
-//! cue names its run.
+//! cue names its run. Only the main run has marks on the playback bar.
 
 use super::cards::MECHANISM;
 use super::chain;
 use super::diagram::{Store, invariant_verdict};
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
+use super::violation;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use crate::kit::request_cues;
-use figure::{Cue, Headline, Reason, Tone, Verdict, VerdictStatus};
+use figure::{Cue, Headline, Reason, Tone, VerdictStatus};
 use machine::Time;
 use protocols::store::client::Op;
 use scene::number::duration;
@@ -94,14 +95,18 @@ pub fn narrate(
         cues.push(if is_in_both_runs { cue } else { main.attribute(cue) });
     }
     cues.extend(
-        control.iter().flat_map(|run| control_cues.iter().map(|cue| run.attribute(cue.clone()))),
+        control
+            .iter()
+            .flat_map(|run| control_cues.iter().map(|cue| run.attribute(unmarked(cue.clone())))),
     );
     // Each request that the user made is narrated. The steady traffic has its own cues.
     let requested = request_cues::requested(&main.narrator, main.report);
     let steady = request_cues::steady_traffic(&main.narrator, &requested);
     cues.extend(steady.into_iter().map(|cue| main.attribute(cue)));
+    let mut control_responses = Vec::new();
     for operation in requested {
         let other = control.and_then(|run| Some((run, run.counterpart(operation)?)));
+        control_responses.extend(other.and_then(|(run, copy)| run.narrator.response(copy)));
         let request = request_cues::request(main.report, operation);
         let responses = responses((main, operation), other);
         cues.push(if responses.is_empty() { request.outcome() } else { request });
@@ -111,13 +116,22 @@ pub fn narrate(
         let verdict = invariant_verdict(guard, run.report);
         let since = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated);
         // The cue of a stale read already describes its violation.
-        let is_new = |at: &Time| !cues.iter().any(|cue| cue.at == *at && cue.name == "stale read");
+        let is_new = |at: &Time| {
+            let mut known = cues.iter().chain(&control_responses);
+            !known.any(|cue| cue.at == *at && cue.name == "stale read")
+        };
         if let Some(at) = since.filter(is_new) {
-            let cue = Cue::new(at, format!("The invariant is violated: {}.", violation(&verdict)));
-            cues.push(run.attribute(cue.named("violation").outcome()));
+            let violation = violation::describe(&verdict, run.report);
+            let cue = Cue::new(at, format!("The invariant is violated: {violation}.")).outcome();
+            cues.push(run.attribute(if run.on == main.on { cue.named("violation") } else { cue }));
         }
     }
     cues
+}
+
+/// Removes a cue's mark from the playback bar.
+fn unmarked(cue: Cue) -> Cue {
+    cue.named("")
 }
 
 /// A request in one of the runs.
@@ -143,16 +157,13 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
             let cause = loser.report.cause(failure).map(|cause| format!(", because {cause}"));
             let (preposition, cause) = (winner.preposition(), cause.unwrap_or_default());
             let text = format!("The write succeeds only {preposition} the mechanism{cause}.");
+            let cue = if loser.on == main_run.on { cue } else { unmarked(cue) };
             return vec![Cue { text, ..cue }.until(success.ended.unwrap_or_default())];
         }
     }
-    let cues = [(main_run, own), (control_run, other)].into_iter();
-    let cues = cues.filter_map(|(run, cue)| Some(run.attribute(cue?)));
-    cues.map(|cue| if cue.name.is_empty() { cue.optional() } else { cue }).collect()
-}
-
-fn violation(verdict: &Verdict) -> &str {
-    verdict.label.trim_start_matches("violated: ")
+    let ranked = |cue: Cue| if cue.name.is_empty() { cue.optional() } else { cue };
+    let own = own.map(|cue| main_run.attribute(ranked(cue)));
+    own.into_iter().chain(other.map(|cue| control_run.attribute(unmarked(ranked(cue))))).collect()
 }
 
 /// Returns the plain answer to "Why?".
@@ -167,7 +178,8 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) 
                 return Some(reason);
             }
             let at = duration(verdict.since.unwrap_or(report.now).as_us());
-            format!("The run violated an invariant at {at}: {}. {mechanism}", violation(&verdict))
+            let violation = violation::describe(&verdict, report);
+            format!("The run violated an invariant at {at}: {violation}. {mechanism}")
         }
         Tone::Holds if params.on => format!("The run has kept the invariant so far. {mechanism}"),
         Tone::Holds => "The run lacks the mechanism, but has kept the invariant so far. It breaks \

@@ -7,6 +7,7 @@
 use super::auxiliary::Auxiliary;
 use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
+use super::explanation::explain_slow_failures;
 use super::measurements::{Measurement, ShownRun};
 use super::network::Network;
 use super::params::{Params, Settings};
@@ -16,6 +17,7 @@ use super::tree::Tree;
 use super::{
     CLUSTER_VIEW, ENTRY, cluster_view, followed, headline, leaf, narration, table, text_alternative,
 };
+use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
     ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, ObservableStore, Run,
     sample,
@@ -123,7 +125,7 @@ impl ClusterDiagram for Pacelc {
         measure.plots[0].note =
             "These shares cover whole runs. A card counts only the requests of its own branch.";
         let latency = Plot::lines("median read", &[("read", "average run")]).note(
-            "The median outside the partition varies by run. A failed read counts as its timeout.",
+            "A single run can differ from this average. A failed read counts as its timeout.",
         );
         measure.plots.push(latency.for_sliders(&["scale"]));
         measure
@@ -157,6 +159,16 @@ impl ClusterDiagram for Pacelc {
 
     fn sync_to_playhead(&mut self, run: &Run<AnyStore>) {
         self.phases = Phases::of(&run.record().record);
+    }
+
+    fn explanation(
+        &self,
+        params: &Params,
+        run: &Run<AnyStore>,
+        report: &ClusterReport<'_>,
+    ) -> Option<figure::Explanation> {
+        explain_slow_failures(&params.values, report)
+            .or_else(|| explain_failures(params, run, report))
     }
 
     fn narrate(

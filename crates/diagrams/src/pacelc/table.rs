@@ -8,6 +8,7 @@ use super::measurements::Measurement;
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
+use crate::kit::parts::label::first_fit;
 use crate::kit::setups::Setup;
 use figure::VerdictStatus;
 use scene::metrics::ellipsize;
@@ -30,14 +31,23 @@ const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
 const NARROW_WIDTH: f32 = 800.0;
 const HEADER_HEIGHT: f32 = 36.0;
 const ROW_HEIGHT_MAX: f32 = 36.0;
+/// The row height below which the text is smaller.
+const ROW_HEIGHT_CRAMPED: f32 = 22.0;
+
+/// The note that reconciles the classes with the columns of failed requests and stale reads.
+const NOTE: &str = "PA can lose consistency in a partition, and may still fail requests. PC loses none, but PC/EL allows stale reads at all times.";
+const NOTE_HEIGHT: f32 = 22.0;
 
 /// Draws one row for each store, grouped by the class that the store is designed for.
 pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
     let inner = area.inset(12.0, 8.0);
     let narrow = inner.w < NARROW_WIDTH;
     let rows = class::listed(settings.store).count();
-    let row_height = ((inner.h - HEADER_HEIGHT) / rows as f32).clamp(1.0, ROW_HEIGHT_MAX);
-    let is_cramped = row_height < 22.0 || inner.w < 400.0;
+    let body = inner.h - HEADER_HEIGHT;
+    let has_note = !narrow && body - NOTE_HEIGHT >= ROW_HEIGHT_CRAMPED * rows as f32;
+    let body = if has_note { body - NOTE_HEIGHT } else { body };
+    let row_height = (body / rows as f32).clamp(1.0, ROW_HEIGHT_MAX);
+    let is_cramped = row_height < ROW_HEIGHT_CRAMPED || inner.w < 400.0;
     let text = TextStyle::new(if is_cramped { 12.0 } else { 13.0 });
     let draw_row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
         let mut x = inner.x + 4.0;
@@ -81,6 +91,10 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
             scene.add_hit(Hit::new(PacelcTarget::Store(store.id()), label, rect));
             y += row_height;
         }
+    }
+    if has_note {
+        let at = Point::new(inner.x + 4.0, y + NOTE_HEIGHT / 2.0);
+        first_fit(scene, area, at, &[NOTE], text.muted());
     }
 }
 

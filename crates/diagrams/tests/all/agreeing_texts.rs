@@ -16,7 +16,7 @@ fn scene(figure: &mut dyn Figure, view: &str, width: f32) -> Scene {
 }
 
 /// Returns the texts of a view, one in each line.
-fn picture(figure: &mut dyn Figure, view: &str) -> String {
+pub fn picture(figure: &mut dyn Figure, view: &str) -> String {
     let texts = scene(figure, view, 902.0).items.into_iter().filter_map(|item| match item {
         Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
@@ -24,16 +24,16 @@ fn picture(figure: &mut dyn Figure, view: &str) -> String {
     texts.collect::<Vec<_>>().join("\n")
 }
 
-fn caption(figure: &dyn Figure) -> String {
+pub fn caption(figure: &dyn Figure) -> String {
     figure.narration().cue_at(figure.now()).expect("a cue").text.replace('\u{a0}', " ")
 }
 
-fn explanation(figure: &dyn Figure) -> String {
+pub fn explanation(figure: &dyn Figure) -> String {
     figure.report().explanation.expect("an explanation").cause.replace('\u{a0}', " ")
 }
 
 /// Opens a diagram's page, and changes one setting as its control does.
-fn after_change(diagram: &str, id: &str, value: &str) -> Box<dyn Figure> {
+pub fn after_change(diagram: &str, id: &str, value: &str) -> Box<dyn Figure> {
     let mut figure = opening(diagram);
     let now = figure.now();
     let moment = figure.adjust(id, value).moment;

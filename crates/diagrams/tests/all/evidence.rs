@@ -1,5 +1,6 @@
 //! The `evidence` diagram agrees with the literature.
 
+use crate::agreeing_texts::{after_change, caption, explanation};
 use crate::helpers::{achieved, amount, labels, run, violated};
 use scene::Target;
 
@@ -141,4 +142,12 @@ fn an_impossible_lease_and_an_out_of_range_drift_cause_warnings() {
         let [warning] = figure.warnings() else { panic!("{query}: {:?}", figure.warnings()) };
         assert!(warning.key == key && warning.message.contains(expected), "{warning:?}");
     }
+}
+
+#[test]
+fn each_check_says_what_it_does_to_a_late_write() {
+    let checked_by = |check| after_change("evidence", "check", check);
+    assert!(caption(&*checked_by("storage")).contains("The storage rejects"));
+    assert!(explanation(&*checked_by("majority")).contains("rejects a leader from an old term"));
+    assert!(explanation(&*checked_by("leader")).contains("answers reads alone"));
 }

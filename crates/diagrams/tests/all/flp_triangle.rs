@@ -1,5 +1,6 @@
 //! The verdicts and metrics of the FLP triangle for known links.
 
+use crate::agreeing_texts::{after_change, explanation};
 use crate::helpers::{intervene, metric_text, status};
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use diagrams::ENTRIES;
@@ -417,4 +418,10 @@ fn a_run_that_is_too_short_has_an_explanation_and_a_cure() {
     assert_eq!(figure.report().headline.tone, figure::Tone::Measured);
     apply_cure(figure.as_mut(), "ends before the outcome");
     assert_eq!(consensus_statuses(&figure.report()), [VerdictStatus::Holds; 3]);
+}
+
+#[test]
+fn decisions_that_message_loss_allows_are_explained() {
+    let figure = after_change("flp-triangle", "loss", "50%");
+    assert!(explanation(figure.as_ref()).contains("some processes decided"));
 }

@@ -1,5 +1,6 @@
 //! The verdicts and metrics of the `guardian` diagram for known links.
 
+use crate::agreeing_texts::picture;
 use crate::helpers::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::guardian::ENTRY;
 use figure::Figure;
@@ -119,4 +120,33 @@ fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
     }
     assert!(!violates_safety(figure.as_ref()));
     assert_eq!(violated(run(&(link + "&f=2")).as_ref()), ["agreement"]);
+}
+
+#[test]
+fn the_card_names_the_invariant_that_the_run_has_violated() {
+    let mut figure = run(&example_link("majority"));
+    assert!(picture(figure.as_mut(), "comparison").contains("Every read sees"));
+    let mut figure = measured("guardian?guard=majority");
+    open_smallest(figure.as_mut());
+    let report = figure.report();
+    let election = report.verdicts.iter().find(|verdict| verdict.id == "election-safety");
+    figure.seek(election.and_then(|verdict| verdict.since).expect("two leaders in a term"));
+    let texts = picture(figure.as_mut(), "comparison");
+    assert!(texts.contains("Each term") && !texts.contains("Every read sees"), "{texts}");
+}
+
+#[test]
+fn only_the_main_run_has_marks_on_the_playback_bar() {
+    for (on, is_marked) in [("off", false), ("on", true)] {
+        let figure = measured(&format!("{}&on={on}", example_link("majority")));
+        let cues = figure.narration().cues;
+        assert_eq!(cues.iter().any(|cue| cue.name == "write refused"), is_marked, "{cues:?}");
+    }
+}
+
+#[test]
+fn a_rejected_token_tests_fencing() {
+    let mut figure = run(&(example_link("fencing") + "&on=on"));
+    assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
+    assert!(picture(figure.as_mut(), "comparison").contains("holds, but a request failed"));
 }

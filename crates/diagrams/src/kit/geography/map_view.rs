@@ -102,6 +102,16 @@ impl<S: ObservableStore> MapView<'_, S> {
         });
         let (took, hops) = (number::duration(took.as_us()), hops.count());
         let plural = if hops == 1 { "" } else { "s" };
+        let blocked = &self.monitor.snapshot().blocked_links;
+        let is_cut = |message: &EndedMessage| blocked.is_blocked(message.ends.0, message.ends.1);
+        if critical_path.iter().any(is_cut) {
+            let brief = format!("Your last successful {verb} was before the partition");
+            let full = match self.shows_latency {
+                true => format!("{brief}, and took {took}"),
+                false => brief.clone(),
+            };
+            return (full, brief);
+        }
         if !self.shows_latency {
             let brief = format!("Your last {verb} waited for {hops} message{plural}");
             return (format!("{brief} between regions"), brief);

@@ -1,0 +1,55 @@
+//! Plain words for the invariant that a run has violated, and for the violation itself.
+//!
+//! A run without a mechanism can violate another invariant than the one that its example shows. The
+//! card, the panels and the narration then all name the violated one.
+
+use super::chain;
+use super::diagram::invariant_verdict;
+use super::params::Guard;
+use crate::kit::cluster::ClusterReport;
+use figure::{Verdict, VerdictStatus};
+use protocols::store::raft::invariants::{
+    ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
+};
+
+/// An invariant as a short label and as a sentence.
+pub type Wording = [&'static str; 2];
+
+/// Returns the invariant that a mechanism's example shows.
+pub fn usual_invariant(guard: Guard) -> Wording {
+    let chain = chain::of(guard);
+    [chain.labels[0], chain.invariant]
+}
+
+fn is_about_equal_logs(id: &str) -> bool {
+    [LEADER_APPEND_ONLY.id, LOG_MATCHING.id, STATE_MACHINE_SAFETY.id].contains(&id)
+}
+
+/// Returns the invariant that the run has violated, if it has violated one.
+pub fn violated_invariant(guard: Guard, report: &ClusterReport<'_>) -> Option<Wording> {
+    let verdict = invariant_verdict(guard, report);
+    // The usual invariant of these mechanisms does not mention reads.
+    let is_about_log = matches!(guard, Guard::Vote | Guard::OwnTerm);
+    let is_about_retries = matches!(guard, Guard::Session | Guard::StoredSession);
+    Some(match verdict.id {
+        _ if verdict.status != VerdictStatus::Violated => return None,
+        id if id == ELECTION_SAFETY.id => usual_invariant(Guard::Vote),
+        id if id == LEADER_COMPLETENESS.id => usual_invariant(Guard::OwnTerm),
+        id if is_about_equal_logs(id) => ["Logs agree", "The servers agree on each log entry."],
+        "linearizable" if is_about_log || is_about_retries && report.has_stale_read() => {
+            usual_invariant(Guard::Majority)
+        }
+        _ => usual_invariant(guard),
+    })
+}
+
+/// Describes a violation, such as "two leaders in a term".
+pub fn describe<'a>(verdict: &'a Verdict, report: &ClusterReport<'_>) -> &'a str {
+    match verdict.id {
+        "linearizable" if report.has_stale_read() => "a client read a stale value",
+        "linearizable" => "a read returned a wrong value",
+        id if id == LEADER_COMPLETENESS.id => "a leader lacked a committed entry",
+        id if is_about_equal_logs(id) => "log entries conflicted",
+        _ => verdict.label.trim_start_matches("violated: "),
+    }
+}
