@@ -14,6 +14,7 @@
 //! - `parts` has common legend symbols, menu entries and text.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
+//! - `remarks` adds the effect of random faults to the sentence about a response.
 //! - `replica_row` draws replicas in a row, and `row_traffic` draws the messages around them.
 //! - `request_cues` narrates the clients' requests.
 //! - `trace` converts simulator events to the events of an exported trace.
@@ -39,6 +40,7 @@ pub(crate) mod one_of;
 pub(crate) mod outcomes;
 pub(crate) mod parts;
 pub(crate) mod plot;
+pub(crate) mod remarks;
 pub(crate) mod replica_row;
 pub(crate) mod request_cues;
 pub(crate) mod row_traffic;

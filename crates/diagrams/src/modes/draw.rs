@@ -135,6 +135,8 @@ fn draw_change_mark(scene: &mut Scene, at: Point) {
 pub struct Picture<'a> {
     context: DrawContext<'a, OperatingModes>,
     periods: Vec<ModePeriod>,
+    /// The state of each replica at the playhead.
+    current: Vec<ModePeriod>,
     changes: Vec<ModeChange>,
     /// The responses in each mode, in the order of [`MODE_IDS`].
     counts: [ResponseCounts; 4],
@@ -151,7 +153,8 @@ impl<'a> Picture<'a> {
         let counts = periods::count_responses(&report, &periods, context.params.client_delay());
         let changes = report.mode_changes().collect();
         let breakers = periods::of_breakers(&report, context.params.callers as u8);
-        Self { periods, changes, counts, breakers, now, context }
+        let current = periods::current(&report);
+        Self { periods, current, changes, counts, breakers, now, context }
     }
 
     /// Draws the view that `frame` selects. Without a selection, it draws the cluster on the left,

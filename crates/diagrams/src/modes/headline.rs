@@ -65,8 +65,9 @@ fn reaction(
     let timeout = duration_text(params.detection);
     let by_replica = periods.chunk_by(|a, b| a.server == b.server);
     let delays = by_replica.filter_map(|periods| periods::last_detection_period(periods.iter()));
-    // The first replica is the one that the main picture follows.
-    if let Some(late) = delays.min_by_key(|period| period.server) {
+    // The main picture follows the first replica in this order.
+    let order = |period: &ModePeriod| (!periods::is_in_minority(report, period), period.server);
+    if let Some(late) = delays.min_by_key(order) {
         let noticed =
             format!("{} noticed the partition after {}", late.server, duration_text(late.length()));
         if alarms > 0 {

@@ -3,7 +3,7 @@
 //! In a *false alarm*, a replica enters degraded mode although it can reach a majority.
 
 use super::diagram::duration_text;
-use super::params::{Params, System};
+use super::params::{Params, Policy, System};
 use super::periods::{self, ModePeriod};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::{Cure, Explanation};
@@ -31,8 +31,9 @@ pub fn measure(params: &Params) -> Measure {
         time("late", "late reactions", "late reactions last {}", Token::Gray),
     ];
     let parts = [("late", "late in total"), ("false-alarms", "false alarms")];
-    let plot = Plot::lines("wrong mode", &parts)
-        .note("Each line adds up the time that all replicas together spend in the wrong mode.");
+    let plot = Plot::lines("wrong mode", &parts).note(
+        "Averages of other runs, summed over replicas. A false alarm ends as recovery begins.",
+    );
     Measure::new("Summed over all replicas", series, vec![plot])
 }
 
@@ -48,34 +49,42 @@ pub fn wrong_times(periods: &[ModePeriod]) -> Sample {
 pub fn explanation(params: &Params, periods: &[ModePeriod]) -> Option<Explanation> {
     let latency = params.network.latency;
     let timeout = duration_text(params.detection);
-    let alarms = periods::false_alarms(periods).count();
     // This timeout outlasts the first heartbeat's delay and ordinary jitter.
     let safe_timeout = Time::us((latency * 4).as_us().next_multiple_of(100_000)).max(Time::ms(200));
     let cure = |label| Cure {
         label,
         settings: vec![("wait", format!("{}ms", safe_timeout.as_us() / 1_000))],
     };
-    if alarms == 0 {
-        let unaware_time = periods::longest_unaware(periods)?.length();
+    let Some(alarm) = periods::false_alarms(periods).min_by_key(|period| period.start) else {
+        let unaware = periods::longest_unaware(periods)?;
+        let (server, unaware_time) = (unaware.server, unaware.length());
         if periods::last_detection_period(periods.iter()).is_some()
             || unaware_time >= params.detection
         {
             return None;
         }
-        let cause = format!(
-            "A replica waits {timeout} before it degrades, which is longer than the partition lasts. \
-             Both sides stay in normal mode."
-        );
+        let cause = match params.policy {
+            Policy::Cp => format!(
+                "The timeout of {timeout} is longer than the partition lasts, so {server} stays in \
+                 normal mode. Without a majority, its requests fail anyway."
+            ),
+            Policy::Ap => format!(
+                "The timeout of {timeout} is longer than the partition lasts, so {server} stays in \
+                 normal mode."
+            ),
+        };
         let cure = (safe_timeout * 2 < unaware_time).then(|| cure("Shorten the timeout"));
         return Some(Explanation { cause, cure });
-    }
+    };
     let loss = params.network.loss;
     let is_too_slow = params.detection < latency * 2;
     if loss > Ratio::ZERO && !is_too_slow {
         let cause = format!(
-            "The timeout spans four heartbeats, and {} of them are lost. Consecutive losses look \
-             like a partition, and raise false alarms.",
-            Unit::Percent.format(loss.as_f64() * 100.0)
+            "The network loses {share} of the heartbeats. Several losses in a row look like a \
+             partition, so {server} raised a false alarm at {at} s.",
+            share = Unit::Percent.format(loss.as_f64() * 100.0),
+            server = alarm.server,
+            at = scene::number::seconds(alarm.start.as_us(), 2),
         );
         let (label, settings) = ("Remove the message loss", vec![("loss", "0%".to_owned())]);
         return Some(Explanation { cause, cure: Some(Cure { label, settings }) });

@@ -6,13 +6,13 @@
 
 use super::diagram::{OperatingModes, duration_text};
 use super::params::{Params, Policy};
-use super::periods::{self, ModePeriod, TITLES};
+use super::periods::{self, ModePeriod, TITLES, mode_at};
 use super::target::ModesTarget;
 use crate::kit::cluster::{ClientOperation, ClusterDiagram, ClusterReport, Narrator, Run};
 use crate::kit::parts::text::list;
-use crate::kit::request_cues;
+use crate::kit::{remarks, request_cues};
 use figure::{Cue, Headline, Reason, Server, Tone};
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::client::Outcome;
 use protocols::store::modes::Mode;
 
@@ -59,15 +59,37 @@ pub fn narrate(
                 None => cue,
             });
         cues.push(if response.is_some() { request } else { request.outcome() });
-        cues.extend(response);
+        cues.extend(response.map(|cue| {
+            let remark = fault_remark(params, report, cue.at);
+            remarks::append(cue, remark)
+        }));
     }
     cues
 }
 
-fn mode_at(report: &ClusterReport<'_>, server: NodeId, at: Time) -> Mode {
-    let earlier = report.mode_changes().take_while(|&(time, ..)| time <= at);
-    let latest = earlier.filter(|&(_, node, ..)| node == server).last();
-    latest.map_or(Mode::Target, |(_, _, mode, _)| mode)
+/// Returns a sentence about the effect that random crashes or message loss have had by `at`.
+fn fault_remark(params: &Params, report: &ClusterReport<'_>, at: Time) -> Option<String> {
+    let has_crashes = params.faults.crashes > 0;
+    if !has_crashes && params.network.loss == Ratio::ZERO {
+        return None;
+    }
+    let periods = periods::of_replicas(report);
+    if !has_crashes {
+        let remark = "Some heartbeats are lost, but too few in a row to raise a false alarm.";
+        return periods::false_alarms(&periods).all(|it| it.start > at).then(|| remark.to_owned());
+    }
+    let lost_majority = |period: &ModePeriod| {
+        period.start <= at && period.is_cut_off() && !periods::is_in_minority(report, period)
+    };
+    Some(match remarks::crashed_by(report, at) {
+        None => remarks::NO_CRASH_YET.to_owned(),
+        Some(names) if periods.iter().any(lost_majority) => {
+            format!("Earlier, {names} crashed, which left other replicas without a majority.")
+        }
+        Some(names) => {
+            format!("Earlier, {names} crashed, which cost no other replica its majority.")
+        }
+    })
 }
 
 /// Returns a cue for a replica that a fault at `from` has cut off, and that has not noticed halfway
@@ -136,7 +158,9 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>) -> Vec<Cue> {
             ),
             Mode::Target => (format!("After {hold}, {names} return{s} to normal mode."), "normal"),
         };
-        let cue = Cue::new(at, text).until(group[group.len() - 1].at).named(cue_name);
+        // Playback pauses at the end of the cue, where the last new period must have begun.
+        let until = group[group.len() - 1].at + Time::us(1);
+        let cue = Cue::new(at, text).until(until).named(cue_name);
         let cue = if mode == Mode::Recovery { cue } else { cue.outcome() };
         cues.push(if cues.len() < CHANGES_REQUIRED { cue } else { cue.optional() });
     }

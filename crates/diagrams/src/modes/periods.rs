@@ -173,19 +173,11 @@ pub fn of_replicas(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
         machine::sort(&mut boundaries);
         boundaries.dedup();
         for pair in boundaries.windows(2) {
-            let (start, end) = (pair[0], pair[1]);
             let mode = changes
                 .iter()
-                .rfind(|(at, _)| *at <= start)
+                .rfind(|(at, _)| *at <= pair[0])
                 .map_or(Mode::Target, |&(_, mode)| mode);
-            let reachable = report.reachable_servers(server, start).len();
-            let is_up = reachable > 0;
-            let majority = is_up.then_some(2 * reachable > report.servers());
-            let lacks_majority = |other| {
-                2 * report.reachable_servers(NodeId(other), start).len() <= report.servers()
-            };
-            let floor = mode == Mode::Minority && (0..report.servers() as u8).all(lacks_majority);
-            let period = ModePeriod { server, start, end, mode, majority, floor };
+            let period = ModePeriod { end: pair[1], ..starting_at(report, server, pair[0], mode) };
             match periods.last_mut() {
                 Some(last) if has_same_state(last, &period) => last.end = period.end,
                 _ => periods.push(period),
@@ -193,6 +185,40 @@ pub fn of_replicas(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
         }
     }
     periods
+}
+
+/// Returns the empty period that a replica in `mode` begins at the time `start`.
+fn starting_at(report: &ClusterReport<'_>, server: NodeId, start: Time, mode: Mode) -> ModePeriod {
+    let reachable = report.reachable_servers(server, start).len();
+    let is_up = reachable > 0;
+    let majority = is_up.then_some(2 * reachable > report.servers());
+    let lacks_majority =
+        |other| 2 * report.reachable_servers(NodeId(other), start).len() <= report.servers();
+    let floor = mode == Mode::Minority && (0..report.servers() as u8).all(lacks_majority);
+    ModePeriod { server, start, end: start, mode, majority, floor }
+}
+
+/// Returns a replica's mode at the time `at`.
+pub fn mode_at(report: &ClusterReport<'_>, server: NodeId, at: Time) -> Mode {
+    let earlier = report.mode_changes().take_while(|&(time, ..)| time <= at);
+    let latest = earlier.filter(|&(_, node, ..)| node == server).last();
+    latest.map_or(Mode::Target, |(_, _, mode, _)| mode)
+}
+
+/// Returns each replica's state as an empty period. Unlike [`latest`], it includes a change that
+/// happens exactly at the time of the report.
+pub fn current(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
+    let state = |server| match report.now {
+        Time::ZERO => ModePeriod::initial(server),
+        now => starting_at(report, NodeId(server), now, mode_at(report, NodeId(server), now)),
+    };
+    (0..report.servers() as u8).map(state).collect()
+}
+
+/// Returns true if a partition alone cut the replica off when the period began. Otherwise, a
+/// replica that is cut off has lost its majority to crashes.
+pub fn is_in_minority(report: &ClusterReport<'_>, period: &ModePeriod) -> bool {
+    period.is_cut_off() && 2 * report.side_of(period.server, period.start).len() <= report.servers()
 }
 
 /// A period in which the circuit breaker of a calling service stays in one state.

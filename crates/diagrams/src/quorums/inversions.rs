@@ -102,8 +102,9 @@ fn counterexample_query(params: &Params) -> Option<String> {
     //
     // In the link, `icN-1` is a write by client N and `icN-0` a read. `pA` isolates A, `kAB` cuts
     // the link between A and B, and `h` heals the network. The time in seconds follows `@`.
+    // Playback starts at `t`, between the two reads, and pauses at the result of the second one.
     Some(format!(
-        "{SCRIPTED_SETTINGS}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7"
+        "{SCRIPTED_SETTINGS}&ev=ic1-1@0.05,ic1-1@0.3,p{writer}@0.345,h@0.37,{link_failures}ic2-0@0.4,h@0.5,p{writer}@0.5,ic3-0@0.55,h@0.7&t=0.45"
     ))
 }
 

@@ -34,7 +34,7 @@ pub fn measure(params: &Params) -> Measure {
     if has_trials(&params.values) {
         measure.conditions = "With each write kept on W replicas";
         measure.plots[0].note =
-            "Each write is followed by a read, while a partition keeps the write on W replicas.";
+            "These other runs test the worst case: a partition confines each write to W replicas.";
         measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
     }
     measure

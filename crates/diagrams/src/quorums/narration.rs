@@ -6,7 +6,7 @@ use super::target::QuorumTarget;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use crate::kit::parts::text::list;
-use crate::kit::request_cues;
+use crate::kit::{remarks, request_cues};
 use figure::{Cue, Headline, Reason, Tone};
 use machine::{NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
@@ -44,9 +44,26 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
             _ => String::new(),
         };
         cues.push(request.named(name));
-        cues.extend(response);
+        cues.extend(response.map(|cue| {
+            let remark = crash_remark(params, report, operation);
+            remarks::append(cue, remark)
+        }));
     }
     cues
+}
+
+/// Returns a sentence about the random crashes before a successful request.
+fn crash_remark(
+    params: &Params,
+    report: &ClusterReport<'_>,
+    operation: &ClientOperation,
+) -> Option<String> {
+    let has_crashes = params.values.faults.crashes > 0;
+    let at = operation.ended.filter(|ended| has_crashes && operation.answered_by(*ended))?;
+    Some(match remarks::crashed_by(report, at) {
+        None => remarks::NO_CRASH_YET.to_owned(),
+        Some(names) => format!("Earlier, {names} crashed, but a quorum still answered."),
+    })
 }
 
 /// Describes how the client's replica gathers a quorum.
@@ -85,6 +102,10 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
         (None, Some(write)) if write.answered_by(read.invoked) && must_overlap(params) => {
             ("the quorums overlap".to_owned(), "read")
         }
+        (None, Some(write)) if write.answered_by(read.invoked) && can_miss(params) => (
+            "it was lucky: its quorum happened to include a replica with that value".to_owned(),
+            "",
+        ),
         _ => return None,
     };
     let (client, value) = (report.name(read.id.client), assignment(key, value));
@@ -93,6 +114,10 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
             .named(name)
             .outcome(),
     )
+}
+
+fn can_miss(params: &Params) -> bool {
+    params.texts.analysis().smallest_overlap.is_some_and(|pair| pair.intersection().is_empty())
 }
 
 fn must_overlap(params: &Params) -> bool {

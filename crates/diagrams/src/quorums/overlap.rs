@@ -76,9 +76,12 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     let picture = Overlap { context, row, label_height, client_rows: [bottom, top], font_size };
 
     let report = context.monitor.report(context.run, context.monitor.snapshot().at);
-    // The picture shows the quorums of recent requests, or an example if there is no recent write.
+    // The picture shows the quorums of recent requests, and examples if there is no recent write.
     let [read, write] = match selection::used(context, report.operations()) {
-        [_, None] => selection::example(context),
+        [read, None] => {
+            let [example_read, example_write] = selection::example(context);
+            [read.or(example_read), example_write]
+        }
         used => used,
     };
     for (quorum, is_write) in [(write, true), (read, false)] {
@@ -177,7 +180,7 @@ impl Overlap<'_> {
             h: self.label_height,
             ..extent
         };
-        let labels = region_labels(self.context.params, quorum, is_write);
+        let labels = region_labels(self.context, quorum, is_write);
         let texts = labels.each_ref().map(String::as_str);
         let style = TextStyle::new(self.font_size);
         first_fit(
@@ -263,23 +266,35 @@ impl Overlap<'_> {
 }
 
 /// Returns the wordings of a quorum's label, longest first.
-fn region_labels(params: &Params, quorum: ShownQuorum<'_>, is_write: bool) -> [String; 5] {
+fn region_labels(
+    context: &DrawContext<'_, Register>,
+    quorum: ShownQuorum<'_>,
+    is_write: bool,
+) -> [String; 5] {
+    let params = context.params;
     let (kind, letter) = if is_write { ("Write", "W") } else { ("Read", "R") };
     let count = quorum.members.len();
     let mut replicas = format!("{count} replica{}", if count == 1 { "" } else { "s" });
-    let mut name = format!("{kind} quorum");
+    let (mut name, mut size) = (format!("{kind} quorum"), count.to_string());
     if params.values.system == QuorumKind::Counts {
         replicas = format!("{letter} = {replicas}");
-        name = format!("{name}: {letter} = {count}");
+        size = format!("{letter} = {count}");
+        name = format!("{name}: {size}");
     }
     let (long, medium) = match quorum.operation {
         None => {
             let name = format!("A possible {} quorum", kind.to_lowercase());
             (format!("{name}: {replicas}"), name)
         }
-        Some(ClientOperation { op: Op::Write(key, value), .. }) => {
+        Some(ClientOperation { op: Op::Write(key, value), id, .. }) => {
             let value = text::assignment(*key, *value);
-            (format!("Write quorum: {replicas} stored {value}"), name)
+            let report = context.monitor.report(context.run, context.monitor.snapshot().at);
+            let client = report.name(id.client);
+            // More replicas may store the value, and another client may have written since.
+            (
+                format!("{client}'s write quorum: the first {size} to confirm {value}"),
+                format!("Write quorum for {value}"),
+            )
         }
         // A masking read ignores a version that too few replicas report, however new it is.
         Some(_) if params.values.system == QuorumKind::Masking => {

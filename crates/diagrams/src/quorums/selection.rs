@@ -18,7 +18,8 @@ pub struct ShownQuorum<'a> {
 }
 
 /// Returns the quorum of the latest read, and the quorum of the last write that finished before
-/// that read began. Without such a pair, it returns only the quorum of the latest write.
+/// that read began. Without such a pair, it returns only the quorum of the latest write, or else
+/// only that of the latest read.
 pub fn used<'a>(
     context: &DrawContext<'_, Register>,
     operations: &'a [ClientOperation],
@@ -31,11 +32,15 @@ pub fn used<'a>(
         operations.iter().rev().take_while(is_recent).filter(|operation| operation.answered_by(now))
     };
     let writes = || answered().filter(|operation| matches!(operation.op, Op::Write(..)));
-    let pair = answered().find(|operation| matches!(operation.op, Op::Read(_))).and_then(|read| {
+    let read = answered().find(|operation| matches!(operation.op, Op::Read(_)));
+    let pair = read.and_then(|read| {
         let write = writes().find(|write| write.answered_by(read.invoked))?;
         Some([Some(quorum_of(context, read)?), Some(quorum_of(context, write)?)])
     });
-    pair.unwrap_or_else(|| [None, writes().next().and_then(|write| quorum_of(context, write))])
+    pair.unwrap_or_else(|| match writes().next().and_then(|write| quorum_of(context, write)) {
+        None => [read.and_then(|read| quorum_of(context, read)), None],
+        write => [None, write],
+    })
 }
 
 /// Returns a read quorum and a write quorum with the smallest possible overlap.

@@ -65,7 +65,7 @@ fn a_sampled_run_has_the_values_of_its_figure() {
 
 #[test]
 fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
-    for (query, cause) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "50 % of them")] {
+    for (query, cause) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "loses 50 %")] {
         let mut figure = adjusted(opening(), query);
         assert!(figure.report().headline.sentence.contains("false alarm"), "{query}");
         apply_cure(figure.as_mut(), cause);
@@ -178,5 +178,30 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
         let figure = storm(&format!("n=3&clients=6&admit=1&budget=50%&dup=20%&len=2s&seed={seed}"));
         assert!(amount(figure.as_ref(), "shed") > 0.0);
         assert!(!violated(figure.as_ref()).contains(&"linearizable"), "seed {seed}");
+    }
+}
+
+#[test]
+fn a_replica_is_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
+    let mut figure = run(opening());
+    let cues = figure.narration().cues;
+    figure.seek(cues.iter().find(|cue| cue.name == "degraded").expect("a change").at);
+    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    assert!(hits.iter().any(|hit| hit.label == "Replica D, degraded mode"));
+}
+
+#[test]
+fn the_strip_stays_with_the_partitioned_replica_when_a_crash_cuts_off_others() {
+    let mut figure = run("modes?part=none&pace=manual&ev=pDE@1,xC@1.05");
+    figure.seek(Time::s(2));
+    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    assert!(hits.iter().any(|hit| hit.label == "Mode of D: Degraded"));
+}
+
+#[test]
+fn a_response_reports_the_effect_of_random_faults() {
+    for (query, remark) in [("loss=1%", "too few in a row"), ("crash=1", "none has happened yet")] {
+        let cues = run(&format!("{}&{query}", opening())).narration().cues;
+        assert!(cues.iter().any(|cue| cue.text.contains(remark)), "{query}: {cues:?}");
     }
 }

@@ -74,7 +74,11 @@ fn intersecting_quorums_allow_read_inversions_unless_reads_write_back() {
         let found = menu.iter().find(|item| item.label.contains("back in time"));
         let found = found.unwrap_or_else(|| panic!("{system}: {menu:?}"));
         figure.apply_action(&found.action).expect("the inversion opens");
-        assert_eq!(figure.now(), machine::Time::ZERO, "the run is shown from its start");
+        while figure.work(10_000) {}
+        assert_eq!(status(&figure.report(), "linearizable"), VerdictStatus::Holds, "{system}");
+        // Playback pauses at the read that goes back in time.
+        figure.seek(figure.narration().consequence(figure.now()));
+        assert_eq!(metric_text(&figure.report(), "inversions"), "1", "{system}");
         finish(figure.as_mut());
         assert_eq!(status(&figure.report(), "linearizable"), VerdictStatus::Violated, "{system}");
         assert_eq!(metric_text(&figure.report(), "inversions"), "1", "{system}");
@@ -187,4 +191,21 @@ fn the_metrics_match_the_published_values() {
     assert_eq!(metric_text(&stale, "frozen"), "66.7");
     let missed: f64 = metric_text(&stale, "missed").parse().expect("a number");
     assert!((missed - 56.3).abs() < 2.0, "{missed}");
+}
+
+#[test]
+fn a_correct_read_reports_luck_and_random_crashes() {
+    for (query, remark) in [("w=1", "it was lucky"), ("crash=1", "none has happened yet")] {
+        let cues = measured(&format!("{}&{query}", example_query("overlap"))).narration().cues;
+        assert!(cues.iter().any(|cue| cue.text.contains(remark)), "{query}: {cues:?}");
+    }
+}
+
+#[test]
+fn a_read_without_an_earlier_write_shows_its_own_quorum() {
+    let mut figure = measured("pace=manual&len=1s&ev=ic1-0@0.8");
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    let quorum = scene.hits.iter().find(|hit| hit.symbol == "read-quorum").expect("a quorum");
+    assert!(quorum.label.starts_with("Read quorum"), "{}", quorum.label);
 }

@@ -13,7 +13,7 @@ use super::{
 use crate::kit::parts::label::first_fit;
 use crate::modes::diagram::{duration_text, promise};
 use crate::modes::params::Policy;
-use crate::modes::periods::{DEGRADED, NORMAL, RECOVERY, latest};
+use crate::modes::periods::{DEGRADED, NORMAL, RECOVERY};
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
 use machine::Time;
@@ -22,8 +22,6 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
-    /// The current period of each replica.
-    current: Vec<ModePeriod>,
     text: TextStyle,
     /// True if the boxes have room for large text.
     roomy: bool,
@@ -66,13 +64,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let h = (top.h - above - depth - floor_height - gaps).max(8.0);
     let [normal, cp, ap, recovery] = place_boxes(Rect { y: top.y + above, h, ..top }, narrow);
 
-    let mut current: Vec<ModePeriod> = latest(&picture.periods).copied().collect();
-    // At time zero, there are no periods yet.
-    if current.is_empty() {
-        current.extend((0..picture.context.params.replicas as u8).map(ModePeriod::initial));
-    }
     let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
-    let machine = StateMachine { picture, current, text, roomy, narrow };
+    let machine = StateMachine { picture, text, roomy, narrow };
     let policy = picture.context.params.policy;
     machine.draw_mode(scene, normal, (NORMAL, policy));
     machine.draw_mode(scene, cp, (DEGRADED, Policy::Cp));
@@ -181,7 +174,7 @@ impl StateMachine<'_> {
         }
         if is_used {
             let is_here = |period: &&ModePeriod| period.is_up() && period.mode as usize == mode;
-            let here: Vec<&ModePeriod> = self.current.iter().filter(is_here).collect();
+            let here: Vec<&ModePeriod> = self.picture.current.iter().filter(is_here).collect();
             self.draw_replicas(scene, replicas_area, &here);
         } else {
             first_fit(scene, replicas_area, replicas_area.center(), &["(not in use)"], text);

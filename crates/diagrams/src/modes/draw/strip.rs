@@ -7,7 +7,7 @@ use super::{
 };
 use crate::kit::parts::label::first_fit;
 use crate::modes::diagram::duration_text;
-use crate::modes::periods::last_detection_period;
+use crate::modes::periods::{is_in_minority, last_detection_period};
 use crate::modes::target::ModesTarget;
 use figure::Server;
 use machine::{NodeId, Time};
@@ -30,13 +30,15 @@ fn window(picture: &Picture<'_>, zoom: f32) -> (Time, Time) {
 }
 
 /// Returns the replica that the main picture follows. That is the first one that has recently been
-/// cut off or degraded, or else the first one that degrades in the whole run, or else A.
+/// in a partition's minority, or else cut off by crashes, or else degraded. Without any, it is the
+/// first one that degrades in the whole run, or else A.
 pub fn followed(picture: &Picture<'_>, zoom: f32) -> NodeId {
     let (from, _) = window(picture, zoom);
     let visible = || picture.periods.iter().filter(|period| period.end > from);
-    let cut_off = visible().find(|period| period.is_cut_off());
-    let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
     let whole_run = picture.context.monitor.report(picture.context.run, Time::MAX);
+    let in_minority = visible().find(|period| is_in_minority(&whole_run, period));
+    let cut_off = in_minority.or_else(|| visible().find(|period| period.is_cut_off()));
+    let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
     let degraded = || whole_run.mode_changes().map(|(_, server, ..)| server).min();
     chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }
@@ -70,9 +72,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
             first_fit(scene, bar.inset(2.0, 0.0), bar.center(), wordings, text.middle());
             bar
         };
+    let report = picture.context.monitor.report(picture.context.run, picture.now);
     for group in periods.chunk_by(|a, b| a.majority == b.majority) {
         let (token, sentence, short_label) = match group[0].majority {
             Some(true) => (Token::Gray, format!("{server} can reach a majority"), "connected"),
+            Some(false) if !is_in_minority(&report, &group[0]) => {
+                (Token::Red, format!("{server} cannot reach a majority"), "no majority")
+            }
             Some(false) => {
                 (Token::Red, format!("partition: {server} is cut off from a majority"), "partition")
             }

@@ -1,0 +1,30 @@
+//! Second sentences for the cue of a response, which report the effect of random faults. Without
+//! them, a fault that does not change the response would seem to do nothing.
+
+use super::cluster::ClusterReport;
+use super::parts::text::list;
+use figure::Cue;
+use machine::{NodeSet, Time};
+
+/// The remark for a run with random crashes, before the first of them.
+pub const NO_CRASH_YET: &str = "Crashes come at random times, and none has happened yet.";
+
+/// The largest number of characters in a cue with a remark.
+const CHARACTERS_MAX: usize = 140;
+
+/// Returns the names of the replicas that have crashed by the time `at`, if there are any.
+pub fn crashed_by(report: &ClusterReport<'_>, at: Time) -> Option<String> {
+    let outages = report.record.outages(at);
+    let crashes = outages.iter().filter(|it| it.is_crash && it.node.index() < report.servers());
+    let crashed: NodeSet = crashes.map(|outage| outage.node).collect();
+    (!crashed.is_empty()).then(|| list(report.names, crashed))
+}
+
+/// Adds a remark to a cue, if the caption has room for both.
+pub fn append(cue: Cue, remark: Option<String>) -> Cue {
+    let text = remark.map(|remark| format!("{} {remark}", cue.text));
+    match text.filter(|text| text.chars().count() <= CHARACTERS_MAX) {
+        Some(text) => Cue { text, ..cue },
+        None => cue,
+    }
+}
