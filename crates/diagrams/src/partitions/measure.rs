@@ -22,7 +22,7 @@ const RARE: f64 = 1e-5;
 const TIMEOUT_STEP_US: u64 = 50_000;
 
 /// Returns the measure whose values [`sample`] gives.
-pub fn measure(_params: &Params) -> Measure {
+pub fn measure(params: &Params) -> Measure {
     let suspected = Series {
         id: "suspected",
         label: "time under false suspicion",
@@ -49,15 +49,18 @@ pub fn measure(_params: &Params) -> Measure {
     let plots = vec![
         Plot::bands("suspicion", &shares)
             .note("These shares of time cover all pairs of live nodes, not only A and B."),
-        Plot::lines("suspicion", &both)
-            .note("The share of time covers all pairs of live nodes. Each run adds one crash to detect.")
-            .for_sliders(&["to", "p50"]),
+        Plot::lines("suspicion", &both).note(timeout_note(params.method())).for_sliders(&["to"]),
     ];
     let remarks = vec![
         Remark {
             series: "suspected",
             sliders: &["crashes"],
             text: "A suspicion of a node behind the partition is correct once that node crashes.",
+        },
+        Remark {
+            series: "suspected",
+            sliders: &["p50"],
+            text: "Slow messages make these runs longer, so the fault fills a smaller share of them.",
         },
         Remark {
             series: "detects",
@@ -67,6 +70,20 @@ pub fn measure(_params: &Params) -> Measure {
     ];
     let series = vec![suspected, detection, trusted];
     Measure { remarks, ..Measure::new("With one real crash", series, plots) }
+}
+
+/// Returns the sentence under the timeout's chart, which depends on the detector's use of it.
+fn timeout_note(method: Method) -> &'static str {
+    match method {
+        Method::Fixed => {
+            "All pairs of nodes count. Detection is timed from an added crash, not a heartbeat."
+        }
+        Method::Adaptive | Method::Additive => {
+            "This detector starts with the timeout, and then adapts it. All pairs of nodes count."
+        }
+        Method::Swim => "SWIM ignores this timeout. Its own timers are under More settings.",
+        _ => "This detector ignores the timeout, which only makes these runs longer.",
+    }
 }
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.
@@ -121,7 +138,8 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
 /// Explains false suspicions over healthy links, or a partition that no node notices.
 pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
     let (method, beat) = (params.method(), duration(params.heartbeat.as_us()));
-    let [timeout, slowest] = [params.timeout, params.p99].map(|time| duration(time.as_us()));
+    let [timeout, slowest] =
+        [params.timeout, params.p99.max(params.p50)].map(|time| duration(time.as_us()));
     let is_fixed = method == Method::Fixed;
     if record.first_false_alarm[method as usize].is_none() {
         return unnoticed(params, record, now).filter(|_| is_fixed);
@@ -133,13 +151,13 @@ pub fn explanation(params: &Params, record: &Record, now: Time) -> Option<Explan
         )
     } else if params.background_loss > Ratio::ZERO {
         format!(
-            "The network loses {} of all messages. Consecutive losses look like a crash, even on \
-             a link without a fault.",
+            "Even a working link loses {} of its messages. Several losses in a row look like a \
+             crash.",
             Unit::Percent.format(params.background_loss.as_f64() * 100.0)
         )
     } else if is_fixed && params.timeout < params.heartbeat + params.p99 {
         format!(
-            "Heartbeats leave every {beat}, and a rare slow one can take {slowest}. Some gaps \
+            "The latency is a median: a rare slow heartbeat can take {slowest}. Some gaps \
              exceed the timeout of {timeout} even on healthy links."
         )
     } else {
@@ -159,8 +177,8 @@ fn unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation>
         return None;
     }
     let cause = format!(
-        "The links fail for {}, but the timeout is {}, so no node notices. Real crashes also go \
-         unnoticed for that long.",
+        "The links fail for {}, but the timeout is {}, so no node notices. A long timeout also \
+         delays the detection of real crashes.",
         duration(silence.as_us()),
         duration(params.timeout.as_us()),
     );

@@ -10,7 +10,7 @@ use super::record::{ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use crate::kit::parts::text::intervention;
 use figure::Cue;
-use machine::Time;
+use machine::{Ratio, Time};
 use protocols::detector::estimate::Method;
 use scene::number::duration;
 use sim::Input;
@@ -84,7 +84,8 @@ impl ReportInput<'_> {
                 Some(text) => text,
                 None => format!("The fault begins: {}.", FaultKind::describe(params)),
             };
-            cues.push(Cue::new(fault.start, text).named("link fails"));
+            let name = if params.loss == Ratio::ONE { "link fails" } else { "link degrades" };
+            cues.push(Cue::new(fault.start, text).named(name));
             cues.push(Cue::new(fault.end, "The network fault ends.").named("fault ends"));
         }
         for (at, blocked) in &self.record.blocked_links {
@@ -116,7 +117,9 @@ impl ReportInput<'_> {
             [LinkState::Dead, _] => one_way(of, by),
             [_, LinkState::Dead] => one_way(by, of),
             [LinkState::Poor, _] | [_, LinkState::Poor] => {
-                format!("{link} is degraded, so messages are late or lost.")
+                format!(
+                    "{link} is degraded. This fault adds its own loss or delay to what the sliders set."
+                )
             }
             _ => format!("{link} works again."),
         })
@@ -177,7 +180,7 @@ impl ReportInput<'_> {
             _ => "After a long silence".to_owned(),
         };
         let truth = if self.truth.down(at).contains(of) {
-            "This time the suspicion is correct.".to_owned()
+            format!("Node {of} is really down, so this suspicion is correct.")
         } else if self.truth.link_state((of, by), at) == LinkState::Dead {
             format!("But {of} is up: a broken link looks exactly like a crash.")
         } else {
@@ -187,15 +190,16 @@ impl ReportInput<'_> {
         Cue::new(at, text).until(until).named(format!("{by} suspects {of}")).outcome()
     }
 
-    /// Returns a cue if the suspected node still hears and trusts the node that suspects it.
+    /// Returns a cue if the suspected node still hears the node that suspects it, and trusts it
+    /// throughout the run.
     fn disagreement(&self, change: &SuspicionChange) -> Option<Cue> {
         let (params, by, of) = (self.params, change.by, change.note.node);
         // The cue follows that of the suspicion itself, which lasts for two heartbeats.
         let at = change.at + params.heartbeat * 3;
         let is_one_way = self.truth.link_state((of, by), at) == LinkState::Dead
             && self.truth.link_state((by, of), at) == LinkState::Good;
-        let suspects = self.record.suspects(of, params.method(), (params.nodes as usize, at));
-        let is_trusted = !suspects.contains(by) && !self.truth.down(at).contains(of);
+        let is_trusted = self.record.outputs((of, by), params.method(), params.length).is_empty()
+            && !self.truth.down(at).contains(of);
         (change.note.suspects && is_one_way && is_trusted && self.has_direct_heartbeats()).then(|| {
             let text = format!(
                 "The heartbeats from {by} still arrive, so {of} trusts {by} and notices nothing."

@@ -84,7 +84,7 @@ choice! {
     /// A named combination of the fault settings, on the links of A.
     pub enum FaultPreset {
         /// The individual fault settings apply.
-        Custom "custom" => "as in More settings",
+        Custom "custom" => "custom fault",
         /// The links have no fault.
         Healthy "healthy" => "healthy",
         /// A's links lose one message in ten and delay the others.

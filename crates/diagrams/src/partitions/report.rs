@@ -67,7 +67,13 @@ impl ReportInput<'_> {
             };
             let sentence =
                 format!("Node {by} believes that {of} has crashed, but {of} is up.{others}");
-            return Headline::of(accurate, "A live node is suspected", sentence);
+            // The title names a pair that the main picture does not show.
+            let title = if [(by, of), (of, by)].contains(&self.params.pair()) {
+                "A live node is suspected".to_owned()
+            } else {
+                format!("Node {by} wrongly suspects {of}")
+            };
+            return Headline::of(accurate, title, sentence);
         }
         if let Some((by, of)) = self.unnoticed_restart() {
             let sentence = format!(

@@ -1,6 +1,7 @@
 //! The sliders of the `partitions` diagram.
 
-use crate::helpers::amount;
+use crate::first_screen::draw;
+use crate::helpers::{amount, open};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use figure::Tone;
 
@@ -38,4 +39,34 @@ fn a_long_timeout_misses_the_partition_and_the_crash() {
     apply_cure(figure.as_mut(), "no node notices");
     assert_eq!(figure.report().headline.title, "A live node is suspected");
     assert_eq!(adjusted(opening, "to=30s&crash=5s").report().headline.tone, Tone::Measured);
+}
+
+#[test]
+fn only_the_timeout_charts_the_detection_time() {
+    for (detector, note) in [("fixed", "added crash"), ("jk", "adapts"), ("phi", "ignores")] {
+        let mut figure = open(&format!("partitions?det={detector}"));
+        let measure = &figure.curves().expect("a measure").plan().measure;
+        assert!(["p50", "base", "crashes"].iter().all(|slider| measure.plot(slider).is_stacked));
+        let plot = measure.plot("to");
+        assert!(!plot.is_stacked && plot.note.contains(note), "{plot:?}");
+    }
+}
+
+#[test]
+fn the_result_names_a_pair_that_is_not_drawn() {
+    let opening = &lessons::of("partitions").first_example().link;
+    let title = adjusted(opening, "crashes=60").report().headline.title;
+    assert!(title.starts_with("Node A wrongly suspects "), "{title}");
+}
+
+#[test]
+fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
+    let opening = &lessons::of("partitions").first_example().link;
+    for (query, has_crashed) in [("crashes=0", false), ("crashes=24", true)] {
+        let mut figure = adjusted(opening, query);
+        let narration = format!("{:?}", figure.narration());
+        assert_eq!(narration.contains("notices nothing"), !has_crashed, "{query}");
+        let scene = draw(figure.as_mut(), 0, (880.0, 480.0));
+        assert_eq!(format!("{scene:?}").contains("A itself is down"), has_crashed, "{query}");
+    }
 }

@@ -8,7 +8,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 /// The title and description of each kind, in the order of [`FaultKind::ALL`].
 const TEXTS: [(&str, &str); 5] = [
     ("Healthy", "messages arrive"),
-    ("Degraded", "some are lost or late"),
+    ("Degraded", "adds loss or delay"),
     ("Flapping", "fails on and off"),
     ("One-way", "one direction fails"),
     ("Full", "both directions fail"),

@@ -185,7 +185,7 @@ impl Timeline<'_> {
         for (kind, period) in periods {
             let labels: &[&str] = match kind {
                 FaultKind::Healthy => &["the link works", "works"],
-                FaultKind::Degraded => &["some messages are lost or late", "degraded"],
+                FaultKind::Degraded => &["this fault adds its own loss or delay", "degraded"],
                 FaultKind::Flapping => &["fails"],
                 FaultKind::Asymmetric => {
                     &["one-way partition: every message is lost", "one-way partition", "fails"]
@@ -227,7 +227,13 @@ impl Timeline<'_> {
         let (style, threshold_y) = (TextStyle::new(14.0), y(THRESHOLD));
         // The curve leaves the row at its top, and does not run along that edge.
         let is_clipped = |point: &Point| point.y <= row.y + 0.01;
-        let pieces = points.chunk_by(|a, b| !(is_clipped(a) && is_clipped(b)));
+        // The monitoring node measures nothing while it is down, so a crash interrupts the curve.
+        let (by, _) = params.pair();
+        let crashes = truth.record.up_periods(by).into_iter().filter_map(|(_, crash)| crash);
+        let crashes = crashes.map(Time::as_us).filter(|at| *at >= self.scale.from_us);
+        let crash_xs: Vec<f32> = crashes.map(|at| self.scale.x(at)).collect();
+        let spans_crash = |a: &Point, b: &Point| crash_xs.iter().any(|x| (a.x..b.x).contains(x));
+        let pieces = points.chunk_by(|a, b| !(spans_crash(a, b) || is_clipped(a) && is_clipped(b)));
         for piece in pieces.filter(|piece| piece.len() > 1) {
             scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
             let tip = piece[piece.len() - 1];
@@ -258,7 +264,7 @@ impl Timeline<'_> {
         scene.add_hit(Hit::pointer_only(target, "Suspicion level", row));
     }
 
-    /// Draws the periods in which `by` trusts and suspects `of`, while `by` itself is up.
+    /// Draws the periods in which `by` trusts and suspects `of`, and those in which `by` is down.
     fn draw_opinion(&self, (by, of): (NodeId, NodeId), row: Rect, scene: &mut Scene) {
         scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(14));
         let (record, now) = (self.picture.truth.record, self.picture.now());
@@ -266,8 +272,15 @@ impl Timeline<'_> {
         let up_periods = record.up_periods(of);
         let (up, crashed) = (format!("believes {of} is up"), format!("believes {of} has crashed"));
         let wrongly = format!("wrongly suspects {of}");
-        for (start, crash) in record.up_periods(by) {
+        let (rightly, down) = (format!("rightly suspects {of}"), format!("{by} itself is down"));
+        let own_periods = record.up_periods(by);
+        for (index, &(start, crash)) in own_periods.iter().enumerate() {
             let end = crash.unwrap_or(now).min(now);
+            let restart = own_periods.get(index + 1).map_or(now, |(restart, _)| *restart);
+            if let Some(rect) = self.period_rect(row, (end, restart)) {
+                let labels = [&*down, &format!("{by} is down")];
+                Self::draw_caption(rect, &labels, self.text.muted(), scene);
+            }
             let changes = outputs.iter().copied().filter(|(at, _)| (start..end).contains(at));
             // A node starts out trusting. Each change ends one period, and `end` ends the last.
             let mut previous = (start, false);
@@ -286,7 +299,7 @@ impl Timeline<'_> {
                 let wrong_us: u64 = overlaps.sum();
                 let is_mostly_correct = 2 * wrong_us < (to - from).as_us();
                 if is_mostly_correct {
-                    self.draw_dark(rect, &[&crashed, "crashed"], scene);
+                    self.draw_dark(rect, &[&crashed, &rightly, "crashed"], scene);
                     continue;
                 }
                 let time = duration(wrong_us.next_multiple_of(1_000));
