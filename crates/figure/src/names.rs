@@ -32,12 +32,13 @@ const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
 /// The words after which a sentence's first word "A" is the article and not the node. A test
 /// compares this list with the diagrams' texts.
 const AFTER_ARTICLE: &str = "\
-    badge,better,Byzantine,call,chain,client,coin,committed entry,consistent,crash,decision,\
-    deep,deleted value,design,deterministic,finite,guarantee,higher,leader,lease,lifetime,\
-    linearizable,live,longer,majority,mode,network,new,newer,partition,partitioned replica,\
-    paused replica,possible,problem,process,quorum,read,real,recent,register,replica,request,\
-    response,restart,round trip,router,run,server,shared limit,short,store,stored write,strong,\
-    superseded,token,tombstone,vote,weak,write";
+    badge,better,Byzantine,call,card,chain,client,coin,committed entry,consistent,crash,decision,\
+    deep,deleted value,design,deterministic,failed read,false alarm,fault,finite,guarantee,\
+    higher,leader,lease,lifetime,linearizable,live,long timeout,longer,majority,mode,network,new,\
+    newer,partition,partitioned replica,paused replica,possible,problem,process,quorum,read,real,\
+    recent,register,replica,request,response,restart,round trip,router,run,server,shared limit,\
+    short,single run,slow network,store,stored write,strong,superseded,suspicion,token,tombstone,\
+    vote,weak,write";
 
 /// The names, as pairs of an id and its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -113,8 +113,8 @@ pub fn explain_failures<S: ObservableStore>(
             )
         } else {
             format!(
-                "A round trip now takes {trip}, but a client waits only {wait} for each attempt. A \
-                 slow network looks like a partition."
+                "A round trip now takes {trip}, but a client waits only {wait} for each attempt. \
+                 A slow network looks like a partition."
             )
         };
         let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
