@@ -75,7 +75,7 @@
   const curveTimes = async () => {
     await settled();
     const until = async (test) => {
-      while (!test(visible(".runs-chart").map((curve) => curve.dataset.progress))) await sleep(10);
+      while (!test([...document.querySelectorAll(".runs-chart")].map((curve) => curve.dataset.progress))) await sleep(10);
       return performance.now();
     };
     const slider = visible("[type=range]").at(-1);
