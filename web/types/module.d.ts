@@ -104,7 +104,11 @@ export class Player {
      */
     alt_text(with_result: boolean): string;
     /**
-     * Chooses the sliders that have curves.
+     * Lays out the chart below the sliders in the given size, as far as its runs are computed.
+     */
+    chart(width: number, height: number): wire.ChartView | undefined;
+    /**
+     * Chooses the sliders that can have the curve.
      */
     choose_curves(ids: string[]): void;
     /**
@@ -121,10 +125,6 @@ export class Player {
      */
     consequence(from: number): number;
     /**
-     * Returns the curves of the sliders, as far as their runs are computed.
-     */
-    chart(width: number, height: number): wire.ChartView | undefined;
-    /**
      * Returns a full description of a target.
      */
     describe(target: string): string | undefined;
@@ -137,7 +137,7 @@ export class Player {
      */
     end(): number;
     /**
-     * Chooses the slider whose curve the view "Many runs" shows.
+     * Selects the slider whose curve the small chart and the view "Many runs" show.
      */
     enlarge_curve(id: string): void;
     /**

@@ -22,6 +22,7 @@ mod bisection;
 mod cards;
 mod chain;
 mod comparison;
+mod config;
 mod control_run;
 mod diagram;
 mod draw;

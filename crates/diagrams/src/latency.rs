@@ -22,6 +22,7 @@ mod costs;
 mod curve;
 mod diagram;
 mod draw;
+mod headline;
 mod journey;
 mod measure;
 mod narration;

@@ -5,7 +5,7 @@ use crate::reader::Reader;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 
 const ARE_FINAL: &str =
-    "return document.querySelector('.runs-chart[data-progress=final] .layers path')";
+    "return document.querySelector('.runs-chart[data-progress=final] .series path')";
 
 /// Counts the workers that a page starts in `window.workers`.
 const COUNT_WORKERS: &str = "window.workers = 0;

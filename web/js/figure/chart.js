@@ -13,11 +13,11 @@ export class Chart {
   #title = h("span.title");
   #note = h("p.note");
   #gist = h("span.hide");
-  #layers = s("g", { class: "layers" });
+  #series = s("g", { class: "series" });
   #frame = s("path", { class: "frame" });
   #marker = s("path", { class: "marker" });
   #labels = s("g", {});
-  #svg = s("svg", { "aria-hidden": "true" }, this.#layers, this.#frame, this.#marker, this.#labels);
+  #svg = s("svg", { "aria-hidden": "true" }, this.#series, this.#frame, this.#marker, this.#labels);
 
   /**
    * @param {string} uid the prefix of the figure's element ids
@@ -70,7 +70,7 @@ export class Chart {
     text(this.#title, view?.title ?? "Many runs");
     text(this.#note, view?.note ?? NO_CHART);
     text(this.#gist, view?.gist ?? "");
-    this.#layers.replaceChildren(...(view?.layers ?? []).map(layer));
+    this.#series.replaceChildren(...(view?.series ?? []).map(layer));
     this.#labels.replaceChildren(...(view?.labels ?? []).map(label));
     this.#frame.setAttribute("d", view ? `M0 0H${view.width}V${view.height}H0Z` : "");
     this.#placeMarker(view?.marker ?? 0);

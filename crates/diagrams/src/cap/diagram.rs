@@ -4,11 +4,12 @@
 use super::ENTRY;
 use super::compare::{self, OtherRun};
 use super::params::{Conflict, Mode, Params};
+use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
     ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run, raft_admin,
     shared_view,
 };
-use figure::{Entry, Frame, Headline, MenuItem, Metric, Verdict};
+use figure::{Entry, Explanation, Frame, Headline, MenuItem, Metric, Verdict};
 use machine::{NodeId, Time};
 use params::Warning;
 use protocols::store::any::{Either, Store};
@@ -61,6 +62,20 @@ impl ClusterDiagram for Cap {
         _metrics: &[Metric],
     ) -> Headline {
         report.headline()
+    }
+
+    /// The choice is named "available", so the explanation says that it has limits.
+    fn explanation(
+        &self,
+        params: &Params,
+        run: &Run<Store>,
+        report: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        let mut explanation = explain_failures(params, run, report)?;
+        if params.mode == Mode::Ap {
+            explanation.cause += " Even AP then fails.";
+        }
+        Some(explanation)
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {

@@ -48,10 +48,9 @@ pub fn explanation(
     if params.network.loss == Ratio::ZERO {
         return explain_failures(params, run, report);
     }
-    let cause = format!(
-        "Some grants and renewals get lost, so the replicas lacked a usable lease for {vacant} of the \
-         first {elapsed}."
-    );
+    let cause = "Some requests for the lease, grants and renewals get lost. Replicas therefore \
+                 wait longer for a lease, and can lose one."
+        .to_owned();
     Some(Explanation { cause, cure: None })
 }
 

@@ -46,7 +46,7 @@ pub fn measure(params: &Params) -> Measure {
     let remarks = vec![Remark {
         series: "violating",
         sliders: &["lat", "loss", "crash"],
-        text: "Faults are no cure. They only prevent the test, in which a former holder tries to act.",
+        text: "Faults are no cure. They only keep a former holder from trying to act.",
     }];
     let series = [vacant, late].into_iter().chain(bands).collect();
     Measure { remarks, ..Measure::new(STEADY_TRAFFIC, series, plots) }

@@ -283,7 +283,7 @@ impl<'a> Chart<'a> {
             |lifetime: &Time| !self.costs.get(self.params, self.params.kind, *lifetime).usable;
         if let Some(lifetime) = costs::STANDARD_LIFETIMES.into_iter().rfind(is_unusable) {
             let seconds = scene::chart::format_short(lifetime.as_s_f64());
-            let text = format!("No curve up to {seconds} s\ntoo short for this latency");
+            let text = format!("{seconds} s and less\ntoo short for this latency");
             let anchors = [0.7, 0.9, 0.5].map(|height| self.plot.point(0.0, height));
             self.plot.draw_label(scene, (&text, Token::Muted), &anchors, Point::new(6.0, 0.0));
         }

@@ -181,7 +181,7 @@ impl<'a> Rank<'a> {
                 let sites = params.texts.sites();
                 let round_trip = sites.diameter().max(sites.max_client_delay() * 2);
                 let cause = format!(
-                    "The longest round trip takes {}, and a request can need several. Clients wait only {}.",
+                    "The longest direct round trip takes {}, and a request can need several. Clients wait only {}.",
                     duration(round_trip.as_us()),
                     duration(settings.clients.timeout.as_us())
                 );

@@ -4,7 +4,7 @@
 //! finds an event such that the run is correct if the mechanism is enabled just before it, and
 //! incorrect if it is enabled just after.
 
-use super::diagram::{Store, cluster_config};
+use super::config::{Store, cluster_config};
 use super::params::Params;
 use super::probe::{EVENTS_MAX, Event, Probe};
 use crate::kit::cluster;

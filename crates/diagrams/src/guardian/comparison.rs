@@ -5,8 +5,9 @@
 //! which is outlined. The other panel shows the *control run*, in which the mechanism is toggled.
 
 use super::cards;
+use super::config::{Store, byzantine};
 use super::control_run::{ControlRun, retarget};
-use super::diagram::{Guardian, Store, byzantine, invariant_verdict};
+use super::diagram::{Guardian, invariant_verdict};
 use super::draw::NARROW_WIDTH;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;

@@ -1,7 +1,8 @@
 //! The control run: the same as the main run, but with the mechanism toggled.
 
 use super::bisection::Bisection;
-use super::diagram::{Store, cluster_config, invariant_verdict};
+use super::config::{Store, cluster_config};
+use super::diagram::invariant_verdict;
 use super::params::Params;
 use super::target::GuardianTarget;
 use crate::kit::cluster::{ClusterMonitor, ClusterReport, Run};

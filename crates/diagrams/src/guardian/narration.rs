@@ -6,7 +6,8 @@
 
 use super::cards::MECHANISM;
 use super::chain;
-use super::diagram::{Store, invariant_verdict};
+use super::config::Store;
+use super::diagram::invariant_verdict;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use super::violation;

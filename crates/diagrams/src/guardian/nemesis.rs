@@ -5,7 +5,7 @@
 //! counterexample, and shrinking can remove any action.
 
 use super::chain;
-use super::diagram::{Store, cluster_config};
+use super::config::{Store, cluster_config};
 use super::params::Params;
 use super::probe::{Event, Probe};
 use machine::{NodeId, NodeSet, Time};

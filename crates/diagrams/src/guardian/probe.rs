@@ -1,6 +1,6 @@
 //! An auxiliary run that executes one event at a time and stops when an invariant is violated.
 
-use super::diagram::{Store, cluster_config};
+use super::config::{Store, cluster_config};
 use super::params::Params;
 use crate::kit::cluster::{self, Cluster, HistoryRecorder, ObservableStore};
 use machine::{NodeId, Time};

@@ -233,7 +233,10 @@ impl Curve<'_> {
         for (index, bar) in bars.iter().enumerate() {
             self.draw_name(&table, bar.level, scene);
             let asks_leader = index >= FIRST_REMOTE_ROW && bar.level.has_leader();
-            self.draw_bar(&table, bar, light_x.filter(|_| asks_leader), scene);
+            // Faults affect only the chosen level's bar, and can move its leader to another region.
+            let values = &self.params.values;
+            let may_have_moved = bar.level == values.level && values.has_random_faults();
+            self.draw_bar(&table, bar, light_x.filter(|_| asks_leader && !may_have_moved), scene);
         }
         if let Some(light_round_trip) = light_round_trip {
             self.label_light_line(&table, light_round_trip, scene);

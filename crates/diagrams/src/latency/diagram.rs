@@ -14,6 +14,7 @@ use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
 use super::{narration, replay, text_alternative};
+use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{
     ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, sample,
 };
@@ -26,7 +27,7 @@ use figure::metric::us;
 use figure::work_items::WorkItems;
 use figure::{
     Action, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, TextAlternative,
-    Tone, Verdict, VerdictStatus,
+    Verdict, VerdictStatus,
 };
 use machine::{NodeId, Ratio, Time};
 use params::Parameters as _;
@@ -37,7 +38,7 @@ use protocols::store::client::Op;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
-use scene::{Scene, Style, Target, Token, number};
+use scene::{Scene, Style, Target, Token};
 use sim::Input;
 
 /// The latency diagram.
@@ -54,9 +55,6 @@ pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const SNAPSHOT_OPERATIONS: u8 = 4;
-
-/// The least number of reads whose median the result reports if faults make reads differ.
-const MEDIAN_READS_MIN: i64 = 3;
 
 /// The index of the main picture among the views.
 const MAIN_VIEW: usize = 0;
@@ -127,24 +125,9 @@ fn own_prediction(params: &Params) -> LatencyModel {
     predicted_latency(&params.values, sites, sites.own_client_index)
 }
 
-/// Returns the result of a run in which the reader's client in `region` has read once.
-fn single_read(latency: Median, region: &str, is_stale: bool) -> Headline {
-    let Median::Answered(latency) = latency else {
-        let sentence = format!("The read from {region} was refused or timed out.");
-        return Headline::new(Tone::Measured, "Your read fails", sentence);
-    };
-    let title = format!("Your read takes {}", number::duration(latency.as_us()));
-    let sentence = if is_stale {
-        format!("At this level, the read from {region} returned a stale value.")
-    } else {
-        format!("At this level, the read from {region} missed no finished write.")
-    };
-    Headline::new(Tone::Measured, title, sentence)
-}
-
 /// Returns true if all requests are interventions.
-fn is_scripted(params: &Params) -> bool {
-    params.values.clients.pace == crate::kit::cluster::param_groups::Pace::Manual
+pub fn is_scripted(params: &Params) -> bool {
+    params.values.clients.pace == Pace::Manual
 }
 
 impl ClusterDiagram for Latency {
@@ -284,66 +267,7 @@ impl ClusterDiagram for Latency {
         verdicts: &[Verdict],
         _: &[Metric],
     ) -> Headline {
-        let sites = params.texts.sites();
-        let (mut count, mut stale, mut failed) = (0, 0, 0);
-        for read in own_reads(sites, report) {
-            let answered = read.answered_by(report.now);
-            count += 1;
-            stale += i64::from(answered && read.stale.is_some());
-            failed += i64::from(!answered);
-        }
-        let region = sites.own_region_name();
-        let reads = if count == 1 { "read" } else { "reads" };
-        let median = match Median::of(sites, report) {
-            // Under faults, a script's one read is only an example, and claims no median.
-            Some(median)
-                if count == 1
-                    && is_scripted(params)
-                    && (failed > 0 || params.values.has_random_faults()) =>
-            {
-                return Headline {
-                    verdict: verdicts.first().map(|it| it.id),
-                    ..single_read(median, region, stale > 0)
-                };
-            }
-            Some(Median::Answered(_))
-                if count < MEDIAN_READS_MIN && params.values.has_random_faults() =>
-            {
-                let sentence = format!(
-                    "Only {count} {reads} from {region} finished, which is too few for a median under faults."
-                );
-                return Headline::new(Tone::Measured, "Too few data", sentence);
-            }
-            Some(Median::Answered(median)) => median,
-            Some(Median::Failed) => {
-                let title =
-                    if failed == count { "No read succeeded" } else { "Most of your reads fail" };
-                let sentence = format!(
-                    "Of your {count} {reads} from {region}, {failed} failed, so there is no median latency."
-                );
-                return Headline::new(Tone::Measured, title, sentence);
-            }
-            None if report.now >= params.values.length => {
-                let sentence = format!("The run ended before a read from {region} had finished.");
-                return Headline::new(Tone::Measured, "Too few data", sentence);
-            }
-            None => {
-                let sentence = format!("No read from {region} has finished at the chosen level.");
-                return Headline::new(Tone::Waiting, "Waiting for a read", sentence);
-            }
-        };
-        let title = format!("Your reads take {}", number::duration(median.as_us()));
-        let counts = format!("At this level: {count} {reads}, {stale} stale, {failed} failed.");
-        let sentence = match params.values.level {
-            ConsistencyLevel::Eventual => {
-                format!("This is the median. {counts} Reads can see uncommitted writes.")
-            }
-            _ => format!("This is the median from {region}. {counts}"),
-        };
-        Headline {
-            verdict: verdicts.first().map(|verdict| verdict.id),
-            ..Headline::new(Tone::Measured, title, sentence)
-        }
+        super::headline::headline(params, report, verdicts)
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -515,7 +439,7 @@ impl Latency {
 }
 
 /// Returns the reads of the reader's client that had ended by the time of the report.
-fn own_reads<'a>(
+pub fn own_reads<'a>(
     sites: &Sites,
     report: &'a ClusterReport<'_>,
 ) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {

@@ -73,7 +73,7 @@ pub fn measure() -> Measure {
     };
     let mut measure = request_measure();
     measure.series.insert(0, read);
-    let latency = Plot::lines("your median read", &[("read", "average run")])
+    let latency = Plot::lines("reads in steady traffic", &[("read", "average run")])
         .note("These are other runs, with many reads each. A failed read counts as its timeout.");
     measure.plots.push(latency.for_sliders(&["scale"]));
     measure

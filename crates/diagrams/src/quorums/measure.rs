@@ -34,7 +34,7 @@ pub fn measure(params: &Params) -> Measure {
     if has_trials(&params.values) {
         measure.conditions = "With each write kept on W replicas";
         measure.plots[0].note =
-            "These other runs test the worst case: a partition confines each write to W replicas.";
+            "Other runs: each write finishes on only W replicas, and then a client reads.";
         measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
     }
     measure

@@ -223,7 +223,7 @@ fn the_chart_explains_missing_curves_and_a_minimum_at_its_end() {
         let texts = crate::first_screen::main_texts(figure.as_mut());
         texts.iter().any(|text| text.contains(fragment))
     };
-    assert!(shows("harm=200&lat=500ms", "No curve up to 1 s"));
+    assert!(shows("harm=200&lat=500ms", "1 s and less"));
     assert!(!shows("harm=200", "No curve"));
     assert!(shows("harm=100000", "shortest lifetime tried"));
 }

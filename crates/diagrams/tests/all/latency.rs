@@ -330,6 +330,6 @@ fn the_labels_of_a_race_agree_with_each_other() {
     };
     assert_eq!(count("level=index", "now x = 2"), 1, "Singapore has caught up");
     assert_eq!(count("level=index", "~ marks a prediction"), 1);
-    assert_eq!(count("level=epaxos", "2 × 166 ms"), 1, "the read takes 332 ms");
+    assert_eq!(count("level=epaxos", "2 round trips of 166"), 1, "the read takes 332 ms");
     assert_eq!(count("level=bounded&refuse=on", "refused"), 1);
 }

@@ -129,7 +129,7 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
         }
     }
     let fenced = moved(opening("evidence"), &[("check", "storage"), ("loss", "13%")]);
-    assert_eq!(title(&*fenced), "Not tested");
+    assert_eq!(title(&*fenced), "Example not tested");
     // A pause that is shorter than the lease is a test, which the store passes.
     let harmless = moved(opening("evidence"), &[("pause", "200ms")]);
     assert_eq!(harmless.report().headline.tone, Tone::Holds);

@@ -56,7 +56,7 @@ pub struct ChartView {
     /// The positions of the plot's two sides on the slider's track, from 0 to 1.
     pub span: [f32; 2],
     /// The bands or lines.
-    pub layers: Vec<Layer>,
+    pub series: Vec<Layer>,
     /// The labels of the bands or lines, and of the axes.
     pub labels: Vec<Label>,
 }
@@ -128,7 +128,7 @@ impl Curves {
             height: area.h,
             marker: width * curve.position(curve.present),
             span: curve.ends().map(|value| grid::position(curve.spec, value)),
-            layers: Vec::new(),
+            series: Vec::new(),
             labels: Vec::new(),
         };
         view.label_axis(curve, area);
@@ -180,7 +180,7 @@ impl Curves {
             let top = if is_band { 100.0 } else { largest(&shown) * HEADROOM };
             let below = is_band.then(|| &shown[..rank]);
             let stretches = self.stretches(curve, (index, below), (area, top));
-            view.layers.push(Layer {
+            view.series.push(Layer {
                 path: path(&stretches, is_band),
                 colour: tokens::name(series.colour),
                 fill: if is_band { f32::from(series.band_alpha()) / 255.0 } else { 0.0 },

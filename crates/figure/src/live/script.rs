@@ -241,14 +241,18 @@ impl Plan {
             return headline;
         }
         let sentence = "The situation that this example tests did not arise in this run.";
-        Headline::new(Tone::Measured, "Not tested", sentence)
+        Headline::new(Tone::Measured, "Example not tested", sentence)
     }
 
     /// Returns the reason why the settings have changed the outcome of `run`, if they have.
     pub fn explanation(&self, run: &dyn Instance) -> Option<Explanation> {
         let at = self.outcome_at;
-        let restore =
-            Cure { label: "Restore the network", settings: self.restoring_settings.clone() };
+        let label = match self.restoring_settings[..] {
+            [("loss", _)] => "Remove the message loss",
+            [("crash", _)] => "Stop the crashes",
+            _ => "Restore the network",
+        };
+        let restore = Cure { label, settings: self.restoring_settings.clone() };
         let restore = self.derailed_at.map(|_| restore);
         if let Some(own) = self.needs_explanation.then(|| run.explanation(at)).flatten() {
             return Some(Explanation { cure: own.cure.or(restore), ..own });

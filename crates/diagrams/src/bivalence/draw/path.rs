@@ -356,7 +356,7 @@ impl PathView<'_> {
             Some(Chooser::Adversary) if is_still_bivalent => {
                 "An adversary chooses which message arrives next, and keeps both outcomes open"
             }
-            Some(Chooser::Adversary) => "The adversary could not keep both outcomes",
+            Some(Chooser::Adversary) => "The adversary could not keep the outcome open",
             Some(Chooser::Random) => "Messages arrive in random order",
             Some(Chooser::User | Chooser::Shortcut) => {
                 "Messages arrive in the order that you chose"

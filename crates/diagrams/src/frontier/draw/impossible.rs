@@ -139,7 +139,7 @@ impl Canvas<'_> {
         self.scene.text_middle(if is_covered { at.offset(8.0, -3.0) } else { at }, name, title);
         self.plot.occupied.push(Rect::new(at.x, at.y - 14.0, name_width + 12.0, 24.0));
         self.scene.text_middle(edge_foot.offset(0.0, -35.0), rule, title);
-        let reason = "the time for a message between the farthest users";
+        let reason = "the fastest route between the farthest users";
         self.scene.text_middle(edge_foot.offset(0.0, -16.0), reason, style);
         self.plot.occupied.push(Rect::new(
             origin.x,

@@ -122,7 +122,7 @@ pub fn explain_failures<S: ObservableStore>(
     }
     if let Some((spec, loss)) = loss.filter(|_| failures.timeouts > 0) {
         let cause = format!(
-            "The network loses {share} of all messages, so some requests get no answer in time.",
+            "The network loses {share} of all messages, so some requests time out or are refused.",
             share = spec.display(loss),
         );
         let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);

@@ -1,0 +1,179 @@
+//! Builds the store of each mechanism, with that mechanism enabled or disabled.
+
+use super::params::{Guard, Params};
+use crate::kit::cluster::param_groups::{Clients, Pace};
+use crate::kit::cluster::{ClusterConfig, NetworkModel};
+use machine::{NodeId, NodeSet, Ratio, Time};
+use protocols::byzantine::pbft::Pbft;
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
+use protocols::quorum::QuorumSystem;
+use protocols::store::any::OneOfFive::{self, Fifth, First, Fourth, Second, Third};
+use protocols::store::consensus_server::ConsensusServer;
+use protocols::store::lazy::{self, LazyReplication};
+use protocols::store::lock::Lock;
+use protocols::store::raft::{Mechanism, Raft};
+use protocols::store::register::{Abd, WriteBack};
+use sim::Clock;
+
+/// A store that runs any of the five protocols that the mechanisms belong to.
+pub type Store =
+    OneOfFive<Raft, Lock, Abd, LazyReplication, ConsensusServer<ByzantineSystem<Pbft>>>;
+
+/// The clock drift in the runs with leases.
+const ACTUAL_DRIFT: Ratio = Ratio::percent(20);
+/// The bound on the drift that the lease holders wrongly assume.
+const ASSUMED_DRIFT: Ratio = Ratio::percent(1);
+
+/// The clock error in the runs with timestamps. The replicas know this bound.
+const CLOCK_ERROR: Time = Time::ms(40);
+/// The time after which a value is deleted, in the runs that test tombstones.
+const VALUE_LIFETIME: Time = Time::ms(500);
+
+/// The workload for PBFT, whose replicas have their inputs from the start and need no clients.
+static NO_CLIENTS: Clients = Clients {
+    rate: 1,
+    reads: Ratio::ONE,
+    count: 0,
+    keys: 1,
+    pace: Pace::Rate,
+    timeout: Time::s(1),
+    tries: 1,
+    values: crate::kit::cluster::param_groups::Values::PerClient,
+};
+
+/// Returns the configuration of the run.
+pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
+    let (server, begin, clocks) = server(params);
+    // Fencing adds a lock service and a storage node.
+    let service_nodes = if params.guard == Guard::Fencing { 2 } else { 0 };
+    ClusterConfig {
+        server,
+        servers: params.replicas + service_nodes,
+        network: params,
+        faults: &params.faults,
+        clients: if params.guard == Guard::Pbft { &NO_CLIENTS } else { &params.clients },
+        clocks,
+        begin,
+        length: params.length,
+        seed: params.seed,
+    }
+}
+
+/// Connects clients only to replicas, never to the lock service or the storage node.
+impl NetworkModel for Params {
+    fn latency(&self) -> Time {
+        self.network.latency
+    }
+
+    fn homes(&self) -> Vec<NodeId> {
+        let count = self.clients.count;
+        (0..count).map(|client| NodeId((client * self.replicas / count) as u8)).collect()
+    }
+
+    fn network(&self, servers: usize, clients: usize) -> sim::Network {
+        self.network.network(servers, clients)
+    }
+}
+
+/// Returns the store, the time at which its clients start, and the clocks of its servers.
+fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
+    let (n, on) = (params.replicas as u8, params.on);
+    let raft = |mechanism| {
+        let election = params.election;
+        let mut raft = Raft {
+            election: election..=election * 2,
+            heartbeat: election / 3,
+            // One entry per message lets an old entry reach a majority before the new leader's
+            // first entry does.
+            batch: 1,
+            disabled: (!on).then_some(mechanism),
+            ..Raft::new(n)
+        };
+        if mechanism == Mechanism::StoredSession {
+            // A short log makes even a short run take snapshots.
+            raft.log_kept = 2;
+        }
+        if mechanism == Mechanism::CommitBeforeChange {
+            raft = raft.with_administration(0);
+        }
+        (First(raft), election * 3, Vec::new())
+    };
+    let register = |abd| (Third(abd), Time::ZERO, Vec::new());
+    let lazy = |mechanism, ttl| {
+        let lazy = LazyReplication {
+            ttl,
+            disabled: (!on).then_some(mechanism),
+            ..LazyReplication::new(n)
+        };
+        let clock = |offset_us| Clock { offset_us, uncertainty: CLOCK_ERROR, ..Clock::default() };
+        let error = CLOCK_ERROR.as_us().cast_signed();
+        // The first replica's clock is ahead, and the others are behind.
+        let clocks = (0..n).map(|index| clock(if index == 0 { error } else { -error }));
+        (Fourth(lazy), Time::ZERO, clocks.collect())
+    };
+    match params.guard {
+        Guard::Majority => raft(Mechanism::Majority),
+        Guard::Vote => raft(Mechanism::StoredVote),
+        Guard::Flush => raft(Mechanism::StoredEntry),
+        Guard::OwnTerm => raft(Mechanism::OwnTerm),
+        Guard::ReadIndex => raft(Mechanism::ReadIndex),
+        Guard::Session => raft(Mechanism::Session),
+        Guard::StoredSession => raft(Mechanism::StoredSession),
+        Guard::Membership => raft(Mechanism::CommitBeforeChange),
+        Guard::Pbft => (Fifth(ConsensusServer(pbft(params))), Time::ZERO, Vec::new()),
+        Guard::Fencing => {
+            let (lease, renewal) = (Time::s(1), Time::ms(200));
+            let lock = Lock { lease, renewal, drift: ASSUMED_DRIFT, fencing: on, ..Lock::new(n) };
+            let drift = ACTUAL_DRIFT.as_ppm().cast_signed();
+            let clock = |rate_ppm| Clock { rate_ppm, ..Clock::default() };
+            // The lease holders' clocks are slow, and the lock service's clock is fast.
+            let mut clocks = vec![clock(-drift); n.into()];
+            clocks.push(clock(drift));
+            (Second(lock), params.network.latency * 8, clocks)
+        }
+        Guard::Dependencies => lazy(lazy::Mechanism::Dependencies, None),
+        Guard::CommitWait => lazy(lazy::Mechanism::CommitWait, None),
+        Guard::Tombstones => lazy(lazy::Mechanism::Tombstones, Some(VALUE_LIFETIME)),
+        Guard::WriteBack => {
+            let write_back = if on { WriteBack::UnlessStored } else { WriteBack::Never };
+            register(Abd { write_back, ..Abd::new(n) })
+        }
+        Guard::Masking => {
+            let quorums = if on { QuorumSystem::masking(n, 1) } else { QuorumSystem::majority(n) };
+            register(Abd {
+                reads: quorums.clone(),
+                writes: quorums,
+                byzantine: byzantine(params),
+                tolerates: on.into(),
+                adaptive_forgery: params.adaptive_forgery,
+                ..Abd::new(n)
+            })
+        }
+    }
+}
+
+/// Builds PBFT with its Byzantine replicas.
+fn pbft(params: &Params) -> ByzantineSystem<Pbft> {
+    let mut machine = Pbft::new(vec![1; params.replicas as usize], params.election);
+    if !params.on {
+        machine.quorum = params.quorum as usize;
+    }
+    ByzantineSystem {
+        machine,
+        byzantine: byzantine(params),
+        strategy: ByzantineStrategy::Equivocation,
+    }
+}
+
+/// Returns the Byzantine replicas. In PBFT, they are the first leader and then the last replicas,
+/// so that honest replicas receive both proposals.
+pub fn byzantine(params: &Params) -> NodeSet {
+    let n = params.replicas;
+    // Rank 0 is the first replica, rank 1 the last, rank 2 the last but one, and so on.
+    let ranks = match params.guard {
+        Guard::Pbft => 0..params.byzantine_count,
+        Guard::Masking => 1..2,
+        _ => 0..0,
+    };
+    ranks.map(|rank| NodeId(((n - rank) % n) as u8)).collect()
+}
