@@ -454,9 +454,87 @@ warning?: Issue,
  */
 moment?: number, };
 
-export type ChartView = { slider: string, title: string, note: string, gist: string, progress: Progress, width: number, height: number, marker: number, span: [number, number], layers: Array<Layer>, labels: Array<Label>, };
+/**
+ * The chart of one slider.
+ */
+export type ChartView = {
+/**
+ * The id of the slider's parameter.
+ */
+slider: string,
+/**
+ * The title.
+ */
+title: string,
+/**
+ * The sentence under the chart.
+ */
+note: string,
+/**
+ * The chart as text. It is empty until the curve is final.
+ */
+gist: string,
+/**
+ * The progress of the curve.
+ */
+progress: Progress,
+/**
+ * The width of the plot.
+ */
+width: number,
+/**
+ * The height of the plot.
+ */
+height: number,
+/**
+ * The x of the slider's present value.
+ */
+marker: number,
+/**
+ * The positions of the plot's two sides on the slider's track, from 0 to 1.
+ */
+span: [number, number],
+/**
+ * The bands or lines.
+ */
+series: Array<Layer>,
+/**
+ * The labels of the bands or lines, and of the axes.
+ */
+labels: Array<Label>, };
 
-export type Label = { text: string, name: string, x: number, y: number, colour: string, bold: boolean, outlined: boolean, };
+/**
+ * A text in the chart.
+ */
+export type Label = {
+/**
+ * The text, such as "stale: 12 %".
+ */
+text: string,
+/**
+ * The text while the slider moves, which lacks the present value.
+ */
+name: string,
+/**
+ * The x of the text's start.
+ */
+x: number,
+/**
+ * The y of the text's middle.
+ */
+y: number,
+/**
+ * The name of the colour's CSS custom property.
+ */
+colour: string,
+/**
+ * True for bold text.
+ */
+bold: boolean,
+/**
+ * True if the text needs an outline in the background's colour, because it lies outside a band.
+ */
+outlined: boolean, };
 
 /**
  * The progress of a curve.
@@ -464,11 +542,11 @@ export type Label = { text: string, name: string, x: number, y: number, colour: 
 export type Progress = "pending" | "coarse" | "final";
 
 /**
- * One quantity on a track.
+ * A band or a line.
  */
 export type Layer = {
 /**
- * An SVG path in a square of 100 by 100. It has gaps where the sample has no value.
+ * An SVG path. It has gaps where the sample has no value.
  */
 path: string,
 /**
@@ -476,9 +554,13 @@ path: string,
  */
 colour: string,
 /**
- * True for an area, and false for a line.
+ * The opacity of a band's fill. It is 0 for a line.
  */
-fill: number, dashed: boolean, };
+fill: number,
+/**
+ * True for a dashed line, which differs from the plot's other line without colour.
+ */
+dashed: boolean, };
 
 /**
  * One sampled run: the link of its settings, its seed and, once it is computed, its values.
