@@ -35,7 +35,7 @@ const ROW_HEIGHT_MAX: f32 = 36.0;
 const ROW_HEIGHT_CRAMPED: f32 = 22.0;
 
 /// The note that reconciles the classes with the columns of failed requests and stale reads.
-const NOTE: &str = "A class is a priority, not a guarantee: PA can still fail requests, and PC/EL allows stale reads at all times.";
+const NOTE: &str = "The class is a priority, not a guarantee: PA can still fail requests, and PC/EL allows stale reads at all times.";
 const NOTE_HEIGHT: f32 = 22.0;
 
 /// Draws one row for each store, grouped by the class that the store is designed for.
