@@ -93,13 +93,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         |period: &ModePeriod| period.is_up().then(|| (period.mode as usize, is_unaware(period)));
     for group in periods.chunk_by(|a, b| state(a) == state(b)) {
         let Some((mode, unaware)) = state(&group[0]) else { continue };
-        let bar = draw_group(
-            scene,
-            group,
-            mode_y,
-            COLOURS[mode],
-            &[if unaware { "" } else { TITLES[mode] }],
-        );
+        let title = if unaware { "" } else { TITLES[mode] };
+        let bar = draw_group(scene, group, mode_y, COLOURS[mode], &[title]);
         if unaware {
             let band =
                 Rect { y: network_y + height, h: (mode_y - network_y - height).max(0.0), ..bar };
