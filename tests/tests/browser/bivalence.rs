@@ -91,6 +91,8 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
         let point = reader.run(script, &[]);
         (point[0].as_f64().expect("x"), point[1].as_f64().expect("y"))
     };
+    let stays_at_top = "window.stillPolls = scrollY ? 0 : (window.stillPolls ?? 0) + 1; \
+                        scrollTo(0, 0); return stillPolls > 3 && delete window.stillPolls";
     for view in ["Tree", "All branches", "State graph"] {
         reader.press_named(view);
         let (x, y) = middle();
@@ -99,6 +101,8 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
         reader.swipe(&[(x, y), (x, y - 30.0), (x, y - 120.0)]);
         reader.wait_for_text(".time", "delivery 0");
         assert_eq!(reader.count(".menu"), 0, "{view}: a swipe opened a menu");
+        // The swipe has scrolled the tabs away, and its momentum may still scroll the page.
+        reader.wait_for("the top of the page", stays_at_top);
     }
     reader.press_named("Tree");
     let delivery = ".hits button[aria-label$=': both decisions stay possible']";
