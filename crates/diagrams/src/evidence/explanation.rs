@@ -1,9 +1,10 @@
-//! Explains why latency or message loss leaves the replicas without a lease, and how Raft treats
-//! a former leader.
+//! Explains why a crash prevents the pause, why latency or message loss leaves the replicas without
+//! a lease, and how Raft treats a former leader.
 
 use super::diagram::Store;
 use super::measure::vacant_time;
 use super::params::{Params, Validator};
+use super::pause;
 use crate::kit::cluster::explanation::{cure, explain_failures, raise_duration};
 use crate::kit::cluster::{ClusterReport, Run};
 use figure::Explanation;
@@ -15,17 +16,24 @@ use scene::number::duration;
 /// load the data, and two for requests and a renewal.
 const USEFUL_ROUND_TRIPS: u64 = 4;
 
-/// Explains how the settings leave the replicas without a lease, or else why requests fail.
+/// Explains how the settings prevent the pause or leave the replicas without a lease, or else why
+/// requests fail.
 pub fn explanation(
     params: &Params,
     run: &Run<Store>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
+    // A late or rejected action is the run's result, whatever has become of the pause.
+    let ledger = report.evidence();
+    let has_result = ledger.late_actions().next().is_some() || !ledger.refused.is_empty();
+    if let Some(cause) = pause::explain_crash(params.pause, report).filter(|_| !has_result) {
+        return Some(Explanation { cause, cure: None });
+    }
     if params.is_raft() {
         return explain_failures(params, run, report).or_else(|| explain_raft(params, report));
     }
     let round_trip = params.network.latency * 2;
-    let vacant = vacant_time(&report.evidence(), report.now);
+    let vacant = vacant_time(&ledger, report.now);
     // Leases count as the cause only if nobody held one for at least a quarter of the time.
     if vacant * 4 < report.now {
         return explain_failures(params, run, report);

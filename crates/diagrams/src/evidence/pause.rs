@@ -1,8 +1,9 @@
 //! Adds the scheduled pause of replica A to the run.
 
 use super::diagram::Store;
-use crate::kit::cluster::{ClusterConfig, Run};
+use crate::kit::cluster::{ClusterConfig, ClusterReport, Run};
 use machine::{NodeId, Time};
+use scene::number::duration;
 use sim::{Input, Intervention, PlannedIntervention};
 
 /// The time at which the scheduled pause begins.
@@ -31,4 +32,28 @@ pub fn build_run(
     // The timeline finds the lease check among the messages from before the pause.
     let trail_min = pause + Time::s(2);
     config.run_with_plan(inputs, events, plan, trail_min)
+}
+
+/// Explains a scheduled pause that a crash has prevented or cut short.
+pub fn explain_crash(pause: Time, report: &ClusterReport<'_>) -> Option<String> {
+    if pause == Time::ZERO {
+        return None;
+    }
+    let outages = report.record.outages(report.now);
+    let mut own = outages.iter().filter(|outage| outage.node == REPLICA);
+    let crash = own.clone().find(|it| it.is_crash && it.to > START && it.from < START + pause)?;
+    let paused = own.find(|it| !it.is_crash && it.from == START);
+    Some(match paused {
+        None => format!(
+            "{REPLICA} had crashed and was still down at {start}, when its pause was due. This run \
+             therefore skips the pause.",
+            start = duration(START.as_us()),
+        ),
+        Some(_) => format!(
+            "{REPLICA} crashed {elapsed} into its pause of {pause}. The crash ended the pause, and \
+             erased any write that {REPLICA} had not sent yet.",
+            elapsed = duration(crash.from.saturating_sub(START).as_us()),
+            pause = duration(pause.as_us()),
+        ),
+    })
 }

@@ -81,7 +81,9 @@ impl Stage {
         // weakened the guarantee, and its id identifies the cause.
         let phrase = match (axis, value, example) {
             (Axis::Availability, _, Some(_)) => &format!("multiplies to {short}"),
-            (Axis::Availability, ..) if short == "100%" => "100% available, barring faults",
+            (Axis::Availability, ..) if short == "100%" => {
+                "100% available, barring faults or long delays"
+            }
             (Axis::Availability, ..) => &format!("{short} available"),
             (_, 0, Some("retry")) => "a retry can run twice",
             (_, 0, Some("dual")) => "the stores can disagree",

@@ -206,7 +206,9 @@ impl Panel<'_> {
         } else {
             result_at
         };
-        let texts = [&*format!("{result}{detail}"), result];
+        let brief = violation::time_in_logs(&verdict)
+            .map(|at| format!("Invariant violated in the logs at {at} s"));
+        let texts = [&*format!("{result}{detail}"), brief.as_deref().unwrap_or(result), result];
         let Some(rect) = first_fit(scene, area, result_at, &texts, style) else { return };
         let mark_center = result_at.offset(-12.0, 0.0);
         if let Some(shape) = mark {

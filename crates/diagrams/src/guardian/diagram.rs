@@ -17,6 +17,8 @@ use super::narration::{self, NarratedRun};
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
+use super::violation;
+use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, raft_admin,
@@ -157,6 +159,17 @@ impl ClusterDiagram for Guardian {
     }
 
     /// The auxiliary runs detect changed parameters themselves.
+    fn explanation(
+        &self,
+        params: &Params,
+        run: &Run<Store>,
+        report: &ClusterReport<'_>,
+    ) -> Option<figure::Explanation> {
+        explain_failures(params, run, report)
+            .map(|failures| violation::explain(params.guard, report, failures))
+            .or_else(|| report.explain_outranked_forgery())
+    }
+
     fn on_new_run(&mut self) {}
 
     fn sync_to_playhead(&mut self, run: &Run<Store>) {

@@ -7,10 +7,11 @@ use super::chain;
 use super::diagram::invariant_verdict;
 use super::params::Guard;
 use crate::kit::cluster::ClusterReport;
-use figure::{Verdict, VerdictStatus};
+use figure::{Explanation, Verdict, VerdictStatus};
 use protocols::store::raft::invariants::{
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
 };
+use scene::number::seconds;
 
 /// An invariant as a short label and as a sentence.
 pub type Wording = [&'static str; 2];
@@ -52,4 +53,25 @@ pub fn describe<'a>(verdict: &'a Verdict, report: &ClusterReport<'_>) -> &'a str
         id if is_about_equal_logs(id) => "log entries conflicted",
         _ => verdict.label.trim_start_matches("violated: "),
     }
+}
+
+/// Returns the time of a violation in the logs, in seconds. The main picture draws only the value
+/// of x, so it cannot show such a violation.
+pub fn time_in_logs(verdict: &Verdict) -> Option<String> {
+    let is_in_logs = verdict.id == LEADER_COMPLETENESS.id || is_about_equal_logs(verdict.id);
+    let at = verdict.since.filter(|_| is_in_logs && verdict.status == VerdictStatus::Violated)?;
+    Some(seconds(at.as_us(), 2))
+}
+
+/// Replaces the explanation of failed requests if the run has a violation in the logs, because
+/// that violation is the result on screen. The cure stays.
+pub fn explain(guard: Guard, report: &ClusterReport<'_>, failures: Explanation) -> Explanation {
+    let verdict = invariant_verdict(guard, report);
+    let Some(at) = time_in_logs(&verdict) else { return failures };
+    let cause = format!(
+        "At {at} s, {violation}. Not every log entry sets x, so a replica can look empty. The logs \
+         are under Inspect.",
+        violation = describe(&verdict, report),
+    );
+    Explanation { cause, ..failures }
 }

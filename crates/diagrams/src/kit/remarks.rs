@@ -6,9 +6,6 @@ use super::parts::text::list;
 use figure::Cue;
 use machine::{NodeSet, Time};
 
-/// The remark for a run with random crashes, before the first of them.
-pub const NO_CRASH_YET: &str = "Crashes come at random times, and none has happened yet.";
-
 /// The largest number of characters in a cue with a remark.
 const CHARACTERS_MAX: usize = 140;
 
@@ -18,6 +15,19 @@ pub fn crashed_by(report: &ClusterReport<'_>, at: Time) -> Option<String> {
     let crashes = outages.iter().filter(|it| it.is_crash && it.node.index() < report.servers());
     let crashed: NodeSet = crashes.map(|outage| outage.node).collect();
     (!crashed.is_empty()).then(|| list(report.names, crashed))
+}
+
+/// Returns the remark for a run with random crashes, before the first of them. It names a crash
+/// that is still to come, because the playhead can rest just before that crash's mark.
+pub fn before_first_crash(report: &ClusterReport<'_>) -> String {
+    let outages = report.record.outages(report.now);
+    match outages.iter().find(|it| it.is_crash && it.node.index() < report.servers()) {
+        Some(first) => {
+            let name = report.name(first.node);
+            format!("The first crash comes after this answer: {name} is still up.")
+        }
+        None => "Crashes come at random times, and none has happened yet.".to_owned(),
+    }
 }
 
 /// Adds a remark to a cue, if the caption has room for both.

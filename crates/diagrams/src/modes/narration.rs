@@ -82,7 +82,7 @@ fn fault_remark(params: &Params, report: &ClusterReport<'_>, at: Time) -> Option
         period.start <= at && period.is_cut_off() && !periods::is_in_minority(report, period)
     };
     Some(match remarks::crashed_by(report, at) {
-        None => remarks::NO_CRASH_YET.to_owned(),
+        None => remarks::before_first_crash(report),
         Some(names) if periods.iter().any(lost_majority) => {
             format!("Earlier, {names} crashed, which left other replicas without a majority.")
         }

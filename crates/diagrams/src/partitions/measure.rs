@@ -76,7 +76,7 @@ pub fn measure(params: &Params) -> Measure {
 fn timeout_note(method: Method) -> &'static str {
     match method {
         Method::Fixed => {
-            "All pairs of nodes count. Detection is timed from an added crash, not a heartbeat."
+            "Detection is timed from a crash. The timeout can start earlier, at the last heartbeat."
         }
         Method::Adaptive | Method::Additive => {
             "This detector starts with the timeout, and then adapts it. All pairs of nodes count."

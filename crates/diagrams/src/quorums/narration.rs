@@ -61,7 +61,7 @@ fn crash_remark(
     let has_crashes = params.values.faults.crashes > 0;
     let at = operation.ended.filter(|ended| has_crashes && operation.answered_by(*ended))?;
     Some(match remarks::crashed_by(report, at) {
-        None => remarks::NO_CRASH_YET.to_owned(),
+        None => remarks::before_first_crash(report),
         Some(names) => format!("Earlier, {names} crashed, but a quorum still answered."),
     })
 }

@@ -178,3 +178,40 @@ fn a_caption_names_its_subject() {
         "The limit “CAP theorem” does not apply, because you do not assume message loss."
     );
 }
+
+#[test]
+fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
+    let mut figure = after_change("guardian", "loss", "50%");
+    let cause = explanation(figure.as_ref());
+    assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
+    assert!(picture(figure.as_mut(), "comparison").contains("violated in the logs at"));
+}
+
+#[test]
+fn a_phone_draws_the_lost_packet_that_stalls_a_stream() {
+    let mut figure = run("hol?loss=30%&ev=d20@0");
+    for ms in (300..1500).step_by(25) {
+        figure.seek(Time::ms(ms));
+        let stalled = picture(figure.as_mut(), "streams").matches("by its own loss").count();
+        let hits = scene(figure.as_mut(), "streams", 368.0).hits;
+        let lost = hits.iter().filter(|hit| hit.symbol == "lost");
+        let mut rows: Vec<f32> = lost.map(|hit| hit.rect.y).collect();
+        rows.dedup();
+        assert!(rows.len() >= stalled, "{ms} ms: {stalled} stalled, losses in {rows:?}");
+    }
+}
+
+#[test]
+fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
+    let mut figure = after_change("evidence", "crash", "60");
+    assert!(explanation(figure.as_ref()).ends_with("skips the pause."));
+    assert!(picture(figure.as_mut(), "lifecycle").contains("crashed"));
+    let figure = after_change("evidence", "crash", "24");
+    assert!(explanation(figure.as_ref()).contains("The crash ended the pause"));
+}
+
+#[test]
+fn a_caption_before_the_first_crash_names_that_crash() {
+    let text = caption(after_change("quorums", "crash", "60").as_ref());
+    assert!(text.ends_with("The first crash comes after this answer: B is still up."), "{text}");
+}

@@ -43,7 +43,7 @@ fn a_long_timeout_misses_the_partition_and_the_crash() {
 
 #[test]
 fn only_the_timeout_charts_the_detection_time() {
-    for (detector, note) in [("fixed", "added crash"), ("jk", "adapts"), ("phi", "ignores")] {
+    for (detector, note) in [("fixed", "at the last heartbeat"), ("jk", "adapts"), ("phi", "ignores")] {
         let mut figure = open(&format!("partitions?det={detector}"));
         let measure = &figure.curves().expect("a measure").plan().measure;
         assert!(["p50", "base", "crashes"].iter().all(|slider| measure.plot(slider).is_stacked));

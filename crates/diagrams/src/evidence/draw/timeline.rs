@@ -37,6 +37,8 @@ const TICK_SPACING: f32 = 64.0;
 const ANNOTATION_GAP: f32 = 10.0;
 /// The width above which the bar of a stored value gets a label.
 const VALUE_LABEL_WIDTH: f32 = 30.0;
+/// The width from which the bar of a crash or a pause has room for its symbol.
+const SYMBOL_WIDTH: f32 = 12.0;
 /// The storage's lane, which lies between those of the first two replicas.
 const STORAGE_LANE: usize = 1;
 
@@ -143,6 +145,17 @@ impl Timeline<'_> {
 
     fn label(&self, scene: &mut Scene, rect: Rect, texts: &[&str]) {
         first_fit(scene, rect.inset(3.0, 0.0), rect.center(), texts, self.text_style.middle());
+    }
+
+    /// Labels a crash or a pause. A short one gets smaller text, or else its symbol.
+    fn label_outage(&self, scene: &mut Scene, rect: Rect, texts: [&str; 2], is_crash: bool) {
+        let is_labelled = [self.text_style, TextStyle::new(13.0)].into_iter().any(|style| {
+            first_fit(scene, rect.inset(3.0, 0.0), rect.center(), &texts, style.middle()).is_some()
+        });
+        if !is_labelled && rect.w >= SYMBOL_WIDTH {
+            let shape = if is_crash { Shape::Cross } else { Shape::Bars };
+            scene.mark(rect.center(), shape, 4.0, Style::stroke(Token::Ink, 1.5));
+        }
     }
 
     fn draw_axis(&self, scene: &mut Scene) {
@@ -254,7 +267,7 @@ impl Timeline<'_> {
             let status = if is_crash { "crashed" } else { "paused" };
             let label = format!("{status} for {}", number::duration((to - from).as_us()));
             draw_tinted_box(scene, rect, Token::Gray, 1.25);
-            self.label(scene, rect, &[&label, status]);
+            self.label_outage(scene, rect, [&label, status], is_crash);
             let name = replica.to_string();
             scene.add_hit(Hit::pointer_only(RunTarget::Process(&name), label, rect).symbol(status));
         }

@@ -53,6 +53,15 @@ struct Arrival<'a> {
     /// The time at which the packet arrived, or would have arrived.
     at: Time,
     outcome: Outcome,
+    /// True if the packet was lost and its data is still missing, so that it stalls the stream.
+    is_awaited: bool,
+}
+
+impl Arrival<'_> {
+    /// Returns the packet's claim to space in a full row. A greater value takes precedence.
+    fn priority(&self) -> (bool, bool) {
+        (self.is_awaited, self.outcome == Outcome::Lost)
+    }
 }
 
 /// The part of the picture that shows one transport.
@@ -206,11 +215,12 @@ impl Panel<'_> {
         }
     }
 
-    /// Returns the visible packets that carry data of a stream, in order of arrival.
+    /// Returns the visible packets that carry data of a stream, in order of arrival. If the loss
+    /// that stalls the stream precedes the visible period, it is included too.
     fn arrivals(&self, stream: u32) -> Vec<Arrival<'_>> {
         let Picture { workload, lanes, now, one_way, .. } = self.picture;
         let lane = &lanes[self.transport];
-        let mut arrivals = Vec::new();
+        let (mut arrivals, mut has_old_loss) = (Vec::new(), false);
         for (index, packet) in (0..).zip(&lane.transmissions) {
             // A packet is lost at the queue or halfway along the link.
             let at = match packet.lost {
@@ -218,27 +228,60 @@ impl Panel<'_> {
                 Some(LossReason::Queue) => packet.sent + *one_way,
                 Some(_) => packet.ended + *one_way / 2,
             };
-            if at > *now || at.as_us() < self.rows.from_us {
+            let is_too_old = at.as_us() < self.rows.from_us;
+            if at > *now || (is_too_old && packet.lost.is_none()) {
                 continue;
             }
             let first_frame =
                 packet.frames(workload).find(|frame| workload.stream(*frame) == stream);
             let Some(frame) = first_frame.map(|frame| frame as usize) else { continue };
-            let is_held = lane.arrived[frame].is_some_and(|arrived| arrived <= *now)
-                && lane.delivered[frame] != lane.arrived[frame];
+            let has_arrived = lane.arrived[frame].is_some_and(|arrived| arrived <= *now);
+            let is_awaited = packet.lost.is_some() && !has_arrived;
+            if is_too_old && (!is_awaited || has_old_loss) {
+                continue;
+            }
+            has_old_loss |= is_too_old;
+            let is_held = has_arrived && lane.delivered[frame] != lane.arrived[frame];
             let outcome = match packet.lost {
                 Some(_) => Outcome::Lost,
                 None if is_held => Outcome::Held,
                 None if packet.is_retransmission => Outcome::Resent,
                 None => Outcome::Delivered,
             };
-            arrivals.push(Arrival { index, packet, at, outcome });
+            arrivals.push(Arrival { index, packet, at, outcome, is_awaited });
         }
         // At equal times, a retransmission comes first.
         machine::sort_by_key(&mut arrivals, |arrival| {
             (arrival.at, !arrival.packet.is_retransmission)
         });
         arrivals
+    }
+
+    /// Returns the packets that have room in a row, each with the left edge of its box. A box moves
+    /// aside for an earlier one, but by no more than its own width. If that is not enough, it
+    /// replaces earlier boxes of lower priority.
+    fn place<'a>(
+        &self,
+        arrivals: Vec<Arrival<'a>>,
+        row: Rect,
+        width: f32,
+    ) -> Vec<(Arrival<'a>, f32)> {
+        let mut placed: Vec<(Arrival<'a>, f32)> = Vec::new();
+        for arrival in arrivals {
+            let ideal_x = self.rows.x(arrival.at.as_us().max(self.rows.from_us)) + PACKET_GAP;
+            let x_max = (row.right() - width).min(ideal_x + width + PACKET_GAP);
+            let after = |left: f32| left + width + PACKET_GAP;
+            while placed.last().is_some_and(|(earlier, left)| {
+                after(*left) > x_max && earlier.priority() < arrival.priority()
+            }) {
+                placed.pop();
+            }
+            let x = placed.last().map_or(ideal_x, |(_, left)| ideal_x.max(after(*left)));
+            if x <= x_max {
+                placed.push((arrival, x));
+            }
+        }
+        placed
     }
 
     /// Draws a stream's packets as numbered boxes, and collects candidates for annotations.
@@ -259,18 +302,10 @@ impl Panel<'_> {
         };
         let pitch = (self.rows.x(packet_time.as_us()) - self.rows.x(0)) * packets_per_cycle as f32;
         let width = (pitch - 3.0).clamp(4.0, self.packet_width - 3.0);
-        let arrivals = self.arrivals(stream);
+        let mut arrivals = self.arrivals(stream);
         let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
-        let mut free_x = f32::MIN;
-        for Arrival { index, packet, at, outcome } in arrivals {
-            // A box moves aside for an earlier one, but by no more than its own width.
-            let ideal_x = self.rows.x(at.as_us()) + PACKET_GAP;
-            let x = ideal_x.max(free_x);
-            let fits = x <= row.right() - width && x <= ideal_x + width + PACKET_GAP;
-            if !fits || (crowded && outcome != Outcome::Lost) {
-                continue;
-            }
-            free_x = x + width + PACKET_GAP;
+        arrivals.retain(|arrival| !crowded || arrival.outcome == Outcome::Lost);
+        for (Arrival { index, packet, outcome, .. }, x) in self.place(arrivals, row, width) {
             let rect = Rect { x, w: width, ..row.inset(0.0, row.h * 0.13) };
             self.draw_packet(rect, outcome, text::number(packet), scene);
             let symbol = match outcome {

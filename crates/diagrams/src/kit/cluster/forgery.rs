@@ -49,7 +49,7 @@ impl ClusterReport<'_> {
     }
 
     /// Explains an outranked forgery, and offers the parameter `adaptive`.
-    pub(super) fn explain_outranked_forgery(&self) -> Option<Explanation> {
+    pub fn explain_outranked_forgery(&self) -> Option<Explanation> {
         self.has_outranked_forgery().then(|| Explanation {
             cause: "The forged version is fixed in this run. A real Byzantine replica could keep \
                     its version above every write."
