@@ -224,6 +224,12 @@ impl Player {
         self.figure.work(events) || self.figure.work_auxiliary(events)
     }
 
+    /// Computes about `events` more events, without auxiliary runs. Returns true while the run
+    /// itself has work left.
+    pub fn work_on_run(&mut self, events: u32) -> bool {
+        self.figure.work(events)
+    }
+
     /// Stores the results of work items from workers, and returns up to `count` pending items.
     pub fn share(&mut self, results: &[f32], count: usize) -> Vec<usize> {
         let pending = self.figure.work_items().map(|items| {

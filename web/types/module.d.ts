@@ -318,6 +318,11 @@ export class Player {
      */
     work(events: number): boolean;
     /**
+     * Computes about `events` more events, without auxiliary runs. Returns true while the run
+     * itself has work left.
+     */
+    work_on_run(events: number): boolean;
+    /**
      * Sets the visible time span, as a multiple of the default span.
      */
     zoom(zoom: number): void;

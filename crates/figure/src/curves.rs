@@ -122,11 +122,14 @@ impl Curves {
         &self.plan
     }
 
-    /// Queues the present sample first, then the coarse curve, and then the remaining runs.
+    /// Queues the coarse curve, and then the remaining runs. Each pass starts with the present
+    /// settings.
     fn fill_queue(&mut self) {
         let CurvePlan { present, curve, .. } = &self.plan;
-        let mut queue: VecDeque<_> = (0..RUNS).map(|run| (present.clone(), run)).collect();
+        let mut queue = VecDeque::new();
         for is_coarse_pass in [true, false] {
+            let present_runs = if is_coarse_pass { 0..COARSE_RUNS } else { COARSE_RUNS..RUNS };
+            queue.extend(present_runs.map(|run| (present.clone(), run)));
             if let Some(curve) = curve {
                 for (point, is_coarse) in curve.with_coarseness() {
                     let coarse_runs = if is_coarse { COARSE_RUNS } else { 0 };

@@ -28,6 +28,8 @@ export class Loop {
   /** True if the picture must be painted again. */
   #dirty = false;
   #computing = false;
+  /** True from a change of the run until it is computed. Auxiliary runs wait for the frame after that. */
+  #isRunPending = false;
   #visible = true;
   /** @type {"idle" | "running" | "unavailable"} the workers that compute auxiliary runs */
   #workers = "idle";
@@ -57,7 +59,7 @@ export class Loop {
 
   /** Computes, paints and reports a run that is new or has changed. */
   restart() {
-    this.#computing = true;
+    this.#computing = this.#isRunPending = true;
     this.#slice = SLICE;
     this.#figure.narrator.invalidate();
     if (this.#workers === "idle" && this.#figure.call("share", new Float32Array(), 1)?.length) this.#startWorkers();
@@ -144,10 +146,14 @@ export class Loop {
     const start = now - shared.spent;
     const until = start + budget;
     while (this.#computing && now < until) {
-      this.#computing = this.#figure.call("work", Math.round(this.#slice));
+      const wasRunPending = this.#isRunPending;
+      if (wasRunPending) this.#isRunPending = this.#figure.call("work_on_run", Math.round(this.#slice));
+      else this.#computing = this.#figure.call("work", Math.round(this.#slice));
       const took = performance.now() - now;
       this.#slice = clamp(this.#slice * clamp(Math.min(2, budget / 2) / (took || 0.1), 0.5, 2), 50, 1e6);
       now += took;
+      // One step of an auxiliary run can take longer than a frame, so the new picture comes first.
+      if (wasRunPending && !this.#isRunPending) break;
     }
     shared.spent = now - start;
     if (!this.#computing) this.#completed();

@@ -4,7 +4,7 @@
 //! such as the overlap and the load, follow from the quorums alone: see [`QuorumAnalysis`].
 
 use super::ENTRY;
-use super::draw::Picture;
+use super::draw::{Picture, STALENESS_VIEW};
 use super::inversions::{self, InversionSearch};
 use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
@@ -119,6 +119,10 @@ impl ClusterDiagram for Register {
             self.row = Some(overlap::draw(&context, scene));
         } else {
             self.row = None;
+            if matches!(frame.view, Some(STALENESS_VIEW) | None) {
+                // The chart must not show the trials of the previous settings.
+                self.staleness.work(&context.params.values);
+            }
             Picture { context, staleness: &self.staleness }.draw(frame, scene);
         }
     }

@@ -14,7 +14,7 @@ pub const READ: Style = Style::stroke(Token::Blue, 2.0).dashed();
 pub const WRITE: Style = Style::stroke(Token::Orange, 2.0);
 
 /// The index of the staleness chart among this diagram's views.
-const STALENESS_VIEW: usize = 3;
+pub const STALENESS_VIEW: usize = 3;
 /// The index of that chart among the panels, after the shared cluster, messages and history.
 const STALENESS_PANEL: usize = 3;
 

@@ -82,7 +82,7 @@ fn the_coarse_curve_comes_first_and_a_slider_keeps_its_own_curve() {
     figure.enlarge_curve("loss");
     assert_eq!(progress(figure.as_mut()), Progress::Pending);
     // The present value is one of the seven points of the coarse curve.
-    for (count, expected) in [(RUNS + 6 * 4, Progress::Coarse), (usize::MAX, Progress::Final)] {
+    for (count, expected) in [(7 * 4, Progress::Coarse), (usize::MAX, Progress::Final)] {
         let curves = figure.curves().expect("curves");
         let mut runs = curves.take_pending(count);
         assert!(runs.len() <= 13 * RUNS, "only one curve is computed");
