@@ -11,7 +11,8 @@
 //!
 //! - `lanes` lays out lanes over a time axis. On such lanes, `sequence` draws messages, and
 //!   [`history`] draws client histories.
-//! - `parts` has common legend symbols, menu entries and text.
+//! - `parts` has the look of a replica, and common legend symbols, menu entries and text.
+//! - `views` declares a diagram's views.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
 //! - `remarks` adds the effect of random faults to the sentence about a response.
@@ -48,6 +49,7 @@ pub(crate) mod setups;
 pub(crate) mod target;
 #[cfg(feature = "files")]
 pub(crate) mod trace;
+pub(crate) mod views;
 
 pub use cluster::HISTORY_MAX;
 pub use geography::SERVERS_MAX;

@@ -19,6 +19,8 @@ impl Scene {
         self.segments.clear();
         self.hits.clear();
         self.time_axis = None;
+        self.unfitted.clear();
+        self.text_rooms.clear();
     }
 
     /// Returns the rectangle of the whole scene.

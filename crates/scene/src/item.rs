@@ -273,4 +273,8 @@ pub struct Scene {
     pub print: bool,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
+    /// The texts that had to be cut short or left out.
+    pub unfitted: Vec<crate::Unfitted>,
+    /// For each line of a fitted text: its index in `items`, and the left and right edges of its box.
+    pub text_rooms: Vec<(usize, f32, f32)>,
 }

@@ -8,6 +8,7 @@ mod builder;
 mod callout;
 pub mod chart;
 mod emphasis;
+mod fitting;
 mod geometry;
 mod hit;
 mod item;
@@ -22,6 +23,7 @@ pub mod tokens;
 mod validate;
 
 pub use builder::{PathBuilder, TextStyle};
+pub use fitting::Unfitted;
 pub use geometry::sin_cos;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{

@@ -6,12 +6,27 @@
 //! A character's *advance* is its width in a line of text, in thousandths of the font's size.
 
 use crate::item::Font;
+use std::cell::Cell;
+
+thread_local! {
+    /// The factor by which every text counts as wider than it is.
+    static WIDENING: Cell<f32> = const { Cell::new(1.0) };
+}
+
+/// Calls `check` with every text measured `factor` times as wide, as a translation might be. Tests
+/// draw and check a picture inside `check`.
+pub fn with_wider_text<T>(factor: f32, check: impl FnOnce() -> T) -> T {
+    let before = WIDENING.replace(factor);
+    let result = check();
+    WIDENING.set(before);
+    result
+}
 
 /// Returns the width of `text` in pixels, ignoring kerning.
 #[must_use]
 pub fn text_width(text: &str, font: Font) -> f32 {
     let thousandths: u32 = text.chars().map(|c| u32::from(advance(c, font.bold))).sum();
-    thousandths as f32 * font.size / 1000.0
+    thousandths as f32 * font.size / 1000.0 * WIDENING.get()
 }
 
 /// Returns `text`, truncated with an ellipsis if it is wider than `max` pixels. The result is empty
@@ -25,7 +40,7 @@ pub fn ellipsize(text: &str, font: Font, max: f32) -> String {
     let mut width = 0.0;
     let mut kept_bytes = 0;
     for (index, c) in text.char_indices() {
-        width += f32::from(advance(c, font.bold)) * font.size / 1000.0;
+        width += f32::from(advance(c, font.bold)) * font.size / 1000.0 * WIDENING.get();
         if width > room {
             break;
         }

@@ -18,8 +18,8 @@ const PILL_GROWTH: f32 = 24.0;
 impl Scene {
     /// Replaces each text with the first of its `wordings` that fits, if necessary in a smaller
     /// font. If none fits, the text stays as it is. A text has the room up to the edge of the
-    /// picture, and up to any text, circle or box on its line. A pill grows with its text, up to
-    /// the next text.
+    /// picture or of the box that it was fitted into, and up to any text, circle or box on its
+    /// line. A pill grows with its text, up to the next text.
     pub fn reword(&mut self, wordings: &dyn Fn(&str) -> Vec<String>) {
         for index in 0..self.items.len() {
             let Item::Text { at, ref text, font, anchor, .. } = self.items[index] else { continue };
@@ -125,7 +125,9 @@ impl Scene {
                 }
             }
         }
-        (left + MARGIN, right - MARGIN)
+        let (left, right) = (left + MARGIN, right - MARGIN);
+        let own_box = self.text_rooms.iter().find(|(text, ..)| *text == index && !is_pill);
+        own_box.map_or((left, right), |&(_, from, to)| (left.max(from), right.min(to)))
     }
 }
 

@@ -1,9 +1,9 @@
 //! The CAP diagram's choice of store, the constraints between its parameters, and the conditions
 //! that complete its tasks.
 
-use super::ENTRY;
 use super::compare::{self, OtherRun};
 use super::params::{Conflict, Mode, Params};
+use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
     ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run, raft_admin,
@@ -35,15 +35,14 @@ impl ClusterDiagram for Cap {
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let view = frame.view.and_then(|view| ENTRY.views.get(view)).map(|view| view.id);
         let bounds = scene.bounds();
-        match view {
-            Some("logs") => context.monitor.draw(
+        match ViewId::of(frame) {
+            Some(ViewId::Logs) => context.monitor.draw(
                 context.run,
                 Frame { view: Some(shared_view::LOGS), ..frame },
                 scene,
             ),
-            Some("compare") => {
+            Some(ViewId::Comparison) => {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
                 let side_margin = if frame.width < compare::NARROW_WIDTH { 8.0 } else { 20.0 };
                 let area = bounds.inset(side_margin, 8.0);

@@ -47,7 +47,7 @@ mod text_alternative;
 
 pub use adapter::{ClusterAdapter, entry};
 pub use analysis::HistoryAnalysis;
-pub use analysis::{ClientOperation, PropertyViolation};
+pub use analysis::{ClientOperation, PropertyViolation, newest_value};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
 pub use diagram::{ClusterDiagram, DrawContext};
 pub use draw::{draw_partition_mark, message_style};

@@ -7,17 +7,16 @@
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY,
-    process_name,
+    newest_value, process_name,
 };
-use crate::kit::parts::label::{first_fit, is_free, labelled_box};
+use crate::kit::parts::label::{is_free, labelled_box};
+use crate::kit::parts::replica::{Look, Replica};
 use crate::kit::target::ClusterTarget;
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Value};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
-/// The smallest radius of a replica that has room for a second line of text.
-const TWO_LINE_RADIUS: f32 = 15.0;
 /// The smallest heights of a client's box for two lines of text, and for a larger font.
 const TWO_LINE_HEIGHT: f32 = 32.0;
 const LARGE_FONT_HEIGHT: f32 = 42.0;
@@ -33,15 +32,14 @@ pub struct ReplicaRow {
     pub count: usize,
     /// The radius of a replica.
     pub radius: f32,
-    /// True if a replica with a stale value gets a tag, in addition to the value's colour.
+    /// True if a replica with a stale value gets a tag.
     pub tags_stale: bool,
 }
 
 impl ReplicaRow {
     /// Returns the column of the replica with this index.
     pub fn column(&self, index: usize) -> Rect {
-        let w = self.area.w / self.count as f32;
-        Rect { x: self.area.x + w * index as f32, w, ..self.area }
+        self.area.column(index, self.count, 0.0)
     }
 
     /// Returns the replicas inside the loop `lasso`, by the even-odd rule.
@@ -67,6 +65,7 @@ impl ReplicaRow {
     ) {
         let (snapshot, radius) = (monitor.snapshot(), self.radius);
         let report = monitor.report(run, snapshot.at);
+        let newest = newest_value(report.operations(), snapshot.at);
         for id in snapshot.all_servers().iter() {
             let (server, column) = (&snapshot.nodes[id.index()].server, self.column(id.index()));
             let crashed = run.playhead().state(id).is_none();
@@ -83,38 +82,23 @@ impl ReplicaRow {
                 _ if stale && self.tags_stale => ("stale", Token::Red, "replica"),
                 _ => ("", Token::Ink, "replica"),
             };
-            let outline = match symbol {
-                "crashed" => Style::stroke(Token::Gray, 1.5).dashed(),
-                "leader" => Style::stroke(Token::Ink, 3.0),
-                _ => Style::stroke(Token::Ink, 1.75),
-            };
-            let (at, name) = (column.center(), id.to_string());
-            let rect = Rect::around(at, radius, radius);
-            scene.circle(at, radius, outline.filled(Token::Surface));
-            let size = (radius * 0.42).clamp(13.0, 20.0);
-            let style = TextStyle::new(size).middle();
             // A replica without a register shows its state instead, such as "decided 1".
-            let state = if server.has_value || !server.special_role.is_empty() {
-                ""
-            } else {
-                &*server.version
+            let shows_state = !server.has_value && server.special_role.is_empty();
+            let state = if shows_state { &*server.version } else { "" };
+            let (name, value) = (id.to_string(), assignment(SHOWN_KEY, server.value));
+            let [word, short] = ["empty", "–"].map(|initial| text::value_or(server.value, initial));
+            let details: &[&str] = match server.value {
+                _ if shows_state => &[state, &server.short_version],
+                _ if !server.has_value => &[],
+                NEVER_WRITTEN => &[&word, &short],
+                _ => &[&value, &short],
             };
-            let has_details = server.has_value || !state.is_empty();
-            let has_second_line = has_details && radius >= TWO_LINE_RADIUS;
-            let line_offset = if has_second_line { size * 0.55 } else { 0.0 };
-            first_fit(scene, rect, at.offset(0.0, -line_offset), &[&name], style.bold());
-            let value = assignment(SHOWN_KEY, server.value);
-            if has_second_line && !server.has_value {
-                let texts = [state, &server.short_version];
-                let style = TextStyle::new(13.0).middle();
-                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
-            } else if has_second_line {
-                let style = if stale { style.token(Token::Red) } else { style };
-                let [word, short] =
-                    ["empty", "–"].map(|initial| text::value_or(server.value, initial));
-                let texts = [if server.value == NEVER_WRITTEN { &*word } else { &*value }, &*short];
-                first_fit(scene, rect.inset(3.0, 0.0), at.offset(0.0, line_offset), &texts, style);
-            }
+            let look = if byzantine.contains(id) && !crashed {
+                Look::Faulty
+            } else {
+                Look::of(crashed, server.has_value && Some(server.value) == newest)
+            };
+            let rect = Replica { name: &name, details, look }.draw(scene, column.center(), radius);
             self.draw_tag(scene, column, tag, tag_token);
             // The suffix reports a stale value.
             let role = if tag_token == Token::Red && !byzantine.contains(id) { "" } else { tag };

@@ -1,14 +1,12 @@
-//! The rules for a diagram's page: legible pictures, visible controls and a short result.
+//! The rules for a diagram's page: its tabs, visible controls and a short result.
 
 use crate::helpers::{assert_none, finish, open, selected, visible_controls};
 use figure::{Figure, Frame, Headline, Tone};
-use lessons::Step;
 use params::{Kind, Link, Spec};
 use scene::Scene;
-use std::collections::BTreeSet;
 
-/// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and on a 390-pixel phone.
-pub const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)];
+/// The picture's size in a page 1280 pixels wide, in a 700-pixel column, and in a 360-pixel column.
+pub const SIZES: [(f32, f32); 3] = [(902.0, 460.0), (698.0, 360.0), (358.0, 330.0)];
 
 /// The smallest text in the main picture and in the other views, in pixels.
 const MAIN_TEXT: f32 = 13.0;
@@ -44,36 +42,6 @@ pub fn result_problem(result: &Headline) -> Option<String> {
     let fits = |text: &str, max| (1..=max).contains(&text.chars().count());
     let is_short = fits(&result.title, TITLE_MAX) && fits(&result.sentence, SENTENCE_MAX);
     (!is_short).then(|| format!("the result does not fit its box: {result:?}"))
-}
-
-/// Returns the problems of the main picture, the step's own view and the result.
-fn problems_at(figure: &mut dyn Figure, step: &Step) -> Vec<String> {
-    figure.seek(step.at);
-    let own = figure.entry().views.iter().position(|view| Some(view.id) == step.view.as_deref());
-    let views = BTreeSet::from([0, own.unwrap_or(0)]).into_iter();
-    let mut problems: Vec<_> = views.flat_map(|view| picture_problems(figure, view)).collect();
-    problems.extend(result_problem(&figure.report().headline));
-    problems
-}
-
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn every_example_and_step_is_legible_at_every_width() {
-    let mut problems = Vec::new();
-    for entry in selected() {
-        for example in &lessons::of(entry.id).examples {
-            for steps in example.opening_and_steps().chunk_by(|a, b| a.link == b.link) {
-                let mut figure = open(&steps[0].link);
-                finish(figure.as_mut());
-                for step in steps {
-                    let name = format!("{}, example {}, {} s", entry.id, example.id, step.at);
-                    let found = problems_at(figure.as_mut(), step);
-                    problems.extend(found.into_iter().map(|problem| format!("{name}, {problem}")));
-                }
-            }
-        }
-    }
-    assert_none(&problems);
 }
 
 #[test]

@@ -33,6 +33,7 @@ mod layers;
 mod layers_commit;
 mod layers_map;
 mod legend_and_definitions;
+mod legibility;
 mod modes;
 mod modes_overload;
 mod pacelc;

@@ -51,6 +51,18 @@ impl ClientOperation {
     }
 }
 
+/// Returns the *newest value* as of `now`, which pictures draw with a solid fill. It is the value
+/// of the last write to the shown key that has begun and has not been refused.
+pub fn newest_value(operations: &[ClientOperation], now: Time) -> Option<Value> {
+    let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
+    begun.iter().rev().find_map(|operation| match operation.op {
+        Op::Write(SHOWN_KEY, value) if operation.ended_by(now) != Some(Outcome::Refused) => {
+            Some(value)
+        }
+        _ => None,
+    })
+}
+
 /// A violation of a consistency guarantee or an invariant, with its witness.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PropertyViolation {

@@ -31,9 +31,28 @@ pub fn is_free(scene: &Scene, rect: Rect) -> bool {
     })
 }
 
+/// Draws a label that belongs at a point, as [`try_fit`] does. If no text fits, the scene records
+/// the label as dropped. A label that has a box needs [`Scene::fit_text`] instead.
+pub fn first_fit(
+    scene: &mut Scene,
+    bounds: Rect,
+    at: Point,
+    texts: &[&str],
+    style: TextStyle,
+) -> Option<Rect> {
+    let drawn = try_fit(scene, bounds, at, texts, style);
+    if drawn.is_none() {
+        scene.report_dropped(texts);
+    }
+    drawn
+}
+
 /// Draws the first of `texts` that lies within `bounds` and overlaps no earlier text, vertically
 /// centred on `at`. Returns its rectangle, or `None` if no text fits.
-pub fn first_fit(
+///
+/// It is for one of several positions that a label may take, and for a label that the picture can
+/// do without, such as one tick of an axis.
+pub fn try_fit(
     scene: &mut Scene,
     bounds: Rect,
     at: Point,
@@ -50,7 +69,7 @@ pub fn first_fit(
 }
 
 /// Draws a rounded box with centred lines of text. Each line lists its wordings, longest first.
-/// The last lines are left out if the box is too low for them.
+/// The last lines are dropped if the box is too low for them.
 pub fn labelled_box(scene: &mut Scene, rect: Rect, style: Style, lines: &[(&[&str], TextStyle)]) {
     scene.rect(rect, 6.0_f32.min(rect.h / 2.0).min(rect.w / 2.0), style);
     let line_height = lines.iter().map(|(_, style)| style.font.size).fold(0.0, f32::max) + 3.0;
@@ -58,6 +77,8 @@ pub fn labelled_box(scene: &mut Scene, rect: Rect, style: Style, lines: &[(&[&st
     for (index, (texts, style)) in lines.iter().take(count).enumerate() {
         let lines_from_middle = index as f32 - (count - 1) as f32 / 2.0;
         let at = rect.center().offset(0.0, line_height * lines_from_middle);
-        first_fit(scene, rect.inset(3.0, -1.0), at, texts, style.middle());
+        let line = Rect::around(at, (rect.w / 2.0 - 3.0).max(0.0), style.font.line_height() / 2.0);
+        scene.fit_text(line, texts, style.middle());
     }
+    lines.iter().skip(count).for_each(|(texts, _)| scene.report_dropped(texts));
 }

@@ -1,0 +1,31 @@
+//! Declares a diagram's views together with an enum that names them.
+
+/// Declares the constant `VIEWS` for [`figure::Entry::views`], and the enum `ViewId` with one variant
+/// for each view. The first view is the main picture.
+///
+/// ```text
+/// views! {
+///     Timeline => View::new("lifecycle", "Timeline"),
+///     Cluster => cluster::VIEWS[0],
+/// }
+/// ```
+macro_rules! views {
+    ($($name:ident => $view:expr),+ $(,)?) => {
+        const VIEWS: &[figure::View] = &[$($view),+];
+
+        /// A view of this diagram.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        enum ViewId {
+            $($name),+
+        }
+
+        impl ViewId {
+            /// Returns the view that `frame` asks for, or `None` for all views together.
+            fn of(frame: figure::Frame) -> Option<Self> {
+                [$(Self::$name),+].get(frame.view?).copied()
+            }
+        }
+    };
+}
+
+pub(crate) use views;
