@@ -719,6 +719,10 @@ note?: string,
  */
 earlier_outcome?: number,
 /**
+ * The values that have a colour in the picture.
+ */
+values?: Array<{ text: string, role: "newest" | "stale" }>,
+/**
  * The verdicts.
  */
 verdicts: Array<Verdict>,

@@ -246,6 +246,11 @@ pub trait Diagram: Sized + 'static {
         let _ = at;
         Vec::new()
     }
+    /// Returns the values that have a colour in the picture at `at.now`.
+    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<crate::ColoredValue> {
+        let _ = at;
+        Vec::new()
+    }
     /// Returns the timeline marks, except those for interventions and violated verdicts.
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         let _ = at;

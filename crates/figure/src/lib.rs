@@ -60,7 +60,8 @@ pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, Narration, Reason};
 pub use crate::report::{
-    LogLine, Mark, MarkKind, Metric, Report, TextAlternative, Verdict, VerdictStatus,
+    ColoredValue, LogLine, Mark, MarkKind, Metric, Report, TextAlternative, ValueRole, Verdict,
+    VerdictStatus,
 };
 pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
 pub use crate::view::View;

@@ -460,6 +460,7 @@ impl Figure for LiveFigure {
                 .as_ref()
                 .filter(|_| self.script.is_some())
                 .and_then(Plan::earlier_outcome),
+            values: self.instance.colored_values(),
             verdicts,
             metrics,
             tasks: self.instance.tasks(),

@@ -106,6 +106,7 @@ impl Names {
             self.apply(&mut verdict.label);
             self.apply(&mut verdict.explanation);
         }
+        report.values.iter_mut().for_each(|value| self.apply(&mut value.text));
         report.marks.iter_mut().for_each(|mark| self.apply(&mut mark.label));
         report
     }

@@ -66,6 +66,27 @@ pub struct Mark {
     pub label: String,
 }
 
+/// The reason why the picture gives a value a colour.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum ValueRole {
+    /// The newest value, which is a solid fill.
+    Newest,
+    /// The result of a stale read, which is red.
+    Stale,
+}
+
+/// A value that has a colour in the picture, which the caption repeats.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ColoredValue {
+    /// The value as a sentence has it, such as `x = 2`.
+    pub text: String,
+    /// The meaning of its colour.
+    pub role: ValueRole,
+}
+
 /// The results of a run at the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -84,6 +105,10 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub earlier_outcome: Option<Time>,
+    /// The values that have a colour in the picture.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(as = "Option<Vec<ColoredValue>>", optional))]
+    pub values: Vec<ColoredValue>,
     /// The verdicts.
     pub verdicts: Vec<Verdict>,
     /// The metrics.

@@ -83,6 +83,8 @@ fn page_types() -> String {
         declared::<figure::PasteBox>(),
         declared::<wire::Hit<'_>>(),
         declared::<report::Report>(),
+        declared::<report::ColoredValue>(),
+        declared::<report::ValueRole>(),
         declared::<report::Verdict>(),
         declared::<report::VerdictStatus>(),
         declared::<metric::MetricJson<'_>>(),

@@ -1,11 +1,15 @@
 // Brings everything around the picture up to date with the playhead.
 
+import { ValueColors } from "./value-colors.js";
+
 /** @import { Report } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 export class Results {
   #figure;
   #explained = "[null,null]";
+  /** @type {ValueColors | null} */
+  #colors = null;
   /** @type {Report} */
   #report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
 
@@ -44,6 +48,8 @@ export class Results {
       panel.show(report);
       this.#report = report;
       this.#explain(report);
+      this.#colors ??= new ValueColors(figure.guide.words, figure.until.signal);
+      this.#colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
       transport.moments.showEarlierOutcome(report.earlier_outcome);

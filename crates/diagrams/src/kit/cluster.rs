@@ -21,6 +21,7 @@ mod trace;
 mod trial;
 
 mod analysis;
+mod colored_values;
 mod detection;
 mod elections;
 pub mod explanation;

@@ -50,4 +50,5 @@ mod storm_recovery;
 mod targets;
 mod tasks;
 mod untested_verdicts;
+mod value_colors;
 mod walkthroughs;

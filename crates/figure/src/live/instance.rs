@@ -60,6 +60,7 @@ pub trait Instance {
     fn gesture_action(&self, trail: &[Point]) -> Option<Action>;
     fn reason(&self, headline: &Headline) -> Option<Reason>;
     fn tasks(&self) -> Vec<(&'static str, bool)>;
+    fn colored_values(&self) -> Vec<crate::ColoredValue>;
     fn text_alternative(&self) -> TextAlternative;
     #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
@@ -269,6 +270,10 @@ impl<D: Diagram> Instance for TypedInstance<D> {
 
     fn tasks(&self) -> Vec<(&'static str, bool)> {
         self.diagram.tasks(self.at(self.run.now()))
+    }
+
+    fn colored_values(&self) -> Vec<crate::ColoredValue> {
+        self.diagram.colored_values(self.at(self.run.now()))
     }
 
     fn text_alternative(&self) -> TextAlternative {

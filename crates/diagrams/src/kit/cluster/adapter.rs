@@ -248,6 +248,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         self.diagram.tasks(at.params, &self.report(at))
     }
 
+    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<figure::ColoredValue> {
+        super::colored_values::at(self.report(at).operations(), at.now)
+    }
+
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         self.report(at).marks()
     }
