@@ -2,7 +2,8 @@
 // figure that edits the steps and exports the story.
 
 import { draftOf, DraftStore, emptyDraft, namesIn, problemIn, withNames, without } from "./draft.js";
-import { stepCard } from "./step-card.js";
+import { objectLabels } from "./object-labels.js";
+import { relabel, stepCard } from "./step-card.js";
 import { namedStory, storyFile } from "./story-export.js";
 import { storyForm } from "./story-form.js";
 import { storyHtml } from "./story-html.js";
@@ -161,7 +162,7 @@ class Editor {
     figure.pause();
     figure.loop.catchUp();
     const hits = [...(stage.hits.kept ?? [])].map(([target, el]) => [target, el.getAttribute("aria-label")]);
-    const symbols = [...figure.call("signs")].map((index) => [`sign:${legend[index][0]}`, `All of this kind: ${legend[index][1]}`]);
+    const symbols = [...figure.call("signs")].map((index) => [`sign:${legend[index][0]}`, `Everything marked as “${legend[index][1]}”`]);
     const { headline, verdicts } = figure.report;
     const verdict = verdicts.find(({ id, waiting }) => id === headline.verdict && !waiting && !figure.working);
     return {
@@ -211,10 +212,21 @@ class Editor {
 
   /** Builds all forms. */
   build() {
-    const actions = { changed: () => this.changed(), showNames: () => this.showNames() };
+    const actions = { changed: () => this.changed(), showNames: () => this.rename() };
     this.about.replaceChildren(...storyForm(this.figure, this.draft, actions));
     this.cards.replaceChildren(...this.draft.steps.map((step, at) => this.makeCard(step, at)));
     show(this.undo, this.history.length > 0);
+  }
+
+  /** Shows changed names, in the picture and in the steps' lists of highlights. */
+  rename() {
+    this.showNames();
+    this.draft.steps.forEach((step, index) => {
+      const labels = objectLabels(this.figure, { ...step, link: withNames(step.link, this.draft) });
+      step.objects = step.objects.map(([target, label]) => [target, labels.get(target) ?? label]);
+      relabel(this.cards.children[index], step);
+    });
+    this.changed();
   }
 
   /**

@@ -87,6 +87,15 @@ export function stepCard(step, index, count, actions) {
 }
 
 /**
+ * Updates the labels in a card's list of highlights. The card's fields stay, and so does the focus.
+ * @param {Element} card
+ * @param {DraftStep} step
+ */
+export function relabel(card, step) {
+  card.querySelectorAll(".object").forEach((el, at) => el.replaceChildren(step.objects[at][1]));
+}
+
+/**
  * @param {DraftStep} step
  * @param {CardActions} actions
  */
@@ -98,7 +107,7 @@ function highlightChoice(step, actions) {
       actions.changed();
       actions.show();
     });
-    return h("label", {}, box, label);
+    return h("label", {}, box, h("span.object", {}, label));
   });
   const summary = h("summary", { "data-key": "highlight", onclick: step.objects.length ? null : actions.listObjects }, "Highlight");
   return h("details", { open: step.highlight.length > 0 && boxes.length > 0 }, summary, h("div.choices", {}, ...boxes));
