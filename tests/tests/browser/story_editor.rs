@@ -149,3 +149,16 @@ fn an_invalid_linked_story_is_refused_with_the_reason() {
         assert!(!reader.is_shown(".byline"), "{reason}");
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn an_earlier_step_lists_its_objects_by_a_later_name() {
+    let teacher = Reader::on_desktop(&format!("{RUN}#editor"));
+    teacher.wait_for_text(".editor", "The story has no step yet.");
+    teacher.add_step("One replica leads.");
+    teacher.click(".cards summary");
+    teacher.wait_for_text(".cards .choices", "Replica B");
+    teacher.fill_editor_field(".editor", "Node B", "Paris");
+    teacher.wait_for_text(".cards .choices", "Paris, leader");
+    teacher.assert_no_errors("in the editor");
+}
