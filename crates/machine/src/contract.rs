@@ -90,17 +90,19 @@ pub enum Effect<M: Machine> {
 pub struct Effects<M: Machine> {
     list: Vec<Effect<M>>,
     clock: ClockReading,
+    /// The last result of [`Effects::next_serial`].
+    serial: u32,
 }
 
 impl<M: Machine> Default for Effects<M> {
     fn default() -> Self {
-        Self { list: Vec::new(), clock: ClockReading::default() }
+        Self { list: Vec::new(), clock: ClockReading::default(), serial: 0 }
     }
 }
 
 impl<M: Machine> Clone for Effects<M> {
     fn clone(&self) -> Self {
-        Self { list: self.list.clone(), clock: self.clock }
+        Self { list: self.list.clone(), clock: self.clock, serial: self.serial }
     }
 }
 
@@ -142,6 +144,14 @@ impl<M: Machine> Effects<M> {
     /// Sets the clock reading. The driver calls this before each step.
     pub fn set_clock(&mut self, reading: ClockReading) {
         self.clock = reading;
+    }
+
+    /// Returns 1, 2, 3 and so on, counted over all processes. The count lasts as long as the driver
+    /// keeps this buffer, which the simulator does for a whole run. It is for labelling a workload's
+    /// requests. A protocol must not use it, because real processes share no counter.
+    pub fn next_serial(&mut self) -> u32 {
+        self.serial += 1;
+        self.serial
     }
 
     /// Returns the effects recorded so far.

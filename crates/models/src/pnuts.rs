@@ -84,6 +84,7 @@ pub fn model(params: &PnutsParams) -> Model {
         attempts: 2,
         homes: vec![NodeId(1), NodeId(2)],
         ordered_writes: Vec::new(),
+        increasing_values: false,
     };
     let nodes = workload.processes();
     let among = NodeSet::first(SERVERS.into());

@@ -319,6 +319,9 @@ pub struct Workload {
     pub homes: Vec<NodeId>,
     /// The operations that write the values 1, 2, 3 and so on. Other writes get larger values.
     pub ordered_writes: Vec<OpId>,
+    /// True if all writes get the values 1, 2, 3 and so on, in the order in which they start. Only
+    /// the simulator supports this. See [`Effects::next_serial`].
+    pub increasing_values: bool,
 }
 
 /// The rule for when a client starts its next operation. A client never has two operations in
@@ -398,6 +401,7 @@ impl Workload {
             attempts: 3,
             homes: Vec::new(),
             ordered_writes: Vec::new(),
+            increasing_values: false,
         }
     }
 

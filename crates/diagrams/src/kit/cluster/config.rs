@@ -193,6 +193,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
             attempts: self.clients.tries as u8,
             homes: self.network.homes(),
             ordered_writes: Vec::new(),
+            increasing_values: self.clients.values == Values::Increasing,
         }
     }
 

@@ -57,6 +57,8 @@ choice! {
         PerClient "client" => "by client",
         /// The writes that you request have the values 1, 2, 3 and so on. The workload must be manual.
         Ordered "ordered" => "1, 2, 3 in order",
+        /// All writes have the values 1, 2, 3 and so on, in the order in which they start. Any workload is allowed.
+        Increasing "increasing" => "always increasing",
     }
 }
 

@@ -112,6 +112,8 @@ impl<S: Server> System<S> {
         let key = (code / 2) as Key;
         let op = if code.is_multiple_of(2) {
             Op::Read(key)
+        } else if self.workload.increasing_values {
+            Op::Write(key, out.next_serial())
         } else {
             Op::Write(key, self.workload.write_value(id))
         };
