@@ -44,6 +44,8 @@ choice! {
         Downgrade "downgrade" => "majority when reachable",
         /// Followers fetch a leader's log, and a write waits for the in-sync replica set, as in Kafka. The middle server is the controller, which stores no data.
         Kafka "kafka" => "in-sync replica set",
+        /// The leader holds a lease and serves reads alone. A write waits for a majority, and until its timestamp has certainly passed (commit wait), as in Spanner. [Corbett 2012]
+        Spanner "spanner" => "lease and commit wait",
     }
 }
 
@@ -168,8 +170,15 @@ fn in_sync_log(sites: &Sites, settings: &InSync) -> IsrLog {
 
 impl Setup {
     /// Returns the configured store with replicas at `sites`. `timeout` is the clients' request
-    /// timeout, and `in_sync` applies only to [`Setup::Kafka`].
-    pub fn store(self, sites: &Sites, timeout: Time, in_sync: &InSync) -> AnyStore {
+    /// timeout. `in_sync` applies only to [`Setup::Kafka`], and the clocks' `uncertainty` only to
+    /// [`Setup::Spanner`].
+    pub fn store(
+        self,
+        sites: &Sites,
+        timeout: Time,
+        in_sync: &InSync,
+        uncertainty: Time,
+    ) -> AnyStore {
         let (servers, diameter) = (sites.servers.len() as u8, sites.diameter());
         let levels = |level, write_concern| First(levels(sites, level, write_concern));
         let strict = |owners, quorum| dynamo(sites, timeout, (owners, quorum), false);
@@ -206,6 +215,10 @@ impl Setup {
                 wall_clock(strict(servers, servers / 2 + 1), Completion::Downgrading)
             }
             Self::Kafka => Fourth(in_sync_log(sites, in_sync)),
+            Self::Spanner => First(Levels {
+                clock_uncertainty: Some(uncertainty),
+                ..self::levels(sites, Level::Lease, WriteConcern::ByMajority)
+            }),
         }
     }
 }

@@ -51,7 +51,7 @@ pub fn name(class: PacelcClass) -> &'static str {
 /// Returns the class that a store is designed for. The switches show this class.
 pub fn intended(store: Setup) -> PacelcClass {
     match store {
-        Setup::Log | Setup::Lease | Setup::CassandraQuorum | Setup::Kafka => PC_EC,
+        Setup::Log | Setup::Lease | Setup::Spanner | Setup::CassandraQuorum | Setup::Kafka => PC_EC,
         Setup::Bounded
         | Setup::Follower
         | Setup::Session

@@ -53,7 +53,7 @@ pub struct Pacelc {
 /// Returns the configuration of a run with these settings.
 pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterConfig<'a, AnyStore> {
     ClusterConfig {
-        server: settings.store.store(sites, settings.clients.timeout, &settings.in_sync),
+        server: settings.server(sites),
         servers: sites.servers.len() as u64,
         network: sites,
         faults: &settings.faults,

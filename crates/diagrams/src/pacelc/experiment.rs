@@ -36,7 +36,7 @@ const WRITE_COMMAND: u32 = 1;
 
 /// The schedule of the test runs. It is the same for all stores.
 pub struct Experiment {
-    /// The workload, the delays, the in-sync settings and the first seed. All other settings have
+    /// The workload, the delays, the stores' settings and the first seed. All other settings have
     /// their default values.
     settings: Settings,
     sites: Sites,
@@ -123,7 +123,7 @@ impl Experiment {
         let mut settings =
             Settings { clients: shown.clients.clone(), seed: shown.seed, ..Settings::default() };
         (settings.spread, settings.jitter) = (shown.spread, shown.jitter);
-        settings.in_sync = shown.in_sync.clone();
+        (settings.in_sync, settings.uncertainty) = (shown.in_sync.clone(), shown.uncertainty);
         settings.network.scale = shown.network.scale;
         settings.clients.pace = Pace::Closed;
         settings.clients.rate = settings.clients.rate.min(params::rate(RATE_MAX));
@@ -145,9 +145,10 @@ impl Experiment {
     /// Returns the test in two stages, if `store` has an in-sync replica set that can shrink. Every
     /// server has a busy client, so that the shrunken set receives writes.
     fn staged(&self, store: Setup) -> Option<Self> {
-        let (mut settings, mut sites) = (self.settings.clone(), self.sites.clone());
+        let (mut settings, mut sites) =
+            (Settings { store, ..self.settings.clone() }, self.sites.clone());
         // The fourth kind of `AnyStore` is the log with an in-sync replica set.
-        let Fourth(log) = store.store(&sites, settings.clients.timeout, &settings.in_sync) else {
+        let Fourth(log) = settings.server(&sites) else {
             return None;
         };
         // The minority is the smallest permitted in-sync set, but leaves out at least one replica.

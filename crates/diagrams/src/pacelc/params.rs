@@ -5,10 +5,10 @@
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Conditions, Regions, Spread};
-use crate::kit::setups::{Acks, InSync, Setup};
+use crate::kit::geography::{Conditions, Regions, Sites, Spread};
+use crate::kit::setups::{Acks, AnyStore, InSync, Setup};
 use machine::{Ratio, Time};
-use params::{Parameters, Spec, Warning, WithTexts, params, percent, rate, secs};
+use params::{Parameters, Spec, Warning, WithTexts, ms, params, percent, rate, secs};
 use std::ops::{Deref, DerefMut};
 
 params! {
@@ -22,6 +22,8 @@ params! {
         "store" store: Choice(Setup) = Setup::Log, label "store";
         /// The settings of the store with an in-sync replica set.
         in_sync: Group(InSync), when ("store", "kafka"), group "Kafka";
+        /// The bound on clock error. A write waits for twice this bound, and the wait overlaps with replication. Spanner's authors report 1 to 7 ms. [Corbett 2012]
+        "eps" uncertainty: Duration = ms(4), in 0..=ms(250), link secs(10), label "clock uncertainty", when ("store", "spanner");
         /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Continents, label "regions";
         /// The random variation of each delay, as a share of that delay.
@@ -70,6 +72,11 @@ impl Settings {
     /// Returns the class that the two switches show.
     pub fn switches(&self) -> PacelcClass {
         (self.partitioned, self.otherwise)
+    }
+
+    /// Returns the selected store, with replicas at `sites`.
+    pub fn server(&self, sites: &Sites) -> AnyStore {
+        self.store.store(sites, self.clients.timeout, &self.in_sync, self.uncertainty)
     }
 
     /// Selects a store, and moves the switches to its class. Kafka's class depends on its settings.

@@ -111,6 +111,7 @@ fn product(store: Setup) -> &'static str {
         Setup::CassandraOne => "Cassandra ONE",
         Setup::Dynamo => "Dynamo, Riak",
         Setup::Kafka => "Kafka",
+        Setup::Spanner => "Spanner",
         _ => "",
     }
 }

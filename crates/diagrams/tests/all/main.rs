@@ -37,6 +37,7 @@ mod legibility;
 mod modes;
 mod modes_overload;
 mod pacelc;
+mod pacelc_histories;
 mod pacelc_results;
 mod partitions;
 mod partitions_faults;

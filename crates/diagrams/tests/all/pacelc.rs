@@ -64,7 +64,7 @@ fn each_switch_position_runs_a_store_of_that_class() {
 #[test]
 fn each_store_behaves_as_its_class() {
     let classes = [
-        ("log lease cassandra-quorum kafka", "PC/EC"),
+        ("log lease cassandra-quorum kafka spanner", "PC/EC"),
         ("bounded follower session timeline cosmos strict", "PC/EL"),
         ("downgrade leader", "PA/EC"),
         ("cassandra-one dynamo sloppy one", "PA/EL"),

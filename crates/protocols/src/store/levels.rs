@@ -10,6 +10,7 @@
 //!
 //! *The thesis* is D. Ongaro, "Consensus: Bridging Theory and Practice" (2014).
 
+mod commit_wait;
 mod display;
 mod latency;
 mod lease;
@@ -41,6 +42,9 @@ pub struct Levels {
     pub clients_move: bool,
     /// The assumed bound on clock drift. Leases and bounded staleness depend on it.
     pub drift: Ratio,
+    /// The bound on clock error that the leader waits out before it reveals a write (commit wait),
+    /// or `None` if it does not wait.
+    pub clock_uncertainty: Option<Time>,
 }
 
 /// The consistency level of reads, roughly from weakest to strongest. Some levels are incomparable.
@@ -129,6 +133,8 @@ pub enum Timer {
     Raft(raft::Timer),
     /// The next poll for the leader's commit index is due.
     CommitPoll,
+    /// The commit wait of the log entry with this index has ended.
+    CommitWait(Index),
 }
 
 /// The state that survives a crash.
@@ -149,6 +155,7 @@ pub struct State {
     /// count from 1 here, and 0 means none.
     acked_rounds: Vec<u32>,
     freshness: lease::Freshness,
+    commit_waits: Vec<commit_wait::Wait>,
 }
 
 impl Disk {
@@ -216,6 +223,7 @@ impl Levels {
             leader: NodeId(0),
             clients_move: false,
             drift: Ratio::ppm(200),
+            clock_uncertainty: None,
         }
     }
 }
@@ -244,7 +252,13 @@ impl Server for Levels {
         }
         self.schedule_poll(out);
         let freshness = lease::Freshness::new(self.initial_poll(disk.last_poll));
-        State { raft, reads: Vec::new(), acked_rounds: Vec::new(), freshness }
+        State {
+            raft,
+            reads: Vec::new(),
+            acked_rounds: Vec::new(),
+            freshness,
+            commit_waits: Vec::new(),
+        }
     }
 
     fn step(
@@ -279,6 +293,9 @@ impl Server for Levels {
                 state.freshness.record_reply(poll, index);
             }
             ServerEvent::Timeout(Timer::CommitPoll) => self.poll_leader(state, out),
+            ServerEvent::Timeout(Timer::CommitWait(index)) => {
+                self.end_commit_wait(state, index, out);
+            }
             ServerEvent::Timeout(Timer::Raft(timer)) => {
                 // Each heartbeat starts a round, because a lease is measured in rounds.
                 if timer == raft::Timer::Heartbeat && state.raft.is_leader() && self.uses_leases() {
@@ -330,14 +347,20 @@ impl Levels {
         let mut adapter = EffectsAdapter { out, replies: Vec::new() };
         self.raft.step(state.raft.me(), &mut state.raft, event, &mut adapter);
         let mut replies = adapter.replies;
+        let has_appended = state.raft.is_leader() && state.raft.last_index() > last;
+        if has_appended {
+            self.start_commit_wait(state, write.map(|(_, id)| id), out);
+        }
         if self.write_concern == WriteConcern::ByLeader {
             // A write is acknowledged when the leader appends it, and not again when it commits.
             replies.retain(|(_, _, outcome)| *outcome != Outcome::Written);
-            let appended =
-                write.filter(|_| state.raft.is_leader() && state.raft.last_index() > last);
+            let appended = write.filter(|_| has_appended);
             replies.extend(appended.map(|(reply_to, id)| (reply_to, id, Outcome::Written)));
         }
         for (reply_to, id, outcome) in replies {
+            if outcome == Outcome::Written && state.hold_acknowledgement(reply_to, id) {
+                continue;
+            }
             let position = self.position(state);
             self.reply(state, (reply_to, id), (outcome, position), out);
         }
@@ -406,7 +429,9 @@ impl Levels {
 
     /// Returns the log position that the server's reads reflect.
     pub(crate) fn position(&self, state: &State) -> Index {
-        if self.reads_uncommitted() { state.raft.last_index() } else { state.raft.commit_index() }
+        let raft = &state.raft;
+        let last = if self.reads_uncommitted() { raft.last_index() } else { raft.commit_index() };
+        last.min(state.revealed_position())
     }
 }
 

@@ -28,10 +28,11 @@ impl Levels {
             Level::Primary | Level::Lease => to_leader,
             Level::ReadIndex | Level::Log => to_leader + quorum,
         };
-        let write = match self.write_concern {
-            WriteConcern::ByMajority => to_leader + quorum,
-            WriteConcern::ByLeader => to_leader,
+        let replication = match self.write_concern {
+            WriteConcern::ByMajority => quorum,
+            WriteConcern::ByLeader => Time::ZERO,
         };
+        let write = to_leader + replication.max(self.commit_wait().unwrap_or_default());
         Latency { read: to_home + read, write: to_home + write }
     }
 
