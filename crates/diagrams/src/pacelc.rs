@@ -13,7 +13,7 @@
 //!   `cost` prices the results.
 //! - `auxiliary` schedules all auxiliary runs, and `encoding` packs their results for transfer.
 //! - `followed` picks the requests that the picture follows, and `narration` describes them.
-//! - `tree`, `network` and `leaf` draw the decision tree.
+//! - `tree`, `network`, `leaf` and `meter` draw the decision tree.
 //!   `table` and `text_alternative` list all stores.
 //! - `cluster_view` draws the servers and the in-sync replica set.
 //! - `target` lists the objects that a user can point at.
@@ -30,6 +30,7 @@ mod followed;
 mod headline;
 mod leaf;
 mod measurements;
+mod meter;
 mod narration;
 mod network;
 mod params;
@@ -41,6 +42,7 @@ mod tree;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -61,19 +63,16 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::Pacelc>("pacelc", 4)
 };
 
-const VIEWS: &[View] = &[
-    View::new("tree", "Decision tree"),
-    View::new("costs", "Real stores").with_tab().timeless().about(
+views! {
+    Tree => View::new("tree", "Decision tree"),
+    Stores => View::new("costs", "Real stores").with_tab().timeless().about(
         "Each row is a simulated model, tested separately with its leader cut off. The last column prices delays and errors. Click a row to run it.",
     ),
-    geography::MAP_VIEW,
-    geography::MESSAGES_VIEW,
-    View::new("cluster", "Cluster")
+    Map => geography::MAP_VIEW,
+    Messages => geography::MESSAGES_VIEW,
+    Cluster => View::new("cluster", "Cluster")
         .about("Each circle is a replica with its value. The clients' requests appear below them."),
-];
-
-/// The index of the cluster view in [`VIEWS`].
-const CLUSTER_VIEW: usize = 4;
+}
 
 const REPLICA_SYMBOLS: [LegendSymbol; geography::LEGEND.len() + cluster_view::SYMBOLS.len()] =
     concat_legends(geography::LEGEND, cluster_view::SYMBOLS);

@@ -6,7 +6,8 @@
 //!
 //! An item is computed either in slices by [`Auxiliary::work`], or whole through [`WorkItems`]. Its
 //! result carries a *stamp*, a hash of the settings that it depends on, so that an outdated result
-//! can be ignored.
+//! can be ignored. A stored result that has become outdated stays until its replacement arrives, so
+//! that the pictures keep their numbers while a slider moves.
 
 use super::class::{self, LEAVES, PacelcClass};
 use super::diagram;
@@ -40,16 +41,17 @@ pub struct Auxiliary {
     experiment: Option<Experiment>,
     repetitions_stamp: u64,
     tests_stamp: u64,
-    /// The requests of each repetition of the main run, in the order of [`LEAVES`].
-    repeated: [Option<Vec<Request>>; LEAVES.len()],
-    measured: Vec<Measurement>,
+    /// The stamp and the requests of each repetition of the main run, in the order of [`LEAVES`].
+    repeated: [(Option<u64>, Vec<Request>); LEAVES.len()],
+    /// The latest measurement of each store, with its stamp.
+    measured: Vec<(u64, Measurement)>,
     job: Option<Job>,
     /// The position at which [`take_round_robin`] continues to hand out pending items.
     round_robin_position: usize,
 }
 
 impl Auxiliary {
-    /// Adopts the current parameters, and discards the results that they invalidate.
+    /// Adopts the current parameters, which may outdate some results.
     pub fn update(&mut self, params: &Params) -> &mut Self {
         if self.experiment.is_some() && self.params == *params {
             return self;
@@ -65,11 +67,7 @@ impl Auxiliary {
             machine::stable_hash(&conditions.to_pairs())
         });
         if repetitions_stamp != self.repetitions_stamp {
-            self.repeated = Default::default();
             self.job = None;
-        }
-        if tests_stamp != self.tests_stamp {
-            self.measured.clear();
         }
         self.params = params.clone();
         self.experiment = Some(experiment);
@@ -96,14 +94,23 @@ impl Auxiliary {
         !self.pending().is_empty()
     }
 
-    /// Returns the requests of the main run with the store of another class, once they are known.
-    pub fn repeated(&self, class: PacelcClass) -> Option<&[Request]> {
-        self.repeated[LEAVES.iter().position(|leaf| *leaf == class)?].as_deref()
+    /// Returns the requests of the latest repetition with the store of a class, and true if they
+    /// are up to date. The list is empty before the first repetition.
+    pub fn repeated(&self, class: PacelcClass) -> (&[Request], bool) {
+        let item = LEAVES.iter().position(|leaf| *leaf == class).unwrap_or_default();
+        let (stamp, requests) = &self.repeated[item];
+        (requests, *stamp == Some(self.repetitions_stamp))
     }
 
     /// Returns the measurement of a store, if its test runs have finished.
     pub fn of(&self, store: Setup) -> Option<&Measurement> {
-        self.measured.iter().find(|measurement| measurement.store == store)
+        let current = self.measured.iter().filter(|(stamp, _)| *stamp == self.tests_stamp);
+        current.map(|(_, measurement)| measurement).find(|it| it.store == store)
+    }
+
+    /// Returns the latest measurement of a store, which may be outdated.
+    pub fn latest(&self, store: Setup) -> Option<&Measurement> {
+        self.measured.iter().map(|(_, measurement)| measurement).find(|it| it.store == store)
     }
 
     /// Returns the finished measurements of the stores that the table shows.
@@ -122,7 +129,7 @@ impl Auxiliary {
                 self.of(store).is_none()
                     && class::listed(self.params.values.store).any(|listed| listed == store)
             }
-            None => self.repeated[*item].is_none(),
+            None => self.repeated[*item].0 != Some(self.repetitions_stamp),
         };
         (0..LEAVES.len() + Setup::ALL.len()).filter(is_pending).collect()
     }
@@ -175,13 +182,14 @@ impl Auxiliary {
         }
         let Some(store) = store_of(*item) else {
             let requests = values.chunks_exact(2).map(|pair| Request::decode([pair[0], pair[1]]));
-            self.repeated[*item] = Some(requests.collect());
+            self.repeated[*item] = (Some(*stamp), requests.collect());
             return;
         };
         let mut values = values.iter().copied();
         let runs: Vec<_> = std::iter::from_fn(|| Observation::decode(&mut values)).collect();
         if let Some(experiment) = self.experiment.as_ref().filter(|_| runs.len() >= RUNS) {
-            self.measured.push(Measurement::new(store, runs, experiment.half()));
+            self.measured.retain(|(_, measurement)| measurement.store != store);
+            self.measured.push((*stamp, Measurement::new(store, runs, experiment.half())));
         }
     }
 }

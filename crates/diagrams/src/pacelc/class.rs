@@ -79,3 +79,36 @@ pub fn listed(selected: Setup) -> impl Iterator<Item = Setup> {
         |store| matches!(store, Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One);
     Setup::ALL.iter().copied().filter(move |&store| store == selected || !is_variant(store))
 }
+
+/// Returns the product whose replication mechanism a store models, if there is one.
+pub fn product(store: Setup) -> Option<&'static str> {
+    Some(match store {
+        Setup::Log => "etcd",
+        Setup::Lease => "CockroachDB",
+        Setup::CassandraQuorum | Setup::CassandraOne => "Cassandra",
+        Setup::Kafka => "Kafka",
+        Setup::Spanner => "Spanner",
+        Setup::Follower => "DynamoDB",
+        Setup::Timeline => "PNUTS",
+        Setup::Cosmos => "Cosmos DB",
+        Setup::Leader => "MongoDB",
+        Setup::Dynamo => "Riak",
+        _ => return None,
+    })
+}
+
+/// Returns a short name that distinguishes a store from all others.
+pub fn store_name(store: Setup) -> &'static str {
+    match store {
+        Setup::CassandraQuorum => "Cassandra QUORUM",
+        Setup::CassandraOne => "Cassandra ONE",
+        Setup::Leader => "MongoDB w:1",
+        Setup::Dynamo => "Dynamo, Riak",
+        Setup::Bounded => "Bounded staleness",
+        Setup::Downgrade => "Majority if reachable",
+        Setup::Session => "Session reads",
+        Setup::Strict => "Strict quorum",
+        Setup::Sloppy => "Sloppy quorum",
+        _ => product(store).unwrap_or("One replica"),
+    }
+}

@@ -15,7 +15,7 @@ use super::requests::Phases;
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{
-    CLUSTER_VIEW, ENTRY, cluster_view, followed, headline, leaf, narration, table, text_alternative,
+    ENTRY, ViewId, cluster_view, followed, headline, leaf, narration, table, text_alternative,
 };
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
@@ -36,8 +36,6 @@ use params::Warning;
 use scene::{Scene, Target};
 use sim::Input;
 
-/// The index of the decision tree among the views.
-const TREE_VIEW: usize = 0;
 /// The table's share of the height when all views are shown together.
 const TABLE_SHARE: f32 = 0.56;
 
@@ -198,12 +196,12 @@ impl ClusterDiagram for Pacelc {
     }
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        if frame.view == Some(CLUSTER_VIEW) {
+        if ViewId::of(frame) == Some(ViewId::Cluster) {
             return cluster_view::draw(&mut context, frame.zoom, scene);
         }
         let settings = &context.params.values;
         let auxiliary = &*self.auxiliary.update(context.params);
-        if frame.view == Some(TREE_VIEW) {
+        if ViewId::of(frame) == Some(ViewId::Tree) {
             let now = context.monitor.snapshot().at;
             let report = context.monitor.report(context.run, now);
             let followed =
@@ -212,9 +210,9 @@ impl ClusterDiagram for Pacelc {
                 sites: context.params.texts.sites(),
                 run: context.run,
                 monitor: context.monitor,
+                operations: report.operations(),
             };
-            let (operations, phases) = (report.operations(), &self.phases);
-            let tree = Tree { settings, auxiliary, operations, followed, network, phases, now };
+            let tree = Tree { settings, auxiliary, followed, network, phases: &self.phases, now };
             return tree.draw(scene.bounds(), scene);
         }
         // `draw_views` numbers the views without the tree.

@@ -3,7 +3,7 @@
 //! A *phase* is a stretch of the run in which the network is healthy, partitioned or recovering.
 
 use super::requests::{Phase, Phases};
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, text};
+use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use machine::Time;
 use protocols::store::client::{Op, Outcome};
 use scene::{Token, number};
@@ -11,7 +11,7 @@ use scene::{Token, number};
 /// The largest number of phases from whose steady traffic requests are picked.
 const PHASES_MAX: usize = 5;
 /// The time between two picked requests, which lets the reader see the outcome of the first.
-const PAUSE: Time = Time::ms(250);
+pub const PAUSE: Time = Time::ms(250);
 
 /// Returns the requests that the reader made and a few examples from the steady traffic, in time
 /// order. The examples are one read from before the first partition, and up to two requests from
@@ -90,16 +90,18 @@ fn during_partition<'a>(requests: &[&'a ClientOperation]) -> Vec<&'a ClientOpera
     first.into_iter().chain(bad_outcome).collect()
 }
 
-/// Returns the label and the colour of a request at `now`.
-pub fn label(request: &ClientOperation, now: Time) -> (String, Token) {
-    let duration = number::duration(latency(request).as_us());
+/// Returns the state of a request at `now`, and its colour.
+pub fn outcome(request: &ClientOperation, now: Time) -> (String, Token) {
     match request.ended_by(now) {
-        None if is_read(request) => (text::request_label(request.op), Token::Cyan),
-        None => ("write".to_owned(), Token::Cyan),
+        None => ("waiting".to_owned(), Token::Ink),
         Some(Outcome::Refused) => ("refused".to_owned(), Token::Red),
         Some(Outcome::Unknown) => ("timed out".to_owned(), Token::Red),
-        Some(Outcome::Written) => (format!("written in {duration}"), Token::Cyan),
-        Some(Outcome::Read(..)) if request.stale.is_some() => ("stale read".to_owned(), Token::Red),
-        Some(Outcome::Read(..)) => (format!("read in {duration}"), Token::Cyan),
+        Some(_) if request.stale.is_some() => ("stale".to_owned(), Token::Red),
+        Some(_) => (number::duration(latency(request).as_us()), Token::Ink),
     }
+}
+
+/// Returns the name of a request from `region`.
+pub fn name(request: &ClientOperation, region: &str) -> String {
+    if is_read(request) { format!("Read from {region}") } else { format!("Write from {region}") }
 }

@@ -4,12 +4,15 @@
 //! consistent (PC) or available (PA). Else, it stays consistent (EC) or has low latency (EL). A
 //! *class* is one choice from each branch.
 
-use super::class::{DuringPartition, Otherwise, PC_EL, PacelcClass};
+use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
+use super::meter::Quantity;
 use super::requests::Tally;
 use super::target::PacelcTarget;
 use crate::kit::setups::Setup;
+use machine::Time;
+use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
 
 /// A leaf: one position of one of the two switches.
 pub struct Leaf {
@@ -22,37 +25,30 @@ pub struct Leaf {
     /// True if the leaf keeps consistency.
     consistent: bool,
     title: &'static str,
-    behaviour: &'static str,
-    /// The stores that make this choice, with the products that they are modelled on.
-    products: [(Setup, &'static str); 2],
+    /// The wordings of the store's behaviour.
+    behaviour: [&'static str; 2],
+    /// The stores that make this choice, and are modelled on products.
+    products: [Setup; 2],
 }
 
-const CORNER_RADIUS: f32 = 8.0;
-/// The size from which a card has large text.
-const LARGE_WIDTH: f32 = 190.0;
-const LARGE_HEIGHT: f32 = 180.0;
 /// The least height of a card that also shows the behaviour and the products.
-const FULL_HEIGHT: f32 = 140.0;
-/// The width from which the word "like" fits before the products.
-const PREFIX_WIDTH_MIN: f32 = 200.0;
+const FULL_HEIGHT: f32 = 132.0;
+const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
 
 /// The reason why the consistent leaf of a partition can have stale reads.
 const PC_EL_CAVEAT: &str = " With low latency (EL), a read can be stale at any time. PC means only \
     that a partition does not weaken consistency further.";
 
-const ETCD: (Setup, &str) = (Setup::Log, "etcd");
-const COCKROACH: (Setup, &str) = (Setup::Lease, "CockroachDB");
-
 /// The leaves, from left to right.
-pub const ALL: [Leaf; 4] = [
+pub static ALL: [Leaf; 4] = [
     Leaf {
         id: "pc",
         query: "p=consistent",
         partitioned: true,
         consistent: true,
         title: "Consistent (PC)",
-        behaviour: "Refuse requests",
-        products: [ETCD, COCKROACH],
+        behaviour: ["Refuse when cut off", "Refuse"],
+        products: [Setup::Log, Setup::Lease],
     },
     Leaf {
         id: "pa",
@@ -60,8 +56,8 @@ pub const ALL: [Leaf; 4] = [
         partitioned: true,
         consistent: false,
         title: "Available (PA)",
-        behaviour: "Answer anyway",
-        products: [(Setup::CassandraOne, "Cassandra"), (Setup::Dynamo, "Riak")],
+        behaviour: ["Answer when cut off", "Answer anyway"],
+        products: [Setup::CassandraOne, Setup::Dynamo],
     },
     Leaf {
         id: "ec",
@@ -69,8 +65,8 @@ pub const ALL: [Leaf; 4] = [
         partitioned: false,
         consistent: true,
         title: "Consistent (EC)",
-        behaviour: "Wait for other replicas",
-        products: [ETCD, COCKROACH],
+        behaviour: ["Wait for distant replicas", "Wait for replicas"],
+        products: [Setup::Log, Setup::Spanner],
     },
     Leaf {
         id: "el",
@@ -78,8 +74,8 @@ pub const ALL: [Leaf; 4] = [
         partitioned: false,
         consistent: false,
         title: "Low latency (EL)",
-        behaviour: "Read a nearby replica",
-        products: [(Setup::Follower, "DynamoDB"), (Setup::Cosmos, "Cosmos DB")],
+        behaviour: ["Ask the nearest replica", "Read locally"],
+        products: [Setup::Follower, Setup::Cosmos],
     },
 ];
 
@@ -93,93 +89,104 @@ impl Leaf {
             (false, false) => (during_partition, Otherwise::Fast),
         }
     }
+}
 
-    /// Returns the two measurements that the leaves of a branch compare, each with its name: the
-    /// cost of consistency, and the cost of giving it up.
-    fn measurements(
-        &self,
-        tally: Tally,
-        class: PacelcClass,
-    ) -> [(Option<String>, &'static str); 2] {
-        let first = match self.partitioned {
-            true => (tally.failed_text(), "failed requests"),
-            false => (tally.median_text(), "median read"),
+/// The card of a leaf.
+pub struct Card {
+    /// The leaf.
+    pub leaf: &'static Leaf,
+    /// The class that results from choosing the leaf.
+    pub class: PacelcClass,
+    /// The run that the card shows.
+    pub source: Source,
+    /// The requests of that run that took the leaf's branch.
+    pub tally: Tally,
+}
+
+/// The run that a card shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Source {
+    /// The run on screen, because the reader has chosen the leaf.
+    MainRun,
+    /// A repetition of that run with the leaf's choice.
+    Repetition,
+    /// A repetition with earlier settings, or none, while the present one is being computed.
+    Outdated,
+}
+
+impl Card {
+    /// Draws the card into `area`, and returns the area of its first meter. A read that takes
+    /// `slowest` fills its bar, and the product of the `selected` store is emphasized.
+    pub fn draw(&self, area: Rect, slowest: Time, selected: Setup, scene: &mut Scene) -> Rect {
+        let Self { leaf, tally, source, .. } = *self;
+        let (outline, origin) = match source {
+            Source::MainRun => {
+                (Style::stroke(Token::Ink, 2.5), "Your choice, measured in this run")
+            }
+            Source::Repetition => (
+                UNCHOSEN,
+                "Measured in the same run with the other choice, without your interventions",
+            ),
+            Source::Outdated => (UNCHOSEN, "Still measuring with the present settings"),
         };
-        let is_due_to_el = self.partitioned && class == PC_EL && tally.stale > 0;
-        [first, (tally.stale_text(), if is_due_to_el { "stale due to EL" } else { "stale reads" })]
+        scene.rect(area, 8.0, outline.filled(Token::Surface));
+        let is_full = area.h >= FULL_HEIGHT;
+        let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
+        let line = |is_shown: bool| Fixed(if is_shown { text.font.size + 5.0 } else { 0.0 });
+        let inner = if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, 5.0) };
+        let [title, behaviour, meters, products] =
+            inner.rows([line(true), line(is_full), Share(1.0), line(is_full)], 0.0);
+        scene.fit_text(title, &[leaf.title], text.bold());
+        // The consistent leaf of a partition can have stale reads only with low latency.
+        let allows_stale = leaf.partitioned && self.class == PC_EL;
+        let quantities = [
+            if leaf.partitioned { Quantity::Failed } else { Quantity::Latency(slowest) },
+            if allows_stale && tally.stale > 0 { Quantity::StaleDueToEl } else { Quantity::Stale },
+        ];
+        let results = quantities.map(|it| format!("{} {}", it.text(tally), it.names()[0]));
+        let caveat = if allows_stale { PC_EL_CAVEAT } else { "" };
+        let label = format!("{}: {}. {origin}.{caveat}", leaf.title, results.join(", "));
+        scene.add_hit(Hit::new(PacelcTarget::Leaf(leaf.id), label, area).symbol("leaf"));
+        // A low card has room for only one bar or row, which shows the price of consistency.
+        let meters = match is_full {
+            true => meters.inset(0.0, meters.h * 0.06).rows([Share(1.0); 2], 0.0),
+            false => meters.rows([Share(1.0), Fixed(20.0)], 2.0),
+        };
+        if tally.requests == 0 {
+            let note = if source == Source::Outdated { "Measuring" } else { "No requests so far" };
+            scene.fit_text(meters[0].union(meters[1]), &[note], TextStyle::new(13.0).muted());
+        } else {
+            for (quantity, area) in quantities.into_iter().zip(meters) {
+                quantity.draw(area, tally, source == Source::Outdated, scene);
+            }
+        }
+        if is_full {
+            scene.fit_text(behaviour, &leaf.behaviour, text);
+            self.draw_products(products, selected, scene);
+        }
+        meters[0]
     }
 
-    /// Draws the leaf's card, given the positions of the `switches`. `tally` is `None` while the
-    /// leaf's run is being computed.
-    pub fn draw(&self, card: Rect, tally: Option<Tally>, switches: PacelcClass, scene: &mut Scene) {
-        let class = self.applied_to(switches);
-        let chosen = class == switches;
-        let token = if self.consistent { Token::Blue } else { Token::Green };
-        if chosen {
-            scene.rect(card, CORNER_RADIUS, Style::fill(token).alpha(32));
-        }
-        let outline = if chosen { Style::stroke(token, 3.0) } else { Style::stroke(token, 1.0) };
-        scene.rect(card, CORNER_RADIUS, outline);
-        let is_large = card.w >= LARGE_WIDTH && card.h >= LARGE_HEIGHT;
-        let plain = TextStyle::new(if is_large { 15.0 } else { 13.0 });
-        let value_style = TextStyle::new(if is_large { 23.0 } else { 15.0 }).bold().end();
-        let line = |share: f32| Point::new(card.center().x, card.y + card.h * share);
-        // The positions of the title and the two measurements, as shares of the card's height.
-        let [title_row, first_row, second_row] =
-            if card.h < FULL_HEIGHT { [0.2, 0.52, 0.8] } else { [0.11, 0.45, 0.66] };
-        scene.text_middle(line(title_row), self.title, plain.bold().middle());
-        if card.h >= FULL_HEIGHT {
-            scene.text_middle(line(0.235), self.behaviour, plain.middle());
-        }
-        let mut results = Vec::new();
-        let measurements = self.measurements(tally.unwrap_or_default(), class);
-        for ((value, name), share) in measurements.into_iter().zip([first_row, second_row]) {
-            let missing = if tally.is_none() { "\u{2026}" } else { "\u{2013}" };
-            let value = value.as_deref().unwrap_or(missing);
-            // The value ends left of the card's centre, and its name follows.
-            let at = line(share).offset(if is_large { -14.0 } else { -21.0 }, 0.0);
-            scene.text_middle(at, value, value_style);
-            scene.text_middle(at.offset(5.0, 0.0), name, plain);
-            results.push(format!("{value} {name}"));
-        }
-        let source = match (chosen, tally) {
-            (_, None) => "Still measuring",
-            (true, _) => "Your choice, measured in this run",
-            _ => "Measured in the same run with the other choice, without your interventions",
+    /// Writes "Like A, B" in pieces, so that each product's name can run its store. A chosen card
+    /// names the product of the `selected` store first.
+    fn draw_products(&self, mut room: Rect, selected: Setup, scene: &mut Scene) {
+        let muted = TextStyle::new(13.0).muted();
+        let own = (self.source == Source::MainRun).then_some(selected);
+        let others = self.leaf.products.into_iter().filter(|store| Some(*store) != own);
+        let named = own.into_iter().chain(others).filter_map(|it| Some((it, class::product(it)?)));
+        let products: Vec<_> = named.collect();
+        let [(_, first), (_, second), ..] = products[..] else { return };
+        let has_room = text_width(&format!("Like {first}, {second} "), muted.font) <= room.w;
+        let texts = match has_room && first != second {
+            true => vec![format!("Like {first},"), second.to_owned()],
+            false => vec![format!("Like {first}")],
         };
-        let caveat = if self.partitioned && class == PC_EL { PC_EL_CAVEAT } else { "" };
-        let label = format!("{}: {}. {source}.{caveat}", self.title, results.join(", "));
-        scene.add_hit(Hit::new(PacelcTarget::Leaf(self.id), label, card).symbol("leaf"));
-    }
-
-    /// Draws the product names at the foot of the card, if there is room. Each name runs its store.
-    pub fn draw_products(&self, card: Rect, selected: Setup, scene: &mut Scene) {
-        if card.h < FULL_HEIGHT {
-            return;
-        }
-        let margin = 14.0;
-        let rule = Point::new(card.x + margin, card.y + card.h * 0.805);
-        scene.line(rule, rule.offset(card.w - 2.0 * margin, 0.0), Style::stroke(Token::Line, 1.0));
-        let muted = TextStyle::new(if card.w >= LARGE_WIDTH { 14.0 } else { 13.0 }).muted();
-        let width = |text: &str| text_width(text, muted.font);
-        let prefix = if card.w >= PREFIX_WIDTH_MIN { "like" } else { "" };
-        let [(_, first), (_, second)] = self.products;
-        let gap = width(" ");
-        // The line "like A, B" is centred, and drawn in pieces so that each product is a target.
-        let total = width(prefix) + width(first) + width(",") + width(second) + 2.0 * gap;
-        let mut at = Point::new(card.center().x - total / 2.0, card.y + card.h * 0.9);
-        if !prefix.is_empty() {
-            scene.text_middle(at, prefix, muted);
-        }
-        at.x += width(prefix) + gap;
-        for ((store, product), comma) in self.products.into_iter().zip([",", ""]) {
-            let text = format!("{product}{comma}");
+        for ((store, product), text) in products.into_iter().zip(texts) {
             let style = if store == selected { muted.token(Token::Ink) } else { muted };
-            let rect = Rect::new(at.x, at.y - 12.0, width(product), 24.0);
+            let rect = scene.fit_text(room, &[&text], style);
             let label = format!("Run a store like {product}: {}", store.label());
             scene.add_hit(Hit::pointer_only(PacelcTarget::Store(store.id()), label, rect));
-            scene.text_middle(at, &*text, style);
-            at.x += width(&text) + gap;
+            room = room.split_left(rect.w + text_width(" ", muted.font)).1;
         }
     }
 }

@@ -16,8 +16,8 @@ use protocols::store::client::{Op, Outcome};
 /// Returns the cues of a run.
 pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
     let mut cues = vec![Cue::new(Time::ZERO, "At first, the network is healthy.")];
-    // The unnamed cues report that the replicas catch up. The picture shows no values, so it cannot
-    // show that.
+    // The unnamed cues report that the replicas catch up. Under steady traffic, they are never all
+    // equal for long enough to see it.
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.name.as_str() {
         "" => None,
         "healed" => Some(cue.outcome()),
@@ -57,6 +57,7 @@ fn narrate_request(
     let home = report.home(request.id.client);
     let region = sites.region_name_of(request.id.client);
     let elapsed = latency(request);
+    let took = scene::number::duration(elapsed.as_us());
     let verb = if let Op::Read(_) = request.op { "read" } else { "write" };
     let (reachable, total) = side_size(report, request);
     let request_name = format!("The {verb} from {region}");
@@ -94,8 +95,12 @@ fn narrate_request(
             let text = format!("{}, and succeeds.", opening.trim_end_matches('.'));
             return vec![Cue::new(request.invoked, text).until(ended).outcome()];
         }
-        Outcome::Read(..) => (format!("{request_name} returns the latest value."), verb.to_owned()),
-        Outcome::Written => (format!("{request_name} is acknowledged."), verb.to_owned()),
+        Outcome::Read(..) => {
+            (format!("{request_name} returns the latest value after {took}."), verb.to_owned())
+        }
+        Outcome::Written => {
+            (format!("{request_name} is acknowledged after {took}."), verb.to_owned())
+        }
     };
     vec![
         Cue::new(request.invoked, opening).until(ended),

@@ -1,23 +1,26 @@
-//! Draws the first decision of the tree: its question, above the replicas and their links.
+//! Draws the first decision of the tree: its question, with the replicas and their links.
 //!
 //! The replicas form a row, in *groups* by continent or region. A line joins two neighbours, or a
 //! red zigzag separates them if their link is blocked.
 
-use super::target::PacelcTarget;
-use crate::kit::cluster::{ClusterMonitor, Run};
+use super::tree::draw_decision;
+use crate::kit::cluster::{
+    ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
+};
 use crate::kit::geography::Sites;
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::replica::{self, Look, Replica};
 use crate::kit::setups::AnyStore;
+use crate::kit::target::ClusterTarget;
+use figure::RunTarget;
 use machine::NodeId;
+use protocols::store::client::{Op, Value};
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
-// The vertical positions of the three rows, as shares of the height.
-const QUESTION_ROW: f32 = 0.17;
-const REPLICAS_ROW: f32 = 0.51;
-const NAMES_ROW: f32 = 0.86;
-// Horizontal distances, in units of the distance between two replicas of one group.
-const GROUP_DISTANCE: f32 = 1.5;
-const MARGIN: f32 = 0.65;
+/// The space between two groups, as a share of the distance between two replicas of one group.
+const GROUP_GAP: f32 = 0.35;
+/// The smallest radius at which a replica shows its value. A smaller one says how old the value is.
+const VALUE_RADIUS_MIN: f32 = 26.0;
 
 /// The replicas at the playhead.
 pub struct Network<'a> {
@@ -27,42 +30,102 @@ pub struct Network<'a> {
     pub run: &'a Run<AnyStore>,
     /// The monitor, which holds the state at the playhead.
     pub monitor: &'a ClusterMonitor,
+    /// The operations of the run.
+    pub operations: &'a [ClientOperation],
 }
 
 impl Network<'_> {
-    /// Draws the decision into `area`, and highlights the replica of the client that is `waiting`.
-    pub fn draw(&self, area: Rect, waiting: Option<NodeId>, title: TextStyle, scene: &mut Scene) {
-        scene.rect(area, 10.0, Style::fill(Token::Yellow).alpha(60));
-        scene.rect(area, 10.0, Style::stroke(Token::Ink, 1.5));
-        let line = |share: f32| Point::new(area.center().x, area.y + area.h * share);
-        let question = "Network partitioned?";
-        scene.text_middle(line(QUESTION_ROW), question, title.middle());
-        scene.add_hit(Hit::pointer_only(PacelcTarget::Question, question, area).symbol("question"));
-        let (order, positions) = self.arrange(area, line(REPLICAS_ROW).y);
-        let links = &self.monitor.snapshot().blocked_links;
+    /// Draws the decision into `area`.
+    pub fn draw(&self, area: Rect, text: TextStyle, scene: &mut Scene) {
+        let wordings = ["Is the network partitioned?", "Partition?"];
+        draw_decision(area, 10.0, wordings[0], scene);
+        let [question, row] = match scene.is_narrow() {
+            true => area.inset(7.0, 3.0).columns([Fixed(98.0), Share(1.0)], 2.0),
+            false => area.inset(8.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
+        };
+        scene.fit_text(question, &wordings, text.bold().middle());
+        let [row, names] = row.rows([Share(1.0), Fixed(16.0)], 1.0);
+        let (order, positions, pitch) = self.arrange(row);
+        let radius = replica::radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
         for pair in order.windows(2) {
-            let (from, to) = (positions[pair[0]], positions[pair[1]]);
-            let [a, b] = [pair[0], pair[1]].map(|server| NodeId(server as u8));
-            if links.is_blocked(a, b) || links.is_blocked(b, a) {
-                let zigzag = (0..7_u8).map(|step| {
-                    let dx = if step % 2 == 0 { -3.0 } else { 3.0 };
-                    from.lerp(to, 0.5).offset(dx, (f32::from(step) - 3.0) * area.h * 0.068)
-                });
-                scene.path().polyline(zigzag).draw(Style::stroke(Token::Red, 2.5));
-            } else {
-                scene.line(from, to, Style::stroke(Token::Ink, 1.5));
-            }
+            self.draw_link([pair[0], pair[1]], &positions, row.h, scene);
         }
-        if let Some(client) = waiting {
-            let home = self.monitor.snapshot().nodes[client.index()].home;
-            scene.circle(positions[home.index()], 19.0, Style::fill(Token::Cyan).alpha(110));
+        let newest = self.newest_stored_value();
+        for (server, at) in positions.iter().enumerate() {
+            self.draw_replica(NodeId(server as u8), (*at, radius), newest, scene);
         }
-        self.monitor.draw_servers(self.run, &positions, scene);
         for group in order.chunk_by(|a, b| self.group_name(*a) == self.group_name(*b)) {
             let x = positions[group[0]].x.midpoint(positions[group[group.len() - 1]].x);
-            let at = Point { x, ..line(NAMES_ROW) };
-            first_fit(scene, area, at, &[self.group_name(group[0])], TextStyle::new(13.0).middle());
+            let width = pitch * (group.len() as f32 + GROUP_GAP) - 4.0;
+            let room = Rect { x: x - width / 2.0, w: width, ..names };
+            scene.fit_text(room, &[self.group_name(group[0])], TextStyle::new(13.0).middle());
         }
+    }
+
+    fn draw_link(&self, ends: [usize; 2], positions: &[Point], height: f32, scene: &mut Scene) {
+        let links = &self.monitor.snapshot().blocked_links;
+        let [from, to] = ends.map(|server| positions[server]);
+        let [a, b] = ends.map(|server| NodeId(server as u8));
+        if !links.is_blocked(a, b) && !links.is_blocked(b, a) {
+            return scene.line(from, to, Style::stroke(Token::Ink, 1.5));
+        }
+        let rect = Rect::around(from.lerp(to, 0.5), 3.5, height / 2.0);
+        let corner = |step: u8| {
+            Point::new(
+                rect.x + rect.w * f32::from(step % 2),
+                rect.y + rect.h * f32::from(step) / 6.0,
+            )
+        };
+        scene.path().polyline((0..=6).map(corner)).draw(Style::stroke(Token::Red, 2.5));
+        let label = "Messages between these replicas are lost.";
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
+    }
+
+    fn draw_replica(
+        &self,
+        id: NodeId,
+        (at, radius): (Point, f32),
+        newest: Option<Value>,
+        scene: &mut Scene,
+    ) {
+        let (node, name) = (&self.monitor.snapshot().nodes[id.index()], process_name(self.run, id));
+        let value = node.server.has_value.then_some(node.server.value);
+        let is_crashed = self.run.playhead().state(id).is_none();
+        let (state, symbol) = match is_crashed {
+            true => (Some("down".to_owned()), "crashed"),
+            false if self.run.playhead().paused(id) => (Some("paused".to_owned()), "paused"),
+            false => (value.map(|it| text::assignment(SHOWN_KEY, it)), "replica"),
+        };
+        let state = state.unwrap_or_default();
+        let look = Look::of(is_crashed, newest.is_some() && value == newest);
+        let age = match look {
+            _ if symbol != "replica" || value.is_none() => &state,
+            _ if value == Some(NEVER_WRITTEN) => "\u{2013}",
+            Look::Solid(_) => "new",
+            _ => "old",
+        };
+        let details = &[&state, age][usize::from(radius < VALUE_RADIUS_MIN)..];
+        let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+        let suffix = self.monitor.label_suffix(self.run, id);
+        let label = match node.server.special_role {
+            "" => format!("Replica {name}, {state}{suffix}"),
+            role => format!("{name}, the {role}{suffix}"),
+        };
+        scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+    }
+
+    /// Returns the value of the latest write that some replica holds. In steady traffic, a later
+    /// write is usually on its way, so the newest value of all would leave every replica hollow.
+    fn newest_stored_value(&self) -> Option<Value> {
+        let snapshot = self.monitor.snapshot();
+        let servers = &snapshot.nodes[..snapshot.servers];
+        let begun = self.operations.partition_point(|operation| operation.invoked <= snapshot.at);
+        self.operations[..begun].iter().rev().find_map(|operation| match operation.op {
+            Op::Write(SHOWN_KEY, value) => {
+                servers.iter().any(|node| node.server.value == value).then_some(value)
+            }
+            _ => None,
+        })
     }
 
     /// Returns the name under a replica: its continent, or its region if all share a continent.
@@ -72,27 +135,22 @@ impl Network<'_> {
         continent.filter(|_| is_spread).unwrap_or_else(|| sites.region_name(server))
     }
 
-    /// Returns the replicas from west to east, and the position of each replica. Neighbours from
-    /// different groups are farther apart.
-    fn arrange(&self, area: Rect, y: f32) -> (Vec<usize>, Vec<Point>) {
-        let sites = self.sites;
-        let mut order: Vec<usize> = (0..sites.servers.len()).collect();
-        let location = |server: usize| sites.matrix.regions()[sites.servers[server]].coordinates;
-        machine::sort_by_key(&mut order, |server| {
-            location(*server).map(|location| location.longitude as i32)
-        });
-        let (mut offsets, mut total_distance) = (vec![0.0; order.len()], 0.0);
+    /// Returns the replicas from left to right, the position of each replica in `row`, and the
+    /// distance between two replicas of one group. The order is as alphabetical as the groups allow.
+    fn arrange(&self, row: Rect) -> (Vec<usize>, Vec<Point>, f32) {
+        let count = self.sites.servers.len();
+        let group = |server: usize| {
+            (0..count).find(|first| self.group_name(*first) == self.group_name(server))
+        };
+        let mut order: Vec<usize> = (0..count).collect();
+        machine::sort_by_key(&mut order, |server| (group(*server), *server));
+        let (mut offsets, mut total) = (vec![0.0; count], 0.0);
         for pair in order.windows(2) {
-            total_distance += if self.group_name(pair[0]) == self.group_name(pair[1]) {
-                1.0
-            } else {
-                GROUP_DISTANCE
-            };
-            offsets[pair[1]] = total_distance;
+            total += if group(pair[0]) == group(pair[1]) { 1.0 } else { 1.0 + GROUP_GAP };
+            offsets[pair[1]] = total;
         }
-        let step = area.w / (total_distance + 2.0 * MARGIN);
-        let positions =
-            offsets.iter().map(|offset| Point::new(area.x + step * (offset + MARGIN), y));
-        (order, positions.collect())
+        let pitch = row.w / (total + 1.0);
+        let position = |offset: &f32| Point::new(row.x + pitch * (offset + 0.5), row.center().y);
+        (order, offsets.iter().map(position).collect(), pitch)
     }
 }

@@ -1,139 +1,171 @@
-//! Draws the table of all stores, with the results of their test runs and their yearly cost.
+//! Draws the chart of all stores: a row of bars for each, with its test results and its yearly cost.
 
 use super::auxiliary::Auxiliary;
-use super::class::{self, LEAVES};
-use super::cost::Cost;
+use super::class::{self, LEAVES, PA_EC, PA_EL, PC_EC, PC_EL, PacelcClass};
 use super::experiment::Shares;
 use super::measurements::Measurement;
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
-use crate::kit::parts::label::first_fit;
 use crate::kit::setups::Setup;
-use figure::VerdictStatus;
-use scene::metrics::ellipsize;
+use scene::layout::Span::{Fixed, Share};
+use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
-/// The two heading lines of each column, and the column's width in the wide and narrow layouts, as
-/// a share of the table's width. The narrow layout omits the columns without a width.
-const COLUMNS: [([&str; 2], [f32; 2]); 8] = [
-    (["", "Store"], [0.215, 0.54]),
-    (["Modelled", "on"], [0.165, 0.0]),
-    (["Measured", "class"], [0.085, 0.21]),
-    (["Median", "request"], [0.07, 0.0]),
-    (["Failed requests", "in a partition"], [0.13, 0.0]),
-    (["Stale reads", "in a partition"], [0.13, 0.0]),
-    (["Tests were", "linearizable"], [0.095, 0.0]),
-    (["Yearly cost,", "million $"], [0.11, 0.25]),
+/// The wordings of each column's heading, and the colour of its bars.
+const COLUMNS: [([&str; 2], Token); 4] = [
+    (["Median latency", "Time"], Token::Orange),
+    (["Failed requests", "Failed"], Token::Red),
+    (["Stale reads", "Stale"], Token::Red),
+    (["Cost per year", "Cost"], Token::Gray),
 ];
 
-/// The width below which the table uses its narrow layout.
-const NARROW_WIDTH: f32 = 800.0;
-const HEADER_HEIGHT: f32 = 36.0;
-const ROW_HEIGHT_MAX: f32 = 36.0;
-/// The row height below which the text is smaller.
-const ROW_HEIGHT_CRAMPED: f32 = 22.0;
+/// The wordings of the headings above those, each with its first and its last column.
+const CONDITIONS: [(&[&str], usize, usize); 3] = [
+    (&["Without a partition", "No partition", "Normally", "Else"], 0, 0),
+    (&["During a partition that cuts off the leader", "During a partition", "Partition"], 1, 2),
+    (&["At example prices", "Example prices", "Yearly"], 3, 3),
+];
 
-/// The note that reconciles the classes with the columns of failed requests and stale reads.
-const NOTE: &str = "The class is a priority, not a guarantee: PA can still fail requests, and PC/EL allows stale reads at all times.";
-const NOTE_HEIGHT: f32 = 22.0;
+/// The row height below which the headings of the classes are left out.
+const ROW_HEIGHT_MIN: f32 = 14.0;
+/// The least room in which a bar is drawn beside its number.
+const BAR_ROOM_MIN: f32 = 10.0;
 
-/// Draws one row for each store, grouped by the class that the store is designed for.
+/// The length of a bar, in the unit of its column, and its label.
+type Cell = (f64, String);
+
+/// A store with its latest results.
+struct Row<'a> {
+    store: Setup,
+    class: PacelcClass,
+    measurement: Option<&'a Measurement>,
+    /// False while the store is being measured with the present settings.
+    is_current: bool,
+    cells: Option<[Cell; 4]>,
+}
+
+/// Draws one row for each store, grouped by class.
 pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
-    let inner = area.inset(12.0, 8.0);
-    let narrow = inner.w < NARROW_WIDTH;
-    let rows = class::listed(settings.store).count();
-    let body = inner.h - HEADER_HEIGHT;
-    let has_note = !narrow && body - NOTE_HEIGHT >= ROW_HEIGHT_CRAMPED * rows as f32;
-    let body = if has_note { body - NOTE_HEIGHT } else { body };
-    let row_height = (body / rows as f32).clamp(1.0, ROW_HEIGHT_MAX);
-    let is_cramped = row_height < ROW_HEIGHT_CRAMPED || inner.w < 400.0;
-    let text = TextStyle::new(if is_cramped { 12.0 } else { 13.0 });
-    let draw_row = |y: f32, cells: [&str; 8], style: TextStyle, scene: &mut Scene| {
-        let mut x = inner.x + 4.0;
-        for (cell, (_, [wide_share, narrow_share])) in cells.into_iter().zip(COLUMNS) {
-            let width = inner.w * if narrow { narrow_share } else { wide_share };
-            if width > 0.0 && !cell.is_empty() {
-                let cell = ellipsize(cell, style.font, width - 4.0);
-                scene.text_middle(Point::new(x, y), cell, style);
-            }
-            x += width;
+    let rows = Vec::from_iter(class::listed(settings.store).map(|store| {
+        let measurement = auxiliary.latest(store);
+        Row {
+            store,
+            class: measurement.map_or_else(|| class::intended(store), Measurement::class_or_design),
+            measurement,
+            is_current: auxiliary.of(store).is_some(),
+            cells: measurement.map(|measurement| cells(measurement, settings)),
         }
-    };
-    draw_row(inner.y + 8.0, COLUMNS.map(|([upper, _], _)| upper), text.muted(), scene);
-    draw_row(inner.y + 24.0, COLUMNS.map(|([_, lower], _)| lower), text.muted(), scene);
-    let mut y = inner.y + HEADER_HEIGHT;
-    for group_class in LEAVES {
-        let rule = Style::stroke(Token::Line, 1.0);
-        scene.line(Point::new(inner.x, y), Point::new(inner.right(), y), rule);
-        for store in
-            class::listed(settings.store).filter(|store| class::intended(*store) == group_class)
-        {
-            let rect = Rect::new(inner.x, y, inner.w, row_height);
-            let measurement = auxiliary.of(store);
-            let chosen = store == settings.store;
-            if chosen {
-                scene.rect(rect, 0.0, Style::fill(Token::Gray).alpha(40));
+    }));
+    let longest = [0, 1, 2, 3].map(|column| {
+        rows.iter().filter_map(|row| Some(row.cells.as_ref()?[column].0)).fold(0.0, f64::max)
+    });
+    // The two shares have one scale.
+    let share = longest[1].max(longest[2]);
+    let scales = [longest[0], share, share, longest[3]];
+    let inner = area.inset(if area.is_narrow() { 4.0 } else { 12.0 }, 5.0);
+    let [header, body] = inner.rows([Fixed(36.0), Share(1.0)], 2.0);
+    let has_headings = body.h >= ROW_HEIGHT_MIN * (rows.len() + LEAVES.len()) as f32;
+    let count = rows.len() + if has_headings { LEAVES.len() } else { 0 };
+    let text = TextStyle::new(if body.h / count as f32 >= 18.0 { 13.0 } else { 12.0 });
+    draw_header(header, text, scene);
+    let mut lines = (0..count).map(|index| body.row(index, count, 0.0));
+    for class in LEAVES {
+        if has_headings && let Some(line) = lines.next() {
+            let rule = Point::new(line.x, line.y + 1.0);
+            scene.line(rule, rule.offset(line.w, 0.0), Style::stroke(Token::Line, 1.0));
+            scene.fit_text(Rect { y: line.y + 1.5, ..line }, &[heading(class)], text.bold());
+        }
+        for (row, line) in rows.iter().filter(|row| row.class == class).zip(&mut lines) {
+            if row.store == settings.store && !scene.print {
+                scene.rect(line, 3.0, Style::fill(Token::Gray).alpha(36));
             }
-            let results = measurement.map(|measurement| results(measurement, settings));
-            // The cells of the results show an ellipsis until the store has been measured.
-            let mut cells = ["\u{2026}"; 8];
-            (cells[0], cells[1]) = (store.label(), product(store));
-            for (cell, result) in cells[2..].iter_mut().zip(results.iter().flatten()) {
-                *cell = result;
-            }
-            draw_row(rect.center().y, cells, if chosen { text.bold() } else { text }, scene);
-            let details = measurement.map_or_else(
-                || "being measured".to_owned(),
-                |measurement| describe(measurement, settings),
+            row.draw(line, scales, text, scene);
+            let details =
+                row.measurement.filter(|_| row.is_current).map(|it| describe(it, settings));
+            let label = format!(
+                "{}: {}",
+                row.store.label(),
+                details.as_deref().unwrap_or("being measured")
             );
-            let label = format!("{}: {details}", store.label());
-            scene.add_hit(Hit::new(PacelcTarget::Store(store.id()), label, rect));
-            y += row_height;
+            scene.add_hit(Hit::new(PacelcTarget::Store(row.store.id()), label, line));
         }
     }
-    if has_note {
-        let at = Point::new(inner.x + 4.0, y + NOTE_HEIGHT / 2.0);
-        first_fit(scene, area, at, &[NOTE], text.muted());
-    }
 }
 
-/// Returns the product whose replication mechanism a store models, if there is one.
-fn product(store: Setup) -> &'static str {
-    match store {
-        Setup::Log => "etcd",
-        Setup::Lease => "CockroachDB",
-        Setup::CassandraQuorum => "Cassandra QUORUM",
-        Setup::Follower => "DynamoDB",
-        Setup::Timeline => "PNUTS",
-        Setup::Cosmos => "Cosmos DB",
-        Setup::Leader => "MongoDB w:1",
-        Setup::CassandraOne => "Cassandra ONE",
-        Setup::Dynamo => "Dynamo, Riak",
-        Setup::Kafka => "Kafka",
-        Setup::Spanner => "Spanner",
-        _ => "",
-    }
-}
-
-/// Returns the cells that follow the store's name and product.
-fn results(measurement: &Measurement, settings: &Settings) -> [String; 6] {
-    let dash = || "\u{2013}".to_owned();
-    let share =
-        |field: fn(Shares) -> f64| measurement.overall.map(field).map_or_else(dash, percent);
-    let linearizable = match measurement.class().map(|_| measurement.linearizable) {
-        Some(VerdictStatus::Holds) => "yes",
-        Some(VerdictStatus::Violated) => "no",
-        _ => "not tested",
+/// Divides a line into the room for the store's name and the four columns.
+fn divide(line: Rect) -> (Rect, [Rect; 4]) {
+    // In a narrow line, the cost has only its number.
+    let (name, cost, gap) = match line.is_narrow() {
+        true => (Share(2.35), Share(0.64), 4.0),
+        false => (Share(1.5), Share(1.0), 12.0),
     };
-    [
-        measurement.class().map_or("not tested", class::name).to_owned(),
-        measurement.latency.map_or_else(dash, |[median, _]| number::duration(median.as_us())),
-        share(|shares| shares.failed),
-        share(|shares| shares.stale),
-        linearizable.to_owned(),
-        measurement.cost(settings).map_or_else(dash, Cost::text),
-    ]
+    let [name, columns @ ..] = line.columns([name, Share(1.0), Share(1.0), Share(1.0), cost], gap);
+    (name, columns)
+}
+
+fn draw_header(area: Rect, text: TextStyle, scene: &mut Scene) {
+    let [(title, upper), (note, lower)] = [0, 1].map(|index| divide(area.row(index, 2, 0.0)));
+    let style = TextStyle::new(if area.is_narrow() { text.font.size } else { 15.0 }).bold();
+    scene.fit_text(title, &["Every design has a price", "No design is free", "Prices"], style);
+    scene.fit_text(note, &["Simulated models"], text.muted());
+    for (wordings, first, last) in CONDITIONS {
+        scene.fit_text(upper[first].union(upper[last]), wordings, text.muted());
+    }
+    for ((wordings, _), room) in COLUMNS.into_iter().zip(lower) {
+        scene.fit_text(room, &wordings, text.bold());
+    }
+}
+
+impl Row<'_> {
+    /// Draws the name and the bars. A value in `scales` fills its column.
+    fn draw(&self, line: Rect, scales: [f64; 4], text: TextStyle, scene: &mut Scene) {
+        let (room, columns) = divide(line);
+        scene.fit_text(room.split_left(8.0).1, &[class::store_name(self.store)], text);
+        let Some(cells) = &self.cells else {
+            scene.fit_text(columns[0].union(columns[3]), &["being measured"], text.muted());
+            return;
+        };
+        for (index, (value, label)) in cells.iter().enumerate() {
+            let (column, (_, token)) = (columns[index], COLUMNS[index]);
+            let (widest, gap) = if line.is_narrow() { ("00 ms", 2.0) } else { ("000 ms", 5.0) };
+            let reserved = text_width(widest, text.font).max(text_width(label, text.font)) + gap;
+            let mut room = column;
+            if *value > 0.0 && column.w - reserved >= BAR_ROOM_MIN {
+                let w = ((column.w - reserved) * (value / scales[index]) as f32).max(1.5);
+                let style = Style::fill(token).alpha(if self.is_current { 255 } else { 80 });
+                scene.rect(Rect { w, ..column.centered(column.w, line.h * 0.55) }, 0.0, style);
+                room = column.split_left(w + gap).1;
+            }
+            let is_strong = *value > 0.0 && self.is_current;
+            scene.fit_text(room, &[label], if is_strong { text } else { text.muted() });
+        }
+    }
+}
+
+/// Returns the heading of the stores of a class.
+fn heading(class: PacelcClass) -> &'static str {
+    match class {
+        PC_EC => "Consistency first (PC/EC)",
+        PC_EL => "Fast reads that can be stale (PC/EL)",
+        PA_EC => "Consistent until a partition (PA/EC)",
+        PA_EL => "Availability first (PA/EL)",
+    }
+}
+
+/// Returns the results of a store, in the order of [`COLUMNS`].
+fn cells(measurement: &Measurement, settings: &Settings) -> [Cell; 4] {
+    let latency = measurement
+        .latency
+        .map(|[median, _]| (median.as_s_f64(), number::duration(median.as_us())));
+    let share =
+        |field: fn(Shares) -> f64| measurement.overall.map(field).map(|it| (it, percent(it)));
+    let cost = measurement.cost(settings).map(|cost| {
+        let decimals = cost.decimals().min(if cost.mean < 0.1 { 2 } else { 1 });
+        (cost.mean, format!("${}M", number::decimal(cost.mean, decimals)))
+    });
+    [latency, share(|it| it.failed), share(|it| it.stale), cost]
+        .map(|cell| cell.unwrap_or_else(|| (0.0, "\u{2013}".to_owned())))
 }
 
 /// Describes all results of a store, for its tooltip.
@@ -142,8 +174,10 @@ fn describe(measurement: &Measurement, settings: &Settings) -> String {
     let latency = latency.map(|[median, p90]| format!("median latency {median}, p90 {p90}; "));
     let cost = measurement.cost(settings).map(|cost| cost.text() + " million $ a year");
     let [majority, minority] = measurement.sides;
+    let class = measurement.class().map(|class| format!("behaved as {}; ", class::name(class)));
     format!(
-        "{}minority side {}; majority side {}; {}. The tests cut off the leader's region, and a quorum can be on either side",
+        "{}{}minority side {}; majority side {}; {}. The tests cut off the leader's region, and a quorum can be on either side",
+        class.unwrap_or_default(),
         latency.unwrap_or_default(),
         outcomes(minority),
         outcomes(majority),

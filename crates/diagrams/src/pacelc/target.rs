@@ -12,9 +12,9 @@ targets! {
         Question = "question",
         /// A leaf of the decision tree, by id.
         Leaf(&'a str) = "leaf",
-        /// A request on its way down the tree.
+        /// A row of marks that stand for the requests of a leaf.
         Request = "request",
-        /// The read that the picture follows on one side of the tree, where 0 is the left.
+        /// The request that the picture follows on one branch of the tree, where 0 is the partition.
         Followed(usize) = "followed",
         /// The in-sync replica set.
         InSync = "in-sync",

@@ -1,147 +1,93 @@
-//! Draws the main picture: the PACELC decision tree, with requests flowing to its leaves.
+//! Draws the main picture: the PACELC decision tree, with the measured price of each choice.
 //!
-//! The root asks whether the network is partitioned. Each answer leads to one *side* of the tree,
-//! which has a diamond for its decision and two *cards* as its leaves. The reader chooses one leaf
-//! on each side. Recent requests travel to the chosen leaves as dots, and a few *followed* requests
-//! also have a label.
+//! The root asks whether the network is partitioned. Each answer leads to one *branch*, which has a
+//! second decision and two *cards* as its leaves. The reader chooses one leaf on each branch. The
+//! *followed* request, which the narration describes, travels from the root to its branch.
 
 use super::auxiliary::Auxiliary;
 use super::followed;
-use super::leaf;
+use super::leaf::{self, Card, Source};
+use super::meter::GOOD_REQUEST;
 use super::network::Network;
 use super::params::Settings;
-use super::requests::{Phase, Phases, Tally};
+use super::requests::{Phase, Phases, Request, Tally};
 use super::target::PacelcTarget;
 use crate::kit::cluster::ClientOperation;
-use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
-use crate::kit::parts::traveller::{progress, traveller};
-use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
+use crate::kit::parts::traveller::progress;
+use figure::LegendSymbol;
 use machine::Time;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols of the tree.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("question", "decision", |scene| {
-        scene.mark(MIDDLE, Shape::Diamond, 7.0, OUTLINE.filled(Token::Yellow));
+        draw_decision(Rect::around(MIDDLE, 12.0, 6.0), 5.0, "", scene);
     }),
-    symbol("leaf", "choice and its measured cost", |scene| {
-        let rect = Rect::new(2.0, 3.0, LEGEND_SAMPLE_SIZE.0 - 4.0, LEGEND_SAMPLE_SIZE.1 - 6.0);
-        scene.rect(rect, 3.0, Style::stroke(Token::Blue, 1.5));
+    symbol("leaf", "choice and its measured price", |scene| {
+        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 3.0, Style::stroke(Token::Ink, 2.0));
     }),
-    symbol("tree-request", "recent request", |scene| scene.circle(MIDDLE, 6.0, REQUEST)),
+    symbol("tree-request", "requests, of which the red ones failed or were stale", |scene| {
+        scene.mark(MIDDLE.offset(-6.0, 0.0), Shape::Cross, 4.0, Style::stroke(Token::Red, 2.0));
+        scene.circle(MIDDLE.offset(6.0, 0.0), 3.5, GOOD_REQUEST);
+    }),
 ];
 
-const OUTLINE: Style = Style::stroke(Token::Ink, 1.5);
-const REQUEST: Style = Style::fill(Token::Gray).outlined(Token::Surface, 1.0);
+/// The index of the branch that requests take during a partition. They take the other otherwise.
+const PARTITIONED: usize = 0;
 
-/// The time that a request's dot takes from the root to its leaf.
-const TRAVEL_TIME: Time = Time::ms(700);
-/// The least distance between two dots, in pixels. A dot that would be closer is left out.
-const DOT_SPACING: f32 = 40.0;
-/// The width below which the two leaves of a branch are stacked.
-const NARROW_WIDTH: f32 = 640.0;
-/// The width from which the edges to the leaves have labels.
-const EDGE_LABELS_WIDTH: f32 = 800.0;
-/// The distance from its leaf at which a followed request stops.
-const STOP_DISTANCE: f32 = 14.0;
-
-/// The index of the left side, which requests take during a partition.
-const LEFT: usize = 0;
-/// The index of the right side, which requests take otherwise.
-const RIGHT: usize = 1;
-
-/// The path of a request: the line from the root to a decision, and the line from there to a leaf.
-type Route = [Vec<Point>; 2];
-
-/// Returns the side of the leaf with this index.
-fn side_of(leaf: usize) -> usize {
-    leaf / 2
+/// The positions of the parts of one branch.
+struct Branch {
+    /// The line from the root to the decision.
+    edge: Vec<Point>,
+    /// The room beside that line, which only a wide picture has.
+    margin: Option<Rect>,
+    decision: Rect,
+    cards: [Rect; 2],
 }
 
-/// The positions of the parts of the tree.
-struct Layout {
-    /// True if the two leaves of a branch are stacked.
-    narrow: bool,
-    root: Rect,
-    /// The decisions during a partition and otherwise.
-    decisions: [Rect; 2],
-    /// The two leaves of the left side, and then those of the right side.
-    cards: [Rect; 4],
-}
-
-impl Layout {
-    fn new(area: Rect) -> Self {
-        let narrow = area.w < NARROW_WIDTH;
-        let inner = if narrow { area.inset(17.0, 4.0) } else { area.inset(16.0, 10.0) };
-        let (card_gap, branch_gap) =
-            if narrow { (8.0, 10.0) } else { (inner.w * 0.014, inner.w * 0.034) };
-        let (top, bottom) = inner.split_top(inner.h * if narrow { 0.5 } else { 0.53 });
-        let branch_width = (inner.w - branch_gap) / 2.0;
-        // `side` is 0 for the left branch, and `sibling` is 0 for the first leaf of a branch.
-        let cards = [(0.0, 0.0), (0.0, 1.0), (1.0, 0.0), (1.0, 1.0)].map(|(side, sibling)| {
-            let x = bottom.x + side * (branch_width + branch_gap);
-            if narrow {
-                let height = (bottom.h - card_gap) / 2.0;
-                Rect::new(x, bottom.y + sibling * (height + card_gap), branch_width, height)
-            } else {
-                let width = (branch_width - card_gap) / 2.0;
-                Rect::new(x + sibling * (width + card_gap), bottom.y, width, bottom.h)
+/// Returns the positions of the root and the branches. A narrow picture stacks the branches.
+fn layout(area: Rect) -> (Rect, [Branch; 2]) {
+    if area.is_narrow() {
+        let (trunk, inner) = area.inset(4.0, 3.0).split_left(10.0);
+        let [root, body] = inner.rows([Share(1.0), Share(5.2)], 8.0);
+        let branch = |index| {
+            let spans = [Fixed(24.0), Fixed(18.0), Share(1.0)];
+            let [decision, _, cards] = body.row(index, 2, 8.0).rows(spans, 0.0);
+            let decision = decision.inset(8.0, 0.0);
+            let (top, y) = (root.center().y, decision.center().y);
+            let corners = [(root.x, top), (trunk.x, top), (trunk.x, y), (decision.x, y)];
+            let edge = corners.map(|(x, y)| Point::new(x, y)).to_vec();
+            Branch {
+                edge,
+                margin: None,
+                decision,
+                cards: [0, 1].map(|it| cards.column(it, 2, 7.0)),
             }
-        });
-        let half_width = (inner.w * 0.098).max(72.0);
-        let half_height = top.h * if narrow { 0.19 } else { 0.2 };
-        let diamond = |x: f32, y: f32| Rect::around(Point::new(x, y), half_width, half_height);
-        let decisions_y = top.y + top.h * if narrow { 0.68 } else { 0.64 };
-        let decisions = [inner.x + branch_width / 2.0, inner.right() - branch_width / 2.0]
-            .map(|x| diamond(x, decisions_y));
-        let (width, height) =
-            if narrow { (168.0, top.h * 0.47) } else { (inner.w * 0.3, top.h * 0.45) };
-        let root = Rect::new(inner.center().x - width / 2.0, top.y, width, height);
-        Self { narrow, root, decisions, cards }
+        };
+        return (root, [0, 1].map(branch));
     }
-
-    /// Returns the line from the root to the decision on one side.
-    fn branch(&self, side: usize) -> Vec<Point> {
-        let (from, to) = (self.root, self.decisions[side]);
-        let start = Point::new(edge_x(from, side), from.y + from.h * 0.45);
-        // In a narrow picture, the line ends on the diamond's outer slope instead of its tip.
-        let outward = if self.narrow { 16.0 * direction(side) } else { 0.0 };
-        let end = Point::new(to.center().x + outward, to.y + outward.abs() * to.h / to.w);
-        vec![start, Point::new(end.x, start.y), end]
-    }
-
-    /// Returns the line from a decision to the leaf with this index.
-    fn leaf_edge(&self, index: usize) -> Vec<Point> {
-        let (side, sibling) = (side_of(index), index % 2);
-        let (from, card) = (self.decisions[side], self.cards[index]);
-        let corner = |corner_side: usize| Point::new(edge_x(from, corner_side), from.center().y);
-        if !self.narrow {
-            // The line leaves the diamond sideways, and turns down above the card's centre.
-            let (start, outward) = (corner(sibling), direction(sibling));
-            let distance_to_center = (card.center().x - start.x) * outward;
-            let distance_min = 14.0;
-            let x = start.x + outward * distance_to_center.max(distance_min);
-            return vec![start, Point::new(x, start.y), Point::new(x, card.y)];
+    let inner = area.inset(12.0, 8.0);
+    let gap = inner.h * 0.035;
+    let [top, _, decisions, _, cards] =
+        inner.rows([Share(5.4), Fixed(gap), Share(2.4), Fixed(gap + 10.0), Share(9.6)], 0.0);
+    let root = top.centered((inner.w * 0.46).min(360.0), top.h);
+    let branch = |index| {
+        let [decision, cards] = [decisions, cards].map(|row| row.column(index, 2, inner.w * 0.04));
+        let (x, y) = (decision.center().x, root.center().y);
+        let (start, margin) = match index {
+            PARTITIONED => (root.x, Rect { w: x - top.x - 12.0, ..top }),
+            _ => (root.right(), Rect { x: x + 12.0, w: top.right() - x - 12.0, ..top }),
+        };
+        Branch {
+            edge: vec![Point::new(start, y), Point::new(x, y), Point::new(x, decision.y)],
+            margin: Some(margin),
+            decision: decision.centered(370.0, decision.h),
+            cards: [0, 1].map(|it| cards.column(it, 2, 8.0)),
         }
-        // The upper of two stacked cards is straight below. The line to the lower goes around it.
-        if sibling == 0 {
-            return [from.bottom(), card.y].map(|y| Point::new(from.center().x, y)).to_vec();
-        }
-        let end = Point::new(edge_x(card, side), card.center().y);
-        let (start, outward) = (corner(side), 9.0 * direction(side));
-        vec![start, Point::new(end.x + outward, start.y), end.offset(outward, 0.0), end]
-    }
-}
-
-/// Returns the position of a rectangle's left or right edge.
-fn edge_x(rect: Rect, side: usize) -> f32 {
-    if side == LEFT { rect.x } else { rect.right() }
-}
-
-/// Returns the sign of a horizontal step towards a side.
-fn direction(side: usize) -> f32 {
-    if side == LEFT { -1.0 } else { 1.0 }
+    };
+    (root, [0, 1].map(branch))
 }
 
 /// The data for the decision tree.
@@ -150,8 +96,6 @@ pub struct Tree<'a> {
     pub settings: &'a Settings,
     /// The results of the runs with the other choices.
     pub auxiliary: &'a Auxiliary,
-    /// The operations of the main run.
-    pub operations: &'a [ClientOperation],
     /// The requests that the picture follows, in time order.
     pub followed: &'a [&'a ClientOperation],
     /// The replicas, which the first decision shows.
@@ -166,173 +110,161 @@ impl Tree<'_> {
     /// Draws the tree into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         scene.rect(area, 0.0, Style::fill(Token::Surface));
-        let layout = Layout::new(area);
-        let has_large_diamonds =
-            layout.decisions[LEFT].h >= 84.0 && layout.decisions[LEFT].w >= 160.0;
-        let text = TextStyle::new(if has_large_diamonds { 15.0 } else { 13.0 });
-        let main_requests = self.phases.requests(self.operations);
-        // Each side has exactly one chosen leaf, so the index of a route is its side.
-        let mut routes = Vec::new();
-        for (index, leaf) in leaf::ALL.iter().enumerate() {
-            let class = leaf.applied_to(self.settings.switches());
-            let chosen = class == self.settings.switches();
-            let (card, leaf_edge) = (layout.cards[index], layout.leaf_edge(index));
-            if let [.., from, tip] = leaf_edge[..] {
-                let token = if chosen { Token::Ink } else { Token::Gray };
-                scene.arrow_head(from, tip.toward(from, 1.0), 5.0, Style::fill(token));
+        let (root, branches) = layout(area);
+        let text = TextStyle::new(if branches[0].decision.h >= 48.0 { 15.0 } else { 13.0 });
+        self.network.draw(root, text, scene);
+        let main_requests = self.phases.requests(self.network.operations);
+        for (index, branch) in branches.iter().enumerate() {
+            let cards = [0, 1].map(|it| self.card(&leaf::ALL[2 * index + it], &main_requests));
+            self.draw_edge(index, branch, text, scene);
+            draw_finding(index, branch.decision, &cards, text, scene);
+            let slowest = cards.iter().filter_map(|card| card.tally.median_read).max();
+            for (card, rect) in cards.iter().zip(branch.cards) {
+                let is_chosen = card.source == Source::MainRun;
+                let line =
+                    [branch.decision.bottom(), rect.y].map(|y| Point::new(rect.center().x, y));
+                draw_arrow(&line, is_chosen, scene);
+                let meter =
+                    card.draw(rect, slowest.unwrap_or_default(), self.settings.store, scene);
+                if is_chosen {
+                    let room = Rect::around(line[0].lerp(line[1], 0.45), rect.w / 2.0, 7.0);
+                    scene.fit_text(
+                        room.split_left(rect.w / 2.0 + 9.0).1,
+                        &["chosen"],
+                        TextStyle::new(13.0),
+                    );
+                    self.draw_followed(index, branch, meter, scene);
+                }
             }
-            if chosen {
-                self.draw_branch(&layout, index, scene);
-                routes.push([layout.branch(side_of(index)), leaf_edge]);
-            } else {
-                scene.path().polyline(leaf_edge).draw(Style::stroke(Token::Gray, 1.25).dashed());
-            }
-            // A leaf that is not chosen shows a repetition of the run with that choice.
-            let requests =
-                if chosen { Some(&*main_requests) } else { self.auxiliary.repeated(class) };
-            let tally = requests.map(|requests| Tally::of(requests, leaf.partitioned, self.now));
-            leaf.draw(card, tally, self.settings.switches(), scene);
-            leaf.draw_products(card, self.settings.store, scene);
         }
-        let pending = self
-            .followed
-            .iter()
-            .rfind(|request| request.invoked <= self.now && request.ended_by(self.now).is_none());
-        self.network.draw(
-            layout.root,
-            pending.map(|request| request.id.client),
-            text.bold(),
-            scene,
-        );
-        draw_decision(layout.decisions[LEFT], ["Consistent", "or available?"], text, scene);
-        draw_decision(layout.decisions[RIGHT], ["Consistent", "or fast?"], text, scene);
-        for (side, route) in routes.iter().enumerate() {
-            self.draw_requests(side, route, scene);
-        }
-        self.label_branches(&layout, text, scene);
-        for (side, route) in routes.iter().enumerate() {
-            self.draw_followed(side, route, scene);
-        }
-        if area.w >= EDGE_LABELS_WIDTH {
-            label_leaf_edges(&layout, text, scene);
-        }
-        if !layout.narrow {
-            let corner = Rect { w: layout.root.x - area.x, ..area };
-            let notes = ["Simulated. No product was measured.", "Simulated"];
-            let at = Point::new(area.x + 14.0, area.y + 14.0);
-            first_fit(scene, corner, at, &notes, TextStyle::new(13.0).muted());
+        if let Some(margin) = branches[1].margin {
+            let style = TextStyle::new(13.0).muted().end();
+            scene.fit_text(Rect { h: 16.0, ..margin }, &["Simulated stores"], style);
         }
     }
 
-    /// Returns the side of the tree that a request takes if it starts at `time`.
-    fn side_at(&self, time: Time) -> usize {
-        if self.phases.at(time) == Phase::Partitioned { LEFT } else { RIGHT }
+    /// Returns the card of a leaf. Unless the leaf is chosen, it shows a repetition of the run.
+    fn card(&self, leaf: &'static leaf::Leaf, main_requests: &[Request]) -> Card {
+        let class = leaf.applied_to(self.settings.switches());
+        let (requests, source) = match self.auxiliary.repeated(class) {
+            _ if class == self.settings.switches() => (main_requests, Source::MainRun),
+            (requests, true) => (requests, Source::Repetition),
+            (requests, false) => (requests, Source::Outdated),
+        };
+        Card { leaf, class, source, tally: Tally::of(requests, leaf.partitioned, self.now) }
     }
 
-    /// Draws the lines from the root to the chosen leaf with this index.
-    fn draw_branch(&self, layout: &Layout, index: usize, scene: &mut Scene) {
-        let side = side_of(index);
-        let width = if self.side_at(self.now) == side { 3.0 } else { 1.5 };
-        let path = scene.path().polyline(layout.branch(side)).polyline(layout.leaf_edge(index));
-        path.draw(Style::stroke(Token::Ink, width));
+    /// Returns the index of the branch that a request takes if it starts at `time`.
+    fn branch_at(&self, time: Time) -> usize {
+        usize::from(self.phases.at(time) != Phase::Partitioned)
     }
 
-    /// Writes the two answers to the first question.
-    fn label_branches(&self, layout: &Layout, text: TextStyle, scene: &mut Scene) {
-        for (side, answer) in ["Yes (P)", "No, else (E)"].into_iter().enumerate() {
-            let style = match (self.side_at(self.now) == side, side) {
-                (false, _) => text,
-                (true, LEFT) => text.bold().token(Token::Red),
-                (true, _) => text.bold(),
-            };
-            let (dx, style) = if side == LEFT { (-10.0, style.end()) } else { (10.0, style) };
-            scene.text_middle(layout.branch(side)[0].offset(dx, -21.0), answer, style);
-        }
+    /// Draws the line from the root to a branch, with its answer to the first question.
+    fn draw_edge(&self, index: usize, branch: &Branch, text: TextStyle, scene: &mut Scene) {
+        let is_current = self.branch_at(self.now) == index;
+        draw_arrow(&branch.edge, is_current, scene);
+        let Some(margin) = branch.margin else { return };
+        let (answer, style) = match index {
+            PARTITIONED => ("Yes (P)", text.end()),
+            _ => ("No, else (E)", text),
+        };
+        let room = Rect { y: branch.edge[1].y - 14.0, h: 18.0, ..margin };
+        scene.fit_text(room, &[answer], if is_current { style.bold() } else { style });
     }
 
-    /// Draws the latest followed request of this side. It travels from the root to the leaf while
-    /// its client waits, and then stays there with its outcome.
-    fn draw_followed(&self, side: usize, route: &Route, scene: &mut Scene) {
+    /// Draws the latest followed request, of those that took this branch. It travels along the
+    /// edge while its client waits. Soon afterwards, only the chosen card's `meter` counts it.
+    fn draw_followed(&self, index: usize, branch: &Branch, meter: Rect, scene: &mut Scene) {
         let mut started = self.followed.iter().filter(|request| request.invoked <= self.now);
-        let Some(request) = started.rfind(|request| self.side_at(request.invoked) == side) else {
+        let Some(request) = started.rfind(|request| self.branch_at(request.invoked) == index)
+        else {
             return;
         };
-        let share = progress(request.invoked, request.ended.unwrap_or(Time::MAX), self.now);
-        let at = point_along(route, share * (length(route) - STOP_DISTANCE));
-        let (label, token) = followed::label(request, self.now);
-        let full = format!("{}: {label}", self.network.sites.region_name_of(request.id.client));
-        let texts: &[&str] = if scene.width < NARROW_WIDTH { &[&label] } else { &[&full, &label] };
-        let is_waiting = share < 1.0;
-        let rect = traveller(scene, at, texts, token, is_waiting);
-        scene.add_hit(
-            Hit::pointer_only(PacelcTarget::Followed(side), full, rect).symbol("tree-request"),
-        );
-    }
-
-    /// Draws a dot for each recent request that took this side, farther along the older it is.
-    fn draw_requests(&self, side: usize, route: &Route, scene: &mut Scene) {
-        let length = length(route);
-        let started = self.operations.iter().filter(|op| op.invoked <= self.now);
-        let recent = started.filter(|op| self.now - op.invoked < TRAVEL_TIME);
-        let mut previous_distance = f32::MAX;
-        for op in recent.filter(|op| self.side_at(op.invoked) == side) {
-            let distance =
-                length * (self.now - op.invoked).as_us() as f32 / TRAVEL_TIME.as_us() as f32;
-            if previous_distance - distance < DOT_SPACING {
-                continue;
-            }
-            previous_distance = distance;
-            let at = point_along(route, distance);
-            scene.circle(at, 4.0, REQUEST);
-            let rect = Rect::around(at, 5.0, 5.0);
-            let hit = Hit::pointer_only(PacelcTarget::Request, "A recent request", rect);
-            scene.add_hit(hit.symbol("tree-request"));
+        let region = self.network.sites.region_name_of(request.id.client);
+        let (outcome, token) = followed::outcome(request, self.now);
+        let name = followed::name(request, region);
+        let mut rect = meter;
+        if request.ended.is_none_or(|ended| self.now <= ended + followed::PAUSE)
+            && let (Some(margin), &[start, bend, tip]) = (branch.margin, &branch.edge[..])
+        {
+            let stop = tip.toward(bend, 24.0);
+            let share = progress(request.invoked, request.ended.unwrap_or(Time::MAX), self.now);
+            let distance = share * (start.distance(bend) + bend.distance(stop));
+            let rest = distance - start.distance(bend);
+            let at = if rest < 0.0 { start.toward(bend, distance) } else { bend.toward(tip, rest) };
+            scene.circle(at, 5.0, Style::fill(token).outlined(Token::Surface, 1.0));
+            let style = TextStyle::new(13.0).token(token);
+            let style = if index == PARTITIONED { style.end() } else { style };
+            let room = Rect { y: stop.y - 16.0, h: 32.0, ..margin };
+            let upper = scene.fit_text(room.row(0, 2, 0.0), &[&name], style);
+            rect = upper.union(scene.fit_text(room.row(1, 2, 0.0), &[&outcome], style.bold()));
         }
+        scene.add_hit(Hit::pointer_only(
+            PacelcTarget::Followed(index),
+            format!("{name}: {outcome}"),
+            rect,
+        ));
     }
 }
 
-/// Returns the straight pieces of a route, which skips the diamond between its two lines.
-fn segments(route: &Route) -> impl Iterator<Item = &[Point]> {
-    route.iter().flat_map(|line| line.windows(2))
-}
-
-fn length(route: &Route) -> f32 {
-    segments(route).map(|ends| ends[0].distance(ends[1])).sum()
-}
-
-/// Returns the point at a distance from the start of a route.
-fn point_along(route: &Route, mut distance: f32) -> Point {
-    let mut at = route[0][0];
-    for ends in segments(route) {
-        let segment_length = ends[0].distance(ends[1]);
-        if distance >= 0.0 && segment_length > 0.0 {
-            at = ends[0].lerp(ends[1], (distance / segment_length).min(1.0));
-        }
-        distance -= segment_length;
+/// Draws the decision of a branch. It asks its question until the cards show that the consistent
+/// leaf pays more than the other, and then it names that price.
+fn draw_finding(index: usize, area: Rect, cards: &[Card; 2], text: TextStyle, scene: &mut Scene) {
+    let [consistent, other] = cards.each_ref().map(|card| card.tally);
+    let fails_more = consistent.failed * other.requests > other.failed * consistent.requests;
+    let is_slower = other.median_read.is_some() && consistent.median_read > other.median_read;
+    // The sentence in two lines, and in one.
+    let [condition, finding, sentence] = match index {
+        PARTITIONED if fails_more => [
+            "During a partition,",
+            "consistency costs failed requests",
+            "In a partition, consistency fails requests",
+        ],
+        PARTITIONED => [
+            "During a partition,",
+            "consistent or available?",
+            "In a partition, consistent or available?",
+        ],
+        _ if is_slower => [
+            "Even without a partition,",
+            "consistency costs time",
+            "With no partition, consistency costs time",
+        ],
+        _ => [
+            "Without a partition,",
+            "consistent or fast?",
+            "With no partition, consistent or fast?",
+        ],
+    };
+    draw_decision(area, area.h * 0.4, sentence, scene);
+    let strong = TextStyle::new(if area.w >= 340.0 { 17.0 } else { 15.0 }).bold().middle();
+    let lines = area.centered(area.w - area.h * 0.6, 2.0 * strong.font.size + 4.0);
+    if scene.is_narrow() {
+        scene.fit_text(lines, &[sentence], text.bold().middle());
+    } else {
+        scene.fit_text(lines.row(0, 2, 0.0), &[condition], text.middle());
+        scene.fit_text(lines.row(1, 2, 0.0), &[finding], strong);
     }
-    at
 }
 
-/// Writes the answers to the second questions, unless a request covers them.
-fn label_leaf_edges(layout: &Layout, text: TextStyle, scene: &mut Scene) {
-    for (index, answer) in ["consistent", "available", "consistent", "fast"].into_iter().enumerate()
-    {
-        let (dx, style) = if index % 2 == 0 { (-12.0, text.end()) } else { (12.0, text) };
-        let bend = layout.leaf_edge(index)[1];
-        first_fit(scene, scene.bounds(), bend.offset(dx, 16.0), &[answer], style);
-    }
+/// Draws an arrow along `line`, which is bold if requests take it.
+fn draw_arrow(line: &[Point], is_taken: bool, scene: &mut Scene) {
+    let [ref first @ .., from, tip] = *line else { return };
+    let (token, width) = if is_taken { (Token::Ink, 2.5) } else { (Token::Gray, 1.25) };
+    let shaft = first.iter().copied().chain([from, tip.toward(from, 6.0)]);
+    scene.path().polyline(shaft).draw(Style::stroke(token, width));
+    scene.arrow_head(from, tip.toward(from, 1.0), 4.0 + width, Style::fill(token));
 }
 
-/// Draws a diamond with a question of two lines.
-fn draw_decision(rect: Rect, lines: [&str; 2], text: TextStyle, scene: &mut Scene) {
-    let center = rect.center();
-    let (dx, dy) = (rect.w / 2.0, rect.h / 2.0);
-    let corners = [(-dx, 0.0), (0.0, -dy), (dx, 0.0), (0.0, dy)].map(|(x, y)| center.offset(x, y));
-    scene.path().polyline(corners).close().draw(Style::fill(Token::Yellow).alpha(60));
-    scene.path().polyline(corners).close().draw(OUTLINE);
-    for (line, shift) in lines.into_iter().zip([-0.7, 0.5]) {
-        scene.text_middle(center.offset(0.0, shift * text.font.size), line, text.middle());
+/// Draws the shape of a decision: a diamond that is stretched to hold text, with tips of this length.
+pub fn draw_decision(area: Rect, tip: f32, label: &str, scene: &mut Scene) {
+    let (center, dx, dy) = (area.center(), area.w / 2.0, area.h / 2.0);
+    let right = [(dx - tip, -dy), (dx, 0.0), (dx - tip, dy)];
+    for style in [Style::fill(Token::Yellow).alpha(60), Style::stroke(Token::Ink, 1.25)] {
+        let corners = [1.0, -1.0]
+            .into_iter()
+            .flat_map(|sign| right.map(|(x, y)| center.offset(sign * x, sign * y)));
+        scene.path().polyline(corners).close().draw(style);
     }
-    let hit = Hit::pointer_only(PacelcTarget::Question, lines.join(" "), rect);
-    scene.add_hit(hit.symbol("question"));
+    scene.add_hit(Hit::pointer_only(PacelcTarget::Question, label, area).symbol("question"));
 }

@@ -1,0 +1,114 @@
+//! A *meter*: one measurement on a leaf's card, as a number above a bar or a row of marks.
+
+use super::requests::Tally;
+use super::target::PacelcTarget;
+use machine::Time;
+use scene::layout::Span::{Fixed, Share};
+use scene::metrics::text_width;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+
+/// The mark of a request that succeeded, or of a read that was not stale.
+pub const GOOD_REQUEST: Style = Style::fill(Token::Line);
+/// The number of marks in a row.
+const MARKS: usize = 10;
+/// The height below which a meter has only its number and its name.
+const ROW_ROOM_MIN: f32 = 26.0;
+/// The width from which a meter has the long wording of its name.
+const LONG_NAME_WIDTH: f32 = 170.0;
+
+/// The quantity that a meter shows.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Quantity {
+    /// The share of requests that failed.
+    Failed,
+    /// The median latency of reads, on a bar that this latency fills.
+    Latency(Time),
+    /// The share of reads that were stale.
+    Stale,
+    /// The same share, where low latency (EL) allows stale reads on a consistent leaf.
+    StaleDueToEl,
+}
+
+impl Quantity {
+    /// Returns the wordings of the name that follows the number.
+    pub fn names(self) -> [&'static str; 2] {
+        match self {
+            Self::Failed => ["of requests fail", "fail"],
+            Self::Latency(_) => ["per read (median)", "per read"],
+            Self::Stale => ["of reads are stale", "stale reads"],
+            Self::StaleDueToEl => ["stale due to EL", "stale (EL)"],
+        }
+    }
+
+    /// Returns the number with its unit, or a dash if no request has been counted.
+    pub fn text(self, tally: Tally) -> String {
+        let text = match self {
+            Self::Failed => tally.failed_text(),
+            Self::Latency(_) => tally.median_text(),
+            Self::Stale | Self::StaleDueToEl => tally.stale_text(),
+        };
+        text.unwrap_or_else(|| "\u{2013}".to_owned())
+    }
+
+    /// Draws the meter into `area`. The numbers of an `outdated` tally are pale.
+    pub fn draw(self, area: Rect, tally: Tally, outdated: bool, scene: &mut Scene) {
+        let (part, whole) = match self {
+            Self::Failed => (tally.failed, tally.requests),
+            Self::Latency(full) => {
+                (tally.median_read.unwrap_or_default().as_us() as usize, full.as_us() as usize)
+            }
+            Self::Stale | Self::StaleDueToEl => (tally.stale, tally.reads),
+        };
+        let share = part as f32 / whole.max(1) as f32;
+        let token = match self {
+            _ if outdated || part == 0 => Token::Muted,
+            Self::Latency(_) => Token::Ink,
+            _ => Token::Red,
+        };
+        let is_large = area.h >= 42.0 && area.w >= LONG_NAME_WIDTH;
+        let height = match area.h {
+            ..ROW_ROOM_MIN => 0.0,
+            _ if is_large => 14.0,
+            _ => 10.0,
+        };
+        let area = area.centered(area.w, if is_large { 42.0 } else { 32.0 });
+        let [line, row] = area.rows([Share(1.0), Fixed(height)], 1.0);
+        let style = TextStyle::new(if is_large { 21.0 } else { 15.0 }).bold().token(token);
+        let number = self.text(tally);
+        let [left, right] = line.columns([Fixed(text_width(&number, style.font)), Share(1.0)], 5.0);
+        scene.text_middle(Point::new(left.x, left.center().y), number, style);
+        // The name shares the baseline of the larger number.
+        let name = TextStyle::new(13.0);
+        let y = right.center().y - 8.0 + style.font.baseline_offset() - name.font.baseline_offset();
+        let names = self.names();
+        let is_short = area.w < LONG_NAME_WIDTH && self != Self::Failed;
+        scene.fit_text(Rect { y, h: 16.0, ..right }, &names[usize::from(is_short)..], name);
+        if whole == 0 || area.h < ROW_ROOM_MIN {
+            return;
+        }
+        if let Self::Latency(_) = self {
+            let bar = Rect { w: (row.w * share).max(2.0), ..row };
+            return scene.rect(bar, 1.0, Style::fill(Token::Orange));
+        }
+        self.draw_marks(row, share, scene);
+    }
+
+    /// Draws a row of marks, of which `share` show a bad outcome.
+    fn draw_marks(self, row: Rect, share: f32, scene: &mut Scene) {
+        let bad = ((share * MARKS as f32).round() as usize).max(usize::from(share > 0.0));
+        let (size, red) = (row.h / 2.0 - 1.0, Style::stroke(Token::Red, 2.0));
+        for index in 0..MARKS {
+            let x = row.x + row.h / 2.0 + (row.w - row.h) * index as f32 / (MARKS - 1) as f32;
+            let at = Point::new(x, row.center().y);
+            match self {
+                _ if index >= bad => scene.circle(at, size - 1.0, GOOD_REQUEST),
+                Self::Failed => scene.mark(at, Shape::Cross, size, red),
+                _ => scene.circle(at, size, red),
+            }
+        }
+        let label = format!(
+            "Each mark stands for one request in {MARKS}. The red marks show the share above them."
+        );
+        scene.add_hit(Hit::pointer_only(PacelcTarget::Request, label, row).symbol("tree-request"));
+    }
+}
