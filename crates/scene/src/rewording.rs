@@ -20,46 +20,76 @@ impl Scene {
     /// font. If none fits, the text stays as it is. A text has the room up to the edge of the
     /// picture or of the box that it was fitted into, and up to any text, circle or box on its
     /// line. A pill grows with its text, up to the next text.
+    ///
+    /// The second lines of all circles, such as the values of replicas, are read together. They
+    /// therefore get the same form: the same choice among their wordings, and the same size.
     pub fn reword(&mut self, wordings: &dyn Fn(&str) -> Vec<String>) {
-        for index in 0..self.items.len() {
-            let Item::Text { at, ref text, font, anchor, .. } = self.items[index] else { continue };
-            let wordings = wordings(text);
-            if wordings.is_empty() {
-                continue;
+        let wordings_at = |scene: &Self, index: usize| match &scene.items[index] {
+            Item::Text { text, .. } => wordings(text),
+            _ => Vec::new(),
+        };
+        let all: Vec<Vec<String>> = (0..self.items.len()).map(|it| wordings_at(self, it)).collect();
+        let reworded = || (0..all.len()).filter(|index| !all[*index].is_empty());
+        let peers: Vec<usize> = reworded().filter(|index| self.is_second_line(*index)).collect();
+        let choices = |first| peers.iter().map(move |index| (*index, first));
+        let choose = |(index, first): (usize, usize)| self.choose(index, &all[index], first);
+        let common = choices(0).filter_map(choose).map(|(choice, _)| choice).max().unwrap_or(0);
+        let common_size = choices(common).filter_map(choose).map(|(_, size)| size).reduce(f32::min);
+        for index in reworded() {
+            let (first, size_max) =
+                if peers.contains(&index) { (common, common_size) } else { (0, None) };
+            if let Some((choice, size)) = self.choose(index, &all[index], first) {
+                self.replace(index, &all[index][choice], size.min(size_max.unwrap_or(size)));
             }
-            let text_rect = text_box(at, text, font, anchor);
-            let pill = self.pill_around(text_rect, index);
-            let (left, right) = match pill {
-                Some(pill) => {
-                    let (left, right) = self.room_around(pill, index, true);
-                    let padding = (pill.w - text_rect.w) / 2.0;
-                    (left + padding, right - padding)
-                }
-                None => self.room_around(text_rect, index, false),
-            };
-            let room = match anchor {
-                Anchor::Start => right - at.x,
-                Anchor::Middle => 2.0 * (at.x - left).min(right - at.x),
-                Anchor::End => at.x - left,
-            };
-            // A wide pill would cover shapes, so it takes the second wording if the first is long.
-            let is_long = |it: &str| text_box(at, it, font, anchor).w > text_rect.w + PILL_GROWTH;
-            let skips_first = pill.is_some() && wordings.len() > 1 && is_long(&wordings[0]);
-            for wording in wordings.into_iter().skip(usize::from(skips_first)) {
-                let width = text_box(at, &wording, font, anchor).w;
-                // The width of the old text is always available, and the font never grows.
-                let size = font.size * (room.max(text_rect.w) / width).min(1.0);
-                if size >= SIZE_MIN
-                    && let Item::Text { text, font, .. } = &mut self.items[index]
-                {
-                    let growth = width * size / font.size - text_rect.w;
-                    (*text, font.size) = (wording, size);
-                    if let Some(pill) = pill {
-                        self.widen(index - 1, pill, growth);
-                    }
-                    break;
-                }
+        }
+    }
+
+    /// Returns true if the text at `index` follows a circle and its first line, and lies in it.
+    fn is_second_line(&self, index: usize) -> bool {
+        matches!(
+            self.items[index.saturating_sub(2)..=index],
+            [Item::Circle { center, radius, .. }, Item::Text { .. }, Item::Text { at, .. }]
+                if center.distance(at) < radius
+        )
+    }
+
+    /// Returns the first wording from number `first` on that can replace the text at `index`, with
+    /// the font size at which it fits.
+    fn choose(&self, index: usize, wordings: &[String], first: usize) -> Option<(usize, f32)> {
+        let Item::Text { at, ref text, font, anchor, .. } = self.items[index] else { return None };
+        let text_rect = text_box(at, text, font, anchor);
+        let pill = self.pill_around(text_rect, index);
+        let (left, right) = match pill {
+            Some(pill) => {
+                let (left, right) = self.room_around(pill, index, true);
+                let padding = (pill.w - text_rect.w) / 2.0;
+                (left + padding, right - padding)
             }
+            None => self.room_around(text_rect, index, false),
+        };
+        let room = match anchor {
+            Anchor::Start => right - at.x,
+            Anchor::Middle => 2.0 * (at.x - left).min(right - at.x),
+            Anchor::End => at.x - left,
+        };
+        let width = |wording: &str| text_box(at, wording, font, anchor).w;
+        // A wide pill would cover shapes, so it takes the second wording if the first is long.
+        let skips_first =
+            pill.is_some() && wordings.len() > 1 && width(&wordings[0]) > text_rect.w + PILL_GROWTH;
+        // The width of the old text is always available, and the font never grows.
+        let size = |it: &String| font.size * (room.max(text_rect.w) / width(it)).min(1.0);
+        let mut sizes = wordings.iter().map(size).enumerate().skip(first.max(skips_first.into()));
+        sizes.find(|(_, size)| *size >= SIZE_MIN)
+    }
+
+    /// Replaces the text at `index`, and adapts its pill if it has one.
+    fn replace(&mut self, index: usize, wording: &str, size: f32) {
+        let Item::Text { at, text, font, anchor, .. } = &mut self.items[index] else { return };
+        let old = text_box(*at, text, *font, *anchor);
+        (*text, font.size) = (wording.to_owned(), size);
+        let growth = text_box(*at, text, *font, *anchor).w - old.w;
+        if let Some(pill) = self.pill_around(old, index) {
+            self.widen(index - 1, pill, growth);
         }
     }
 

@@ -3,23 +3,19 @@
 use super::diagram::{Cap, config_for};
 use super::params::{Mode, Params};
 use crate::kit::cluster::{ClusterMonitor, DrawContext, Run};
-use crate::kit::parts::label::first_fit;
 use crate::kit::target::ClusterTarget;
+use figure::VerdictStatus;
 use figure::run::Run as _;
 use protocols::store::any::Store;
-use scene::{Point, Rect, Scene, TextStyle, Token};
+use scene::{Rect, Scene, TextStyle, Token};
 use sim::{Input, Intervention};
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;
 /// The number of events that one call simulates.
 const EVENTS_PER_SLICE: u32 = 10_000;
-/// The width below which the stores are stacked, and the margins shrink.
-pub const NARROW_WIDTH: f32 = 560.0;
-/// The gap between two stores that are side by side.
-const COLUMN_GAP: f32 = 28.0;
-/// The smallest height at which a store gets the full overview instead of only its cluster.
-const OVERVIEW_HEIGHT_MIN: f32 = 280.0;
+/// The height of the title above each store.
+const TITLE_HEIGHT: f32 = 22.0;
 
 /// The run of the store that the reader has not chosen.
 pub struct OtherRun {
@@ -46,12 +42,12 @@ impl OtherRun {
     }
 }
 
-/// Draws both stores into `area`, side by side or, if it is narrow, one above the other. The second
+/// Draws both stores into `area`, one above the other. The second
 /// run is computed on first use and kept in `cache`.
 pub fn draw(
     cache: &mut Option<OtherRun>,
     context: &mut DrawContext<'_, Cap>,
-    (area, zoom): (Rect, f32),
+    area: Rect,
     scene: &mut Scene,
 ) {
     let (inputs, now) = (context.run.inputs(), context.run.now());
@@ -60,24 +56,18 @@ pub fn draw(
     let other = cache.get_or_insert_with(|| OtherRun::new(context.params, inputs));
     other.run.seek(now);
     other.monitor.sync_to_playhead(&other.run);
-    let halves = if area.w < NARROW_WIDTH {
-        let half = Rect { h: area.h / 2.0, ..area };
-        [half, Rect { y: half.bottom(), ..half }]
-    } else {
-        let half = Rect { w: area.w / 2.0 - COLUMN_GAP / 2.0, ..area };
-        [half, Rect { x: area.right() - half.w, ..half }]
-    };
-    for (mode, half) in [Mode::Cp, Mode::Ap].into_iter().zip(halves) {
+    for (row, mode) in [Mode::Cp, Mode::Ap].into_iter().enumerate() {
+        let half = area.row(row, 2, 2.0);
         if mode == context.params.mode {
-            draw_store(context.monitor, context.run, mode, (half, zoom), scene);
+            draw_store(context.monitor, context.run, mode, half, scene);
         } else if other.run.now() < now {
             // The other run reached `EVENTS_MAX` before the playhead.
             let text = ["This run is too long to compare."];
-            first_fit(scene, half, half.center(), &text, TextStyle::new(14.0).muted().middle());
+            scene.fit_text(half, &text, TextStyle::new(14.0).muted().middle());
         } else {
             // Interventions apply to the chosen store, so the other one only has tooltips.
             let first_hit = scene.hits.len();
-            draw_store(&mut other.monitor, &other.run, mode, (half, zoom), scene);
+            draw_store(&mut other.monitor, &other.run, mode, half, scene);
             for (index, hit) in scene.hits[first_hit..].iter_mut().enumerate() {
                 (hit.target, hit.focusable) = (ClusterTarget::Compared(index).into(), false);
             }
@@ -85,28 +75,30 @@ pub fn draw(
     }
 }
 
-/// Draws one store under a title that gives its result.
+/// Draws one store under a title that gives its result so far.
 fn draw_store(
     monitor: &mut ClusterMonitor,
     run: &Run<Store>,
     mode: Mode,
-    (area, zoom): (Rect, f32),
+    area: Rect,
     scene: &mut Scene,
 ) {
-    let (name, tint) = match mode {
-        Mode::Cp => ("Consistent (CP)", Token::Blue),
-        Mode::Ap => ("Available (AP)", Token::Green),
+    let (name, short_name, tint) = match mode {
+        Mode::Cp => ("Consistent (CP)", "CP", Token::Blue),
+        Mode::Ap => ("Available (AP)", "AP", Token::Green),
     };
-    let result = monitor.report(run, run.now()).headline().title.to_lowercase();
-    let is_tall = area.h >= OVERVIEW_HEIGHT_MIN;
-    let (header_height, font_size) = if is_tall { (28.0, 16.0) } else { (20.0, 14.0) };
-    let (header, body) = area.split_top(header_height);
-    let at = Point::new(header.x + 1.0, header.center().y - 1.0);
-    let style = TextStyle::new(font_size).bold();
-    first_fit(scene, header, at, &[&format!("{name}: {result}"), name], style);
-    if is_tall {
-        monitor.draw_overview(run, (body, zoom), tint, scene);
-    } else {
-        monitor.draw_large_cluster(run, body, tint, scene);
-    }
+    let report = monitor.report(run, run.now());
+    let has_failure = report.availability().status == VerdictStatus::Violated;
+    let [result, short] = match (report.violates_linearizability(), has_failure) {
+        (false, false) => ["no wrong answer and no failed request so far", "no failure so far"],
+        (false, true) => ["gives no wrong answer, but fails to answer", "fails to answer"],
+        (true, false) => ["always answers, but gives a wrong answer", "gives a wrong answer"],
+        (true, true) => ["fails to answer, and also gives a wrong answer", "fails in both ways"],
+    };
+    let titles =
+        [format!("{name}: {result}"), format!("{name}: {short}"), format!("{short_name}: {short}")];
+    let (header, body) = area.split_top(TITLE_HEIGHT);
+    let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 16.0 }).bold();
+    scene.fit_text_top(header, &titles.each_ref().map(String::as_str), style);
+    monitor.draw_large_cluster(run, body, tint, scene);
 }

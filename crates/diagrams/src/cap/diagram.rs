@@ -2,7 +2,7 @@
 //! that complete its tasks.
 
 use super::compare::{self, OtherRun};
-use super::params::{Conflict, Mode, Params};
+use super::params::{Conflict, Homes, Mode, Params};
 use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
@@ -44,9 +44,9 @@ impl ClusterDiagram for Cap {
             ),
             Some(ViewId::Comparison) => {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-                let side_margin = if frame.width < compare::NARROW_WIDTH { 8.0 } else { 20.0 };
+                let side_margin = if scene.is_narrow() { 8.0 } else { 20.0 };
                 let area = bounds.inset(side_margin, 8.0);
-                compare::draw(&mut self.other, &mut context, (area, frame.zoom), scene);
+                compare::draw(&mut self.other, &mut context, area, scene);
             }
             // The other views have the same indices as the shared views.
             _ => context.monitor.draw(context.run, frame, scene),
@@ -187,7 +187,11 @@ impl NetworkModel for Params {
         let spare = if self.mode == Mode::Cp { self.spare } else { 0 };
         let members = self.replicas - spare;
         let clients = self.clients.count;
-        (0..clients).map(|client| NodeId((client * members / clients) as u8)).collect()
+        let home = |client| match self.homes {
+            Homes::Ring => client * members / clients,
+            Homes::Ends => client * (members - 1) / (clients - 1).max(1),
+        };
+        (0..clients).map(|client| NodeId(home(client) as u8)).collect()
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {

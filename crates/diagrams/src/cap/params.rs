@@ -25,6 +25,16 @@ choice! {
     }
 }
 
+choice! {
+    /// The rule that chooses the replica of each client.
+    pub enum Homes {
+        /// The clients are evenly spaced around the ring of replicas, so two clients use A and C of five.
+        Ring "ring" => "evenly spaced",
+        /// The first client uses the first replica, and the last client uses the last replica.
+        Ends "ends" => "first to last replica",
+    }
+}
+
 params! {
     /// The CAP diagram.
     pub struct Params {
@@ -66,5 +76,7 @@ params! {
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The rule that chooses the replica to which each client sends its requests.
+        "homes" homes: Choice(Homes) = Homes::Ring, label "client placement", group "Run";
     }
 }

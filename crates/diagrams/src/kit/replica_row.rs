@@ -9,19 +9,17 @@ use crate::kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY,
     newest_value, process_name,
 };
+use crate::kit::parts::client::ClientBox;
 use crate::kit::parts::label::{is_free, labelled_box};
 use crate::kit::parts::replica::{Look, Replica};
+use crate::kit::parts::symbols::jagged_line;
 use crate::kit::target::ClusterTarget;
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::client::{Op, Value};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
-/// The smallest heights of a client's box for two lines of text, and for a larger font.
-const TWO_LINE_HEIGHT: f32 = 32.0;
-const LARGE_FONT_HEIGHT: f32 = 42.0;
-/// The height of one segment of a partition's jagged line.
-const TOOTH_HEIGHT: f32 = 14.0;
+pub use crate::kit::parts::client::{latest_operation, result_labels};
 
 /// The layout of a row of replicas. Each replica is in the middle of its own column.
 #[derive(Clone, Copy)]
@@ -157,43 +155,12 @@ impl ReplicaRow {
             }
             failed.retain(|link| !crosses(link));
             let Rect { x, y, h, .. } = self.column(index);
-            let teeth = (h / TOOTH_HEIGHT).max(2.0) as u16;
-            let tooth = |corner: u16| {
-                let swing = if corner.is_multiple_of(2) { -4.0 } else { 4.0 };
-                Point::new(x + swing, y + h * f32::from(corner) / f32::from(teeth))
-            };
-            scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
+            jagged_line(scene, Rect::new(x - 4.0, y, 8.0, h));
             let (label, rect) = ("Network partition", Rect::new(x - 6.0, y, 12.0, h));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
         }
         failed
     }
-}
-
-/// Returns a client's latest operation as of `now`.
-pub fn latest_operation(
-    all: &[ClientOperation],
-    client: NodeId,
-    now: Time,
-) -> Option<&ClientOperation> {
-    all[..all.partition_point(|operation| operation.invoked <= now)]
-        .iter()
-        .rfind(|operation| operation.id.client == client)
-}
-
-/// Returns the labels of an operation, longest first, and their colour, which is red if the
-/// operation has failed or was stale.
-pub fn result_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
-    let mut labels = text::operation_labels(operation, now);
-    let failed = match (operation.op, operation.ended_by(now)) {
-        (Op::Write(key, value), None) => {
-            labels[0] = format!("writing {}", assignment(key, value));
-            false
-        }
-        (_, Some(Outcome::Refused | Outcome::Unknown)) => true,
-        (_, outcome) => outcome.is_some() && operation.stale.is_some(),
-    };
-    (labels, if failed { Token::Red } else { Token::Ink })
 }
 
 /// Draws a box with a client's name and latest operation, on one line if the box is low.
@@ -205,30 +172,11 @@ pub fn draw_client<S: ObservableStore>(
 ) {
     let snapshot = monitor.snapshot();
     let report = monitor.report(run, snapshot.at);
-    let (labels, token) = latest_operation(report.operations(), id, snapshot.at).map_or_else(
-        || (["idle", "", ""].map(str::to_owned), Token::Muted),
-        |operation| result_labels(operation, snapshot.at),
-    );
     let (name, short) = (report.name(id), process_name(run, id));
-    let size = if rect.h < LARGE_FONT_HEIGHT { 13.0 } else { (rect.w / 8.5).clamp(13.0, 15.0) };
-    let number = &(id.index() + 1 - snapshot.all_servers().len()).to_string();
-    let style = TextStyle::new(size).token(token);
-    let is_idle = token == Token::Muted;
-    let width = if is_idle { 0.75 } else { 1.5 };
-    let outline = Style::stroke(token, width).filled(Token::Surface);
-    if rect.h < TWO_LINE_HEIGHT {
-        let [long_result, brief_result, _] = &labels;
-        let long = format!("{name}: {long_result}");
-        let brief =
-            if brief_result.is_empty() { &name } else { &format!("{name}: {brief_result}") };
-        labelled_box(scene, rect, outline, &[(&[&long, brief, &name, number], style)]);
-    } else {
-        let lines: [(&[&str], TextStyle); 2] =
-            [(&[&name, number], style.bold()), (&labels.each_ref().map(String::as_str), style)];
-        labelled_box(scene, rect, outline, &lines);
-    }
+    let client = ClientBox::new(report.operations(), id, snapshot.at);
+    client.draw(scene, rect, [&name, &short]);
     let home = snapshot.nodes[id.index()].home;
-    let label = format!("Client {short}, connected to {home}, {}", labels[0]);
+    let label = format!("Client {short}, connected to {home}, {}", client.activity[0]);
     scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
 }
 

@@ -1,7 +1,7 @@
 //! The messages around a row of replicas. A message between replicas follows an arc beside the row,
 //! and a client's message follows a straight line. A lost message ends in a cross.
 
-use crate::kit::cluster::{ClusterMonitor, MessageKind, ObservableStore, Run};
+use crate::kit::cluster::{ClusterMonitor, MessageKind, ObservableStore, Run, pill_style};
 use crate::kit::parts::label::is_free;
 use crate::kit::parts::pill::pill;
 use crate::kit::parts::symbols::lost_at;
@@ -62,19 +62,6 @@ pub struct Flight {
     route: Route,
     /// The share of the route that the message has covered.
     share: f32,
-}
-
-/// Returns the colour of a kind of message, and true if it is a request.
-fn appearance(kind: MessageKind) -> (Token, bool) {
-    match kind {
-        MessageKind::Read | MessageKind::Write => (Token::Cyan, true),
-        MessageKind::Response => (Token::Cyan, false),
-        MessageKind::Append => (Token::Blue, true),
-        MessageKind::Ack => (Token::Blue, false),
-        MessageKind::Query => (Token::Ink, true),
-        MessageKind::Vote => (Token::Ink, false),
-        MessageKind::Heartbeat | MessageKind::Gossip => (Token::Muted, false),
-    }
 }
 
 impl RowTraffic<'_> {
@@ -169,7 +156,7 @@ impl RowTraffic<'_> {
             let scale =
                 if message.will_be_lost { 2.0 * self.loss_share(message.ends) } else { 1.0 };
             let share = (message.progress(snapshot.at) * scale).min(1.0);
-            let (token, _) = appearance(message.kind);
+            let (token, _) = pill_style(message.kind);
             route.draw(scene, share, Style::stroke(token, 1.25));
             scene.circle(route.point(share), 3.5, Style::fill(token));
             flights.push(Flight { id: message.id, kind: message.kind, route, share });
@@ -194,7 +181,7 @@ impl RowTraffic<'_> {
             let half_width =
                 metrics::text_width(&text, TextStyle::new(13.0).bold().font) / 2.0 + 10.0;
             let at = flight.route.point(flight.share);
-            let (token, filled) = appearance(flight.kind);
+            let (token, filled) = pill_style(flight.kind);
             let middle = flight.route.point(0.5);
             let positions = match flight.route.lane {
                 Some(lane) => vec![Point::new(at.x, lane)],

@@ -5,7 +5,7 @@
 //! reader can point at.
 
 use super::lanes::{self, HAIRLINE, LOST, MessageStyle, SpaceTime};
-use super::parts::label::first_fit;
+use super::parts::label::try_fit;
 use super::parts::pill::pill;
 use super::parts::symbols;
 use figure::RunTarget;
@@ -198,7 +198,7 @@ impl Sequence {
         };
         let rect = self.plot.lanes.rect;
         let at = Point::new(rect.right(), rect.y - 9.0);
-        first_fit(scene, scene.bounds(), at, &[&long, &short], TEXT.muted().end());
+        try_fit(scene, scene.bounds(), at, &[&long, &short], TEXT.muted().end());
     }
 
     /// Returns true if two equal messages can share a label, because they leave at about the same
@@ -250,7 +250,7 @@ impl Sequence {
                     (full_text, before.center())
                 }
             };
-            first_fit(scene, scene.bounds(), at, &[text], TEXT.middle());
+            try_fit(scene, scene.bounds(), at, &[text], TEXT.middle());
         }
     }
 

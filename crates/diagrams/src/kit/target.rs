@@ -16,7 +16,7 @@ targets! {
     pub enum ClusterTarget {
         /// The election timer of a replica.
         Timer = "timer",
-        /// The mark on a replica that is out of date.
+        /// A replica that is out of date.
         Behind = "behind",
         /// The value that a replica stores.
         Value = "value",
@@ -24,6 +24,8 @@ targets! {
         Version = "version",
         /// The log of a replica.
         Log = "log",
+        /// The mark on a client whose acknowledged writes were lost.
+        LostWrites = "lost-writes",
         /// The border of a network partition.
         Partition = "cut",
         /// One side of a partition, by index.

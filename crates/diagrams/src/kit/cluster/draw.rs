@@ -1,10 +1,12 @@
 //! The views of a cluster: its replicas and clients, its messages, its client history and its logs.
 
+mod elections;
 mod entries;
 mod groups;
 mod lanes;
 pub mod large_cluster;
 mod logs;
+mod losses;
 mod messages;
 mod replicas;
 mod server;
@@ -17,17 +19,16 @@ use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role};
 use crate::kit::lanes::MessageStyle;
+use crate::kit::parts::symbols::jagged_line;
 use figure::{Frame, RunTarget};
 use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::Value;
 use scene::{Point, Rect, Scene, Shape, Style, Target, Token};
 use sim::NodeNames;
 
 pub use entries::draw_log_sample;
 pub use server::draw_server;
 pub use zones::Layout;
-
-/// The width below which a view uses its compact layout.
-const NARROW_WIDTH: f32 = 560.0;
 
 /// The data that the views draw.
 pub struct ViewInput<'a> {
@@ -41,6 +42,10 @@ pub struct ViewInput<'a> {
     pub sides: &'a [PartitionSide],
     /// The names of the processes.
     pub names: NodeNames,
+    /// The newest value, which has a solid fill.
+    pub newest: Option<Value>,
+    /// True if the clients send only the requests of a script or of the reader.
+    pub is_scripted: bool,
     /// The replicas that the reader has selected.
     pub selected: NodeSet,
     /// The length of the time window in the space-time and history views.
@@ -119,7 +124,7 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     let hollow = |token| Style::stroke(token, 1.5).filled(Token::Surface);
     match kind {
         MessageKind::Read => (Shape::Diamond, 5.0, hollow(Token::Cyan)),
-        MessageKind::Write => (Shape::Square, 4.5, Style::fill(Token::Cyan)),
+        MessageKind::Write => (Shape::Square, 4.5, Style::fill(Token::Blue)),
         MessageKind::Response => (Shape::Circle, 4.0, hollow(Token::Cyan)),
         MessageKind::Query => (Shape::Triangle, 5.0, hollow(Token::Ink)),
         MessageKind::Vote => (Shape::TriangleDown, 5.0, Style::fill(Token::Ink)),
@@ -130,15 +135,27 @@ fn glyph(kind: MessageKind) -> (Shape, f32, Style) {
     }
 }
 
+/// Returns the colour of a message's label, and true if it is solid because it carries a write.
+pub fn pill_style(kind: MessageKind) -> (Token, bool) {
+    match kind {
+        MessageKind::Write | MessageKind::Append => (Token::Blue, true),
+        MessageKind::Ack => (Token::Blue, false),
+        MessageKind::Read | MessageKind::Response => (Token::Cyan, false),
+        MessageKind::Query | MessageKind::Vote => (Token::Ink, false),
+        MessageKind::Heartbeat | MessageKind::Gossip => (Token::Muted, false),
+    }
+}
+
 /// Returns the style of a kind of message in the space-time diagram.
 ///
-/// Client messages are cyan, replication is blue, and heartbeats and gossip are pale. Requests are
+/// Reads and responses are cyan, writes are blue, and heartbeats and gossip are pale. Requests are
 /// solid lines, and responses are dashed. The head of the line is the message's symbol in the
 /// cluster view.
 pub fn message_style(kind: MessageKind) -> MessageStyle {
     let (shape, size, style) = glyph(kind);
     let line = match kind {
-        MessageKind::Read | MessageKind::Write => Style::stroke(Token::Cyan, 1.5),
+        MessageKind::Read => Style::stroke(Token::Cyan, 1.5),
+        MessageKind::Write => Style::stroke(Token::Blue, 1.5),
         MessageKind::Response => Style::stroke(Token::Cyan, 1.25).dashed(),
         MessageKind::Append => Style::stroke(Token::Blue, 1.25),
         MessageKind::Ack => Style::stroke(Token::Blue, 1.0).dashed(),
@@ -168,12 +185,7 @@ fn message_symbol(kind: MessageKind) -> &'static str {
 
 /// Draws a short piece of a partition's boundary.
 pub fn draw_partition_mark(scene: &mut Scene, at: Point) {
-    let red = |width| Style::stroke(Token::Red, width);
-    scene.line(at.offset(0.0, -7.0), at.offset(0.0, 7.0), red(2.0));
-    // Three diagonal strokes hatch the line.
-    for down in [-4.0, 0.0, 4.0] {
-        scene.line(at.offset(-4.0, down + 3.0), at.offset(4.0, down - 3.0), red(1.0));
-    }
+    jagged_line(scene, Rect::around(at, 2.0, 8.0));
 }
 
 /// Draws a countdown ring that runs out clockwise. `remaining` is the remaining fraction.
@@ -211,7 +223,7 @@ fn draw_title(scene: &mut Scene, area: Rect, text: &str) -> Rect {
     const HEADING_HEIGHT: f32 = 26.0;
     draw_heading(scene, area, text);
     let top = if area.covers(scene.bounds()) { 0.0 } else { HEADING_HEIGHT.min(area.h) };
-    let (margin_x, margin_y) = (if area.w < NARROW_WIDTH { 8.0 } else { 20.0 }, 8.0);
+    let (margin_x, margin_y) = (if area.is_narrow() { 8.0 } else { 20.0 }, 8.0);
     let (_, body) = area.split_top(top);
     body.inset(margin_x, margin_y)
 }

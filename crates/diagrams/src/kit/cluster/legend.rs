@@ -15,6 +15,7 @@ const FAILED: Style = Style::stroke(Token::Red, 2.0);
 /// All symbols of these views, in legend order.
 pub const LEGEND: &[LegendSymbol] = &[
     symbol("replica", "replica", symbols::process),
+    symbol("newest", "replica with the newest value", symbols::newest),
     symbol("leader", "leader, or holder of the lock", symbols::leader),
     symbol("candidate", "candidate", symbols::candidate),
     symbol("timer", "time left on the election timer", |scene| {
@@ -25,7 +26,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("paused", "paused", symbols::paused),
     symbol("client", "client", client),
     symbol("version", "version: a write, a term or a fencing token", version),
-    symbol("behind", "stale value", stale_value),
+    symbol("behind", "replica with a stale value", symbols::process),
     symbol("link", "link", |scene| line(scene, HAIRLINE)),
     symbol("cut", "partition", |scene| draw::draw_partition_mark(scene, MIDDLE)),
     symbol("one-way", "link that works in one direction", one_way),
@@ -42,6 +43,9 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("heartbeat", "heartbeat", |scene| message_style(MessageKind::Heartbeat).sample(scene)),
     symbol("gossip", "anti-entropy", |scene| message_style(MessageKind::Gossip).sample(scene)),
     symbols::LOST_MESSAGE,
+    symbol("lost-writes", "acknowledged writes that no replica stores any more", |scene| {
+        scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 6.0, Style::fill(Token::Red));
+    }),
     symbol("wrote", "write, from request to response", |scene| bar(scene, "w", SUCCEEDED)),
     symbol("got", "read, from request to response", |scene| bar(scene, "r", SUCCEEDED)),
     symbol("point", "possible linearization point", |scene| {
@@ -66,10 +70,6 @@ fn client(scene: &mut Scene) {
 
 fn version(scene: &mut Scene) {
     scene.text_middle(MIDDLE, "A1", TextStyle::new(11.0).muted().middle());
-}
-
-fn stale_value(scene: &mut Scene) {
-    scene.rect(Rect::around(MIDDLE, 12.0, 6.0), 6.0, Style::stroke(Token::Red, 1.0));
 }
 
 fn one_way(scene: &mut Scene) {

@@ -1,7 +1,7 @@
-//! The parts of a main picture that shows a replicated store, and the store's main result.
+//! The cluster as part of a larger picture, and the store's main result.
 
 use super::config::Run;
-use super::draw::{large_cluster, strip};
+use super::draw::large_cluster;
 use super::monitor::ClusterMonitor;
 use super::report::ClusterReport;
 use super::store::ObservableStore;
@@ -23,36 +23,6 @@ impl ClusterMonitor {
     ) {
         self.layout =
             self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, tint, scene));
-    }
-
-    /// Draws the labelled client history into `area`, with a time axis. The first violation of
-    /// linearizability stays in view, and is annotated.
-    pub fn draw_history_strip<S: ObservableStore>(
-        &self,
-        run: &Run<S>,
-        (area, zoom): (Rect, f32),
-        scene: &mut Scene,
-    ) {
-        self.with_view_input(run, zoom, |input| strip::draw(input, area, scene));
-    }
-
-    /// Splits `area` into an upper part and a lower part that is as high as the history strip.
-    pub fn split_for_strip(&self, area: Rect) -> (Rect, Rect) {
-        let clients = self.snapshot().nodes.len() - self.snapshot().servers;
-        area.split_top(area.h - strip::height(clients, area.h))
-    }
-
-    /// Draws the large cluster above the history strip.
-    pub fn draw_overview<S: ObservableStore>(
-        &mut self,
-        run: &Run<S>,
-        (area, zoom): (Rect, f32),
-        tint: Token,
-        scene: &mut Scene,
-    ) {
-        let (top, bottom) = self.split_for_strip(area);
-        self.draw_large_cluster(run, top, tint, scene);
-        self.draw_history_strip(run, (bottom, zoom), scene);
     }
 }
 

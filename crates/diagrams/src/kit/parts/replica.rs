@@ -3,11 +3,15 @@
 //! A replica is a circle with its name, and its value or state below the name. It is solid if it
 //! has the newest value, and hollow otherwise.
 
+use super::label::try_fit;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
-/// The radius of a replica in a wide picture, and in a narrow one.
+/// The radius of a replica in a picture that fills a page, in a column of text, and on a phone.
+const PAGE_RADIUS: f32 = 36.0;
 const RADIUS: f32 = 31.0;
 const NARROW_RADIUS: f32 = 24.0;
+/// The smallest width and height of a picture that fills a page.
+const PAGE_SIZE_MIN: (f32, f32) = (800.0, 420.0);
 /// The smallest radii that have room for the name, and for a second line.
 const NAME_RADIUS_MIN: f32 = 7.0;
 const DETAIL_RADIUS_MIN: f32 = 17.0;
@@ -49,7 +53,9 @@ impl Look {
 
 /// Returns the radius of a replica. It is smaller than usual only if `radius_max` leaves no room.
 pub fn radius(scene: &Scene, radius_max: f32) -> f32 {
-    radius_max.min(if scene.is_narrow() { NARROW_RADIUS } else { RADIUS })
+    let fills_page = scene.width >= PAGE_SIZE_MIN.0 && scene.height >= PAGE_SIZE_MIN.1;
+    let wide_radius = if fills_page { PAGE_RADIUS } else { RADIUS };
+    radius_max.min(if scene.is_narrow() { NARROW_RADIUS } else { wide_radius })
 }
 
 /// A replica to draw.
@@ -75,8 +81,11 @@ impl Replica<'_> {
         if has_details && radius >= DETAIL_RADIUS_MIN {
             scene.fit_text(line(-line_height / 2.0), &[self.name], style.bold());
             scene.fit_text(line(line_height / 2.0), self.details, style);
-        } else if radius >= NAME_RADIUS_MIN {
+        } else if radius >= DETAIL_RADIUS_MIN {
             scene.fit_text(line(0.0), &[self.name], style.bold());
+        } else if radius >= NAME_RADIUS_MIN {
+            // A small replica, such as one of a hundred, can do without its name.
+            try_fit(scene, line(0.0), at, &[self.name], style.bold());
         }
         Rect::around(at, radius, radius)
     }

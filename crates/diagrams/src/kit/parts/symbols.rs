@@ -2,7 +2,7 @@
 
 use crate::kit::lanes;
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
-use scene::{Point, Scene, Shape, Style, Token};
+use scene::{Point, Rect, Scene, Shape, Style, Token};
 
 /// The centre of a legend sample.
 pub const MIDDLE: Point = Point { x: LEGEND_SAMPLE_SIZE.0 / 2.0, y: LEGEND_SAMPLE_SIZE.1 / 2.0 };
@@ -33,6 +33,21 @@ pub fn vertical_line(scene: &mut Scene, style: Style) {
 /// Draws a running process.
 pub fn process(scene: &mut Scene) {
     scene.circle(MIDDLE, 6.5, Style::stroke(Token::Ink, 1.5).filled(Token::Surface));
+}
+
+/// Draws a replica that stores the newest value.
+pub fn newest(scene: &mut Scene) {
+    scene.circle(MIDDLE, 7.0, Style::fill(Token::Blue));
+}
+
+/// Draws the jagged line of a partition, which fills `rect` from top to bottom.
+pub fn jagged_line(scene: &mut Scene, rect: Rect) {
+    let teeth = (rect.h / (1.7 * rect.w).max(4.0)).max(2.0) as u16;
+    let corner = |index: u16| {
+        let x = if index.is_multiple_of(2) { rect.x } else { rect.right() };
+        Point::new(x, rect.y + rect.h * f32::from(index) / f32::from(teeth))
+    };
+    scene.path().polyline((0..=teeth).map(corner)).draw(Style::stroke(Token::Red, 2.5));
 }
 
 /// Draws a leader.

@@ -9,7 +9,7 @@ use super::{ViewInput, message_style};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::text;
 use crate::kit::lanes::{self, SpaceTime};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::label::try_fit;
 use crate::kit::sequence::{Band, Message, Sequence, TEXT};
 use crate::kit::target::ClusterTarget;
 use figure::RunTarget;
@@ -239,7 +239,7 @@ fn draw_partitions(input: &ViewInput<'_>, lanes: &Lanes, scene: &mut Scene) {
         };
         let above = Rect::new(rect.x, rect.y - LABEL_HEIGHT, rect.w, LABEL_HEIGHT);
         let (at, style) = (Point::new(left + 2.0, rect.y - 9.0), TEXT.bold().token(Token::Red));
-        let bounds = first_fit(scene, above, at, &[&long, "partition"], style);
+        let bounds = try_fit(scene, above, at, &[&long, "partition"], style);
         let label = "The network is partitioned during this period.";
         let bounds = bounds.unwrap_or(Rect { h: 3.0, ..shade });
         scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));

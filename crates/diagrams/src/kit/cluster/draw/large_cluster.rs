@@ -1,5 +1,5 @@
 //! The picture of a cluster: its zones, the jagged line of a partition, the links and the clients.
-//! The modules `replicas` and `messages` draw the rest.
+//! The modules `replicas`, `messages` and `losses` draw the rest.
 //!
 //! A *zone* is a tinted rectangle around neighbouring replicas on one side of a partition. Without
 //! a partition there is one zone. A *hit* is a region that the reader can point at.
@@ -9,13 +9,14 @@ use super::{Layout, ViewInput, target};
 use crate::kit::cluster::text;
 use crate::kit::cluster::text_alternative::label_suffix;
 use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::label::{first_fit, is_free, labelled_box};
-use crate::kit::parts::symbols;
+use crate::kit::parts::client::ClientBox;
+use crate::kit::parts::label::{extent, first_fit, is_free, try_fit};
+use crate::kit::parts::pill::pill;
+use crate::kit::parts::{replica, symbols};
 use crate::kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet};
-use protocols::store::client::Outcome;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The height of the row under the zones, which holds the label of the partition.
 const FOOTER_HEIGHT: f32 = 20.0;
@@ -25,9 +26,6 @@ const LINKED_MAX: usize = 9;
 
 /// The largest number of failed links that are drawn in a larger cluster.
 const FAILED_MAX: usize = 60;
-
-/// The height of one segment of a partition's jagged line.
-const TOOTH_HEIGHT: f32 = 18.0;
 
 /// The amplitude of the jagged line, as a share of the gap between two zones.
 const TOOTH_SWING: f32 = 0.18;
@@ -40,21 +38,27 @@ pub(super) struct LargeCluster<'a> {
     pub input: &'a ViewInput<'a>,
     pub layout: ZoneLayout,
     pub area: Rect,
+    /// The candidates whose election is shown.
+    pub candidates: NodeSet,
 }
 
 /// Draws the cluster into `area`, with its zones in the colour `tint`, and returns its layout.
 pub fn draw(input: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -> Layout {
     let (body, footer) = area.split_top((area.h - FOOTER_HEIGHT).max(0.0));
-    let layout = ZoneLayout::new(input, body);
-    let view = LargeCluster { input, layout, area };
+    let layout = ZoneLayout::new(input, body, replica::radius(scene, area.h));
+    let view =
+        LargeCluster { input, layout, area, candidates: super::elections::candidates(input) };
     let snapshot = input.snapshot;
+    let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     view.draw_zones(scene, tint);
     view.draw_links(scene);
-    for client in snapshot.servers..snapshot.nodes.len() {
-        view.draw_client(scene, NodeId(client as u8));
-    }
-    let (flights, losses) = (view.flights(), view.losses());
-    view.draw_paths(scene, &flights, &losses);
+    view.layout.zones.windows(2).for_each(|pair| view.draw_partition(scene, pair[0], pair[1]));
+    clients.iter().for_each(|client| view.draw_client(scene, client));
+    clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
+    let losses = view.losses();
+    let flights = view.flights(&losses);
+    view.draw_loss_paths(scene, &losses);
+    view.draw_trails(scene, &flights);
     view.draw_replicas(scene);
     view.draw_losses(scene, &losses);
     view.draw_flights(scene, &flights);
@@ -78,6 +82,18 @@ impl LargeCluster<'_> {
             && is_free(scene, rect.inset(0.0, 2.0))
     }
 
+    /// Returns the horizontal position of each boundary between two zones.
+    pub fn boundaries(&self) -> impl Iterator<Item = f32> {
+        let rects = self.layout.zones.iter().map(|(rect, _)| rect);
+        rects.clone().zip(rects.skip(1)).map(|(left, right)| f32::midpoint(left.right(), right.x))
+    }
+
+    /// Returns the horizontal position of the first boundary on the way from `start` to `end`.
+    pub fn boundary_between(&self, start: Point, end: Point) -> Option<f32> {
+        let between = self.boundaries().filter(|x| (x - start.x) * (end.x - x) > 0.0);
+        between.min_by_key(|x| (x - start.x).abs() as u32)
+    }
+
     fn draw_zones(&self, scene: &mut Scene, tint: Token) {
         let (zones, servers) = (&self.layout.zones, self.input.snapshot.servers);
         let voters = self.input.snapshot.voters();
@@ -87,7 +103,7 @@ impl LargeCluster<'_> {
             // A side may be drawn as several zones. Each title counts the voters of the whole side.
             let index = sides.iter().position(|it| !it.side.intersection(*members).is_empty());
             let side = index.map_or(*members, |index| sides[index].side);
-            let alpha = if tint == Token::Gray { 20 } else { 32 };
+            let alpha = if tint == Token::Gray { 18 } else { 24 };
             scene.rect(*rect, 8.0, Style::fill(tint).alpha(alpha));
             let side_voters = side.intersection(voters).len();
             let name = match (2 * side_voters).cmp(&voters.len()) {
@@ -103,10 +119,7 @@ impl LargeCluster<'_> {
             } else {
                 format!("{name}: {side_voters} of {} {noun}", voters.len())
             };
-            let title_indent = 11.0;
-            let at = Point::new(rect.x + title_indent, rect.y + TITLE_HEIGHT / 2.0 + 2.0);
-            let style = TextStyle::new(14.0).muted();
-            if let Some(bounds) = first_fit(scene, rect.inset(5.0, 0.0), at, &[&title, name], style)
+            if let Some(bounds) = self.draw_title(scene, *rect, [&title, name])
                 && let Some(index) = index
             {
                 let label = format!("{title}. Requests: {}.", sides[index].details[0]);
@@ -114,7 +127,20 @@ impl LargeCluster<'_> {
                 scene.add_hit(hit.symbol("side"));
             }
         }
-        zones.windows(2).for_each(|pair| self.draw_partition(scene, pair[0], pair[1]));
+    }
+
+    /// Writes a zone's title in its outer corner. A compact picture omits a title without room.
+    fn draw_title(&self, scene: &mut Scene, zone: Rect, texts: [&str; 2]) -> Option<Rect> {
+        let (room, style) = (zone.inset(10.0, 0.0), TextStyle::new(13.0).muted());
+        let (x, style) =
+            if zone.x > self.area.x { (room.right(), style.end()) } else { (room.x, style) };
+        let (at, room) = (Point::new(x, zone.y + TITLE_HEIGHT / 2.0), room.inset(-5.0, 0.0));
+        if !self.layout.is_compact {
+            return first_fit(scene, room, at, &texts, style);
+        }
+        let text =
+            texts.into_iter().find(|it| self.has_room(scene, extent(at, it, style), None))?;
+        try_fit(scene, room, at, &[text], style)
     }
 
     /// Draws the boundary between two zones.
@@ -122,17 +148,12 @@ impl LargeCluster<'_> {
         let ((left, left_members), (right, right_members)) = (left, right);
         let gap = Rect { x: left.right(), w: right.x - left.right(), ..left };
         let x = gap.center().x;
-        let teeth = (gap.h / TOOTH_HEIGHT).max(2.0) as u16;
-        let tooth = |index: u16| {
-            let swing = gap.w * if index.is_multiple_of(2) { -TOOTH_SWING } else { TOOTH_SWING };
-            Point::new(x + swing, gap.y + gap.h * f32::from(index) / f32::from(teeth))
-        };
         // The shortest link across the boundary decides whether it is labelled as one-way.
         let pairs = left_members.iter().flat_map(|a| right_members.iter().map(move |b| (a, b)));
         let nearest =
             pairs.min_by_key(|(a, b)| self.position(*a).distance(self.position(*b)) as u32);
         let Some((a, b)) = nearest else { return };
-        scene.path().polyline((0..=teeth).map(tooth)).draw(Style::stroke(Token::Red, 2.5));
+        symbols::jagged_line(scene, gap.inset(gap.w * (0.5 - TOOTH_SWING), 0.0));
         let links = &self.input.snapshot.blocked_links;
         let is_two_way = links.is_blocked(a, b) && links.is_blocked(b, a);
         let (name, label) = if is_two_way {
@@ -142,7 +163,8 @@ impl LargeCluster<'_> {
         };
         let at = Point::new(x, gap.bottom() + FOOTER_HEIGHT / 2.0 + 1.0);
         let style = TextStyle::new(14.0).bold().middle().token(Token::Red);
-        let text = first_fit(scene, self.area, at, &[name], style);
+        // The label of one boundary also explains its neighbour.
+        let text = try_fit(scene, self.area, at, &[name], style);
         for bounds in text.into_iter().chain([gap]) {
             scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));
         }
@@ -169,28 +191,34 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Draws a link. A failed link is dashed and crossed within a zone, and faint between zones. A
-    /// link that works in one direction is an arrow in that direction.
+    /// Draws a link. A failed link is dashed and crossed. Between zones, the boundary stands for it,
+    /// unless one of its ends is selected. A link that works in one direction is an arrow.
     fn draw_link(&self, scene: &mut Scene, a: NodeId, b: NodeId, is_within_zone: bool) {
         let (links, names) = (&self.input.snapshot.blocked_links, self.input.names);
         let from = self.position(a).toward(self.position(b), self.layout.radius);
         let to = self.position(b).toward(self.position(a), self.layout.radius);
+        let (target, label) = (
+            RunTarget::Link(ServerPair(a, b)),
+            format!("Link {} to {}", names.name(a), names.name(b)),
+        );
+        // The keyboard reaches only the links between a selected and an unselected replica.
+        let focusable = self.input.selected.contains(a) != self.input.selected.contains(b);
         let symbol = match (links.is_blocked(a, b), links.is_blocked(b, a)) {
             (false, false) => {
                 scene.line(from, to, HAIRLINE);
                 "link"
             }
+            (true, true) if is_within_zone || focusable => {
+                scene.line(from, to, Style::stroke(Token::Red, 1.25).dashed());
+                symbols::lost_at(from.lerp(to, 0.5), scene);
+                "cut"
+            }
             (true, true) => {
-                scene.line(
-                    from,
-                    to,
-                    if is_within_zone { HAIRLINE.dashed() } else { HAIRLINE.dotted().alpha(70) },
-                );
-                if is_within_zone {
-                    symbols::lost_at(from.lerp(to, 0.5), scene);
+                if let Some(x) = self.boundary_between(from, to) {
+                    let at = from.lerp(to, (x - from.x) / (to.x - from.x));
+                    scene.add_hit(Hit::pointer_only(target, label, Rect::around(at, 4.0, 4.0)));
                 }
-                // Between two zones, the boundary is the symbol of the partition.
-                if is_within_zone { "cut" } else { "" }
+                return;
             }
             (forward_fails, _) => {
                 let (start, tip) = if forward_fails { (to, from) } else { (from, to) };
@@ -199,45 +227,57 @@ impl LargeCluster<'_> {
                 "one-way"
             }
         };
-        let label = format!("Link {} to {}", names.name(a), names.name(b));
         let rect = Rect::around(from.lerp(to, LINK_HIT_SHARE), 6.0, 6.0);
-        let hit = Hit::new(RunTarget::Link(ServerPair(a, b)), label, rect).along(from, to);
-        // The keyboard reaches only the links between a selected and an unselected replica.
-        let focusable = self.input.selected.contains(a) != self.input.selected.contains(b);
+        let hit = Hit::new(target, label, rect).along(from, to);
         scene.add_hit(Hit { focusable, ..hit.symbol(symbol) });
     }
 
-    /// Draws a client with its latest operation, which is red if it was stale or has failed.
+    /// Draws a client with its latest operation, and its link to its home replica.
     fn draw_client(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { snapshot, analysis, names, .. } = self.input;
+        let ViewInput { snapshot, analysis, names, record, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
-        let all = analysis.operations();
-        let begun = &all[..all.partition_point(|op| op.invoked <= snapshot.at)];
-        let latest = begun.iter().rfind(|op| op.id.client == id);
-        let failed = latest.is_some_and(|op| match op.ended_by(snapshot.at) {
-            Some(Outcome::Refused | Outcome::Unknown) => true,
-            Some(_) => op.stale.is_some(),
-            None => false,
-        });
-        let token = if failed { Token::Red } else { Token::Ink };
-        let home = snapshot.nodes[id.index()].home;
-        let line = if failed { Style::stroke(token, 2.5) } else { HAIRLINE };
+        let (client, home) = (
+            ClientBox::new(analysis.operations(), id, snapshot.at),
+            snapshot.nodes[id.index()].home,
+        );
+        let line =
+            if client.token == Token::Red { Style::stroke(Token::Red, 2.5) } else { HAIRLINE };
         scene.line(rect.nearest(self.position(home)), self.position(home), line);
-        let (name, short) = (text::client(*names, id), names.name(id));
-        let result = latest.map(|op| text::operation_labels(op, snapshot.at)).unwrap_or_default();
-        let is_large_box = rect.h >= 42.0 && rect.w >= 110.0;
-        let size = if is_large_box { 14.0 } else { 13.0 };
-        let lines: [(&[&str], TextStyle); 2] = [
-            (&[&name, &short], TextStyle::new(size).bold()),
-            (&result.each_ref().map(String::as_str), TextStyle::new(size).token(token)),
-        ];
-        let style = Style::stroke(token, 1.5).filled(Token::Surface);
-        let line_count = if latest.is_some() { 2 } else { 1 };
-        labelled_box(scene, rect, style, &lines[..line_count]);
-        let activity = if latest.is_some() { &result[0] } else { "idle" };
-        let suffix = label_suffix(snapshot, analysis, self.input.record, id);
-        let label =
-            format!("Client {short}, connected to {}, {activity}{suffix}", names.name(home));
+        let (short, home) = (names.name(id), names.name(home));
+        client.draw(scene, rect, [&text::client(*names, id), &short]);
+        let (activity, suffix) =
+            (&client.activity[0], label_suffix(snapshot, analysis, record, id));
+        let label = format!("Client {short}, connected to {home}, {activity}{suffix}");
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
+    }
+
+    /// Marks a client with the number of its acknowledged writes that no replica stores any more.
+    fn draw_lost_writes(&self, scene: &mut Scene, id: NodeId) {
+        let ViewInput { snapshot, record, .. } = self.input;
+        let lost = record.lost_writes.iter().take_while(|(at, ..)| *at <= snapshot.at);
+        let texts = match lost.filter(|(_, write, _)| write.client == id).count() {
+            0 => return,
+            1 => ["1 acknowledged write lost".to_owned(), "1 write lost".to_owned()],
+            n => [format!("{n} acknowledged writes lost"), format!("{n} writes lost")],
+        };
+        let client = self.layout.clients[id.index() - snapshot.servers];
+        let mut candidates = texts
+            .iter()
+            .flat_map(|text| [client.bottom() + 14.0, client.y - 14.0].map(|y| (text, y)));
+        let drawn = candidates.find_map(|(text, y)| {
+            let half_width =
+                metrics::text_width(text, TextStyle::new(13.0).bold().font) / 2.0 + 9.0;
+            let x = client.center().x.min(self.area.right() - half_width);
+            let at = Point::new(x.max(self.area.x + half_width), y);
+            let has_room = self.has_room(scene, Rect::around(at, half_width, 11.0), None);
+            has_room.then(|| pill(scene, at, text, Token::Red, true)).flatten()
+        });
+        match drawn {
+            Some(rect) => {
+                let hit = Hit::pointer_only(ClusterTarget::LostWrites, &texts[0], rect);
+                scene.add_hit(hit.symbol("lost-writes"));
+            }
+            None => scene.report_dropped(&[&texts[0]]),
+        }
     }
 }

@@ -5,13 +5,14 @@
 //! A legend below the table explains the cells. A list of texts has alternatives, longest first.
 
 use super::entries::{describe_log, draw_entry_box, entry_labels};
-use super::{NARROW_WIDTH, ViewInput, server, state_symbol, target};
+use super::{ViewInput, server, state_symbol, target};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
 use crate::kit::cluster::store::{LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::kit::cluster::text;
 use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::label::first_fit;
+use crate::kit::parts::replica::{Look, Replica};
 use crate::kit::target::ClusterTarget;
 use machine::NodeId;
 use protocols::store::client::{Op, Outcome, Value};
@@ -53,8 +54,7 @@ struct Table<'a> {
 /// Draws the view into `area`.
 pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let snapshot = input.snapshot;
-    let (names_width, remarks_width) =
-        if area.w < NARROW_WIDTH { (98.0, 0.0) } else { (160.0, 170.0) };
+    let (names_width, remarks_width) = if area.is_narrow() { (98.0, 0.0) } else { (160.0, 170.0) };
     let (width, height) =
         (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - LEGEND_HEIGHT);
     if width < GRID_WIDTH_MIN || height < ROW_MIN {
@@ -137,12 +137,11 @@ impl Table<'_> {
             Point::new(rect.right(), rect.y),
             HAIRLINE.alpha(60),
         );
-        let radius_max = if self.area.w < NARROW_WIDTH { 12.0 } else { 17.0 };
+        let radius_max = if self.area.is_narrow() { 12.0 } else { 17.0 };
         let radius = (self.row_height / 2.0 - 2.0).min(radius_max);
         let at = Point::new(rect.x + radius + 2.0, rect.center().y);
-        let stroke_width = if node.server.role == Role::Leader { 3.0 } else { 1.5 };
-        scene.circle(at, radius, Style::stroke(Token::Ink, stroke_width).filled(Token::Surface));
-        first_fit(scene, rect, at, &[&self.input.names.name(id)], SMALL.bold().middle());
+        let (name, look) = (&self.input.names.name(id), server::look(self.input, node));
+        Replica { name, details: &[], look }.draw(scene, at, radius);
         let role = match state_symbol(node) {
             "replica" if !node.server.special_role.is_empty() => node.server.special_role,
             "replica" if node.log.is_some() => "follower",
@@ -157,7 +156,7 @@ impl Table<'_> {
             (None, true) => (String::new(), "cut off".to_owned()),
             (term, false) => (String::new(), term.unwrap_or_default()),
         };
-        let style = if is_cut_off { SMALL.token(Token::Red) } else { SMALL.muted() };
+        let style = SMALL.token(if is_cut_off { Token::Red } else { Token::Muted });
         let bounds = Rect { w: self.grid.x - rect.x, ..rect };
         let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
         Self::draw_lines(scene, bounds, at.offset(radius + 7.0, 0.0), lines);
@@ -311,7 +310,7 @@ impl Table<'_> {
         }
         let values: Vec<Value> = writes.iter().map(|(value, _)| *value).collect();
         (0..self.rows.len()).for_each(|row| self.draw_stored(scene, row, &values));
-        &[("stored value", Token::Blue, true), ("stale value", Token::Red, true)]
+        &[]
     }
 
     /// Draws the values that a replica stores, in the columns of their writes.
@@ -322,10 +321,11 @@ impl Table<'_> {
             (server.has_value && *value == server.value) || node.siblings.contains(value)
         };
         let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
-        let token = if is_stale { Token::Red } else { Token::Blue };
         for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
             let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
-            draw_entry_box(scene, rect, token, true);
+            let (body, ink) = Look::of(false, Some(*value) == self.input.newest).styles();
+            scene.rect(rect, 3.0, body);
+            let style = SMALL.middle().token(ink);
             let note = if server.siblings > 1 {
                 "concurrent"
             } else if is_stale {
@@ -333,8 +333,7 @@ impl Table<'_> {
             } else {
                 ""
             };
-            let lines: [(&[&str], TextStyle); 2] =
-                [(&[&text], SMALL.bold().middle()), (&[note], SMALL.middle())];
+            let lines: [(&[&str], TextStyle); 2] = [(&[&text], style.bold()), (&[note], style)];
             Self::draw_lines(scene, rect, rect.center(), lines);
             let hit = Hit::pointer_only(ClusterTarget::Value, format!("{text}: stored"), rect);
             scene.add_hit(hit.symbol("version"));

@@ -1,24 +1,22 @@
 //! The messages in the picture of a cluster. A message travels as a labelled pill where there is
-//! room, and as a small symbol elsewhere. A lost message ends in a cross.
+//! room, and as a small symbol elsewhere.
 //!
 //! A *pill* is a short text in a rounded outline. A *boundary* is the line of a partition between
 //! two zones of replicas. *Routine* messages, such as heartbeats, have no label and no trail.
 
 use super::large_cluster::LargeCluster;
-use super::{ViewInput, glyph, message_symbol};
-use crate::kit::cluster::analysis::connectivity_at;
+use super::losses::Loss;
+use super::{ViewInput, glyph, message_symbol, pill_style};
 use crate::kit::cluster::snapshot::InFlightView;
-use crate::kit::cluster::store::MessageKind;
-use crate::kit::lanes::LOST;
-use crate::kit::parts::label::{self, first_fit};
+use crate::kit::cluster::store::{MessageKind, Role};
+use crate::kit::parts::label;
 use crate::kit::parts::pill::pill;
 use figure::RunTarget;
-use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use machine::{NodeId, Time};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, metrics};
 
-/// The largest numbers of messages and of losses that are drawn.
+/// The largest number of messages that are drawn.
 const MESSAGES_MAX: usize = 200;
-const LOSSES_MAX: usize = 12;
 
 /// With more messages in flight, not counting the routine ones, none has a label or a trail.
 const LABELLED_MAX: usize = 12;
@@ -33,7 +31,7 @@ const PILL_PADDING: f32 = 9.0;
 const PILL_GAP: f32 = 9.0;
 
 /// Half the size of the hit area of a message's symbol or cross.
-const HIT_REACH: f32 = 7.0;
+pub const HIT_REACH: f32 = 7.0;
 
 /// The smallest radius of the replicas at which messages have trails.
 const TRAIL_RADIUS_MIN: f32 = 9.0;
@@ -53,24 +51,6 @@ impl Flight {
         let (start, end) = self.path;
         start.lerp(end, self.progress)
     }
-
-    /// Returns the colour of the label, and true if the message is a request.
-    fn label_style(&self) -> (Token, bool) {
-        match self.message.kind {
-            MessageKind::Read | MessageKind::Write => (Token::Cyan, true),
-            MessageKind::Response => (Token::Cyan, false),
-            MessageKind::Append => (Token::Blue, true),
-            MessageKind::Ack => (Token::Blue, false),
-            MessageKind::Query => (Token::Ink, true),
-            _ => (Token::Ink, false),
-        }
-    }
-}
-
-/// A recently lost message, with its path from the sender to the point of the loss.
-pub struct Loss {
-    id: u32,
-    path: (Point, Point),
 }
 
 /// The position at which a pill was drawn.
@@ -82,49 +62,65 @@ struct PlacedPill {
 }
 
 impl LargeCluster<'_> {
-    /// Returns the horizontal position of each boundary between two zones.
-    fn boundaries(&self) -> impl Iterator<Item = f32> {
-        let rects = self.layout.zones.iter().map(|(rect, _)| rect);
-        rects.clone().zip(rects.skip(1)).map(|(left, right)| f32::midpoint(left.right(), right.x))
-    }
-
-    /// Returns the path of a message. A lost message ends at the first boundary that it meets, or
-    /// else halfway.
-    fn path(&self, (from, to): (NodeId, NodeId), lost: bool) -> (Point, Point) {
+    /// Returns the path of a message. A lost message ends at a boundary, or else halfway.
+    pub fn path(&self, (from, to): (NodeId, NodeId), is_lost: bool) -> (Point, Point) {
         let snapshot = self.input.snapshot;
         // The point of `node`'s outline that faces `other`. Clients follow the servers' ids.
-        let edge = |node: NodeId, other: NodeId| match node.index().checked_sub(snapshot.servers) {
-            Some(client) => self.layout.clients[client].nearest(self.position(other)),
-            None => self.position(node).toward(self.position(other), self.layout.radius),
+        let edge = |node: NodeId, other: Point| match node.index().checked_sub(snapshot.servers) {
+            Some(client) => self.layout.clients[client].nearest(other),
+            None => self.position(node).toward(other, self.layout.radius),
         };
-        let (start, end) = (edge(from, to), edge(to, from));
-        if !lost {
-            return (start, end);
+        if is_lost && let Some(end) = self.end_at_boundary((from, to)) {
+            return (edge(from, end), end);
         }
-        let shares = self.boundaries().map(|x| (x - start.x) / (end.x - start.x));
-        let first = shares.filter(|share| (0.0..=1.0).contains(share)).reduce(f32::min);
-        let share = first.filter(|_| snapshot.blocked_links.is_blocked(from, to)).unwrap_or(0.5);
-        (start, start.lerp(end, share))
+        let (start, end) = (edge(from, self.position(to)), edge(to, self.position(from)));
+        (start, if is_lost { start.lerp(end, 0.5) } else { end })
+    }
+
+    /// Returns true if a message is routine, or belongs to an election that is not shown.
+    pub fn is_routine(&self, kind: MessageKind, (from, to): (NodeId, NodeId), sent: Time) -> bool {
+        let is_hidden = |id: NodeId| {
+            self.node(id).server.role == Role::Candidate && !self.candidates.contains(id)
+        };
+        match kind {
+            MessageKind::Query => is_hidden(from),
+            MessageKind::Vote => is_hidden(to),
+            _ => self.input.snapshot.is_routine(kind, (from, to), sent),
+        }
     }
 
     /// Places the messages in flight. If they get labels, the oldest comes first.
-    pub fn flights(&self) -> Vec<Flight> {
+    pub fn flights(&self, losses: &[Loss]) -> Vec<Flight> {
         let snapshot = self.input.snapshot;
         let to_flight = |message: &InFlightView| {
-            let is_routine = snapshot.is_routine(message.kind, message.ends, message.sent);
-            let is_heartbeat_ack = is_routine && message.kind == MessageKind::Ack;
-            let kind = if is_heartbeat_ack { MessageKind::Heartbeat } else { message.kind };
-            Flight {
-                message: InFlightView { kind, ..*message },
-                path: self.path(message.ends, message.will_be_lost),
-                // A lost message's progress stops at 0.5, which is the end of its shortened path.
-                progress: message.progress(snapshot.at)
-                    * if message.will_be_lost { 2.0 } else { 1.0 },
-                is_labelled: !is_routine,
+            let InFlightView { kind, ends: (from, to), sent, will_be_lost, .. } = *message;
+            let is_routine = self.is_routine(kind, (from, to), sent);
+            let is_blocked = will_be_lost && snapshot.blocked_links.is_blocked(from, to);
+            // A mark at the boundary already stands for the repetitions of a blocked write.
+            let is_repetition = is_blocked
+                && kind == MessageKind::Append
+                && losses.iter().any(|loss| loss.sender == from && loss.value.is_some());
+            if is_repetition || is_routine && (is_blocked || self.layout.is_compact) {
+                return None;
             }
+            let is_election = matches!(kind, MessageKind::Query | MessageKind::Vote);
+            // During an election, the steady traffic is only its background.
+            let is_subject = self.input.is_scripted || self.candidates.is_empty() || is_election;
+            let kind = if is_routine && kind != MessageKind::Gossip {
+                MessageKind::Heartbeat
+            } else {
+                kind
+            };
+            Some(Flight {
+                message: InFlightView { kind, ..*message },
+                path: self.path((from, to), will_be_lost),
+                // A lost message's progress stops at 0.5, which is the end of its shortened path.
+                progress: message.progress(snapshot.at) * if will_be_lost { 2.0 } else { 1.0 },
+                is_labelled: !is_routine && is_subject,
+            })
         };
         let mut flights: Vec<Flight> =
-            snapshot.in_flight.iter().take(MESSAGES_MAX).map(to_flight).collect();
+            snapshot.in_flight.iter().take(MESSAGES_MAX).filter_map(to_flight).collect();
         if flights.iter().filter(|flight| flight.is_labelled).count() > LABELLED_MAX {
             flights.iter_mut().for_each(|flight| flight.is_labelled = false);
         } else {
@@ -133,65 +129,12 @@ impl LargeCluster<'_> {
         flights
     }
 
-    /// Places the latest loss on each link, if it is at most a few message delays old.
-    pub fn losses(&self) -> Vec<Loss> {
-        let snapshot = self.input.snapshot;
-        let since = snapshot.at.saturating_sub(self.input.message_window / 3);
-        let recent =
-            snapshot.ended_messages.iter().rev().take_while(|message| message.ended >= since);
-        let (mut links, mut losses) = (Vec::new(), Vec::new());
-        for message in recent.filter(|message| message.lost && message.kind != MessageKind::Gossip)
-        {
-            // A cross from before a partition started or healed would move with the boundary.
-            let changes = &self.input.record.connectivity_changes;
-            let next = changes.get(changes.partition_point(|change| change.at <= message.ended));
-            if losses.len() == LOSSES_MAX || next.is_some_and(|change| change.at <= snapshot.at) {
-                break;
-            }
-            // After a heal, the cross of a message that left before it would look like a new fault.
-            let network = connectivity_at(self.input.record, snapshot.at);
-            let predates_heal = !network.is_partitioned && message.sent < network.at;
-            if !predates_heal && !links.contains(&message.ends) {
-                links.push(message.ends);
-                losses.push(Loss { id: message.id, path: self.path(message.ends, true) });
-            }
-        }
-        losses
-    }
-
-    /// Draws the paths that the labelled and the lost messages have covered.
-    pub fn draw_paths(&self, scene: &mut Scene, flights: &[Flight], losses: &[Loss]) {
-        for Loss { path: (start, end), .. } in losses {
-            scene.line(*start, *end, Style::stroke(Token::Muted, 1.0).dashed());
-        }
+    /// Draws the paths that the labelled messages have covered.
+    pub fn draw_trails(&self, scene: &mut Scene, flights: &[Flight]) {
         let has_trails = self.layout.radius >= TRAIL_RADIUS_MIN;
         for flight in flights.iter().filter(|flight| flight.is_labelled && has_trails) {
-            let ((start, _), (token, _)) = (flight.path, flight.label_style());
+            let ((start, _), (token, _)) = (flight.path, pill_style(flight.message.kind));
             scene.line(start, flight.position(), Style::stroke(token, 1.5));
-        }
-    }
-
-    /// Draws a cross for each loss, and labels the highest one that has room.
-    pub fn draw_losses(&self, scene: &mut Scene, losses: &[Loss]) {
-        let mut label_positions = Vec::new();
-        for Loss { id, path: (start, at) } in losses {
-            let bounds = Rect::around(*at, HIT_REACH, HIT_REACH);
-            if !self.has_room(scene, bounds.inset(2.0, 0.0), None) {
-                continue;
-            }
-            scene.circle(*at, 7.5, Style::fill(Token::Surface));
-            scene.mark(*at, Shape::Cross, 4.5, Style::stroke(Token::Red, 2.0));
-            let hit = Hit::pointer_only(RunTarget::Message(*id), "message lost", bounds);
-            scene.add_hit(hit.symbol(LOST));
-            // The label goes above the cross, on the sender's side.
-            label_positions.push(at.offset(if start.x < at.x { -24.0 } else { 24.0 }, -13.0));
-        }
-        let free = label_positions
-            .iter()
-            .filter(|at| self.has_room(scene, Rect::around(**at, 13.0, 8.0), None));
-        if let Some(at) = free.min_by_key(|at| at.y as i32) {
-            let style = TextStyle::new(13.0).middle().token(Token::Red);
-            first_fit(scene, self.area, *at, &["lost"], style);
         }
     }
 
@@ -206,6 +149,9 @@ impl LargeCluster<'_> {
             let at = flight.position();
             let pill_text = if flight.is_labelled { label(id) } else { String::new() };
             let pill = self.draw_pill(scene, flight, &pill_text, &pills);
+            if kind == MessageKind::Heartbeat && scene.print {
+                continue;
+            }
             if pill.is_none_or(|pill| !pill.is_on_path) {
                 symbols.push((at, kind));
             }
@@ -222,10 +168,12 @@ impl LargeCluster<'_> {
             scene.add_hit(Hit { focusable, ..hit.symbol(message_symbol(kind)) });
             pills.extend(pill.map(|pill| (from, pill_text, pill.rect)));
         }
-        // A symbol passes behind the pills and the replicas.
-        for (at, kind) in symbols {
+        // A symbol passes behind the texts and the replicas.
+        for &(at, kind) in &symbols {
             let covers = |center: &Point| center.distance(at) < self.layout.radius - 1.0;
             if !pills.iter().any(|(.., rect)| rect.contains(at))
+                && (symbols.len() > LABELLED_MAX
+                    || label::is_free(scene, Rect::around(at, 4.0, 4.0)))
                 && !self.layout.positions[..snapshot.servers].iter().any(covers)
             {
                 let (shape, size, style) = glyph(kind);
@@ -244,7 +192,7 @@ impl LargeCluster<'_> {
         earlier: &[(NodeId, String, Rect)],
     ) -> Option<PlacedPill> {
         let (start, end) = flight.path;
-        let (token, filled) = flight.label_style();
+        let (token, filled) = pill_style(flight.message.kind);
         let length = start.distance(end);
         if text.is_empty() || length < 1.0 {
             return None;

@@ -1,5 +1,5 @@
-//! The replicas in the picture of a cluster, with their values, roles, logs, election timers and
-//! quorum counts.
+//! The replicas in the picture of a cluster, with their roles. Terms, votes and election timers
+//! appear only during an election, and logs only in a run in which they diverge.
 //!
 //! A replica is a circle with its name and value. A *tag* is a boxed word on its rim, such as
 //! "leader", and a *note* is two lines of text beside it. Each annotation tries several positions,
@@ -8,11 +8,11 @@
 use super::entries::{describe_log, draw_entry_box, entry_labels};
 use super::large_cluster::LargeCluster;
 use super::zones::LOG_HEIGHT;
-use super::{ViewInput, countdown, server, state_symbol, target};
+use super::{countdown, elections, server, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::kit::cluster::store::{EntryContent, NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::kit::cluster::store::{EntryContent, Role};
 use crate::kit::cluster::text;
-use crate::kit::parts::label::{first_fit, labelled_box};
+use crate::kit::parts::label::{labelled_box, try_fit};
 use crate::kit::target::ClusterTarget;
 use machine::NodeId;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
@@ -36,13 +36,11 @@ const BELOW: f32 = 1.0;
 /// The smallest radius of a replica that has tags and notes.
 const ANNOTATED_MIN: f32 = 13.0;
 
-/// The smallest radii at which a replica shows its value, and its tag shows its term.
-const VALUE_RADIUS_MIN: f32 = 19.0;
+/// The smallest radius at which a replica's tag shows its term.
 const TERM_RADIUS_MIN: f32 = 22.0;
 
-/// The distances from a replica's rim to its timer, its selection ring and its note.
+/// The distances from a replica's rim to its timer and its note.
 const TIMER_GAP: f32 = 5.0;
-const SELECTION_GAP: f32 = 9.0;
 const NOTE_GAP: f32 = 10.0;
 
 const ENTRY_HEIGHT: f32 = 21.0;
@@ -60,10 +58,13 @@ impl LargeCluster<'_> {
     /// Draws all replicas. Their annotations follow in order of importance, while there is room.
     pub fn draw_replicas(&self, scene: &mut Scene) {
         let all = self.input.snapshot.all_servers();
-        all.iter().for_each(|id| self.draw_replica(scene, id));
+        let circle = |id| (self.position(id), self.layout.radius);
         if self.layout.radius < ANNOTATED_MIN {
-            return;
+            return all
+                .iter()
+                .for_each(|id| server::draw_server(self.input, scene, circle(id), id));
         }
+        all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
         let with_timer: Vec<NodeId> = running().filter(|id| self.draw_timer(scene, *id)).collect();
         all.iter().for_each(|id| self.draw_role(scene, id));
@@ -76,26 +77,21 @@ impl LargeCluster<'_> {
         running().for_each(|id| self.draw_quorum(scene, id));
         let note = ["election timer", "is running out"];
         let is_timing_out = |node: &ProcessView| {
-            node.server.role == Role::Follower
-                && node.election_timer.is_some_and(|remaining| remaining < TIMER_NOTE_SHARE)
+            node.election_timer.is_some_and(|remaining| remaining < TIMER_NOTE_SHARE)
         };
         let mut followers = with_timer.iter().filter(|id| is_timing_out(self.node(**id)));
         // Only the first follower that has room gets the note.
         followers.any(|id| self.draw_note(scene, *id, note, Token::Orange));
     }
 
-    fn node(&self, id: NodeId) -> &ProcessView {
+    /// Returns the state of a process.
+    pub fn node(&self, id: NodeId) -> &ProcessView {
         &self.input.snapshot.nodes[id.index()]
     }
 
     fn group_area(&self, id: NodeId) -> Rect {
         let group = self.layout.groups.iter().find(|(_, members)| members.contains(id));
         group.map_or(self.area, |(rect, _)| *rect)
-    }
-
-    fn is_stale(&self, id: NodeId) -> bool {
-        let server = &self.node(id).server;
-        server.has_value && self.input.analysis.is_stale(server.value, self.input.snapshot.at)
     }
 
     /// Returns the direction from a replica to its log, which faces away from the picture's middle.
@@ -108,43 +104,8 @@ impl LargeCluster<'_> {
         }
     }
 
-    fn draw_replica(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { names, selected, .. } = self.input;
-        let (at, radius, node) = (self.position(id), self.layout.radius, self.node(id));
-        let crashed = node.status == ProcessStatus::Crashed;
-        let outline = match node.server.role {
-            _ if crashed => Style::stroke(Token::Gray, 1.5).dashed(),
-            Role::Leader => Style::stroke(Token::Ink, 3.5),
-            Role::Candidate => Style::stroke(Token::Ink, 2.5).dashed(),
-            _ => Style::stroke(Token::Ink, 1.75),
-        };
-        scene.circle(at, radius, outline.filled(Token::Surface));
-        if selected.contains(id) {
-            scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
-        }
-        let rect = Rect::around(at, radius, radius);
-        let font_size = (radius * 0.48).clamp(13.0, 16.0);
-        let style = TextStyle::new(font_size).middle();
-        let has_value = node.server.has_value && radius >= VALUE_RADIUS_MIN;
-        let shift = if has_value { font_size * 0.56 } else { 0.0 };
-        let bold = style.bold().token(if crashed { Token::Gray } else { Token::Ink });
-        first_fit(scene, rect, at.offset(0.0, -shift), &[&names.name(id)], bold);
-        if has_value {
-            let style = if self.is_stale(id) { style.token(Token::Red) } else { style };
-            let value = node.server.value;
-            let long = text::assignment(SHOWN_KEY, value);
-            let short = text::register(SHOWN_KEY, value);
-            let bare = text::value_or(value, "empty");
-            let texts: &[&str] =
-                if value == NEVER_WRITTEN { &[&bare] } else { &[&long, &short, &bare] };
-            first_fit(scene, rect.inset(radius * 0.1, 0.0), at.offset(0.0, shift), texts, style);
-        }
-        let hit = Hit::new(target(*names, id), server::label(self.input, id), rect);
-        scene.add_hit(hit.symbol(state_symbol(node)));
-    }
-
     /// Draws a replica's election timer if it is about to expire, or if no leader can reset it.
-    /// Returns true if it was drawn.
+    /// The timer of a follower that could not win the election is left out. Returns true if it was drawn.
     fn draw_timer(&self, scene: &mut Scene, id: NodeId) -> bool {
         let snapshot = self.input.snapshot;
         let can_reset = |other: NodeId| {
@@ -153,7 +114,9 @@ impl LargeCluster<'_> {
                 && !snapshot.blocked_links.is_blocked(other, id)
         };
         let is_relevant = |remaining: &f32| {
-            *remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset)
+            self.node(id).server.role == Role::Follower
+                && (*remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset))
+                && elections::can_win(snapshot, id)
         };
         let Some(remaining) = self.node(id).election_timer.filter(is_relevant) else {
             return false;
@@ -166,7 +129,7 @@ impl LargeCluster<'_> {
         true
     }
 
-    /// Tags a replica that is down, has a special role, or stores a stale value.
+    /// Tags a replica that is down or has a special role.
     fn draw_role(&self, scene: &mut Scene, id: NodeId) {
         let node = self.node(id);
         let opposite_log = -self.log_direction(id);
@@ -178,27 +141,33 @@ impl LargeCluster<'_> {
             // In a store without logs, the leader is the holder of the lock.
             (_, Role::Leader) if node.log.is_none() => ("holder", Token::Ink),
             (_, Role::Leader) => ("leader", Token::Ink),
-            (_, Role::Candidate) => ("candidate", Token::Ink),
-            _ if self.is_stale(id) => ("stale", Token::Red),
+            _ if self.candidates.contains(id) => ("candidate", Token::Ink),
             _ if !server.has_value && !server.version.is_empty() => (&*server.version, Token::Ink),
             _ => return,
         };
-        let term = node.log.as_ref().map(|log| format!("{} {}", log.term_name, log.term));
-        let long = matches!(word, "holder" | "leader" | "candidate")
-            .then(|| format!("{word}, {}", term.as_ref().unwrap_or(&server.version)));
-        let long = long.filter(|_| self.layout.radius >= TERM_RADIUS_MIN);
+        let is_rival = |other: NodeId| other != id && self.node(other).server.role == Role::Leader;
+        let is_contested =
+            !self.candidates.is_empty() || self.input.snapshot.all_servers().iter().any(is_rival);
+        let long = match (&node.log, server.role) {
+            _ if node.status != ProcessStatus::Running || self.layout.radius < TERM_RADIUS_MIN => {
+                None
+            }
+            (Some(log), Role::Leader | Role::Candidate) if is_contested => {
+                Some(format!("{word}, {} {}", log.term_name, log.term))
+            }
+            (None, Role::Leader) => Some(format!("{word}, {}", server.version)),
+            _ => None,
+        };
         let mut texts = long.as_deref().into_iter().chain([word]);
         let Some(rect) =
             texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, token))
         else {
-            return;
+            return server::draw_state_mark(scene, (self.position(id), self.layout.radius), node);
         };
         // The tag belongs to the replica, so that a highlight includes it.
-        let (label, symbol) = match word {
-            "stale" => ("A newer value has been acknowledged to a client.".to_owned(), "behind"),
-            _ => (server::label(self.input, id), state_symbol(node)),
-        };
-        scene.add_hit(Hit::pointer_only(target(self.input.names, id), label, rect).symbol(symbol));
+        let hit =
+            Hit::pointer_only(target(self.input.names, id), server::label(self.input, id), rect);
+        scene.add_hit(hit.symbol(state_symbol(node)));
     }
 
     /// Draws the latest entries of a replica's log, except the empty ones. Returns false if there
@@ -233,7 +202,7 @@ impl LargeCluster<'_> {
             let rect = Rect { x, w: ENTRY_WIDTH - 2.0, ..row };
             draw_entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
             let [long, short] = entry_labels(self.input.names, entry.content);
-            first_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
+            try_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
         }
         let hit_area = Rect { x, w: width, ..row };
         scene.add_hit(
@@ -255,7 +224,7 @@ impl LargeCluster<'_> {
         {
             let text = format!("{} uncommitted", log.last - log.commit);
             if let Some(rect) =
-                self.draw_tag(scene, (id, self.log_direction(id)), &text, Token::Red)
+                self.draw_tag(scene, (id, self.log_direction(id)), &text, Token::Ink)
             {
                 let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
                 scene.add_hit(hit.symbol(state_symbol(node)));
@@ -263,16 +232,17 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Notes the votes that a candidate has received, or the copies of a leader's last entry.
+    /// Notes the votes that a candidate has received, or the copies of a scripted write.
     fn draw_quorum(&self, scene: &mut Scene, id: NodeId) {
         let node = self.node(id);
         let Some(log) = &node.log else { return };
         let Some((count, needed)) = log.quorum else { return };
-        if node.server.role == Role::Candidate {
+        if self.candidates.contains(id) {
             let lines = [format!("needs {needed} votes,"), format!("has {count}")];
             self.draw_note(scene, id, [&lines[0], &lines[1]], Token::Ink);
-        } else if let Some(EntryContent::Write(key, value)) =
-            log.entries.last().map(|it| it.content)
+        } else if self.input.is_scripted
+            && node.server.role == Role::Leader
+            && let Some(EntryContent::Write(key, value)) = log.entries.last().map(|it| it.content)
         {
             let goal = format!("{} needs {needed} copies:", text::assignment(key, value));
             self.draw_note(scene, id, [&goal, &format!("{count} confirmed")], Token::Blue);

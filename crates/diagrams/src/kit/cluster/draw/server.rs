@@ -1,76 +1,75 @@
-//! The small symbol of a replica, as on the world map, and the accessible name of any replica.
+//! The symbol and the accessible name of a store's replica, which all pictures share.
 
 use super::{ViewInput, state_symbol, target};
 use crate::kit::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::kit::cluster::store::{Role, SHOWN_KEY};
+use crate::kit::cluster::store::{NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::kit::cluster::text;
 use crate::kit::cluster::text_alternative::label_suffix;
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::replica::{Look, Replica};
+use crate::kit::target::ClusterTarget;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
 
 /// The distances from a replica's rim to the rings that mark its role and its selection.
 const ROLE_GAP: f32 = 4.0;
 const SELECTION_GAP: f32 = 8.0;
 
-/// The smallest radius at which a replica shows its name.
-const NAME_RADIUS_MIN: f32 = 9.0;
-
 /// Half the size of the smallest hit area.
 const HIT_REACH_MIN: f32 = 9.0;
 
-/// Draws a replica with its name and role at the given position.
-pub fn draw_server(
-    input: &ViewInput<'_>,
-    scene: &mut Scene,
-    (at, radius): (Point, f32),
-    id: NodeId,
-) {
+/// Draws a small replica, as on the world map, with marks for its role and status.
+pub fn draw_server(input: &ViewInput<'_>, scene: &mut Scene, circle: (Point, f32), id: NodeId) {
+    draw_body(input, scene, circle, id);
+    draw_state_mark(scene, circle, &input.snapshot.nodes[id.index()]);
+}
+
+/// Draws a replica with its name, and with its value if there is room.
+pub fn draw_body(input: &ViewInput<'_>, scene: &mut Scene, (at, radius): (Point, f32), id: NodeId) {
     let node = &input.snapshot.nodes[id.index()];
-    let stroke_width = if radius > 12.0 { 1.75 } else { 1.25 };
-    let body = if node.status == ProcessStatus::Crashed {
-        Style::stroke(Token::Gray, 1.5).dashed().filled(Token::Surface)
+    let value = node.server.value;
+    let [long, short] = if value == NEVER_WRITTEN {
+        ["empty", "–"].map(|initial| text::value_or(value, initial))
     } else {
-        Style::stroke(Token::Ink, stroke_width).filled(Token::Surface)
+        [text::assignment(SHOWN_KEY, value), text::value(value)]
     };
-    scene.circle(at, radius, body);
-    match node.server.role {
-        Role::Leader => scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.75)),
-        Role::Candidate => {
-            scene.circle(at, radius + ROLE_GAP, Style::stroke(Token::Ink, 1.5).dashed());
-        }
-        Role::Peer | Role::Follower => {}
-    }
+    let details: &[&str] = if node.server.has_value { &[&long, &short] } else { &[] };
+    let look = look(input, node);
+    let rect = Replica { name: &input.names.name(id), details, look }.draw(scene, at, radius);
     if input.selected.contains(id) {
         scene.circle(at, radius + SELECTION_GAP, Style::stroke(Token::Cyan, 2.0).dashed());
     }
-    let name = input.names.name(id);
-    match node.status {
-        ProcessStatus::Crashed => {
-            scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
-        }
-        ProcessStatus::Paused => scene.mark(
-            at.offset(0.0, -radius * 0.5),
-            Shape::Bars,
-            radius * 0.26,
-            Style::stroke(Token::Ink, 2.0),
-        ),
-        ProcessStatus::Running => {}
+    // This region lies under the replica's own. It serves the legend and the highlights.
+    if look == Look::Solid(Token::Blue) {
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Value, long, rect).symbol("newest"));
+    } else if node.server.has_value && input.analysis.is_stale(value, input.snapshot.at) {
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Behind, long, rect).symbol("behind"));
     }
-    if radius >= NAME_RADIUS_MIN {
-        let font_size = (radius * 0.7).clamp(13.0, 16.0);
-        let dy = if node.status == ProcessStatus::Paused { radius * 0.25 } else { 0.0 };
-        let text_style = TextStyle::new(font_size).bold().middle();
-        let text_style = if node.status == ProcessStatus::Crashed {
-            text_style.token(Token::Gray)
-        } else {
-            text_style
-        };
-        first_fit(scene, scene.bounds(), at.offset(0.0, dy), &[&name], text_style);
-    }
-    let bounds = Rect::around(at, radius.max(HIT_REACH_MIN), radius.max(HIT_REACH_MIN));
+    let bounds = rect.union(Rect::around(at, HIT_REACH_MIN, HIT_REACH_MIN));
     let hit = Hit::new(target(input.names, id), label(input, id), bounds);
     scene.add_hit(hit.symbol(state_symbol(node)));
+}
+
+/// Returns the look of a replica, which is solid if it stores the newest value.
+pub fn look(input: &ViewInput<'_>, node: &ProcessView) -> Look {
+    let has_newest_value = node.server.has_value && Some(node.server.value) == input.newest;
+    Look::of(node.status == ProcessStatus::Crashed, has_newest_value)
+}
+
+/// Marks a replica that has no room for a word about its status or role.
+pub fn draw_state_mark(scene: &mut Scene, (at, radius): (Point, f32), node: &ProcessView) {
+    let ring = Style::stroke(Token::Ink, 1.5);
+    match (node.status, node.server.role) {
+        (ProcessStatus::Crashed, _) => {
+            scene.mark(at, Shape::Cross, radius * 0.62, Style::stroke(Token::Gray, 2.0));
+        }
+        (ProcessStatus::Paused, _) => {
+            let corner = at.offset(radius, -radius);
+            scene.mark(corner, Shape::Bars, 3.0, Style::stroke(Token::Ink, 2.0));
+        }
+        (_, Role::Leader) => scene.circle(at, radius + ROLE_GAP, ring),
+        (_, Role::Candidate) => scene.circle(at, radius + ROLE_GAP, ring.dashed()),
+        (_, Role::Peer | Role::Follower) => {}
+    }
 }
 
 /// Returns the accessible name of a replica.

@@ -1,7 +1,8 @@
 //! The history strip of a main picture: the latest operations of each client on a time axis. After
 //! a violation of linearizability, the strip keeps the violation in view and annotates it.
 //!
-//! Each client has a lane, and each operation is a bar from its invocation to its response. The
+//! Each client has a lane, and each operation is a bar from its invocation to its response. A bar
+//! is a box around its label or, if it is too short for that, a slim line beside its label. The
 //! *witness* is the set of operations that proves the violation. An arrow joins two of them: one
 //! that had finished, and a later one that contradicts it.
 
@@ -10,59 +11,74 @@ use crate::kit::cluster::analysis::ClientOperation;
 use crate::kit::cluster::text;
 use crate::kit::history::{draw_linearization_point, order_line};
 use crate::kit::lanes::{HAIRLINE, playhead};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::client::operation_token;
+use crate::kit::parts::label::{extent, is_free, try_fit};
 use crate::kit::target::{ClusterTarget, HistoryTarget};
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use scene::layout::Lanes;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
 
-/// The heights of the annotation above the lanes and of the axis below them.
-const NOTE_HEIGHT: f32 = 20.0;
-const AXIS_HEIGHT: f32 = 22.0;
-
-/// The width of the clients' names, left of the lanes.
-const NAMES_WIDTH: f32 = 58.0;
+/// The heights of the space above the lanes, of the row that replaces it if the lanes are too full
+/// for annotations, and of the axis below them.
+const MARGIN_HEIGHT: f32 = 6.0;
+const NOTE_HEIGHT: f32 = 18.0;
+const AXIS_HEIGHT: f32 = 18.0;
 
 /// The width that the default window allows for one operation with its label.
 const OPERATION_WIDTH: f32 = 150.0;
 
-/// The height of a bar as a share of its lane, and the limits of a bar's size.
-const BAR_HEIGHT_SHARE: f32 = 0.76;
-const BAR_HEIGHT_MAX: f32 = 28.0;
-const BAR_WIDTH_MIN: f32 = 4.0;
+/// The height of a box as a share of its lane, its largest height, and its label's padding.
+const BOX_HEIGHT_SHARE: f32 = 0.76;
+const BOX_HEIGHT_MAX: f32 = 28.0;
+const BOX_PADDING: f32 = 8.0;
 
-/// The distances from a label outside its bar to that bar, and to the neighbouring bar.
+/// The height and the smallest width of a slim bar.
+const SLIM_SIZE: f32 = 8.0;
+
+/// The smallest height of a lane with labels above its line. Lower lanes have no line, and their
+/// labels are beside the bars.
+const TALL_LANE: f32 = 28.0;
+
+/// The distance from a bar to a label beside it, and from a lane's line to a label above it.
 const LABEL_GAP: f32 = 5.0;
-const NEIGHBOUR_GAP: f32 = 8.0;
-
-/// The bar height and the strip width below which labels use the smaller font.
-const LOW_BAR_HEIGHT: f32 = 26.0;
-const NARROW_STRIP_WIDTH: f32 = 500.0;
-
-/// The smallest height of a lane in which the annotation fits above its arrow.
-const ANNOTATED_LANE_MIN: f32 = 36.0;
+const LABEL_RISE: f32 = 13.0;
 
 /// The largest number of operations that are drawn.
 const BARS_MAX: usize = 300;
 
-const LABEL: TextStyle = TextStyle::new(14.0);
 const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
 pub fn height(clients: usize, total: f32) -> f32 {
-    let lane_height = (total * 0.088).clamp(26.0, 42.0);
+    let lane_height = (total * 0.088).clamp(30.0, 40.0);
     let height_max = total * 0.45;
-    (NOTE_HEIGHT + AXIS_HEIGHT + lane_height * clients as f32).min(height_max)
+    (MARGIN_HEIGHT + AXIS_HEIGHT + lane_height * clients as f32).min(height_max)
 }
 
 struct Strip<'a> {
     input: &'a ViewInput<'a>,
     area: Rect,
     lanes: Lanes,
-    /// The two operations of the violation whose order is annotated, by index.
-    annotated_pair: Option<(usize, usize)>,
+    /// The visible operations, in the order of their invocation.
+    bars: Vec<Bar>,
+    /// The bars and the arrow, which no label may cover.
+    obstacles: Vec<Rect>,
+}
+
+/// An operation, placed in its lane.
+struct Bar {
+    /// The index of the operation.
+    index: usize,
+    rect: Rect,
+    /// The wordings of the label, longest first.
+    labels: [String; 3],
+    /// The wording that fits into the bar, which is slim if there is none.
+    inner_label: Option<usize>,
+    token: Token,
+    is_witness: bool,
 }
 
 /// Draws the strip into `area`.
@@ -90,27 +106,38 @@ pub fn bar_symbol(op: Op, outcome: Option<Outcome>, witness: bool) -> &'static s
 fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> Strip<'a> {
     let snapshot = input.snapshot;
     let count = snapshot.nodes.len() - snapshot.servers;
-    let (_, below_note) = area.split_top(NOTE_HEIGHT);
-    let (above_axis, _) = below_note.split_top((below_note.h - AXIS_HEIGHT).max(0.0));
-    let (_, rect) = above_axis.split_left(NAMES_WIDTH);
-    let operations_per_lane = (rect.w / OPERATION_WIDTH).max(2.0) as usize;
-    let capacity = operations_per_lane * count.min(3);
+    let names_width = metrics::text_width("Client 10", SMALL.font) + 4.0;
+    let (_, right) = area.split_left(names_width);
+    let capacity = (right.w / OPERATION_WIDTH).max(2.0) as usize * count.min(3);
+    let is_full = input.analysis.operations().len() > capacity;
+    let top_height = if is_full { NOTE_HEIGHT } else { MARGIN_HEIGHT };
+    let [_, rect, _] = right.rows([Fixed(top_height), Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
     let (from, to) = window(input, capacity);
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-    let violation = input.analysis.violation_at(snapshot.at);
-    let annotated_pair =
-        violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
-    let strip = Strip { input, area, lanes, annotated_pair };
-    strip.draw_lanes(scene);
+    let mut strip = Strip { input, area, lanes, bars: Vec::new(), obstacles: Vec::new() };
     let band = strip.draw_partitions(scene);
+    strip.draw_lanes(scene);
     if (from..=to).contains(&snapshot.at) {
         playhead(scene, &lanes, snapshot.at);
     }
-    strip.draw_order(scene);
-    strip.draw_bars(scene);
+    let violation = input.analysis.violation_at(snapshot.at);
+    let pair = violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
+    strip.bars = strip.place_bars(violation.map_or(&[], |violation| &violation.ops), pair);
+    strip.obstacles = strip.bars.iter().map(|bar| bar.rect).collect();
+    let arrow = pair.and_then(|pair| Some((pair, strip.draw_arrow(scene, pair)?)));
+    // The witness gets its labels first, then the arrow, and then the other operations.
+    let (witness, others): (Vec<&Bar>, Vec<&Bar>) =
+        strip.bars.iter().partition(|bar| bar.is_witness);
+    witness.into_iter().for_each(|bar| strip.draw_bar(scene, bar));
+    if let Some((pair, corners)) = arrow {
+        strip.annotate_arrow(scene, pair, corners);
+    }
+    others.into_iter().for_each(|bar| strip.draw_bar(scene, bar));
     if let Some(band) = band {
-        let at = Point::new(band.x + 2.0, area.y + NOTE_HEIGHT / 2.0);
-        first_fit(scene, area, at, &["during the partition"], SMALL.muted());
+        let above_last_lane = lanes.y(count.saturating_sub(1)) - LABEL_RISE + 3.0;
+        let y = if is_full { area.y + NOTE_HEIGHT / 2.0 } else { above_last_lane };
+        let position = (Point::new(band.x + LABEL_GAP, y), SMALL.muted());
+        strip.draw_label(scene, &["during the partition", "partition"], &[position]);
     }
     strip
 }
@@ -157,16 +184,41 @@ impl Strip<'_> {
         self.lanes.x(at.as_us()).max(self.lanes.rect.x).min(self.lanes.rect.right())
     }
 
-    fn lane(&self, op: &ClientOperation) -> usize {
-        op.id.client.index() - self.input.snapshot.servers
+    fn is_tall(&self) -> bool {
+        self.lanes.height() >= TALL_LANE
     }
 
-    fn bar(&self, op: &ClientOperation) -> Rect {
-        let now = self.input.snapshot.at;
-        let (left, right) = (self.x(op.invoked), self.x(op.ended.map_or(now, |at| at.min(now))));
-        let height = (self.lanes.height() * BAR_HEIGHT_SHARE).min(BAR_HEIGHT_MAX);
-        let width = (right - left).max(BAR_WIDTH_MIN);
-        Rect::new(left, self.lanes.y(self.lane(op)) - height / 2.0, width, height)
+    /// Places the visible operations. `pair` has the two that the arrow joins.
+    fn place_bars(&self, witness: &[u32], pair: Option<(usize, usize)>) -> Vec<Bar> {
+        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
+        let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
+        let begun = &operations[..operations.partition_point(|op| op.invoked <= to)];
+        let visible =
+            begun.iter().enumerate().filter(|(_, op)| op.ended.is_none_or(|at| at > from));
+        let box_height = (self.lanes.height() * BOX_HEIGHT_SHARE).min(BOX_HEIGHT_MAX);
+        let place = |(count, (index, op)): (usize, (usize, &ClientOperation))| {
+            let is_witness = witness.contains(&(index as u32));
+            if count >= BARS_MAX && !is_witness {
+                return None;
+            }
+            let is_violating = pair.map_or(is_witness, |(_, later)| later == index);
+            let token =
+                if is_violating { Token::Red } else { operation_token(op, self.input.newest, now) };
+            let [long, ..] = text::operation_labels(op, now);
+            let [plain, short, _] =
+                text::operation_labels(&ClientOperation { stale: None, ..op.clone() }, now);
+            let labels = [long, plain, short];
+            let left = self.x(op.invoked);
+            let width = self.x(op.ended.map_or(now, |at| at.min(now))) - left;
+            let font = label_style(token).font;
+            let fits = |text: &String| metrics::text_width(text, font) + BOX_PADDING <= width;
+            let inner_label = labels.iter().position(fits).filter(|_| box_height > font.size);
+            let height = if inner_label.is_some() { box_height } else { SLIM_SIZE.min(box_height) };
+            let y = self.lanes.y(op.id.client.index() - self.input.snapshot.servers);
+            let rect = Rect::new(left, y - height / 2.0, width.max(height.min(SLIM_SIZE)), height);
+            Some(Bar { index, rect, labels, inner_label, token, is_witness })
+        };
+        visible.enumerate().filter_map(place).collect()
     }
 
     fn draw_lanes(&self, scene: &mut Scene) {
@@ -174,20 +226,15 @@ impl Strip<'_> {
         for lane in 0..self.lanes.count {
             let y = self.lanes.y(lane);
             let name = text::client(self.input.names, NodeId((servers + lane) as u8));
-            first_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
-            let y = y + self.lanes.height() / 2.0;
-            let style = if lane + 1 == self.lanes.count { HAIRLINE } else { HAIRLINE.alpha(45) };
-            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), style);
+            // Among very many clients, only some lanes have room for a name.
+            try_fit(scene, self.area, Point::new(self.area.x, y), &[&name], SMALL.muted());
+            let y = if self.is_tall() { y } else { y + self.lanes.height() / 2.0 };
+            scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), HAIRLINE.alpha(70));
         }
-        let label_y = rect.bottom() + 13.0;
-        first_fit(scene, self.area, Point::new(self.area.x, label_y), &["Time"], SMALL.muted());
         scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
-        let (tick_spacing, tick_length) = (48.0_f32.max(rect.w / 11.0), 4.0);
-        for tick in self.lanes.ticks(tick_spacing) {
-            let at = Point::new(tick.x, rect.bottom());
-            scene.line(at, at.offset(0.0, tick_length), HAIRLINE);
-            let style = SMALL.muted().middle();
-            first_fit(scene, self.area, Point::new(tick.x, label_y), &[&tick.label], style);
+        for tick in self.lanes.ticks(60.0_f32.max(rect.w / 11.0)) {
+            let at = Point::new(tick.x, rect.bottom() + AXIS_HEIGHT / 2.0 + 1.0);
+            try_fit(scene, self.area, at, &[&tick.label], SMALL.muted().middle());
         }
     }
 
@@ -213,119 +260,129 @@ impl Strip<'_> {
         last
     }
 
-    /// Draws an arrow from the operation that finished first to the one that contradicts it.
-    fn draw_order(&self, scene: &mut Scene) {
-        let Some((earlier, later)) = self.annotated_pair else { return };
+    /// Draws an arrow from the operation that finished first to the one that contradicts it, and
+    /// returns its corners.
+    fn draw_arrow(
+        &mut self,
+        scene: &mut Scene,
+        (earlier, later): (usize, usize),
+    ) -> Option<[Point; 4]> {
+        let rect_of = |index| self.bars.iter().find(|bar| bar.index == index).map(|bar| bar.rect);
+        let (first, second) = (rect_of(earlier)?, rect_of(later)?);
+        // The arrow may follow the lane if no bar is in its way.
+        let way =
+            Rect::new(first.right() + 1.0, first.center().y, second.right() - first.right(), 1.0);
+        let follows_lane = self.obstacles.iter().all(|bar| !bar.overlaps(way));
+        let corners @ [_, turn, bend, tip] = order_line(scene, first, second, follows_lane);
+        scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
+        let dot = |at| Rect::around(at, 1.0, 1.0);
+        self.obstacles
+            .extend([dot(turn).union(dot(bend)), dot(bend).union(dot(tip)).inset(-3.0, 0.0)]);
+        Some(corners)
+    }
+
+    /// Writes the time between the two operations that the arrow joins.
+    fn annotate_arrow(
+        &self,
+        scene: &mut Scene,
+        (earlier, later): (usize, usize),
+        corners: [Point; 4],
+    ) {
         let operations = self.input.analysis.operations();
         let (first, second) = (&operations[earlier], &operations[later]);
-        let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
-        let mut after = operations[earlier + 1..].iter().take_while(|op| op.invoked <= end);
-        let lane_is_empty = after.all(|op| op.id.client != first.id.client);
-        // The arrow may follow the lane if no bar and no label is in its way.
-        let bar = self.bar(first);
-        let [_, label, _] = text::operation_labels(first, end);
-        let follows_lane = lane_is_empty && metrics::text_width(&label, LABEL.font) + 7.0 <= bar.w;
-        let [.., bend, tip] = order_line(scene, bar, self.bar(second), follows_lane);
-        scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
-        let gap = second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked));
-        let gap = if gap == Time::ZERO { "just".to_owned() } else { number::duration(gap.as_us()) };
-        let noun = |op: &ClientOperation| if let Op::Read(_) = op.op { "read" } else { "write" };
-        let (first_noun, second_noun) = (noun(first), noun(second));
-        let second_noun = if first_noun == second_noun {
-            format!("next {second_noun}")
-        } else {
-            second_noun.to_owned()
+        let text = match second.invoked.saturating_sub(first.ended.unwrap_or(second.invoked)) {
+            Time::ZERO => "just after".to_owned(),
+            gap => format!("{} later", number::duration(gap.as_us())),
         };
-        let long = format!("the {first_noun} finished {gap} before the {second_noun} began");
-        let short = format!("finished before the {second_noun} began");
-        let style = if self.area.w < NARROW_STRIP_WIDTH { SMALL } else { LABEL }.token(Token::Red);
-        let width = metrics::text_width(&long, style.font);
-        // The annotation goes on the arrow if there is room, and otherwise above the lanes.
-        let on_arrow = Point::new(bar.right() + 12.0, bend.y - 11.0);
-        let x = (bar.right() + width).min(self.area.right() - 1.0);
-        let above = Point::new(x, self.area.y + NOTE_HEIGHT / 2.0);
-        let has_room = follows_lane && tip.y > bend.y && self.lanes.height() >= ANNOTATED_LANE_MIN;
-        let bounds = has_room.then(|| first_fit(scene, self.area, on_arrow, &[&long], style));
-        let bounds = bounds.flatten();
-        if let Some(bounds) =
-            bounds.or_else(|| first_fit(scene, self.area, above, &[&long, &short], style.end()))
-        {
-            let hit = Hit::pointer_only(HistoryTarget::Explanation, long, bounds);
-            scene.add_hit(hit.symbol("witness"));
-        }
+        let ([_, turn, bend, tip], style) = (corners, SMALL.token(Token::Red));
+        let above = |at: Point| at.offset(0.0, 3.0 - LABEL_RISE);
+        let positions = [
+            (above(turn.lerp(bend, 0.5)), style.middle()),
+            (above(bend), style.middle()),
+            (above(bend), style),
+            (bend.lerp(tip, 0.5).offset(LABEL_GAP + 2.0, 0.0), style),
+            (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.end()),
+        ];
+        let bounds = self.draw_label(scene, &[&text], &positions);
+        let label =
+            format!("One operation finished, and the one that contradicts it began {text}.");
+        let bounds = bounds.unwrap_or(Rect::around(bend, 3.0, 3.0));
+        scene.add_hit(
+            Hit::pointer_only(HistoryTarget::Explanation, label, bounds).symbol("witness"),
+        );
+    }
+
+    /// Draws the longest of `texts` that has room at one of `positions`, and returns its rectangle.
+    fn draw_label(
+        &self,
+        scene: &mut Scene,
+        texts: &[&str],
+        positions: &[(Point, TextStyle)],
+    ) -> Option<Rect> {
+        let mut choices =
+            texts.iter().flat_map(|text| positions.iter().map(move |it| (*text, *it)));
+        choices.find_map(|(text, (at, style))| {
+            let rect = extent(at, text, style);
+            let is_clear = self.obstacles.iter().all(|obstacle| !obstacle.overlaps(rect))
+                && is_free(scene, rect.inset(-LABEL_GAP, 0.0));
+            is_clear.then(|| try_fit(scene, self.area, at, &[text], style)).flatten()
+        })
     }
 
     /// Marks the time at which each visible operation may have taken effect.
     fn draw_points(&self, scene: &mut Scene) {
-        let analysis = self.input.analysis;
         let end = Time::us(self.lanes.to_us).min(self.input.snapshot.at);
-        let points = analysis.operations().iter().zip(analysis.points());
-        let visible = points.filter_map(|(op, at)| {
-            Some((op, at.filter(|at| (Time::us(self.lanes.from_us)..=end).contains(at))?))
-        });
-        for (op, at) in visible.take(BARS_MAX) {
-            let (x, bar) = (self.x(at), self.bar(op));
-            draw_linearization_point(scene, x, bar);
+        let is_visible = |at: &Time| (Time::us(self.lanes.from_us)..=end).contains(at);
+        for bar in &self.bars {
+            let point = self.input.analysis.points().get(bar.index).copied().flatten();
+            let Some(x) = point.filter(is_visible).map(|at| self.x(at)) else { continue };
+            draw_linearization_point(scene, x, bar.rect);
             let label = "The operation may have taken effect at this time.";
-            let bounds = Rect::new(x - 3.0, bar.bottom(), 6.0, 7.0);
+            let bounds = Rect::new(x - 3.0, bar.rect.bottom(), 6.0, 7.0);
             let hit = Hit::pointer_only(HistoryTarget::LinearizationPoint, label, bounds);
             scene.add_hit(hit.symbol("point"));
         }
     }
 
-    fn draw_bars(&self, scene: &mut Scene) {
-        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
-        let (from, to) = (Time::us(self.lanes.from_us), Time::us(self.lanes.to_us).min(now));
-        let begun =
-            operations[..operations.partition_point(|op| op.invoked <= to)].iter().enumerate();
-        let visible = begun.filter(|(_, op)| op.ended.is_none_or(|ended| ended > from));
-        let witness =
-            self.input.analysis.violation_at(now).map_or(&[][..], |violation| &violation.ops);
-        // For each lane, the x at which the free space after its latest bar begins.
-        let mut free_from = vec![self.lanes.rect.x; self.lanes.count];
-        for (count, (index, op)) in visible.enumerate() {
-            let in_witness = witness.contains(&(index as u32));
-            if count >= BARS_MAX && !in_witness {
-                continue;
-            }
-            let (rect, outcome) = (self.bar(op), op.ended_by(now));
-            let is_stale = outcome.is_some() && op.stale.is_some();
-            let is_violating = self.annotated_pair.map_or(in_witness, |(_, later)| later == index);
-            let failed = matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
-                || is_stale
-                || is_violating;
-            let token = if failed { Token::Red } else { Token::Ink };
-            let is_emphasized =
-                failed || self.annotated_pair.is_some_and(|(earlier, _)| earlier == index);
-            let outline = Style::stroke(token, if is_emphasized { 2.0 } else { 1.0 });
-            let outline = if outcome.is_none() { outline.dashed() } else { outline };
-            scene.rect(rect, 5.0_f32.min(rect.w / 2.0), outline.filled(Token::Surface));
-            let labels = text::operation_labels(op, now);
-            let texts = labels.each_ref().map(String::as_str);
-            let style = if rect.h < LOW_BAR_HEIGHT { SMALL } else { LABEL }.token(token);
-            let style = if failed { style.bold() } else { style };
-            // A label that is too wide for its bar goes before the bar, or else after it.
-            let left =
-                std::mem::replace(&mut free_from[self.lane(op)], rect.right() + NEIGHBOUR_GAP);
-            let next = operations[index + 1..].iter().find(|next| next.id.client == op.id.client);
-            let right = self.x(next.map_or(to, |next| next.invoked.min(to)));
-            let middle = rect.center();
-            let before = Rect { x: left, w: rect.x - left, ..rect };
-            let after = Rect { x: rect.right(), w: right - rect.right() - NEIGHBOUR_GAP, ..rect };
-            let inside = rect.inset(3.0, 0.0);
-            let (full_texts, last_resort) = texts.split_at(2);
-            let candidates = [
-                (inside, middle, full_texts, style.middle()),
-                (before, Point::new(rect.x - LABEL_GAP, middle.y), full_texts, style.end()),
-                (after, Point::new(rect.right() + LABEL_GAP, middle.y), full_texts, style),
-                (inside, middle, last_resort, style.middle()),
+    fn draw_bar(&self, scene: &mut Scene, bar: &Bar) {
+        let op = &self.input.analysis.operations()[bar.index];
+        let (outcome, rect, token) = (op.ended_by(self.input.snapshot.at), bar.rect, bar.token);
+        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(token));
+        let color = if token == Token::Ink { Token::Gray } else { token };
+        let label = if let Some(wording) = bar.inner_label {
+            let outline = Style::stroke(color, if token == Token::Red { 2.5 } else { 1.5 });
+            let (body, style) = match outcome {
+                None => (outline.dashed().filled(Token::Surface), style),
+                Some(Outcome::Written) if token == Token::Blue => {
+                    (outline.filled(token), style.token(Token::Surface))
+                }
+                Some(_) => (outline.filled(Token::Surface), style),
+            };
+            scene.rect(rect, 5.0, body);
+            scene.fit_text(rect, &texts[wording..], style.middle());
+            None
+        } else {
+            let alpha = if outcome.is_some() && token != Token::Ink { 255 } else { 140 };
+            scene.rect(rect, rect.h / 2.0, Style::fill(color).alpha(alpha));
+            let y = rect.center().y - if self.is_tall() { LABEL_RISE } else { 0.0 };
+            let positions = [
+                (Point::new(rect.center().x, y), style.middle()),
+                (Point::new(rect.x - LABEL_GAP, y), style.end()),
+                (Point::new(rect.right() + LABEL_GAP, y), style),
             ];
-            let label = candidates
-                .into_iter()
-                .find_map(|(bounds, at, texts, style)| first_fit(scene, bounds, at, texts, style));
-            let bounds = label.map_or(rect, |label| label.union(rect));
-            let hit = Hit::pointer_only(RunTarget::Operation(index), texts[0], bounds);
-            scene.add_hit(hit.symbol(bar_symbol(op.op, outcome, in_witness)));
-        }
+            let label = self.draw_label(scene, &texts, &positions);
+            if label.is_none() && bar.is_witness {
+                scene.report_dropped(&texts);
+            }
+            label
+        };
+        let bounds = label.map_or(rect, |label| label.union(rect));
+        let hit = Hit::pointer_only(RunTarget::Operation(bar.index), texts[0], bounds);
+        scene.add_hit(hit.symbol(bar_symbol(op.op, outcome, bar.is_witness)));
     }
+}
+
+/// Returns the style of the label of an operation with this colour.
+fn label_style(token: Token) -> TextStyle {
+    if token == Token::Red { SMALL.bold() } else { SMALL }.token(token)
 }

@@ -9,9 +9,10 @@
 //! 3. Choose the largest replica radius that fits in every ring.
 //! 4. Place each client in its strip, near its home replica.
 
+use super::ViewInput;
 use super::groups::groups;
-use super::{NARROW_WIDTH, ViewInput};
 use crate::kit::cluster::analysis::connectivity_at;
+use crate::kit::cluster::record::EventKind;
 use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
 use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
@@ -19,9 +20,14 @@ use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
 /// The height of the row that holds a zone's title.
 pub const TITLE_HEIGHT: f32 = 28.0;
 
-/// The smallest and the largest radius of a replica.
+/// The height below which a layout is compact: it has no row for the titles.
+const COMPACT_HEIGHT: f32 = 185.0;
+
+/// The smallest radius of a replica.
 const RADIUS_MIN: u8 = 3;
-const RADIUS_MAX: u8 = 36;
+
+/// The width that a lost message needs between a wide ring and a partition.
+const LOSS_WIDTH: f32 = 52.0;
 
 /// The largest radius of a replica that has its log beside it.
 const RADIUS_WITH_LOG_MAX: u8 = 31;
@@ -43,7 +49,7 @@ const SLOT_WIDTH_MAX: f32 = 132.0;
 const SLOT_HEIGHT_MAX: f32 = 52.0;
 
 /// The largest share of a group's length that its clients may take.
-const CLIENTS_SHARE_MAX: f32 = 0.45;
+const CLIENTS_SHARE_MAX: f32 = 0.56;
 
 /// The ratio of width to height above which a group's clients are beside its ring.
 const WIDE_ASPECT: f32 = 1.05;
@@ -96,8 +102,10 @@ pub struct ZoneLayout {
     pub clients: Vec<Rect>,
     /// The radius of a replica.
     pub radius: f32,
-    /// True if there is room for a log beside each replica.
+    /// True if each replica has its log beside it.
     pub has_logs: bool,
+    /// True if the titles share their row with the replicas.
+    pub is_compact: bool,
 }
 
 /// The replicas of one group, before their radius is known.
@@ -113,8 +121,8 @@ struct Ring {
 }
 
 impl ZoneLayout {
-    /// Lays out the cluster in `area`.
-    pub fn new(input: &ViewInput<'_>, area: Rect) -> Self {
+    /// Lays out the cluster in `area`, with replicas of at most the radius `radius_max`.
+    pub fn new(input: &ViewInput<'_>, area: Rect, radius_max: f32) -> Self {
         let snapshot = input.snapshot;
         let groups = groups(&input.record.connectivity_changes, snapshot.at);
         let count = groups.len() as f32;
@@ -125,9 +133,11 @@ impl ZoneLayout {
         let unit = (area.w - gap * (count - 1.0)) / units;
         let has_logs = snapshot.has_logs
             && area.h >= LOGS_HEIGHT_MIN
-            && area.w >= NARROW_WIDTH
+            && !area.is_narrow()
             && snapshot.servers <= LOGS_SERVERS_MAX
-            && groups.iter().all(|group| group.len() <= LOGS_GROUP_MAX);
+            && groups.iter().all(|group| group.len() <= LOGS_GROUP_MAX)
+            && logs_diverge(input);
+        let is_compact = area.h < COMPACT_HEIGHT;
         let connectivity = connectivity_at(input.record, snapshot.at);
         let mut zones: Vec<(Rect, NodeSet)> = Vec::new();
         let mut rings = Vec::new();
@@ -136,7 +146,14 @@ impl ZoneLayout {
         for group in groups {
             let rect = Rect { x, w: unit * (group.len() as f32 + GROUP_BASE_UNITS), ..area };
             let margin = if has_logs { LOG_HEIGHT - 4.0 } else { 0.0 };
-            rings.push(Ring::new(input, (rect, margin), group, zones.is_empty()));
+            let (_, mut room) = rect.split_top(if is_compact { 0.0 } else { TITLE_HEIGHT });
+            let is_wide = rect.w > WIDE_ASPECT * rect.h;
+            if is_wide && count > 1.0 && !area.is_narrow() {
+                let width = LOSS_WIDTH.min(rect.w * 0.1);
+                room.w -= width;
+                room.x += if zones.is_empty() { 0.0 } else { width };
+            }
+            rings.push(Ring::new(input, (room, margin), group, (zones.is_empty(), is_wide)));
             match zones.last_mut() {
                 Some((zone, members)) if connectivity.joins(*members, group) => {
                     (*zone, *members) = (zone.union(rect), members.union(group));
@@ -147,12 +164,13 @@ impl ZoneLayout {
             x += rect.w + gap;
         }
         let fits = |radius: &f32| rings.iter().all(|ring| ring.has_room(*radius));
-        let largest = if has_logs { RADIUS_WITH_LOG_MAX } else { RADIUS_MAX };
+        let largest = (radius_max as u8).min(if has_logs { RADIUS_WITH_LOG_MAX } else { u8::MAX });
         let mut radii = (RADIUS_MIN..=largest).rev().map(f32::from);
         let radius = radii.find(fits).unwrap_or(f32::from(RADIUS_MIN));
         let positions = vec![area.center(); snapshot.nodes.len()];
         let clients = vec![area; snapshot.nodes.len() - snapshot.servers];
-        let mut layout = Self { zones, groups: columns, positions, clients, radius, has_logs };
+        let mut layout =
+            Self { zones, groups: columns, positions, clients, radius, has_logs, is_compact };
         for ring in &rings {
             for (node, at) in ring.positions(radius) {
                 layout.positions[node.index()] = at;
@@ -202,6 +220,14 @@ impl ZoneLayout {
     }
 }
 
+/// Returns true if the replicas' logs conflict at some time in the run. Otherwise a replica's value
+/// says enough about its log.
+fn logs_diverge(input: &ViewInput<'_>) -> bool {
+    let mut events = input.record.events.iter();
+    !input.record.violations.is_empty()
+        || events.any(|it| matches!(it.kind, EventKind::Truncated(_)))
+}
+
 impl Ring {
     /// Arranges one group, with a free `margin` above and below its replicas.
     ///
@@ -211,17 +237,19 @@ impl Ring {
         input: &ViewInput<'_>,
         (column, margin): (Rect, f32),
         group: NodeSet,
-        is_leftmost: bool,
+        (is_leftmost, is_wide): (bool, bool),
     ) -> Self {
         let nodes = &input.snapshot.nodes;
         let clients = (input.snapshot.servers..nodes.len())
             .filter(|client| group.contains(nodes[*client].home));
         let (padding_x, padding_y) = ((column.w * 0.04).min(22.0), 7.0);
-        let (_, below_title) = column.split_top(TITLE_HEIGHT);
-        let inner = below_title.inset(padding_x, padding_y);
-        let is_wide = column.w > WIDE_ASPECT * column.h;
+        let inner = column.inset(padding_x, padding_y);
         let first_home = clients.clone().next().map(|client| nodes[client].home);
-        let first_home_index = group.iter().position(|node| Some(node) == first_home).unwrap_or(0);
+        let first_home_index = match group.iter().position(|node| Some(node) == first_home) {
+            // A pair beside its clients is in alphabetical order, wherever they connect.
+            _ if is_wide && group.len() == 2 => 1,
+            index => index.unwrap_or(0),
+        };
         let stacked_pair_height = if is_wide { 70.0 } else { 150.0 };
         let outward = if is_leftmost { PI } else { 0.0 };
         let downward = FRAC_PI_2;
@@ -263,12 +291,14 @@ impl Ring {
     ) -> Self {
         // The length that the ring and the strips share, a strip's size, and its gap to the ring.
         let (length, size, gap) = if is_wide {
-            (inner.w, (inner.w * 0.36).clamp(76.0, 118.0), (inner.w * 0.08).min(60.0))
+            (inner.w, (inner.w * 0.47).clamp(76.0, SLOT_WIDTH_MAX), (inner.w * 0.08).min(60.0))
         } else {
             (inner.h, 38.0_f32, (inner.h * 0.07).min(20.0))
         };
         let used_strips = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
-        let size = size.min(length * CLIENTS_SHARE_MAX / used_strips.max(1.0));
+        // A ring of several columns needs more of the length than a pair does.
+        let share_max = if members.len() > 2 { CLIENTS_SHARE_MAX * 0.8 } else { CLIENTS_SHARE_MAX };
+        let size = size.min(length * share_max / used_strips.max(1.0));
         let [before, after] = strip_clients
             .each_ref()
             .map(|clients| if clients.is_empty() { 0.0 } else { size + gap });

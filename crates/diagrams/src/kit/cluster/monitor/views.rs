@@ -1,6 +1,7 @@
 //! The monitor's drawing methods, which choose the time window and pass the run to the views.
 
 use super::ClusterMonitor;
+use crate::kit::cluster::analysis::newest_value;
 use crate::kit::cluster::config::{self, Run, names};
 use crate::kit::cluster::draw::{ViewInput, draw_server};
 use crate::kit::cluster::store::ObservableStore;
@@ -8,6 +9,7 @@ use crate::kit::lanes::longest_span;
 use figure::run::Run as _;
 use figure::{Frame, View};
 use machine::{NodeId, Time};
+use protocols::store::client::Pace;
 use scene::{Point, Rect, Scene};
 
 /// The views that a cluster has by default: its replicas and its messages.
@@ -111,6 +113,8 @@ impl ClusterMonitor {
             analysis: &self.analysis,
             sides: &self.analysis.sides_at(record, homes, voters, self.snapshot.at),
             names: names(run),
+            newest: newest_value(self.analysis.operations(), self.snapshot.at),
+            is_scripted: run.setup().machine.workload.pace == Pace::Manual,
             selected: self.selected,
             window: zoomed_window(run, zoom, self.snapshot.at),
             message_window: zoomed_window(run, zoom * message_zoom(run), self.snapshot.at),
