@@ -12,6 +12,7 @@
 //! - `lanes` lays out lanes over a time axis. On such lanes, `sequence` draws messages, and
 //!   [`history`] draws client histories.
 //! - `parts` has the look of a replica, and common legend symbols, menu entries and text.
+//! - `bars` draws periods of time as bars, and `state_diagram` draws states with moving tokens.
 //! - `views` declares a diagram's views.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
@@ -30,6 +31,7 @@ pub mod lanes;
 pub mod sequence;
 
 pub(crate) mod agreement;
+pub(crate) mod bars;
 pub(crate) mod batch;
 pub(crate) mod cluster;
 pub(crate) mod entry;
@@ -46,6 +48,7 @@ pub(crate) mod replica_row;
 pub(crate) mod request_cues;
 pub(crate) mod row_traffic;
 pub(crate) mod setups;
+pub(crate) mod state_diagram;
 pub(crate) mod target;
 #[cfg(feature = "files")]
 pub(crate) mod trace;

@@ -12,7 +12,7 @@
 //! - `narration` narrates the changes of mode and answers "Why?".
 //! - `params` declares the parameters.
 //! - `periods` divides the run into periods per mode and counts the responses in each mode.
-//! - `draw` draws the state machine, the lanes, the table and the operator's dashboard.
+//! - `draw` draws the state machine, the timelines, the table and the operator's dashboard.
 //! - `target` lists the objects that a user can point at.
 //! - `overload` is a second system: one server whose clients can overload it with retries.
 //! - `systems` passes each call to the chosen system.
@@ -29,6 +29,7 @@ mod systems;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::curves::sampling;
 use figure::live::LiveFigure;
 use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
@@ -80,17 +81,17 @@ const CHARTS: &[Chart] = &[Chart {
     ],
 }];
 
-const VIEWS: &[View] = &[
-    View::new("states", "Modes"),
-    View::new("modes", "Timeline").with_tab().about(
+views! {
+    Modes => View::new("states", "Modes"),
+    Timeline => View::new("modes", "Timeline").with_tab().about(
         "Each bar shows a replica's mode over time, and is hatched while that mode is wrong. The table checks each mode's promise.",
     ),
-    cluster::VIEWS[0],
-    cluster::VIEWS[1],
-    View::new("board", "Heartbeats").about(
+    Cluster => cluster::VIEWS[0],
+    Messages => cluster::VIEWS[1],
+    Heartbeats => View::new("board", "Heartbeats").about(
         "Each heartbeat refills its sender's timer. A replica that hears from no majority, counting itself, enters degraded mode.",
     ),
-];
+}
 
 static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

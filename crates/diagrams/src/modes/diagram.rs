@@ -5,11 +5,9 @@
 //! while it disagrees with the actual connectivity. Its *promise* is its guarantee to clients. A
 //! `mode: usize` is an index into [`MODE_IDS`].
 
-use super::ENTRY;
-use super::draw::Picture;
-use super::narration;
 use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
+use super::{ENTRY, draw, narration};
 use crate::kit::cluster::{
     CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
 };
@@ -100,7 +98,7 @@ impl ClusterDiagram for OperatingModes {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        Picture::of(context).draw(frame, scene);
+        draw::draw(context, frame, scene);
     }
 
     fn narrate(

@@ -187,6 +187,23 @@ pub fn of_replicas(report: &ClusterReport<'_>) -> Vec<ModePeriod> {
     periods
 }
 
+/// Returns the periods up to `until` in which a replica's connectivity stays the same. They ignore
+/// its mode.
+pub fn connectivity(report: &ClusterReport<'_>, server: NodeId, until: Time) -> Vec<ModePeriod> {
+    let changes = report.reachability_changes().take_while(|at| *at < until);
+    let mut periods: Vec<ModePeriod> = Vec::new();
+    for start in [Time::ZERO].into_iter().chain(changes) {
+        let period = ModePeriod { end: until, ..starting_at(report, server, start, Mode::Target) };
+        match periods.last_mut() {
+            Some(last) if last.majority == period.majority => continue,
+            Some(last) => last.end = start,
+            None => {}
+        }
+        periods.push(period);
+    }
+    periods
+}
+
 /// Returns the empty period that a replica in `mode` begins at the time `start`.
 fn starting_at(report: &ClusterReport<'_>, server: NodeId, start: Time, mode: Mode) -> ModePeriod {
     let reachable = report.reachable_servers(server, start).len();

@@ -9,11 +9,9 @@ targets! {
     pub enum ModesTarget<'a> {
         /// A period of one caller, by server, caller and start in microseconds.
         Call(Server, u8, u64) = "call",
-        /// A change of mode, by server and horizontal position in pixels.
-        Change(Server, u32) = "mode",
         /// A period in one mode, by server and start in microseconds.
         Period(Server, u64) = "span",
-        /// The actual connectivity during such a period.
+        /// A period of actual connectivity, by server and start in microseconds.
         Connectivity(Server, u64) = "truth",
         /// The guarantee of a mode, by the name of the mode.
         Promise(&'a str) = "promise",
@@ -27,6 +25,10 @@ targets! {
         Queue = "queue",
         /// An outage of the busy server.
         Outage = "outage",
+        /// A period in which the busy server's clients send no requests.
+        Pause = "pause",
+        /// The busy server's answers on their way to the clients.
+        Answers = "answers",
         /// A period in which the clients' circuit breaker is open.
         Breaker = "breaker",
         /// The label of a curve, by id.

@@ -1,5 +1,6 @@
 //! The `modes` diagram: late reactions, false alarms, circuit breakers, retry budgets and curves.
 
+use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
@@ -187,7 +188,9 @@ fn a_replica_is_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
     let cues = figure.narration().cues;
     figure.seek(cues.iter().find(|cue| cue.name == "degraded").expect("a change").at);
     let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
-    assert!(hits.iter().any(|hit| hit.label == "Replica D, degraded mode"));
+    assert!(hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
+    let area = |target| hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect;
+    assert!(area("state:minority").covers(area("n:D")));
 }
 
 #[test]
@@ -195,7 +198,7 @@ fn the_strip_stays_with_the_partitioned_replica_when_a_crash_cuts_off_others() {
     let mut figure = run("modes?part=none&pace=manual&ev=pDE@1,xC@1.05");
     figure.seek(Time::s(2));
     let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
-    assert!(hits.iter().any(|hit| hit.label == "Mode of D: Degraded"));
+    assert!(hits.iter().any(|hit| hit.label.starts_with("D was in degraded")));
 }
 
 #[test]
@@ -204,4 +207,21 @@ fn a_response_reports_the_effect_of_random_faults() {
         let cues = run(&format!("{}&{query}", opening())).narration().cues;
         assert!(cues.iter().any(|cue| cue.text.contains(remark)), "{query}: {cues:?}");
     }
+}
+
+#[test]
+fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
+    let shown = picture(after_change("modes", "wait", "5s").as_mut(), "states");
+    for text in ["answers if it can reach a majority", "cut off, but unaware", "read refused"] {
+        assert!(shown.contains(text), "{text}: {shown}");
+    }
+}
+
+#[test]
+fn the_timeline_shows_a_future_partition_but_no_future_mode() {
+    let mut figure = run(opening());
+    figure.seek(Time::ms(900));
+    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D"));
+    assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("D was in")).count(), 1);
 }

@@ -5,7 +5,7 @@
 
 use super::{TITLES, draw_mode_bar};
 use crate::kit::cluster::{DrawContext, server};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::label::{first_fit, try_fit};
 use crate::kit::parts::symbols::check_or_cross;
 use crate::modes::diagram::{OperatingModes, duration_text};
 use crate::modes::target::ModesTarget;
@@ -82,7 +82,7 @@ fn draw_peer_timer(
     } else {
         (duration_text(remaining), Token::Ink)
     };
-    first_fit(scene, rect, rect.center(), &[&text], SMALL.middle().token(token));
+    try_fit(scene, rect, rect.center(), &[&text], SMALL.middle().token(token));
     let label = format!("{replica}'s timeout for {peer} expires in {}", duration_text(remaining));
     scene.add_hit(
         Hit::pointer_only(ModesTarget::PeerTimer(ServerPair(replica, peer)), label, rect)

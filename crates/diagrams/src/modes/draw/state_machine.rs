@@ -1,306 +1,302 @@
-//! Draws the main picture: the modes as a state machine, with each replica as a circle in the box
-//! of its mode. Each box states its promise to clients, and each arrow its trigger.
+//! Draws the modes as a state machine, with each replica in the box of its mode. Each box states
+//! its promise to clients, and each arrow its trigger.
 //!
-//! From left to right, the boxes are normal mode, the two forms of degraded mode (CP and AP, of
-//! which a run uses one), and recovery mode. A replica stays in recovery mode for the time `hold`,
-//! and skips it if that is zero. Below the boxes come the *floor* (a bar for the state in which no
-//! side has a majority), the network, and one replica's timeline.
+//! From left to right, the boxes are normal, degraded and recovery mode. A replica stays in
+//! recovery mode for the time `hold`, and skips it if that is zero. Two notes below the boxes name
+//! the other form of degraded mode, and the *floor*, in which no side has a majority.
 
-use super::{
-    COLOURS, MODE_IDS, ModePeriod, NARROW_WIDTH, Picture, ROOMY_WIDTH, TITLES, draw_inactive_box,
-    draw_tinted_box, floor, network, strip,
-};
-use crate::kit::parts::label::first_fit;
-use crate::modes::diagram::{duration_text, promise};
+use super::{COLOURS, Picture};
+use crate::kit::bars;
+use crate::kit::cluster::text::{self, assignment};
+use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
+use crate::kit::parts::replica::{Look, Replica, radius};
+use crate::kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
+use crate::kit::target::ClusterTarget;
+use crate::modes::diagram::duration_text;
 use crate::modes::params::Policy;
-use crate::modes::periods::{DEGRADED, NORMAL, RECOVERY};
+use crate::modes::periods::{
+    self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY, TITLES,
+};
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
-use machine::Time;
-use scene::metrics::wrap;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::modes::Mode;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+
+/// The height of a row for an arrow that passes above or below the boxes.
+const DETOUR_HEIGHT: f32 = 26.0;
+/// The side of a replica's square, in radii. It leaves room for a ring.
+const SLOT_RADII: f32 = 2.4;
+/// The smallest radius that has room for a value.
+const VALUE_RADIUS_MIN: f32 = 22.0;
+/// The number of replicas for which even an unused box is wide enough.
+const SLOTS_MIN: f32 = 3.0;
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
+    /// The state of each replica at the playhead.
+    current: Vec<ModePeriod>,
+    boxes: [Rect; 3],
     text: TextStyle,
-    /// True if the boxes have room for large text.
-    roomy: bool,
-    /// True on a phone, where the arrows pass above the boxes.
-    narrow: bool,
 }
 
-/// The height from which the boxes have room for large text.
-const ROOMY_HEIGHT: f32 = 400.0;
-/// The height from which the picture has room for the timeline.
-const TIMELINE_HEIGHT_MIN: f32 = 300.0;
-/// The height that a row of replicas needs.
-const REPLICAS_HEIGHT_MIN: f32 = 24.0;
-/// The distance between the centres of two replicas, in radii.
-const REPLICA_SPACING: f32 = 2.15;
-// The values of `rise` that put a text above and below its anchor.
-const ABOVE: f32 = 1.0;
-const BELOW: f32 = 0.0;
-
-/// Draws the state machine and the floor, above the network and the timeline of one replica.
-pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
-    let roomy = area.w >= ROOMY_WIDTH && area.h >= ROOMY_HEIGHT;
-    let narrow = area.w < NARROW_WIDTH;
-    let [modes_share, network_share] = match (area.h < TIMELINE_HEIGHT_MIN, narrow) {
-        (true, _) => [0.55, 0.44],
-        (false, true) => [0.42, 0.32],
-        (false, false) => [0.445, 0.305],
-    };
-    let (top, rest) = area.split_top(area.h * modes_share);
-    let (middle, bottom) = rest.split_top(area.h * network_share);
-    let margin = if narrow { 4.0 } else { 22.0 };
-    let top = top.inset(if narrow || roomy { margin } else { 12.0 }, 0.0);
-    // The space above the boxes, the depth of the arrow below them, and the height of the floor.
-    let (above, depth, floor_height) = match (narrow, roomy) {
-        (true, _) => (28.0, 19.0, 33.0),
-        (false, true) => (10.0, 28.0, 28.0),
-        (false, false) => (6.0, 23.0, 21.0),
-    };
-    let gaps = if roomy { 10.0 } else { 7.0 };
-    let h = (top.h - above - depth - floor_height - gaps).max(8.0);
-    let [normal, cp, ap, recovery] = place_boxes(Rect { y: top.y + above, h, ..top }, narrow);
-
-    let text = TextStyle::new(if roomy { 15.0 } else { 13.0 });
-    let machine = StateMachine { picture, text, roomy, narrow };
-    let policy = picture.context.params.policy;
-    machine.draw_mode(scene, normal, (NORMAL, policy));
-    machine.draw_mode(scene, cp, (DEGRADED, Policy::Cp));
-    machine.draw_mode(scene, ap, (DEGRADED, Policy::Ap));
-    machine.draw_mode(scene, recovery, (RECOVERY, policy));
-    let boxes = [normal, if policy == Policy::Cp { cp } else { ap }, recovery];
-    if narrow {
-        machine.draw_transitions(scene, &boxes);
-    } else {
-        // The arrows end at a frame around both forms of degraded mode.
-        let degraded = cp.union(ap).inset(-4.0, -4.0);
-        scene.rect(degraded, (degraded.h / 6.0).min(13.0), Style::stroke(Token::Gray, 1.25));
-        machine.draw_transitions(scene, &[normal, degraded, recovery]);
-    }
-    machine.draw_return(scene, &boxes, depth);
-    let y = normal.bottom() + depth + if roomy { 8.0 } else { 5.0 };
-    floor::draw(picture, Rect { y, h: floor_height, ..top }, text, scene);
-    network::draw(picture, middle.inset(margin, 0.0), strip::followed(picture, zoom), scene);
-    if area.h >= TIMELINE_HEIGHT_MIN {
-        strip::draw(picture, bottom, zoom, scene);
-    }
+/// Draws the state machine into `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    let (text, is_narrow) = (bars::label_style(scene), area.is_narrow());
+    // On a phone, the arrows between neighbours pass above the boxes, and the way back below.
+    let (gap, above, below) =
+        if is_narrow { (6.0, 2.0, DETOUR_HEIGHT - 3.0) } else { (area.w * 0.13, 9.0, 4.0) };
+    let [_, row, _, notes] =
+        area.rows([Fixed(DETOUR_HEIGHT + above), Share(1.0), Fixed(below), Fixed(34.0)], 0.0);
+    let capacities = capacities(picture);
+    let boxes = row.columns(capacities.map(|count| Share((count as f32).max(SLOTS_MIN))), gap);
+    let machine = StateMachine { picture, current: periods::current(&picture.report), boxes, text };
+    machine.draw_transitions(scene, is_narrow);
+    let rooms = [NORMAL, DEGRADED, RECOVERY].map(|mode| machine.draw_mode(scene, mode));
+    // The notes are centred under degraded mode, unless they need the whole width.
+    let indent =
+        if is_narrow { 0.0 } else { 2.0 * (boxes[DEGRADED].center().x - notes.center().x) };
+    let (_, notes) = notes.split_left(indent.max(0.0));
+    machine.draw_alternative(scene, notes.row(0, 2, 2.0));
+    machine.draw_floor(scene, notes.row(1, 2, 2.0));
+    machine.draw_replicas(scene, &rooms, capacities);
 }
 
-/// Returns the boxes of normal mode, of the CP and AP forms of degraded mode, and of recovery mode.
-fn place_boxes(row: Rect, narrow: bool) -> [Rect; 4] {
-    let (outer_share, inner_share) = if narrow { (0.204, 0.284) } else { (0.186, 0.19) };
-    let column =
-        |start: f32, share: f32| Rect { x: row.x + row.w * start, w: row.w * share, ..row };
-    // The two degraded boxes meet in the middle, with a small gap.
-    [
-        column(0.0, outer_share),
-        column(0.496 - inner_share, inner_share),
-        column(0.504, inner_share),
-        column(1.0 - outer_share, outer_share),
-    ]
+/// Returns the largest number of replicas that are ever in each mode at once.
+fn capacities(picture: &Picture<'_>) -> [usize; 3] {
+    let mut modes = vec![Mode::Target; picture.report.servers()];
+    let mut largest = [modes.len(), 1, 1];
+    for &(_, server, mode, _) in &picture.changes {
+        modes[server.index()] = mode;
+        let count = modes.iter().filter(|other| **other == mode).count();
+        largest[mode as usize] = largest[mode as usize].max(count);
+    }
+    largest
+}
+
+/// Returns the side of the largest squares of which `count` fit into `room`, in rows of at
+/// least three.
+fn slot_size(room: Rect, count: usize) -> f32 {
+    let size = |rows: usize| (room.h / rows as f32).min(room.w / count.div_ceil(rows) as f32);
+    (1..=count.div_ceil(3)).map(size).fold(1.0, f32::max)
+}
+
+/// Returns the centre of square `index` of `count`, in centred rows.
+fn slot(room: Rect, size: f32, index: usize, count: usize) -> Point {
+    let rows = count.div_ceil(((room.w / size + 0.01) as usize).max(1));
+    let columns = count.div_ceil(rows);
+    let (row, column) = (index / columns, index % columns);
+    let offset = |index: usize, count: usize| size * (index as f32 - (count - 1) as f32 / 2.0);
+    room.center().offset(offset(column, columns.min(count - row * columns)), offset(row, rows))
+}
+
+/// Returns the name of degraded mode under a policy.
+fn degraded_name(policy: Policy) -> &'static str {
+    if policy == Policy::Cp { "Degraded: CP" } else { "Degraded: AP" }
 }
 
 impl StateMachine<'_> {
-    /// Draws centred, wrapped text. It starts above `at.y` by the share `rise` of its own height.
-    fn draw_paragraph(&self, scene: &mut Scene, (at, width): (Point, f32), rise: f32, text: &str) {
-        let (lines, line_height) = (wrap(text, self.text.font, width), self.text.font.size + 2.0);
-        let top = at.y - rise * line_height * lines.len() as f32;
-        for (index, line) in lines.iter().enumerate() {
-            let at = Point::new(at.x, top + line_height * (index as f32 + 0.5));
-            first_fit(scene, scene.bounds(), at, &[line], self.text.middle());
-        }
-    }
-
-    /// Returns the wordings of a mode's promise, longest first. Empty strings pad the list, so that
-    /// nothing is drawn if no wording fits.
-    fn promises(&self, mode: usize, policy: Policy) -> [&'static str; 3] {
-        match (mode, policy) {
-            (NORMAL, Policy::Cp) => [promise(policy, mode), "is never stale", ""],
-            (NORMAL, Policy::Ap) => [promise(policy, mode), "always answers", ""],
-            (DEGRADED, Policy::Ap) => [
-                "answers, but reads may be stale and writes may conflict",
-                "answers, but risks stale reads and conflicts",
-                "risks stale reads and conflicts",
+    /// Returns the wordings of a mode's promise, longest first.
+    fn promises(&self, mode: usize) -> &'static [&'static str] {
+        match (mode, self.picture.params.policy) {
+            (NORMAL, Policy::Cp) => &[
+                "answers if it can reach a majority",
+                "answers with a majority",
+                "needs a majority",
             ],
-            (RECOVERY, _) if self.picture.context.params.hold == Time::ZERO => {
-                ["is skipped: no hysteresis", "is skipped", ""]
-            }
-            (RECOVERY, Policy::Cp) => {
-                ["refuses until the network is stable", "refuses until stable", ""]
-            }
-            (RECOVERY, Policy::Ap) => ["answers, and awaits stability", "answers, and waits", ""],
-            _ => [promise(policy, mode), "", ""],
+            (NORMAL, Policy::Ap) => &["answers every request", "answers"],
+            (DEGRADED, Policy::Cp) => &["refuses every request", "refuses requests", "refuses"],
+            (DEGRADED, Policy::Ap) => &["answers, but may be stale", "may be stale"],
+            _ if self.picture.params.hold == Time::ZERO => &["is skipped"],
+            (_, Policy::Cp) => &["still refuses, and waits", "still refuses"],
+            (_, Policy::Ap) => &["answers, and waits", "answers"],
         }
     }
 
-    /// Draws the box of a mode under a policy. The box is inactive if the run has the other policy.
-    fn draw_mode(&self, scene: &mut Scene, rect: Rect, (mode, policy): (usize, Policy)) {
-        let name = match (mode, policy) {
-            (DEGRADED, Policy::Cp) => "Degraded: CP",
-            (DEGRADED, Policy::Ap) => "Degraded: AP",
-            _ => TITLES[mode],
-        };
-        let promises = self.promises(mode, policy);
-        let is_used = policy == self.picture.context.params.policy;
-        let text = if is_used {
-            draw_tinted_box(scene, rect, COLOURS[mode], 2.0);
-            let label = format!("{name}, which {}", promises[0]);
-            let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect);
-            scene.add_hit(hit.symbol(MODE_IDS[mode]));
-            self.text.middle()
-        } else {
-            draw_inactive_box(scene, rect);
-            let label = format!("Not in use: {name}, which {}", promises[0]);
-            scene.add_hit(Hit::pointer_only(ModesTarget::State("alternative"), label, rect));
-            self.text.middle().muted()
-        };
-        let line_height = text.font.size + 2.0;
-        let lines_max = if self.narrow { 2 } else { 3 };
-        let at = Point::new(rect.center().x, rect.y + if self.roomy { 16.0 } else { 11.0 });
-        first_fit(scene, rect, at, &[name], text.bold());
-        let wrapped = promises.map(|promise| wrap(promise, text.font, rect.w - 6.0));
-        let lines = wrapped.into_iter().find(|lines| lines.len() <= lines_max).unwrap_or_default();
-        for (index, line) in lines.iter().enumerate() {
-            first_fit(scene, rect, at.offset(0.0, line_height * (index + 1) as f32), &[line], text);
-        }
+    /// Draws the box of a mode, and returns the room for its replicas.
+    fn draw_mode(&self, scene: &mut Scene, mode: usize) -> Rect {
+        let (rect, promises) = (self.boxes[mode], self.promises(mode));
+        let name =
+            if mode == DEGRADED { degraded_name(self.picture.params.policy) } else { TITLES[mode] };
+        bars::draw_box(scene, rect, COLOURS[mode]);
+        let label = format!("{name}, which {}", promises[0]);
+        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect);
+        scene.add_hit(hit.symbol(MODE_IDS[mode]));
+        let rest = label_state(scene, rect, (name, promises), self.text);
+        let [room, footer] = rest.rows([Share(1.0), Fixed(self.text.font.line_height())], 0.0);
+        self.draw_fault(scene, footer, mode);
+        room
+    }
 
-        // The replicas go below the title and three lines of text.
-        let (_, replicas_area) = rect.split_top(at.y - rect.y + line_height * 3.5);
-        if replicas_area.h < REPLICAS_HEIGHT_MIN {
-            return;
-        }
-        if is_used {
-            let is_here = |period: &&ModePeriod| period.is_up() && period.mode as usize == mode;
-            let here: Vec<&ModePeriod> = self.picture.current.iter().filter(is_here).collect();
-            self.draw_replicas(scene, replicas_area, &here);
-        } else {
-            first_fit(scene, replicas_area, replicas_area.center(), &["(not in use)"], text);
+    /// States why some replicas in a box have a red ring.
+    fn draw_fault(&self, scene: &mut Scene, room: Rect, mode: usize) {
+        let has_ring = |it: &&ModePeriod| it.is_cut_off() || it.is_wrong();
+        let mut ringed = self.current.iter().filter(|it| it.mode as usize == mode).filter(has_ring);
+        let Some(first) = ringed.next() else { return };
+        let wordings: &[&str] = match (first.is_cut_off(), first.is_wrong()) {
+            (true, true) => &["cut off, but unaware of it", "cut off, unaware", "unaware"],
+            (true, false) => &["cut off from a majority", "cut off"],
+            (false, _) => &["here by mistake", "by mistake"],
+        };
+        let rect = scene.fit_text(room, wordings, self.text.middle().token(Token::Red));
+        if periods::is_in_minority(&self.picture.report, first) {
+            let hit = Hit::pointer_only(ClusterTarget::Partition, "Network partition", rect);
+            scene.add_hit(hit.symbol("cut"));
         }
     }
 
-    /// Draws a row of replicas. If some do not fit, the last position shows their number.
-    fn draw_replicas(&self, scene: &mut Scene, area: Rect, replicas: &[&ModePeriod]) {
-        let fitting_radius = (area.w - 5.0) / (REPLICA_SPACING * replicas.len().max(1) as f32);
-        let (radius_min, radius_max) = (10.0, 20.0);
-        let radius = fitting_radius.min(area.h / 2.0 - 3.0).clamp(radius_min, radius_max);
-        let positions = ((area.w - 4.0) / (REPLICA_SPACING * radius)) as usize;
-        let count = replicas.len().min(positions);
-        let bold = TextStyle::new((radius * 0.9).max(13.0)).bold().middle();
-        for (index, replica) in replicas.iter().take(count).enumerate() {
-            let shift = REPLICA_SPACING * radius * (index as f32 - (count - 1) as f32 / 2.0);
-            let at = area.center().offset(shift, 0.0);
-            let name = replica.server.to_string();
-            if index + 1 == count && count < replicas.len() {
-                first_fit(scene, area, at, &[&format!("+{}", replicas.len() - index)], bold);
-                break;
-            }
-            let ink = Style::stroke(Token::Ink, 1.75);
-            let mode = TITLES[replica.mode as usize];
-            let (outline, state, symbol) = if replica.is_wrong() {
-                (ink.dashed(), format!("{mode} mode by mistake"), "wrong")
-            } else {
-                (ink, format!("{mode} mode"), MODE_IDS[replica.mode as usize])
+    /// Draws each replica in the room of its mode. A crashed replica stays where it was.
+    fn draw_replicas(&self, scene: &mut Scene, rooms: &[Rect; 3], capacities: [usize; 3]) {
+        let Picture { report, monitor, run, params, .. } = self.picture;
+        let sizes = rooms.iter().zip(capacities).map(|(room, count)| slot_size(*room, count));
+        let radius = radius(scene, sizes.fold(f32::MAX, f32::min) / SLOT_RADII);
+        let place = |server: NodeId, at: Time| {
+            let mode = self.picture.mode_at(server, at);
+            let all = NodeSet::first(report.servers()).iter();
+            let peers: NodeSet = all.filter(|it| self.picture.mode_at(*it, at) == mode).collect();
+            let index = peers.iter().filter(|other| *other < server).count();
+            slot(rooms[mode as usize], SLOT_RADII * radius, index, peers.len())
+        };
+        let newest = newest_value(report.operations(), report.now);
+        for period in &self.current {
+            let (id, name) = (period.server, period.server.to_string());
+            let at = glide(report.now, params.detection / 5, &|at| place(id, at));
+            let value = monitor.snapshot().nodes[id.index()].server.value;
+            let (long, short) = (assignment(SHOWN_KEY, value), text::value_or(value, ""));
+            let mode = TITLES[period.mode as usize].to_lowercase();
+            let shows_value = value != NEVER_WRITTEN && radius >= VALUE_RADIUS_MIN;
+            let stored: &[&str] = if shows_value { &[&long, &short] } else { &[] };
+            let (details, state, symbol): (&[&str], _, _) = match period.majority {
+                None => (&["crashed", "down"], "crashed".to_owned(), "crashed"),
+                _ if run.playhead().paused(id) => (&["paused"], "paused".to_owned(), "paused"),
+                _ if period.is_wrong() => (stored, format!("{mode} mode by mistake"), "wrong"),
+                _ => (stored, format!("{mode} mode"), "replica"),
             };
-            scene.circle(at, radius, outline.filled(Token::Surface));
-            first_fit(scene, scene.bounds(), at, &[&name], bold);
-            let label = format!("Replica {name}, {}", state.to_lowercase());
-            let rect = Rect::around(at, radius, radius);
-            scene.add_hit(Hit::pointer_only(RunTarget::Process(&name), label, rect).symbol(symbol));
-        }
-    }
-
-    /// Draws a horizontal arrow with its trigger. `rise` is [`ABOVE`] or [`BELOW`].
-    fn draw_straight_arrow(
-        &self,
-        scene: &mut Scene,
-        (from_x, to_x): (f32, f32),
-        (y, rise): (f32, f32),
-        text: &str,
-    ) {
-        let (a, b) = (Point::new(from_x, y), Point::new(to_x, y));
-        draw_arrow(scene, &[a, b], text);
-        let gap = 6.0;
-        let at = a.lerp(b, 0.5).offset(0.0, gap - 2.0 * gap * rise);
-        self.draw_paragraph(scene, (at, (to_x - from_x).abs() - 8.0), rise, text);
-    }
-
-    /// Draws the arrows between neighbouring modes. In a narrow picture they pass above the boxes,
-    /// and only those that lead to the right are drawn.
-    fn draw_transitions(&self, scene: &mut Scene, boxes: &[Rect; 3]) {
-        let skips_recovery = self.picture.context.params.hold == Time::ZERO;
-        let count = if skips_recovery { 1 } else { 2 };
-        // The long and the short trigger from normal to degraded, and from degraded to recovery.
-        let triggers = [
-            ("hears no majority and times out", "hears no majority"),
-            ("hears a majority again", "hears a majority"),
-        ];
-        for (index, (trigger, short)) in triggers.into_iter().enumerate().take(count) {
-            let (left, right) = (boxes[index], boxes[index + 1]);
-            if self.narrow {
-                let from = Point::new(left.right() - left.w * 0.3, left.y);
-                let to = Point::new(right.x + right.w * 0.3, right.y);
-                self.draw_bent_arrow(scene, (from, to), -11.0, short);
-                continue;
-            }
-            let y = left.center().y;
-            let trigger = if self.roomy { trigger } else { short };
-            self.draw_straight_arrow(scene, (left.right(), right.x), (y, ABOVE), trigger);
-            if index == DEGRADED {
-                self.draw_straight_arrow(
-                    scene,
-                    (right.x, left.right()),
-                    (y + 20.0, BELOW),
-                    "loses it again",
+            if period.is_cut_off() || period.is_wrong() {
+                let ring = Style::stroke(Token::Red, 2.0);
+                scene.circle(
+                    at,
+                    1.14 * radius,
+                    if period.is_wrong() { ring.dashed() } else { ring },
                 );
             }
+            let look = Look::of(!period.is_up(), Some(value) == newest);
+            let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+            let label = format!("Replica {name}, {state}{}", monitor.label_suffix(run, id));
+            scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
         }
     }
 
-    /// Draws the arrow that leads back to normal mode, `depth` below the boxes.
-    fn draw_return(&self, scene: &mut Scene, boxes: &[Rect; 3], depth: f32) {
-        let [normal, degraded, recovery] = *boxes;
-        let hold = self.picture.context.params.hold;
-        let (source, trigger) = if hold == Time::ZERO {
-            (degraded, "hears a majority".to_owned())
+    /// Draws the arrows with their triggers.
+    fn draw_transitions(&self, scene: &mut Scene, is_narrow: bool) {
+        let [normal, degraded, recovery] = self.boxes;
+        let params = self.picture.params;
+        let wait = duration_text(params.detection);
+        let (timeout, short_timeout) =
+            (format!("hears no majority for {wait}"), format!("no majority for {wait}"));
+        let mut arrows =
+            vec![((normal, degraded), -1.0, vec![&*timeout, &short_timeout, "timeout"])];
+        let stable = format!("hears a majority for {}", duration_text(params.hold));
+        let regained = ["hears a majority again", "majority again", "majority"];
+        let (source, back) = if params.hold == Time::ZERO {
+            (degraded, regained[0])
         } else {
-            (recovery, format!("after hearing a majority for {}", duration_text(hold)))
+            arrows.push(((degraded, recovery), -1.0, regained.into()));
+            arrows.extend((!is_narrow).then(|| ((recovery, degraded), 14.0, vec!["loses it"])));
+            (recovery, &*stable)
         };
-        let bottom_center = |rect: Rect| Point::new(rect.center().x, rect.bottom());
-        self.draw_bent_arrow(
-            scene,
-            (bottom_center(source), bottom_center(normal)),
-            depth,
-            &trigger,
-        );
+        for (index, ((from, to), shift, triggers)) in arrows.into_iter().enumerate() {
+            if is_narrow {
+                let [tail, tip] = [[(from, 0.45), (to, 0.35)], [(from, 0.65), (to, 0.7)]][index]
+                    .map(|(rect, share)| Point::new(rect.x + rect.w * share, rect.y));
+                // Each label has the room up to the middle of degraded mode.
+                let (left, right) =
+                    normal.union(recovery).split_left(degraded.center().x - normal.x);
+                self.draw_detour(scene, (tail, tip), -10.0, [left, right][index], &triggers);
+            } else {
+                let rect = draw_transition(scene, (from, to), shift, &triggers, self.text);
+                add_trigger_hit(scene, rect, triggers[0]);
+            }
+        }
+        let (y, depth) = if is_narrow { (normal.bottom(), 19.0) } else { (normal.y, -13.0) };
+        let [tail, tip] = [source, normal].map(|rect| Point::new(rect.center().x, y));
+        self.draw_detour(scene, (tail, tip), depth, normal.union(source), &[back]);
     }
 
     /// Draws an arrow whose middle part runs `depth` below its ends, or above them if `depth` is
-    /// negative. The trigger is written above the middle part.
-    fn draw_bent_arrow(
+    /// negative. The trigger is written above that part, within the width of `column`.
+    fn draw_detour(
         &self,
         scene: &mut Scene,
-        (from, to): (Point, Point),
+        (tail, tip): (Point, Point),
         depth: f32,
-        trigger: &str,
+        column: Rect,
+        triggers: &[&str],
     ) {
-        let (a, b) = (from.offset(0.0, depth), to.offset(0.0, depth));
-        draw_arrow(scene, &[from, a, b, to], trigger);
-        let at = a.lerp(b, 0.5).offset(0.0, 3.0 - self.text.font.size);
-        first_fit(scene, scene.bounds(), at, &[trigger], self.text.middle());
+        let (a, b) = (tail.offset(0.0, depth), tip.offset(0.0, depth));
+        draw_arrow(scene, &[tail, a, b, tip], Token::Ink);
+        let middle = a.lerp(b, 0.5).offset(0.0, -0.65 * self.text.font.size);
+        let half_width = (middle.x - column.x).min(column.right() - middle.x).max(0.0);
+        let room = Rect::around(middle, half_width, self.text.font.line_height() / 2.0);
+        let label = scene.fit_text(room, triggers, self.text.middle());
+        let arrow = Rect::around(tail, 1.0, 1.0).union(Rect::around(b, 1.0, 1.0));
+        add_trigger_hit(scene, arrow.union(label), triggers[0]);
+    }
+
+    /// Names the form of degraded mode that the run does not use.
+    fn draw_alternative(&self, scene: &mut Scene, room: Rect) {
+        let wordings = match self.picture.params.policy {
+            Policy::Cp => [
+                "Degraded: AP is the other choice. It answers, but its data may be stale.",
+                "Degraded: AP would answer, but may be stale.",
+            ],
+            Policy::Ap => [
+                "Degraded: CP is the other choice. It refuses every request.",
+                "Degraded: CP would refuse every request.",
+            ],
+        };
+        let rect = scene.fit_text(room, &wordings, TextStyle::new(13.0).muted().middle());
+        let label = format!("Not in use: {}", wordings[0]);
+        scene.add_hit(Hit::pointer_only(ModesTarget::State("alternative"), label, rect));
+    }
+
+    /// Names the floor, and marks it while the system is there.
+    fn draw_floor(&self, scene: &mut Scene, room: Rect) {
+        let state = Floor::of(&self.picture.periods);
+        let wordings = match (state, self.picture.params.policy) {
+            (Floor::Above, _) => [
+                "Floor, if no side has a majority: all replicas are degraded.",
+                "Floor, if no side has a majority",
+            ],
+            (Floor::Unnoticed, _) => [
+                "Floor, once all replicas notice that no side has a majority.",
+                "Floor, once all replicas notice.",
+            ],
+            (Floor::Reached, Policy::Cp) => [
+                "At the floor, no side has a majority. All replicas refuse, but lose no acknowledged write.",
+                "At the floor: no side has a majority.",
+            ],
+            (Floor::Reached, Policy::Ap) => [
+                "At the floor, no side has a majority. This AP store still accepts requests.",
+                "At the floor: no side has a majority.",
+            ],
+        };
+        let (mut style, mut symbol) = (TextStyle::new(13.0).muted().middle(), "");
+        if state == Floor::Reached {
+            scene.rect(room, 4.0, Style::fill(COLOURS[FLOOR]).alpha(110));
+            (style, symbol) = (style.bold().token(Token::Ink), MODE_IDS[FLOOR]);
+        }
+        let rect = scene.fit_text(room, &wordings, style);
+        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), wordings[0], rect);
+        scene.add_hit(hit.symbol(symbol));
     }
 }
 
-/// Draws an arrow through `points`, whose middle segment can be pointed at.
-fn draw_arrow(scene: &mut Scene, points: &[Point], trigger: &str) {
-    let &[.., before, tip] = points else { return };
-    let shaft = points[..points.len() - 1].iter().copied().chain([tip.toward(before, 4.0)]);
-    scene.path().polyline(shaft).draw(Style::stroke(Token::Ink, 1.75));
-    scene.arrow_head(before, tip, 6.5, Style::fill(Token::Ink));
-    let (from, to) = (points[points.len() / 2 - 1], points[points.len() / 2]);
-    let label = format!("Change of mode: {trigger}");
-    let hit = Hit::pointer_only(ModesTarget::Trigger, label, Rect::around(to, 6.0, 6.0));
-    scene.add_hit(hit.along(from, to));
+fn add_trigger_hit(scene: &mut Scene, rect: Rect, trigger: &str) {
+    scene.add_hit(Hit::pointer_only(
+        ModesTarget::Trigger,
+        format!("Change of mode: {trigger}"),
+        rect,
+    ));
 }

@@ -1,39 +1,30 @@
-//! Draws the clients, the queue and the server above two charts: request rates and queue length.
+//! Draws the loop of clients, queue and server, above a chart of the request rates.
 //!
-//! The charts plot the run's *samples*, which are snapshots at regular intervals, up to the
-//! playhead. Each curve ends in a label with its current value. Shaded *bands* mark the outages and
-//! the periods in which the circuit breaker is open.
+//! The chart plots the run's *samples*, which are snapshots at regular intervals, up to the
+//! playhead. Each curve ends in a label with its current value. Shaded *bands* mark the periods in
+//! which requests cannot reach the server.
 
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Sample, Total, per_second};
-use crate::kit::parts::label::first_fit;
-use crate::kit::parts::symbols::arrow;
+use crate::kit::bars::{self, AXIS_HEIGHT};
+use crate::kit::parts::label::{labelled_box, try_fit};
+use crate::kit::parts::replica::Look;
+use crate::kit::state_diagram::draw_arrow;
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
 use machine::{Ratio, Time};
 use scene::layout::Lanes;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 const TEXT: TextStyle = TextStyle::new(13.0);
-const AXIS: Style = Style::stroke(Token::Muted, 1.25);
-/// The distance between two lines of text.
-const LINE_HEIGHT: f32 = 16.0;
 /// The largest number of points on a curve.
 const POINTS_MAX: usize = 300;
-/// The width below which the curves have short labels.
-const NARROW_WIDTH: f32 = 560.0;
-/// The height of the row with the clients, the queue and the server.
-const SYSTEM_HEIGHT: f32 = 56.0;
-/// The width of the numbers on a vertical axis.
-const AXIS_WIDTH: f32 = 46.0;
-/// The space above the first chart and below the second.
-const CHART_MARGIN: f32 = 26.0;
-const CHART_GAP: f32 = 32.0;
-const TIME_TICK_SPACING: f32 = 56.0;
-const VALUE_TICK_SPACING: f32 = 26.0;
+/// The smallest distance between two values on the vertical axis.
+const VALUE_TICK_SPACING: f32 = 36.0;
 
-/// A quantity that a chart plots.
+/// A quantity that the chart plots.
 struct Curve {
     id: &'static str,
     /// The label on a wide and on a narrow picture.
@@ -44,11 +35,32 @@ struct Curve {
     value: fn(&[Sample], &Load) -> f64,
 }
 
-/// The first curve applies only to a server with contention.
-const RATES: &[Curve] = &[
+const SENT: Curve = Curve {
+    id: "sent",
+    names: ["sent, with retries", "sent"],
+    token: Token::Red,
+    style: Style::stroke(Token::Red, 1.75),
+    value: |samples, _| sample::rate(samples, Total::Sent),
+};
+const NEW: Curve = Curve {
+    id: "new",
+    names: ["new requests", "new"],
+    token: Token::Muted,
+    style: Style::stroke(Token::Muted, 1.25),
+    value: |samples, _| sample::rate(samples, Total::Requests),
+};
+const GOODPUT: Curve = Curve {
+    id: "goodput",
+    names: ["answered in time (goodput)", "answered in time"],
+    token: Token::Blue,
+    style: Style::stroke(Token::Blue, 3.0),
+    value: |samples, _| sample::rate(samples, Total::Succeeded),
+};
+
+const CURVES: &[Curve] = &[
     Curve {
         id: "contended",
-        names: ["with contention", "actual"],
+        names: ["capacity with contention", "actual capacity"],
         token: Token::Purple,
         style: Style::stroke(Token::Purple, 2.0).dashed(),
         value: sample::effective_capacity,
@@ -60,237 +72,291 @@ const RATES: &[Curve] = &[
         style: Style::stroke(Token::Ink, 1.25).dashed(),
         value: |samples, _| per_second(samples[samples.len() - 1].conditions.capacity),
     },
-    Curve {
-        id: "sent",
-        names: ["sent, with retries", "sent"],
-        token: Token::Red,
-        style: Style::stroke(Token::Red, 2.0),
-        value: |samples, _| sample::rate(samples, Total::Sent),
-    },
-    Curve {
-        id: "new",
-        names: ["new requests", "new"],
-        token: Token::Muted,
-        style: Style::stroke(Token::Muted, 1.25),
-        value: |samples, _| sample::rate(samples, Total::Requests),
-    },
-    Curve {
-        id: "goodput",
-        names: ["goodput", "goodput"],
-        token: Token::Blue,
-        style: Style::stroke(Token::Blue, 3.0),
-        value: |samples, _| sample::rate(samples, Total::Succeeded),
-    },
+    SENT,
+    NEW,
+    GOODPUT,
 ];
 
-/// The first curve applies only to a server that takes the oldest request first.
-const QUEUE: &[Curve] = &[
-    Curve {
-        id: "timeout",
-        names: ["late if longer than", "late above"],
-        token: Token::Ink,
-        style: Style::stroke(Token::Ink, 1.25).dashed(),
-        value: |samples, params| samples[samples.len() - 1].longest_timely_queue(params),
-    },
-    Curve {
-        id: "queue",
-        names: ["queue", "queue"],
-        token: Token::Purple,
-        style: Style::stroke(Token::Purple, 2.5),
-        value: |samples, _| samples[samples.len() - 1].queued as f64,
-    },
+/// A kind of band: its wordings, its colour, its target, and the samples that it covers.
+type Band = ([&'static str; 2], Token, ModesTarget<'static>, fn(&Sample) -> bool);
+
+const BANDS: [Band; 4] = [
+    (["network outage", "outage"], Token::Gray, ModesTarget::Outage, |it| it.conditions.outage),
+    (["server down", "down"], Token::Gray, ModesTarget::Outage, |it| it.conditions.down),
+    (["requests paused", "paused"], Token::Yellow, ModesTarget::Pause, |it| {
+        it.conditions.load == 0
+    }),
+    (["breaker open", "breaker"], Token::Yellow, ModesTarget::Breaker, |it| it.breaker_open),
 ];
 
 /// Draws the run up to `now`. The system has one picture, so other views repeat it with a note.
 pub fn draw(run: &LoadRun, now: Time, is_main_view: bool, scene: &mut Scene) {
-    let mut area = scene.bounds();
-    scene.rect(area, 0.0, Style::fill(Token::Surface));
-    if !is_main_view {
-        let at = Point::new(12.0, 14.0);
-        first_fit(scene, area, at, &["The busy server has only this view."], TEXT.muted());
-        (_, area) = area.split_top(20.0);
+    let bounds = scene.bounds();
+    scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+    let text = bars::label_style(scene);
+    let (margin, labels_width) =
+        if bounds.is_narrow() { (4.0, 92.0) } else { (16.0, 11.0 * text.font.size) };
+    let line = text.font.line_height();
+    let [system, title, chart, _] = bounds
+        .inset(margin, 2.0)
+        .rows([Fixed(6.2 * line), Fixed(line), Share(1.0), Fixed(AXIS_HEIGHT - 6.0)], 4.0);
+    draw_system(run, run.samples(now), system.inset(0.0, 6.0), scene);
+    let heading = scene.fit_text(title, &["Requests per second"], text.bold());
+    if !is_main_view && !scene.print {
+        let (_, room) = title.split_left(heading.w + 8.0);
+        scene.fit_text(
+            room,
+            &["The busy server has only this view.", "(only view)"],
+            TEXT.muted().end(),
+        );
     }
-    let (system, charts) = area.split_top(SYSTEM_HEIGHT);
-    draw_system(run, run.sample(now), system.inset(12.0, 9.0), scene);
-
-    let is_narrow = area.w < NARROW_WIDTH;
-    let labels_width = if is_narrow { 110.0 } else { 156.0 };
-    let width = (area.w - AXIS_WIDTH - labels_width).max(1.0);
-    let height = (charts.h - (2.0 * CHART_MARGIN + CHART_GAP)).max(2.0);
-    let rates = Rect::new(AXIS_WIDTH, charts.y + CHART_MARGIN, width, height * 0.68);
-    let queue = Rect::new(AXIS_WIDTH, rates.bottom() + CHART_GAP, width, height * 0.32);
-    let lanes = Lanes { rect: queue, count: 1, from_us: 0, to_us: run.params().length.as_us() };
-    let chart = Chart { run, now, lanes, is_narrow };
-    chart.draw_bands(rates, scene);
-    let has_contention = run.params().contention != Ratio::ZERO;
-    let curves = if has_contention { RATES } else { &RATES[1..] };
-    chart.draw(rates, "Requests per second (goodput: answered in time)", curves, scene);
-    let (title, curves) = match run.params().order {
-        QueueOrder::Oldest => ("Requests in the queue", QUEUE),
-        QueueOrder::Newest => ("Requests in the queue (newest served first)", &QUEUE[1..]),
-    };
-    chart.draw(queue, title, curves, scene);
-    scene.time_axis = Some((0, chart.lanes.to_us));
-    for tick in chart.lanes.ticks(TIME_TICK_SPACING) {
-        let at = Point::new(tick.x, queue.bottom());
-        scene.line(at, at.offset(0.0, 4.0), AXIS);
-        first_fit(scene, area, at.offset(0.0, 15.0), &[&tick.label], TEXT.muted().middle());
-    }
+    let [_, rect, _] = chart.columns([Fixed(36.0), Share(1.0), Fixed(labels_width)], 0.0);
+    let lanes = Lanes { rect, count: 1, from_us: 0, to_us: run.params().length.as_us() };
+    let chart = Chart::new(run, now, lanes);
+    chart.draw_axes(scene);
+    BANDS.iter().for_each(|band| chart.draw_bands(band, scene));
+    chart.draw_curves(scene);
+    chart.label_curves(labels_width - 4.0, text, scene);
+    chart.label_storm(text, scene);
 }
 
-/// Draws the clients, the queue as a gauge, and the server, from left to right.
-fn draw_system(run: &LoadRun, last: &Sample, area: Rect, scene: &mut Scene) {
-    let width = (area.w * 0.3).min(150.0);
-    let (clients, server) =
-        (Rect { w: width, ..area }, Rect { x: area.right() - width, w: width, ..area });
-    let state = if last.conditions.down { "server, down" } else { "server" };
-    let senders = match run.params().has_fixed_population() {
-        true => format!("{} of {} wait", last.unfinished(), run.params().population),
-        false => "clients".to_owned(),
-    };
-    for (rect, name, role) in [(clients, "c1", &*senders), (server, "A", state)] {
-        let short = if name == "c1" { "clients" } else { role };
-        scene.rect(rect, 6.0, Style::stroke(Token::Ink, 1.25));
-        first_fit(scene, rect, rect.center().offset(0.0, -8.0), &[name], TEXT.bold().middle());
-        first_fit(
+/// Draws the clients, the queue and the server from left to right, and the answers on their way
+/// back.
+fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene) {
+    let (last, params, text) =
+        (&samples[samples.len() - 1], run.params(), bars::label_style(scene));
+    let (box_width, gap) =
+        if area.is_narrow() { (62.0, 20.0) } else { (9.5 * text.font.size, 36.0) };
+    let [row, way_back] = area.rows([Share(1.0), Fixed(text.font.line_height() + 12.0)], 0.0);
+    let [clients, queue, server] =
+        row.columns([Fixed(box_width), Share(1.0), Fixed(box_width)], gap);
+    let waiting = format!("{} of {} wait", last.unfinished(), params.population);
+    let senders = if params.has_fixed_population() { &*waiting } else { "Clients" };
+    let state = if last.conditions.down { "Server, down" } else { "Server" };
+    for (rect, name, roles, is_down) in [
+        (clients, "c1", [senders, "Clients"], false),
+        (server, "A", [state, "Server"], last.conditions.down),
+    ] {
+        let (rect, (body, ink)) = (rect.centered(rect.w, 48.0), Look::of(is_down, false).styles());
+        labelled_box(
             scene,
             rect,
-            rect.center().offset(0.0, 8.0),
-            &[role, short],
+            body,
+            &[(&roles, text.bold().token(ink)), (&[name], TEXT.muted())],
+        );
+        scene.add_hit(Hit::new(RunTarget::Process(name), format!("{name}: {}", roles[0]), rect));
+    }
+    let y = row.center().y;
+    for (from, to) in [(clients.right(), queue.x), (queue.right(), server.x)] {
+        let token = if last.conditions.is_reachable() { Token::Ink } else { Token::Line };
+        draw_arrow(scene, &[Point::new(from, y), Point::new(to, y)], token);
+    }
+    draw_queue(last, params, queue, scene);
+
+    let wordings = match (last.is_failing(), last.conditions.is_reachable(), params.retries > 0) {
+        (false, ..) => ["answers arrive in time", "answers in time"],
+        (true, false, true) => {
+            ["no answers arrive, so the clients retry", "no answers: clients retry"]
+        }
+        (true, false, false) => ["no answers arrive", "no answers"],
+        _ if !last.has_backlog(params) => ["many requests fail", "failures"],
+        (true, true, true) => {
+            ["answers come too late, so the clients retry", "too late, so clients retry"]
+        }
+        (true, true, false) => ["answers come too late", "too late"],
+    };
+    let style = if last.is_failing() { text.bold().token(Token::Red) } else { text };
+    let [tail, tip] = [server, clients].map(|rect| Point::new(rect.center().x, y + 24.0));
+    let [a, b] = [tail, tip].map(|end| Point::new(end.x, way_back.bottom()));
+    draw_arrow(scene, &[tail, a, b, tip], style.token);
+    let (_, room) =
+        Rect { x: b.x, w: (a.x - b.x).max(0.0), ..way_back }.inset(8.0, 2.0).split_top(8.0);
+    scene.fit_text(room, &wordings, style.middle());
+    let rect = Rect::around(tail, 4.0, 0.0).union(Rect::around(b, 4.0, 1.0));
+    scene.hits.insert(0, Hit::pointer_only(ModesTarget::Answers, wordings[0], rect));
+}
+
+/// Draws the queue as a gauge that fills from the server's side. The requests that will wait for
+/// longer than their timeout are red.
+fn draw_queue(last: &Sample, params: &Load, area: Rect, scene: &mut Scene) {
+    let line = Fixed(TEXT.font.line_height());
+    let [title, gauge, note] = area.centered(area.w, 62.0).rows([line, Share(1.0), line], 2.0);
+    let (queued, limit) = (last.queued, params.queue);
+    let front = |count: f64| {
+        let w = gauge.w * (count / limit as f64).min(1.0) as f32;
+        Rect { x: gauge.right() - w, w, ..gauge }
+    };
+    scene.rect(front(queued as f64), 0.0, Style::fill(Token::Gray).alpha(110));
+    let timely = last.longest_timely_queue(params);
+    if params.order == QueueOrder::Newest {
+        scene.fit_text(
+            note,
+            &["the newest request is served first", "newest first"],
             TEXT.muted().middle(),
         );
-        scene.add_hit(Hit::new(RunTarget::Process(name), format!("{name}: {role}"), rect));
-    }
-    let y = area.y + 10.0;
-    let arrow_width = (area.w * 0.08).min(48.0);
-    let left = clients.right() + arrow_width;
-    let gauge = Rect::new(left, y - 8.0, server.x - 4.0 - left, 16.0);
-    let (from, to) = (Point::new(clients.right() + 2.0, y), Point::new(left - 2.0, y));
-    if last.conditions.outage {
-        scene.line(from, to, Style::stroke(Token::Red, 2.0).dotted());
-    } else {
-        arrow(scene, from, to);
-    }
-    let (queued, limit) = (last.queued, run.params().queue);
-    let filled_width = gauge.w * queued as f32 / limit as f32;
-    let filled = Rect { x: gauge.right() - filled_width, w: filled_width, ..gauge };
-    scene.rect(filled, 0.0, Style::fill(Token::Purple));
-    scene.rect(gauge, 0.0, AXIS);
-    let short = format!("{queued} of {limit}");
-    let long = format!("queue: {short}");
-    let between_boxes = area.inset(width, -4.0);
-    first_fit(
-        scene,
-        between_boxes,
-        gauge.center().offset(0.0, 20.0),
-        &[&long, &short],
-        TEXT.middle(),
-    );
-    scene.add_hit(Hit::pointer_only(ModesTarget::Queue, long, gauge));
-}
-
-/// The data and the time axis that both charts share.
-struct Chart<'a> {
-    run: &'a LoadRun,
-    now: Time,
-    lanes: Lanes,
-    is_narrow: bool,
-}
-
-impl Chart<'_> {
-    fn x(&self, at: Time) -> f32 {
-        self.lanes.x(at.min(self.now).as_us())
-    }
-
-    /// Shades each outage across both charts, and each period with an open breaker in `rates`.
-    fn draw_bands(&self, rates: Rect, scene: &mut Scene) {
-        let samples = self.run.samples(self.now);
-        for is_outage in [true, false] {
-            let applies = |sample: &Sample| {
-                if is_outage { !sample.conditions.is_reachable() } else { sample.breaker_open }
-            };
-            // Each stretch of consecutive samples to which the condition applies is one band.
-            let mut start = 0;
-            while let Some(offset) = samples[start..].iter().position(applies) {
-                start += offset;
-                let length = samples[start..].iter().take_while(|sample| applies(sample)).count();
-                let left = self.x(samples[start].at);
-                start += length;
-                let right = self.x(samples.get(start).map_or(self.now, |sample| sample.at));
-                let y = rates.y + 9.0;
-                let mut band = Rect { x: left, w: (right - left).max(1.0), ..rates };
-                let (name, token, at, style) = if is_outage {
-                    band.h = self.lanes.rect.bottom() - rates.y;
-                    ("outage", Token::Gray, Point::new(band.center().x, y), TEXT.middle())
-                } else {
-                    ("breaker open", Token::Yellow, Point::new(left + 8.0, y + LINE_HEIGHT), TEXT)
-                };
-                scene.rect(band, 0.0, Style::fill(token).alpha(60));
-                // The labels of the curves follow the playhead, and need the space to its right.
-                let label_bounds = Rect { w: self.x(self.now) + 4.0 - rates.x, ..rates };
-                first_fit(scene, label_bounds, at, &[name], style.bold());
-                let target = if is_outage { ModesTarget::Outage } else { ModesTarget::Breaker };
-                scene.add_hit(Hit::pointer_only(target, name, band));
-            }
-        }
-    }
-
-    /// Draws one chart. Its scale covers the whole run, so it stays fixed during playback.
-    fn draw(&self, rect: Rect, title: &str, curves: &[Curve], scene: &mut Scene) {
-        let (whole_run, samples) = (self.run.samples(Time::MAX), self.run.samples(self.now));
-        let step = whole_run.len().div_ceil(POINTS_MAX);
-        let params = self.run.params();
-        let mut largest = 10.0_f64;
-        for curve in curves {
-            for last in (0..whole_run.len()).step_by(step) {
-                largest = largest.max((curve.value)(&whole_run[..=last], params));
-            }
-        }
-        // The labels of the bands need the top of the chart.
-        let headroom_share = 1.25 * LINE_HEIGHT / rect.h.max(100.0);
-        let axis_max = largest * f64::from(1.0 + headroom_share);
-        let y = |value: f64| rect.bottom() - rect.h * (value / axis_max).min(1.0) as f32;
-        let bounds = scene.bounds();
-        let corner = Point::new(rect.x, rect.bottom());
-        first_fit(scene, bounds, Point::new(12.0, rect.y - 13.0), &[title], TEXT.bold());
-        scene.line(Point::new(rect.x, rect.y), corner, AXIS);
-        scene.line(corner, corner.offset(rect.w, 0.0), AXIS);
-        let tick = tick_step(
-            axis_max * f64::from(VALUE_TICK_SPACING) / f64::from(rect.h.max(VALUE_TICK_SPACING)),
+    } else if timely < limit as f64 {
+        let (edge, tail) = (front(timely).x, front(queued as f64).x);
+        scene.rect(
+            Rect { x: tail, w: (edge - tail).max(0.0), ..gauge },
+            0.0,
+            Style::fill(Token::Red),
         );
-        for value in (0..=(axis_max / tick) as u32).map(|index| f64::from(index) * tick) {
-            let at = Point::new(rect.x - 6.0, y(value));
-            first_fit(scene, bounds, at, &[&number::decimal(value, 0)], TEXT.muted().end());
-        }
+        let (top, bottom) = (Point::new(edge, gauge.y), Point::new(edge, gauge.bottom() + 3.0));
+        scene.line(top, bottom, Style::stroke(Token::Ink, 1.5));
+        let count = number::decimal(timely, 0);
+        let long = format!("behind the first {count}, requests wait past their timeout");
+        let rect = scene.fit_text(
+            note,
+            &[&long, &format!("too late beyond {count}")],
+            TEXT.muted().middle(),
+        );
+        scene.add_hit(Hit::pointer_only(ModesTarget::Curve("timeout"), long, rect));
+    }
+    scene.rect(gauge, 0.0, Style::stroke(Token::Ink, 1.25));
+    let label = format!("Queue: {queued} of {limit}");
+    let rect = scene.fit_text(title, &[&label], TEXT.bold().middle()).union(gauge);
+    for target in [ModesTarget::Curve("queue"), ModesTarget::Queue] {
+        scene.add_hit(Hit::pointer_only(target, &*label, rect));
+    }
+}
 
-        // Each curve with the height of its end, sorted from top to bottom.
-        let mut labels: Vec<(f32, &Curve)> = Vec::new();
-        for curve in curves {
-            let point = |last: usize| {
-                Point::new(self.x(samples[last].at), y((curve.value)(&samples[..=last], params)))
-            };
-            let end = point(samples.len() - 1);
-            let earlier = (1..samples.len()).step_by(step).map(point);
-            scene.path().polyline(earlier.chain([end])).draw(curve.style);
-            let rank = labels.partition_point(|(other_y, _)| *other_y < end.y);
-            labels.insert(rank, (end.y, curve));
+/// The chart of the request rates.
+struct Chart<'a> {
+    params: &'a Load,
+    /// The samples up to the playhead.
+    samples: &'a [Sample],
+    curves: Vec<&'static Curve>,
+    lanes: Lanes,
+    /// The number of samples between two points of a curve.
+    step: usize,
+    /// The end of the vertical axis. It covers the whole run, so it stays fixed during playback.
+    axis_max: f64,
+}
+
+impl<'a> Chart<'a> {
+    fn new(run: &'a LoadRun, now: Time, lanes: Lanes) -> Self {
+        let (whole_run, params) = (run.samples(Time::MAX), run.params());
+        let end = &whole_run[whole_run.len() - 1];
+        let applies = |curve: &&Curve| match curve.id {
+            "contended" => params.contention != Ratio::ZERO,
+            "sent" => params.retries > 0 || end.total(Total::Stopped) > 0,
+            _ => true,
+        };
+        let curves: Vec<_> = CURVES.iter().filter(applies).collect();
+        let step = whole_run.len().div_ceil(POINTS_MAX);
+        let values = (0..whole_run.len())
+            .step_by(step)
+            .flat_map(|last| curves.iter().map(move |it| (it.value)(&whole_run[..=last], params)));
+        // The labels of the bands need one or two lines at the top of the chart.
+        let kinds = BANDS.iter().filter(|(.., applies)| whole_run.iter().any(applies)).count();
+        let headroom = if kinds > 1 { 38.0 } else { 20.0 } / lanes.rect.h.max(100.0);
+        let axis_max = values.fold(10.0, f64::max) / f64::from(1.0 - headroom);
+        Self { params, samples: run.samples(now), curves, lanes, step, axis_max }
+    }
+
+    fn y(&self, value: f64) -> f32 {
+        self.lanes.rect.bottom() - self.lanes.rect.h * (value / self.axis_max).min(1.0) as f32
+    }
+
+    /// Returns a curve's point at the sample with the index `last`.
+    fn point(&self, curve: &Curve, last: usize) -> Point {
+        let value = (curve.value)(&self.samples[..=last], self.params);
+        Point::new(self.lanes.x(self.samples[last].at.as_us()), self.y(value))
+    }
+
+    fn points(&self, curve: &Curve) -> Vec<Point> {
+        let indices = (1..self.samples.len()).step_by(self.step).chain([self.samples.len() - 1]);
+        indices.map(|last| self.point(curve, last)).collect()
+    }
+
+    fn draw_axes(&self, scene: &mut Scene) {
+        bars::draw_axis(scene, &self.lanes);
+        let rect = self.lanes.rect;
+        let tick = tick_step(
+            self.axis_max * f64::from(VALUE_TICK_SPACING / rect.h.max(VALUE_TICK_SPACING)),
+        );
+        for value in (0..=(self.axis_max / tick) as u32).map(|index| f64::from(index) * tick) {
+            let at = Point::new(rect.x - 6.0, self.y(value));
+            try_fit(scene, scene.bounds(), at, &[&number::decimal(value, 0)], TEXT.muted().end());
         }
-        // The labels are placed from top to bottom. Each is as near to the end of its curve as the
-        // label above it and the space for the remaining labels allow.
-        let mut label_y = f32::MIN;
-        for (index, (curve_y, curve)) in labels.iter().enumerate() {
-            let space_below = (labels.len() - 1 - index) as f32 * LINE_HEIGHT;
-            let (y_min, y_max) = (label_y + LINE_HEIGHT, rect.bottom() - 8.0 - space_below);
-            label_y = curve_y.min(y_max).max(y_min);
-            let value = number::decimal((curve.value)(samples, params), 0);
-            let [long, short] = curve.names.map(|name| format!("{name} {value}"));
-            let wordings: &[&str] =
-                if self.is_narrow { &[&short, &value] } else { &[&long, &short, &value] };
-            let at = Point::new(self.x(self.now) + 8.0, label_y);
-            let style = TEXT.token(curve.token);
-            if let Some(label_rect) = first_fit(scene, bounds, at, wordings, style.bold()) {
-                scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), &*long, label_rect));
-            }
+    }
+
+    /// Shades each stretch of consecutive samples that a kind of band covers.
+    fn draw_bands(&self, &(wordings, token, target, applies): &Band, scene: &mut Scene) {
+        let stretches = self.samples.chunk_by(|a, b| applies(a) == applies(b));
+        for stretch in stretches.filter(|stretch| applies(&stretch[0])) {
+            let (from, to) = (stretch[0].at, stretch[stretch.len() - 1].at + sample::INTERVAL);
+            let Some(band) = bars::span(&self.lanes, self.lanes.rect, from, to) else { continue };
+            scene.rect(band, 0.0, Style::fill(token).alpha(50));
+            // A band that overlaps an earlier one has its label on the second line.
+            [9.0, 25.0].into_iter().find_map(|dy| {
+                let (at, style) = (Point::new(band.center().x, band.y + dy), TEXT.bold().middle());
+                try_fit(scene, band, at, &wordings, style)
+                    .or_else(|| try_fit(scene, band.inset(-20.0, 0.0), at, &wordings[1..], style))
+            });
+            scene.add_hit(Hit::pointer_only(target, wordings[0], band));
+        }
+    }
+
+    /// Draws the curves, and shades the retries and the goodput.
+    fn draw_curves(&self, scene: &mut Scene) {
+        let [sent, new, goodput] = [SENT, NEW, GOODPUT].map(|curve| self.points(&curve));
+        // A circuit breaker can hold back new requests, so that fewer are sent.
+        let upper = sent.iter().zip(&new).map(|(sent, new)| Point::new(sent.x, sent.y.min(new.y)));
+        let retries = upper.chain(new.iter().rev().copied());
+        scene.path().polyline(retries).close().draw(Style::fill(Token::Red).alpha(44));
+        let base =
+            [goodput[goodput.len() - 1], goodput[0]].map(|end| Point::new(end.x, self.y(0.0)));
+        let area = goodput.iter().copied().chain(base);
+        scene.path().polyline(area).close().draw(Style::fill(Token::Blue).alpha(44));
+        for &curve in &self.curves {
+            scene.path().polyline(self.points(curve)).draw(curve.style);
+        }
+    }
+
+    /// Names the retries and their effect, if no request has succeeded since an outage ended.
+    fn label_storm(&self, text: TextStyle, scene: &mut Scene) -> Option<Rect> {
+        let last = &self.samples[self.samples.len() - 1];
+        let ended =
+            last.outage_end.filter(|_| last.conditions.is_reachable() && last.is_failing())?;
+        let first = self.samples.iter().find(|sample| sample.at >= ended + Time::s(2))?;
+        let seconds = (last.at - first.at).max(sample::INTERVAL).as_s_f64();
+        let [sent, new, succeeded] = [Total::Sent, Total::Requests, Total::Succeeded]
+            .map(|total| self.y((last.total(total) - first.total(total)) as f64 / seconds));
+        let span = bars::span(&self.lanes, self.lanes.rect, first.at, last.at)?;
+        let [retries, failures] = [(sent, new), (new, succeeded)]
+            .map(|(y, bottom)| Rect { y, h: (bottom - y).max(0.0), ..span }.inset(0.0, 6.0));
+        let style = text.bold().token(Token::Red).middle();
+        let is_cause =
+            !sample::is_overloaded(self.samples, self.params) && last.has_backlog(self.params);
+        let wordings =
+            [if is_cause { "retries keep the server overloaded" } else { "" }, "retries"];
+        try_fit(scene, retries, retries.center(), &wordings, style)?;
+        let wordings = ["the outage is over, but no request succeeds", "none succeeds"];
+        let has_none = last.total(Total::Succeeded) == first.total(Total::Succeeded);
+        has_none.then(|| try_fit(scene, failures, failures.center(), &wordings, text.middle()))?
+    }
+
+    /// Writes each curve's current value next to its end. The labels are placed from top to bottom,
+    /// each as near to its curve as the label above it and the room for the others allow.
+    fn label_curves(&self, width: f32, text: TextStyle, scene: &mut Scene) {
+        let mut labels: Vec<(Point, &Curve, String, f32)> = Vec::new();
+        for &curve in &self.curves {
+            let end = self.point(curve, self.samples.len() - 1);
+            let value = number::decimal((curve.value)(self.samples, self.params), 0);
+            let label = format!("{value} {}", curve.names[usize::from(scene.is_narrow())]);
+            let height = text.bold().font.wrapped_height(&label, width);
+            let rank = labels.partition_point(|(other, ..)| other.y < end.y);
+            labels.insert(rank, (end, curve, label, height));
+        }
+        let mut needed: f32 = labels.iter().map(|(.., height)| height).sum();
+        let mut top = self.lanes.rect.y;
+        for (end, curve, label, height) in labels {
+            top = (end.y - height / 2.0).min(self.lanes.rect.bottom() - needed).max(top);
+            let room = Rect::new(end.x + 6.0, top, width, height);
+            let rect = scene.fit_text(room, &[&label], text.bold().token(curve.token));
+            scene.add_hit(Hit::pointer_only(ModesTarget::Curve(curve.id), label, rect));
+            (top, needed) = (top + height, needed - height);
         }
     }
 }

@@ -1,0 +1,94 @@
+//! Bars that span periods of time, and the time axis below them.
+
+use super::parts::label::try_fit;
+use machine::Time;
+use scene::layout::Lanes;
+use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token};
+
+/// The height that [`draw_axis`] needs below the lanes.
+pub const AXIS_HEIGHT: f32 = 26.0;
+/// The smallest distance between two ticks.
+const TICK_SPACING: f32 = 64.0;
+/// The horizontal distance between the lines of a hatched bar.
+const HATCH_SPACING: f32 = 6.0;
+/// The smallest width of a picture with large text.
+const LARGE_WIDTH: f32 = 760.0;
+
+/// Returns the style of a picture's labels, which are larger on a wide page.
+pub fn label_style(scene: &Scene) -> TextStyle {
+    TextStyle::new(if scene.width < LARGE_WIDTH { 13.0 } else { 15.0 })
+}
+
+/// Returns the part of `row` between two times, or `None` if that period is out of view.
+pub fn span(lanes: &Lanes, row: Rect, from: Time, to: Time) -> Option<Rect> {
+    let left = lanes.x(from.as_us().max(lanes.from_us));
+    let right = lanes.x(to.as_us().min(lanes.to_us));
+    (left < right).then_some(Rect { x: left, w: right - left, ..row })
+}
+
+/// Returns the corner radius of a bar or a box.
+pub fn corner_radius(rect: Rect) -> f32 {
+    (rect.h / 6.0).min(rect.w / 2.0).min(10.0)
+}
+
+/// Returns a light fill, on which ink text is legible in both themes.
+pub fn tint(token: Token) -> Style {
+    Style::fill(token).alpha(match token {
+        Token::Yellow => 80,
+        Token::Green => 48,
+        _ => 26,
+    })
+}
+
+/// Draws a tinted box with an outline.
+pub fn draw_box(scene: &mut Scene, rect: Rect, token: Token) {
+    // Yellow is too pale for a line.
+    let outline = if token == Token::Yellow { Token::Muted } else { token };
+    scene.rect(rect, corner_radius(rect), tint(token));
+    scene.rect(rect, corner_radius(rect), Style::stroke(outline, 1.25));
+}
+
+/// Draws a box up to `now_x`, and only a dashed outline for the part that lies in the future.
+pub fn draw_scheduled_box(scene: &mut Scene, rect: Rect, token: Token, now_x: f32) {
+    let outer = rect.inset(-1.0, -1.0);
+    let (past, future) = outer.split_left((now_x - outer.x).clamp(0.0, outer.w));
+    scene.clip(past, |scene| draw_box(scene, rect, token));
+    scene.clip(future, |scene| {
+        scene.rect(rect, corner_radius(rect), Style::stroke(token, 1.25).dashed());
+    });
+}
+
+/// Draws a hatched box.
+pub fn draw_hatched_box(scene: &mut Scene, rect: Rect, token: Token) {
+    draw_box(scene, rect, token);
+    scene.clip(rect, |scene| {
+        let last_line = ((rect.w + rect.h) / HATCH_SPACING) as u32;
+        let lines = (0..=last_line).map(|line| rect.x + line as f32 * HATCH_SPACING);
+        let path = lines.fold(scene.path(), |path, x| {
+            path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
+        });
+        path.draw(Style::stroke(token, 1.25));
+    });
+}
+
+/// Writes the first of `wordings` that fits into a bar, and returns false if none does. A bar grows
+/// from nothing during playback, so it must be able to do without its label.
+pub fn label(scene: &mut Scene, bar: Rect, wordings: &[&str], style: TextStyle) -> bool {
+    let styles = [style, TextStyle { font: Font { size: 13.0, ..style.font }, ..style }];
+    let room = bar.inset(3.0, 0.0);
+    styles.iter().any(|it| try_fit(scene, room, bar.center(), wordings, it.middle()).is_some())
+}
+
+/// Draws the time axis below the lanes.
+pub fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
+    let (rect, line) = (lanes.rect, Style::stroke(Token::Line, 1.25));
+    let y = rect.bottom();
+    scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
+    scene.time_axis = Some((lanes.from_us, lanes.to_us));
+    let text = TextStyle::new(13.0).muted().middle();
+    for tick in lanes.ticks(TICK_SPACING) {
+        let at = Point::new(tick.x, y);
+        scene.line(at, at.offset(0.0, 4.0), line);
+        try_fit(scene, scene.bounds(), at.offset(0.0, 14.0), &[&tick.label], text);
+    }
+}

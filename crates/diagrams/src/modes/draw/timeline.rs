@@ -1,0 +1,292 @@
+//! Draws the replicas' actual connectivity above their modes, which shows how late a mode follows.
+//!
+//! The main picture has the rows of one *followed* replica, and the view "Timeline" has those of
+//! all replicas. The connectivity is the run's schedule, so its future is shown too, dashed.
+
+use super::{COLOURS, Picture, draw_mode_bar};
+use crate::kit::bars::{self, AXIS_HEIGHT};
+use crate::kit::cluster::process_name;
+use crate::kit::cluster::text::operation_labels;
+use crate::kit::lanes::HAIRLINE;
+use crate::kit::parts::label::{first_fit, try_fit};
+use crate::kit::parts::text::list;
+use crate::modes::diagram::duration_text;
+use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod, TITLES};
+use crate::modes::target::ModesTarget;
+use figure::{RunTarget, Server};
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::modes::Mode;
+use scene::layout::Lanes;
+use scene::layout::Span::{Fixed, Share};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+
+/// The largest height of a row, and the gap between two rows.
+const ROW_HEIGHT_MAX: f32 = 44.0;
+const ROW_GAP: f32 = 3.0;
+/// The width of the rows' names, in font sizes.
+const NAME_WIDTH: f32 = 5.3;
+
+/// The contents of a row.
+#[derive(Clone, Copy)]
+enum Row {
+    /// The space between two groups of replicas.
+    Gap,
+    /// The connectivity that these replicas share.
+    Network(NodeSet),
+    /// The note on a replica's late or mistaken change of mode.
+    Delay(NodeId),
+    /// The modes of a replica.
+    Modes(NodeId),
+    /// The circuit breaker with this index in front of a replica.
+    Breaker(NodeId, u8),
+    /// The latest response of a replica to a client.
+    Response(NodeId),
+}
+
+struct Timeline<'a> {
+    picture: &'a Picture<'a>,
+    lanes: Lanes,
+    /// The connectivity of each replica that has rows.
+    connectivity: Vec<ModePeriod>,
+    breakers: Vec<BreakerPeriod>,
+    text: TextStyle,
+}
+
+/// Draws the rows of the followed replica between two times.
+pub fn draw_followed(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
+    let server = followed(picture, window.0);
+    let servers = NodeSet::from_iter([server]);
+    let rows =
+        [Row::Network(servers), Row::Delay(server), Row::Modes(server), Row::Response(server)];
+    Timeline::new(picture, area, window, servers, scene).draw(&rows, scene);
+}
+
+/// Draws the rows of all replicas between two times. Neighbours with the same connectivity share
+/// its row. Circuit breakers have rows only if one of them opens, or if their replica is followed.
+pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
+    let (all, followed) = (NodeSet::first(picture.report.servers()), followed(picture, window.0));
+    let mut timeline = Timeline::new(picture, area, window, all, scene);
+    let services = picture.params.callers as u8;
+    timeline.breakers = periods::of_breakers(&picture.report, services);
+    let history = |server: NodeId| {
+        let own = timeline.connectivity.iter().filter(move |period| period.server == server);
+        own.map(|period| (period.start, period.majority))
+    };
+    let mut rows = Vec::new();
+    for group in Vec::from_iter(all.iter()).chunk_by(|a, b| history(*a).eq(history(*b))) {
+        rows.extend((!rows.is_empty()).then_some(Row::Gap));
+        rows.push(Row::Network(group.iter().copied().collect()));
+        for &server in group {
+            rows.extend((server == followed).then_some(Row::Delay(server)));
+            rows.push(Row::Modes(server));
+            let mut changes = picture.whole_run.service_mode_changes();
+            if services > 0 && (server == followed || changes.any(|(_, it, ..)| it == server)) {
+                rows.extend((0..services).map(|service| Row::Breaker(server, service)));
+            }
+        }
+    }
+    timeline.draw(&rows, scene);
+}
+
+/// Returns the first replica that has been in a partition's minority since `from`, or else cut off
+/// by crashes, or else degraded. Without any, it is the first that degrades in the whole run, or A.
+fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
+    let visible = || picture.periods.iter().filter(|period| period.end > from);
+    let in_minority = visible().find(|period| periods::is_in_minority(&picture.report, period));
+    let cut_off = in_minority.or_else(|| visible().find(|period| period.is_cut_off()));
+    let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
+    let degraded = || picture.changes.iter().map(|(_, server, ..)| *server).min();
+    chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
+}
+
+impl<'a> Timeline<'a> {
+    fn new(
+        picture: &'a Picture<'a>,
+        area: Rect,
+        (from, to): (Time, Time),
+        servers: NodeSet,
+        scene: &Scene,
+    ) -> Self {
+        let text = bars::label_style(scene);
+        let [_, plot, _] =
+            area.columns([Fixed(NAME_WIDTH * text.font.size), Share(1.0), Fixed(8.0)], 0.0);
+        let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
+        let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
+        let of_server = |server| periods::connectivity(&picture.whole_run, server, to);
+        let connectivity = servers.iter().flat_map(of_server).collect();
+        Self { picture, lanes, connectivity, breakers: Vec::new(), text }
+    }
+
+    fn draw(&self, rows: &[Row], scene: &mut Scene) {
+        let rect = self.lanes.rect;
+        let area = rect.centered(rect.w, rows.len() as f32 * ROW_HEIGHT_MAX).inset(0.0, 3.0);
+        bars::draw_axis(scene, &self.lanes);
+        for (index, row) in rows.iter().enumerate() {
+            let rect = area.row(index, rows.len(), ROW_GAP);
+            match *row {
+                Row::Gap => {}
+                Row::Network(servers) => self.draw_network(scene, rect, servers),
+                Row::Delay(server) => _ = self.draw_delay(scene, rect, server),
+                Row::Modes(server) => self.draw_modes(scene, rect, server),
+                Row::Breaker(server, service) => self.draw_breaker(scene, rect, server, service),
+                Row::Response(server) => _ = self.draw_response(scene, rect, server),
+            }
+        }
+    }
+
+    fn name_area(&self, row: Rect) -> Rect {
+        let w = NAME_WIDTH * self.text.font.size;
+        Rect { x: row.x - w, w: w - 6.0, ..row }.centered(w, self.text.font.line_height())
+    }
+
+    /// Writes the name of a row to its left, unless the rows are too crowded.
+    fn draw_name(&self, scene: &mut Scene, row: Rect, wordings: &[&str], style: TextStyle) {
+        if row.h >= style.font.size {
+            scene.fit_text(self.name_area(row), wordings, style.end());
+        }
+    }
+
+    fn draw_network(&self, scene: &mut Scene, row: Rect, servers: NodeSet) {
+        let (report, first) = (&self.picture.whole_run, servers.iter().next());
+        self.draw_name(scene, row, &["Network", "Net"], self.text.muted());
+        let names = list(report.names, servers);
+        let now_x = self.lanes.x(self.picture.report.now.as_us());
+        for period in self.connectivity.iter().filter(|period| Some(period.server) == first) {
+            let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
+                continue;
+            };
+            let (token, sentence, short) = match period.majority {
+                Some(true) => (Token::Muted, format!("{names} can reach a majority"), "connected"),
+                Some(false) if periods::is_in_minority(report, period) => {
+                    (Token::Red, format!("a partition cuts off {names}"), "partition")
+                }
+                Some(false) => (Token::Red, format!("{names} cannot reach a majority"), "cut off"),
+                None => (Token::Gray, format!("{names} crashed"), "down"),
+            };
+            let outline = if period.majority == Some(true) { Token::Line } else { token };
+            bars::draw_scheduled_box(scene, bar, outline, now_x);
+            let style = if token == Token::Red { self.text.bold() } else { self.text };
+            bars::label(scene, bar, &[&sentence, short], style.token(token));
+            for server in servers.iter() {
+                let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
+                scene.add_hit(Hit::pointer_only(target, &*sentence, bar).symbol("truth"));
+            }
+        }
+    }
+
+    fn draw_modes(&self, scene: &mut Scene, row: Rect, server: NodeId) {
+        let name = server.to_string();
+        self.draw_name(scene, row, &[&format!("{name}'s mode"), &name], self.text.bold());
+        let name_area = self.name_area(row);
+        scene.add_hit(Hit::pointer_only(
+            RunTarget::Process(&name),
+            format!("Replica {name}"),
+            name_area,
+        ));
+        if let Some(future) = bars::span(&self.lanes, row, self.picture.report.now, Time::MAX) {
+            let y = future.center().y;
+            scene.line(Point::new(future.x, y), Point::new(future.right(), y), HAIRLINE.dotted());
+        }
+        for period in self.picture.periods.iter().filter(|it| it.server == server && it.is_up()) {
+            let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
+                continue;
+            };
+            let mode = period.displayed_mode();
+            draw_mode_bar(scene, bar, mode, period.is_wrong());
+            if !period.is_wrong() {
+                bars::label(scene, bar, &[TITLES[mode], TITLES[period.mode as usize]], self.text);
+            }
+            let label = format!(
+                "{server} was in {} mode for {}, and {} reach a majority",
+                TITLES[mode].to_lowercase(),
+                duration_text(period.length()),
+                if period.is_cut_off() { "could not" } else { "could" },
+            );
+            let target = ModesTarget::Period(Server(server), period.start.as_us());
+            let symbol = if period.is_wrong() { "wrong" } else { MODE_IDS[mode] };
+            scene.add_hit(Hit::pointer_only(target, label, bar).symbol(symbol));
+        }
+    }
+
+    /// Marks the latest period in which a replica was cut off but in normal mode, or else its
+    /// latest false alarm. Returns `None` if neither is in view.
+    fn draw_delay(&self, scene: &mut Scene, row: Rect, server: NodeId) -> Option<()> {
+        let all = &self.picture.periods;
+        let own = || all.iter().filter(|period| period.server == server);
+        let ongoing = own().next_back().copied().filter(ModePeriod::is_cut_off_in_normal_mode);
+        let false_alarm = || periods::false_alarms(all).filter(|it| it.server == server).last();
+        let detected = periods::last_detection_period(own());
+        let period = ongoing.or(detected).or_else(|| false_alarm().copied())?;
+        let bar = bars::span(&self.lanes, row, period.start, period.end)?;
+        let delay = duration_text(period.length());
+        let wordings = if ongoing.is_some() {
+            [format!("{server} has not noticed for {delay}"), format!("unaware for {delay}")]
+        } else if detected.is_some() {
+            [format!("{server} takes {delay} to notice"), format!("notices {delay} late")]
+        } else {
+            ["false alarm: heartbeats were late or lost".to_owned(), "false alarm".to_owned()]
+        };
+        let [left, right] = [bar.x, bar.right()].map(|x| Point::new(x, bar.center().y));
+        let (line, reach) = (Style::stroke(Token::Red, 1.25), bar.h / 2.0 + ROW_GAP);
+        for end in [left, right] {
+            scene.line(end.offset(0.0, -reach), end.offset(0.0, reach), line.dotted());
+        }
+        scene.line(left, right, Style::stroke(Token::Red, 2.0));
+        annotate(scene, bar, &[&wordings[0], &wordings[1]], self.text.bold().token(Token::Red));
+        Some(())
+    }
+
+    fn draw_breaker(&self, scene: &mut Scene, row: Rect, server: NodeId, service: u8) {
+        let name = format!("Breaker {}", service + 1);
+        self.draw_name(scene, row, &[&name, &(service + 1).to_string()], self.text);
+        for period in self.breakers.iter().filter(|it| (it.server, it.service) == (server, service))
+        {
+            let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
+                continue;
+            };
+            let wordings: &[&str] = match period.mode {
+                Mode::Target => &["closed: passes calls", "closed"],
+                Mode::Minority => &["open: refuses calls", "open"],
+                Mode::Recovery => &["trial call", "trial"],
+            };
+            bars::draw_box(scene, bar, COLOURS[period.mode as usize]);
+            bars::label(scene, bar, wordings, self.text);
+            let target = ModesTarget::Call(Server(server), service, period.start.as_us());
+            let label = self.picture.capsule(&self.breakers, server, service + 1, period.start);
+            scene.add_hit(Hit::pointer_only(target, label, bar).symbol("call"));
+        }
+    }
+
+    /// Marks the latest response to a client of `server`. Returns `None` if none is in view.
+    fn draw_response(&self, scene: &mut Scene, row: Rect, server: NodeId) -> Option<()> {
+        let report = &self.picture.report;
+        let (index, operation) =
+            report.operations().iter().enumerate().rfind(|(_, operation)| {
+                operation.ended_by(report.now).is_some()
+                    && report.home(operation.id.client) == server
+            })?;
+        let ended = operation.ended?.as_us();
+        let at = Point::new(self.lanes.x(ended), row.y + row.h.min(20.0) / 2.0);
+        (ended >= self.lanes.from_us).then_some(())?;
+        let token = if operation.stale.is_some() { Token::Red } else { Token::Ink };
+        scene.mark(at, Shape::Triangle, 5.0, Style::fill(token));
+        let (client, [result, short, _]) =
+            (operation.id.client, operation_labels(operation, report.now));
+        let long = format!("{}: {result}", report.name(client));
+        let mark = Rect::around(at, 4.0, 6.0);
+        let rect =
+            annotate(scene, mark, &[&long, &result, &short], self.text.token(token)).union(mark);
+        scene.add_hit(Hit::pointer_only(RunTarget::Operation(index), &*long, rect));
+        let name = process_name(self.picture.run, client);
+        scene.add_hit(Hit::new(RunTarget::Process(&name), long, rect).symbol("client"));
+        Some(())
+    }
+}
+
+/// Writes a note to the right of `object`, or else to its left, and returns its rectangle.
+fn annotate(scene: &mut Scene, object: Rect, wordings: &[&str], style: TextStyle) -> Rect {
+    let (bounds, y) = (scene.bounds(), object.center().y);
+    try_fit(scene, bounds, Point::new(object.right() + 7.0, y), wordings, style)
+        .or_else(|| first_fit(scene, bounds, Point::new(object.x - 7.0, y), wordings, style.end()))
+        .unwrap_or(object)
+}
