@@ -9,6 +9,7 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the run and computes the verdicts and metrics.
 //! - `headline` states the main result.
+//! - `lifetime` finds the state of a lease at any time.
 //! - `narration` narrates the leases and answers "Why?".
 //! - `params` declares the parameters.
 //! - `pause` adds the scheduled pause to the run.
@@ -20,6 +21,7 @@ mod diagram;
 mod draw;
 mod explanation;
 mod headline;
+mod lifetime;
 mod measure;
 mod narration;
 mod params;
@@ -28,6 +30,7 @@ mod target;
 mod text;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -37,7 +40,7 @@ pub static ENTRY: Entry = Entry {
         "A lease can expire while its holder is paused. The storage needs a fencing token to \
          reject the holder's late write.",
     ),
-    hint: "Click a replica's name to pause or crash it. The view Cluster, under Inspect, has all servers and links.",
+    hint: "Click a replica to pause or crash it. The view Cluster, under Inspect, has all servers and links.",
     charted: Some("pause"),
     controls: &["check", "lease", "pause", "lat", "loss", "crash"],
     charts: CHARTS,
@@ -60,14 +63,17 @@ const CHARTS: &[Chart] = &[Chart {
     }],
 }];
 
-const VIEWS: &[View] = &[
-    View::new("lifecycle", "Timeline"),
-    View::new("evidence", "All leases").about(
+views! {
+    Timeline => View::new("lifecycle", "Timeline"),
+    Leases => View::new("evidence", "All leases").about(
         "Each replica's bar shows how long it relied on a lease or on votes. Red hatching marks the time after a lease had expired.",
     ),
-    cluster::VIEWS[0],
-    cluster::VIEWS[1],
-];
+    Cluster => cluster::VIEWS[0],
+    Messages => cluster::VIEWS[1],
+    States => View::new("states", "States of a lease").with_tab().about(
+        "Each card is a lease of this run, in the box of its present state. Only renewals keep a lease active, and an expired lease never returns.",
+    ),
+}
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::LEGEND.len()] =
     concat_legends(LEGEND, draw::LEGEND);

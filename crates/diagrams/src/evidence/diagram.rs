@@ -40,6 +40,8 @@ pub type Store = Either<Lock, Levels>;
 pub struct Evidence {
     /// The evidence and actions recorded up to the playhead.
     ledger: Ledger,
+    /// The same for all computed events, with the number of rewinds and of events that it reflects.
+    whole_run: (Ledger, (u32, usize)),
     now: Time,
 }
 
@@ -160,7 +162,13 @@ impl ClusterDiagram for Evidence {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        Picture { context, ledger: &self.ledger, now: self.now }.draw(frame, scene);
+        let record = &context.run.record().record;
+        let version = (record.rewinds, record.evidence.len());
+        if self.whole_run.1 != version {
+            self.whole_run = (record.evidence_at(Time::MAX), version);
+        }
+        let (ledger, whole_run) = (&self.ledger, &self.whole_run.0);
+        Picture { context, ledger, whole_run, now: self.now }.draw(frame, scene);
     }
 
     fn describe(
@@ -215,7 +223,7 @@ impl ClusterDiagram for Evidence {
             report.operations().iter().position(|op| (op.id.client, op.id.number) == request)
         };
         let actions = self.ledger.actions.iter().enumerate();
-        match (target.decode::<EvidenceTarget>(), target.decode::<RunTarget<'_>>()) {
+        match (target.decode::<EvidenceTarget<'_>>(), target.decode::<RunTarget<'_>>()) {
             (Some(EvidenceTarget::Act(id)), _) => {
                 let Some(action) = self.ledger.actions.get(id) else { return Vec::new() };
                 let request = action
@@ -307,8 +315,8 @@ impl ClusterDiagram for Evidence {
         ]
     }
 
-    fn text_alternative(&self, _params: &Params) -> Option<TextAlternative> {
-        Some(text::text_alternative(&self.ledger, self.now))
+    fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
+        Some(text::text_alternative(params, &self.ledger, self.now))
     }
 }
 

@@ -5,20 +5,20 @@
 //! view "All leases". That view has a lane for each replica and, under a lock, two more lanes for
 //! the lock service and the storage.
 
+mod states;
 mod timeline;
 mod trust;
 
 use super::diagram::Evidence;
 use super::params::Validator;
 use super::target::EvidenceTarget;
-use super::text;
+use super::{ViewId, lifetime, text};
+use crate::kit::bars;
 use crate::kit::cluster::{DrawContext, Outage, shared_view, zoom_for_window};
 use crate::kit::lanes::{self, SpaceTime};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::label::{first_fit, try_fit};
 use crate::kit::parts::symbols::{self, MIDDLE, symbol};
-use check::analysis::evidence::{
-    ActionKind, ActionRecord, EvidenceKind, Ledger, State, StateInterval,
-};
+use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger, State};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol, RunTarget};
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
@@ -68,25 +68,8 @@ const LEGEND_BAR: Rect =
 const GRANT: Style = Style::stroke(Token::Ink, 1.25).filled(Token::Surface);
 /// The corner radius of a bar.
 const BAR_RADIUS: f32 = 3.0;
-/// The horizontal distance between the lines of a hatched bar.
-const HATCH_SPACING: f32 = 6.0;
 /// Half the size of a mark's hit region.
 const HIT_RADIUS: f32 = 7.0;
-
-/// Draws a lightly tinted box with a solid outline, on which ink text is legible in both themes.
-fn draw_tinted_box(scene: &mut Scene, rect: Rect, token: Token, stroke_width: f32) {
-    let radius = (rect.h / 6.0).min(rect.w / 2.0);
-    scene.rect(
-        rect,
-        radius,
-        Style::fill(token).alpha(if token == Token::Yellow { 45 } else { 34 }),
-    );
-    if token == Token::Yellow {
-        scene.rect(rect.inset(1.5, 1.5), radius, Style::stroke(token, 3.0));
-    }
-    let outline = if token == Token::Yellow { Token::Muted } else { token };
-    scene.rect(rect, radius, Style::stroke(outline, stroke_width));
-}
 
 /// Draws a phase of a lease. The bar is hatched if the lease has ended.
 fn draw_bar(scene: &mut Scene, rect: Rect, state: State) {
@@ -106,16 +89,7 @@ fn draw_bar(scene: &mut Scene, rect: Rect, state: State) {
         scene.rect(rect, BAR_RADIUS, Style::fill(token).alpha(alpha));
         return scene.rect(rect, BAR_RADIUS, Style::stroke(outline, 1.25));
     }
-    scene.rect(rect, BAR_RADIUS, Style::fill(token).alpha(70));
-    scene.clip(rect, |scene| {
-        let last_line = ((rect.w + rect.h) / HATCH_SPACING) as u32;
-        let lines = (0..=last_line).map(|line| rect.x + line as f32 * HATCH_SPACING);
-        let path = lines.fold(scene.path(), |path, x| {
-            path.move_to(Point::new(x, rect.y)).line_to(Point::new(x - rect.h, rect.bottom()))
-        });
-        path.draw(Style::stroke(token, 1.25));
-    });
-    scene.rect(rect, BAR_RADIUS, Style::stroke(token, 1.5));
+    bars::draw_hatched_box(scene, rect, token);
 }
 
 /// Draws a renewal as a notch on the upper edge of a bar.
@@ -152,6 +126,8 @@ pub struct Picture<'a> {
     pub context: DrawContext<'a, Evidence>,
     /// The recorded evidence and actions.
     pub ledger: &'a Ledger,
+    /// The same for the whole run, as far as it has been computed.
+    pub whole_run: &'a Ledger,
     /// The time at the playhead.
     pub now: Time,
 }
@@ -163,10 +139,6 @@ const NAMES_WIDTH: f32 = 96.0;
 const HEADING_HEIGHT: f32 = 32.0;
 const AXIS_HEIGHT: f32 = 24.0;
 const RIGHT_MARGIN: f32 = 22.0;
-/// The height of the definition above the timeline.
-const DEFINITION_HEIGHT: f32 = 30.0;
-/// The smallest width at which the main picture uses larger text.
-const LARGE_WIDTH: f32 = 760.0;
 /// The period that the lanes show, in lease durations.
 const WINDOW_LEASES: u64 = 4;
 
@@ -175,17 +147,12 @@ const MESSAGE_ZOOM: f32 = 4.0;
 /// The largest number of actions that are drawn.
 const ACTIONS_MAX: usize = 400;
 
-// The indices of this diagram's views.
-const TIMELINE_VIEW: usize = 0;
-const LEASES_VIEW: usize = 1;
-const CLUSTER_VIEW: usize = 2;
-
 impl Picture<'_> {
     /// Draws the views that `frame` asks for.
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        match frame.view {
+        match ViewId::of(frame) {
             Some(view) => self.draw_view(view, bounds, frame.zoom, scene),
             None => self.draw_side_by_side(bounds, frame.zoom, scene),
         }
@@ -196,8 +163,8 @@ impl Picture<'_> {
         let (cluster_width, leases_height) = (bounds.w * 0.38, bounds.h * 0.6);
         let (left, right) = bounds.split_left(cluster_width.round());
         let (top, bottom) = right.split_top(leases_height.round());
-        self.draw_view(LEASES_VIEW, top, zoom, scene);
-        self.draw_view(CLUSTER_VIEW, left, zoom, scene);
+        self.draw_view(ViewId::Leases, top, zoom, scene);
+        self.draw_view(ViewId::Cluster, left, zoom, scene);
         // The history shares the time axis of the leases.
         let run = self.context.run;
         let history_zoom = zoom_for_window(run, self.window(zoom));
@@ -214,40 +181,20 @@ impl Picture<'_> {
         Time::us(window as u64).min(longest).max(Time::ms(1))
     }
 
-    fn draw_view(&mut self, view: usize, area: Rect, zoom: f32, scene: &mut Scene) {
+    fn draw_view(&mut self, view: ViewId, area: Rect, zoom: f32, scene: &mut Scene) {
         let run = self.context.run;
         match view {
-            TIMELINE_VIEW => {
-                let (top, bottom) = area.split_top(DEFINITION_HEIGHT);
-                self.draw_definition(top, scene);
-                timeline::draw(self, bottom, zoom, scene);
-            }
-            LEASES_VIEW => self.draw_lanes(area, self.window(zoom), scene),
-            CLUSTER_VIEW => {
+            ViewId::Timeline => timeline::draw(self, area, zoom, scene),
+            ViewId::States => states::draw(self, area, scene),
+            ViewId::Leases => self.draw_lanes(area, self.window(zoom), scene),
+            ViewId::Cluster => {
                 self.context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
             }
-            _ => {
+            ViewId::Messages => {
                 let zoom = zoom * MESSAGE_ZOOM;
                 self.context.monitor.draw_view(run, (shared_view::MESSAGES, area, zoom), scene);
             }
         }
-    }
-
-    /// Draws a one-line definition of leases and tokens, or of Raft's terms.
-    fn draw_definition(&self, area: Rect, scene: &mut Scene) {
-        let texts = if self.is_raft() {
-            [
-                "A majority elects at most one leader for each term. Each later term has a higher number.",
-                "Each new leader has a higher term.",
-            ]
-        } else {
-            [
-                "A lease is a lock that expires. Its number is its token, and each new lease has a higher token.",
-                "A lease is a lock that expires. Its number is its token.",
-            ]
-        };
-        let style = TextStyle::new(if area.w < LARGE_WIDTH { 13.0 } else { 15.0 }).muted().middle();
-        first_fit(scene, area, area.center().offset(0.0, 2.0), &texts, style);
     }
 
     fn draw_lanes(&self, area: Rect, window: Time, scene: &mut Scene) {
@@ -289,22 +236,6 @@ impl Picture<'_> {
     /// Returns true if the replicas elect a leader instead of using a lock.
     fn is_raft(&self) -> bool {
         self.context.params.is_raft()
-    }
-
-    /// Returns a lease's duration in real time. Drift shortens it: the grantor's clock runs fast.
-    fn real_lease_duration(&self) -> Time {
-        const MILLION: u64 = 1_000_000;
-        let params = self.context.params;
-        params.lease * MILLION / (MILLION + u64::from(params.drift.as_ppm()))
-    }
-
-    /// Returns the states of the evidence at `index`. A lease is expiring in the last quarter of
-    /// its duration, and votes never are.
-    fn lifecycle(&self, index: usize) -> Vec<StateInterval> {
-        let never_expires = self.ledger.evidence[index].kind == EvidenceKind::Votes;
-        let expiring_after =
-            if never_expires { Time::MAX } else { self.real_lease_duration() * 3 / 4 };
-        self.ledger.lifecycle(index, expiring_after, self.now)
     }
 }
 
@@ -392,7 +323,8 @@ impl LeaseLanes<'_> {
             );
             self.add_hit(scene, index, rect, "promise");
         }
-        for (state, from, to) in self.picture.lifecycle(index) {
+        let warning = lifetime::warning(self.picture.context.params, evidence);
+        for (state, from, to) in self.picture.ledger.lifecycle(index, warning, now) {
             let Some(rect) = self.bar_rect(evidence.holder.index(), (from, to)) else { continue };
             draw_bar(scene, rect, state);
             match state {
@@ -421,7 +353,7 @@ impl LeaseLanes<'_> {
     fn label_bar(&self, scene: &mut Scene, rect: Rect, label: &str) {
         let at = Point::new(rect.x.max(self.lanes.rect.x) + 8.0, rect.center().y);
         let short = label.trim_start_matches("granted to ");
-        first_fit(scene, rect.inset(2.0, -1.0), at, &[label, short], TEXT);
+        try_fit(scene, rect.inset(2.0, -1.0), at, &[label, short], TEXT);
     }
 
     fn add_hit(&self, scene: &mut Scene, index: usize, rect: Rect, symbol: &'static str) {
@@ -503,10 +435,10 @@ impl LeaseLanes<'_> {
     /// Labels a late action on its left, or else on its right.
     fn label_late_action(&self, scene: &mut Scene, action: &ActionRecord) {
         let Some(at) = self.action_position(action) else { return };
-        let text = "action on an expired lease";
+        let texts = ["action on an expired lease", "late action"];
         let (bounds, style) = (self.lanes.rect, TEXT.bold().token(Token::Red));
-        if first_fit(scene, bounds, at.offset(-11.0, 10.0), &[text], style.end()).is_none() {
-            first_fit(scene, bounds, at.offset(11.0, 10.0), &[text], style);
+        if try_fit(scene, bounds, at.offset(-11.0, 10.0), &texts, style.end()).is_none() {
+            first_fit(scene, bounds, at.offset(11.0, 10.0), &texts, style);
         }
     }
 }

@@ -6,7 +6,7 @@ use scene::targets;
 targets! {
     /// The parts of the picture that only this diagram has.
     #[derive(Copy)]
-    pub enum EvidenceTarget {
+    pub enum EvidenceTarget<'a> {
         /// A lease or other evidence, by its index in the ledger.
         Lease(usize) = "lease",
         /// An action that relied on evidence, by its index in the ledger.
@@ -17,5 +17,13 @@ targets! {
         Refused = "refused",
         /// The heartbeats that a server has received.
         Heard(Server) = "heard",
+        /// A holder's check of its lease before a write.
+        Check = "check",
+        /// A fault of a clock or of the network, by the index of its intervention.
+        Fault(usize) = "fault",
+        /// A state of a lease, by the id of its legend symbol.
+        Stage(&'a str) = "stage",
+        /// A transition between two states.
+        Transition = "transition",
     }
 }

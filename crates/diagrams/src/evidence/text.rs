@@ -1,5 +1,7 @@
 //! Descriptions of leases and of the actions that relied on them, and the text alternative.
 
+use super::lifetime::state_at;
+use super::params::Params;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::TextAlternative;
 use machine::Time;
@@ -109,7 +111,7 @@ pub fn describe_action_in_detail(ledger: &Ledger, action: &ActionRecord) -> Stri
 }
 
 /// Returns a table with a row for each lease or term.
-pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
+pub fn text_alternative(params: &Params, ledger: &Ledger, now: Time) -> TextAlternative {
     let row = |(index, evidence): (usize, &Evidence)| {
         let (while_valid, after_end) = ledger.reliance_time(Some(index), now);
         let actions = || ledger.actions.iter().filter(|action| action.evidence == index);
@@ -122,6 +124,7 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
             number::duration(after_end.as_us()),
             actions().count().to_string(),
             actions().filter(|action| action.late.is_some()).count().to_string(),
+            state_name(state_at(params, ledger, index, now)).to_owned(),
         ]
     };
     let header = [
@@ -133,6 +136,7 @@ pub fn text_alternative(ledger: &Ledger, now: Time) -> TextAlternative {
         "time used after its end",
         "actions",
         "late actions",
+        "state",
     ];
     TextAlternative {
         caption: format!("Leases granted and leaders elected by {now} s"),

@@ -1,7 +1,9 @@
 //! The `evidence` diagram agrees with the literature.
 
-use crate::agreeing_texts::{after_change, caption, explanation};
+use crate::agreeing_texts::{after_change, caption, explanation, picture};
+use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
+use machine::Time;
 use scene::Target;
 
 const PAUSE: &str =
@@ -75,7 +77,7 @@ fn under_random_pauses_a_running_clock_protects_reads_and_only_fencing_protects_
 fn verdicts_wait_until_the_run_has_tested_them() {
     let mut figure = run(&example_link("fenced-write"));
     let mut waiting = |ms| {
-        figure.seek(machine::Time::ms(ms));
+        figure.seek(Time::ms(ms));
         let verdicts = figure.report().verdicts.into_iter().filter(|verdict| verdict.waiting);
         let own = ["in-time", "one-holder", "ascending"];
         verdicts.map(|verdict| verdict.id).filter(|id| own.contains(id)).collect::<Vec<_>>()
@@ -150,4 +152,61 @@ fn each_check_says_what_it_does_to_a_late_write() {
     assert!(caption(&*checked_by("storage")).contains("The storage rejects"));
     assert!(explanation(&*checked_by("majority")).contains("rejects a leader from an old term"));
     assert!(explanation(&*checked_by("leader")).contains("answers reads alone"));
+}
+
+#[test]
+fn each_lease_is_in_the_box_of_its_state_and_the_text_alternative_agrees() {
+    for (example, ms, lease, stage) in [
+        ("late-write", 500, 0, "active"),
+        ("late-write", 1_650, 0, "expiring"),
+        ("late-write", 3_400, 0, "expired"),
+        ("late-write", 3_400, 1, "active"),
+        ("revoked", 1_300, 0, "revoked"),
+        ("leader", 2_900, 0, "expired"),
+        ("votes", 1_200, 0, "active"),
+        ("votes", 2_950, 0, "superseded"),
+    ] {
+        let mut figure = run(&example_link(example));
+        figure.seek(Time::ms(ms));
+        let view = figure.entry().view_index(Some("states")).expect("a view").expect("an index");
+        for size in SIZES {
+            let hits = draw(figure.as_mut(), view, size).hits;
+            let [state, card] = [format!("stage:{stage}"), format!("lease:{lease}")]
+                .map(|id| hits.iter().find(|hit| hit.target.as_str() == id).expect(&id).rect);
+            assert!(state.covers(card), "{example} at {ms} ms: {stage}");
+        }
+        assert_eq!(figure.text_alternative().rows[lease].last().expect("a state"), stage);
+    }
+}
+
+#[test]
+fn the_timeline_shows_the_schedule_in_advance_but_no_outcome() {
+    for example in ["late-write", "fenced-write"] {
+        let mut figure = run(&example_link(example));
+        figure.seek(Time::ms(100));
+        let start = picture(figure.as_mut(), "lifecycle");
+        assert!(start.contains("A will be paused") && start.contains("will request"), "{start}");
+        figure.seek(Time::ms(2_700));
+        let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+        assert!(hits.iter().all(|hit| !["late", "fenced"].contains(&hit.symbol)), "{example}");
+    }
+}
+
+#[test]
+fn no_lease_is_drawn_as_active_while_no_holder_relies_on_it() {
+    let mut figure = run(&format!("{}&lat=500ms", example_link("late-write")));
+    for ms in (600..4_000).step_by(400) {
+        figure.seek(Time::ms(ms));
+        let symbols: Vec<_> =
+            draw(figure.as_mut(), 0, SIZES[0]).hits.iter().map(|hit| hit.symbol).collect();
+        assert!(symbols.contains(&"made") && !symbols.contains(&"active"), "{ms} ms: {symbols:?}");
+    }
+}
+
+#[test]
+fn a_short_pause_or_crash_is_named() {
+    for (events, name) in [("zA@1,aA@1.05", "paused for 50"), ("xA@1,rA@1.05", "crashed for 50")] {
+        let mut figure = run(&format!("evidence?pace=manual&len=3s&ev={events}"));
+        assert!(picture(figure.as_mut(), "lifecycle").contains(name), "{name}");
+    }
 }

@@ -122,7 +122,7 @@ fn a_diagram_has_at_most_three_tabs() {
         ("bivalence", &["Tree", "State graph"]),
         ("cap", &["Cluster", "CP vs AP"]),
         ("pacelc", &["Decision tree", "Real stores", "Map"]),
-        ("evidence", &["Timeline"]),
+        ("evidence", &["Timeline", "States of a lease"]),
         ("guarantees", &["Guarantees"]),
         ("guardian", &["Comparison"]),
         ("hol", &["Streams"]),

@@ -1,0 +1,367 @@
+//! Draws the stored value and the holders' actions. Each write is an arrow to the storage's lane.
+//!
+//! An action is *late* if it took effect after its lease had ended, and `shared` if it took place
+//! at the storage. A lease's epoch is its fencing token.
+
+use super::Timeline;
+use super::notes::Note;
+use crate::evidence::draw::ACTIONS_MAX;
+use crate::evidence::params::Validator;
+use crate::evidence::target::EvidenceTarget;
+use crate::evidence::text;
+use crate::kit::bars;
+use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::text::assignment;
+use crate::kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
+use crate::kit::parts::replica::Look;
+use crate::kit::parts::text::value as value_text;
+use crate::kit::state_diagram::draw_arrow;
+use check::analysis::evidence::{ActionKind, ActionRecord};
+use figure::RunTarget;
+use machine::{NodeId, Time};
+use protocols::store::any::Either;
+use protocols::store::client::{Op, OpId, Outcome, WireMessage};
+use protocols::store::lock::PeerMessage;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
+
+/// The largest number of writes that get an arrow. With more in view, only the last one does.
+const ARROWS_MAX: usize = 4;
+
+/// Returns the value that an operation wrote or read, such as `x = 3`.
+fn value(operation: &ClientOperation) -> String {
+    match (operation.op, operation.outcome) {
+        (Op::Write(key, value), _) | (Op::Read(key), Some(Outcome::Read(value, _))) => {
+            assignment(key, value)
+        }
+        _ => String::new(),
+    }
+}
+
+/// Returns the client's operation that an action served.
+fn operation_of<'a>(
+    report: &'a ClusterReport<'_>,
+    action: &ActionRecord,
+) -> Option<&'a ClientOperation> {
+    let id = action.act.operation?;
+    let begun = report.operations().partition_point(|it| it.invoked <= action.at);
+    report.operations()[..begun].iter().rfind(|it| (it.id.client, it.id.number) == id)
+}
+
+impl Timeline<'_> {
+    /// Draws the storage's lane, and the actions in order of importance.
+    pub(super) fn draw_actions(&mut self, scene: &mut Scene, head_width: f32) {
+        let context = &self.picture.context;
+        let report = context.monitor.report(context.run, self.picture.now);
+        let writes = self.writes(&report);
+        self.draw_storage(scene, &report, &writes, head_width);
+        let late = self.draw_late_action(scene, &report, &writes);
+        let rejected = self.draw_rejection(scene);
+        self.draw_check(scene, late.into_iter().chain(rejected).max_by_key(|(_, at)| *at));
+        self.draw_writes(scene, &writes);
+        if context.params.clients.pace == Pace::Manual {
+            self.draw_read(scene, &report);
+            self.draw_scheduled_writes(scene, &report);
+        }
+    }
+
+    /// Returns the stored writes that are in view, the most recent first, each with the index of
+    /// its action.
+    fn writes<'r>(&self, report: &'r ClusterReport<'_>) -> Vec<(usize, &'r ClientOperation)> {
+        let actions = &self.picture.ledger.actions;
+        let is_write = |action: &ActionRecord| action.act.kind == ActionKind::Write;
+        let mut writes = Vec::new();
+        if self.picture.is_raft() {
+            // A majority's acknowledgements name no operation, but they directly precede its end.
+            let is_stored =
+                |it: &&ClientOperation| it.ended_by(report.now) == Some(Outcome::Written);
+            for operation in report.operations().iter().rev().filter(is_stored).take(ACTIONS_MAX) {
+                let before = actions.partition_point(|it| Some(it.at) <= operation.ended);
+                writes
+                    .extend(actions[..before].iter().rposition(is_write).map(|it| (it, operation)));
+            }
+        } else {
+            let stored =
+                actions.iter().enumerate().rev().take(ACTIONS_MAX).filter(|(_, it)| is_write(it));
+            writes
+                .extend(stored.filter_map(|(index, it)| Some((index, operation_of(report, it)?))));
+        }
+        // The last write before the window is still stored at its start.
+        let hidden = writes.iter().position(|(it, _)| actions[*it].at.as_us() < self.lanes.from_us);
+        writes.truncate(hidden.map_or(writes.len(), |index| index + 1));
+        writes
+    }
+
+    /// Draws the stored values, each until the next write.
+    fn draw_storage(
+        &mut self,
+        scene: &mut Scene,
+        report: &ClusterReport<'_>,
+        writes: &[(usize, &ClientOperation)],
+        head_width: f32,
+    ) {
+        let (picture, row) = (self.picture, self.storage_row());
+        let head = Rect { x: row.x - head_width, w: head_width - 4.0, ..row };
+        let name = if picture.is_raft() { "Majority" } else { "Storage" };
+        scene.fit_text(head, &[name], self.text.bold().middle());
+        if !picture.is_raft() {
+            // The ids after the replicas belong to the lock service and the storage, in that order.
+            let storage = NodeId(picture.context.params.replicas as u8 + 1).to_string();
+            scene.add_hit(Hit::new(RunTarget::Process(&storage), name, head));
+        }
+        self.draw_lane(scene, row, Time::ZERO, Time::MAX);
+        let (newest, mut until) = (newest_value(report.operations(), picture.now), picture.now);
+        for &(index, operation) in writes {
+            let (action, Op::Write(_, written)) = (&picture.ledger.actions[index], operation.op)
+            else {
+                continue;
+            };
+            if let Some(bar) = bars::span(&self.lanes, row, action.at, until) {
+                let is_late = action.late.is_some();
+                let look =
+                    if is_late { Look::Faulty } else { Look::of(false, Some(written) == newest) };
+                let (mut style, ink) = look.styles();
+                if look == Look::Hollow && writes.len() > ARROWS_MAX {
+                    // Many dark outlines would dominate the picture.
+                    style = style.outlined(Token::Line, 1.25);
+                }
+                scene.rect(bar, bars::corner_radius(bar), style);
+                let wordings = [&*value(operation), &value_text(written)];
+                bars::label(scene, bar, &wordings, self.text.bold().token(ink));
+                let label = text::describe_action(picture.ledger, action);
+                let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, bar);
+                scene.add_hit(hit.symbol(if is_late { "late" } else { "acted" }));
+            }
+            until = until.min(action.at);
+        }
+    }
+
+    /// Returns the position of an action on the lane of its holder, if it is in view.
+    fn action_point(&self, action: &ActionRecord) -> Option<Point> {
+        self.point(self.picture.ledger.evidence[action.evidence].holder, action.at)
+    }
+
+    /// Returns the ends of a line from the bar at `from` to the storage's bar.
+    fn way_to_storage(&self, from: Point) -> [Point; 2] {
+        let edge = self.outward(from.y, self.first_row.h / 2.0);
+        [from.offset(0.0, -edge), Point::new(from.x, self.storage_row().center().y + edge)]
+    }
+
+    /// Returns the part of the way from `from` to the storage that lies in the gap next to it.
+    fn gap_at(&self, from: Point) -> Rect {
+        let half = (self.pitch - self.first_row.h).max(0.0) / 2.0;
+        let [_, tip] = self.way_to_storage(from);
+        Rect::around(tip.offset(0.0, self.outward(from.y, half)), 4.0, half)
+    }
+
+    /// Draws an arrow from a replica's lane to the storage, and returns the area for its note.
+    fn draw_arrow(&mut self, scene: &mut Scene, from: Point, token: Token) -> Rect {
+        let [tail, tip] = self.way_to_storage(from);
+        draw_arrow(scene, &[tail, tip], token);
+        self.notes.avoid(Rect::around(tail, 2.0, 0.0).union(Rect::around(tip, 2.0, 0.0)));
+        self.gap_at(from)
+    }
+
+    /// Draws a pin on the inner side of a lane, for an action that stays at the replica. Returns
+    /// the area of the pin and that of its head.
+    fn draw_inner_pin(&mut self, scene: &mut Scene, foot: Point, token: Token) -> (Rect, Rect) {
+        let length = -self.outward(foot.y, self.gap_at(foot).h / 2.0);
+        self.draw_pin(scene, foot, length, token)
+    }
+
+    /// Draws an arrow for the writes that were made under a valid lease.
+    fn draw_writes(&mut self, scene: &mut Scene, writes: &[(usize, &ClientOperation)]) {
+        let (ledger, count) =
+            (self.picture.ledger, if writes.len() > ARROWS_MAX { 1 } else { ARROWS_MAX });
+        for &(index, operation) in writes.iter().take(count) {
+            let action = &ledger.actions[index];
+            let Some(from) = self.action_point(action).filter(|_| action.late.is_none()) else {
+                continue;
+            };
+            let (gap, evidence) =
+                (self.draw_arrow(scene, from, Token::Ink), &ledger.evidence[action.evidence]);
+            let (holder, value, token) = (evidence.holder, value(operation), text::epoch(evidence));
+            let wordings = if self.picture.context.params.checks == Validator::Storage {
+                [format!("{holder} writes {value}\nwith {token}"), token]
+            } else {
+                [format!("{holder} writes {value}"), "writes".to_owned()]
+            };
+            let label = text::describe_action(ledger, action);
+            let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, gap).symbol("acted");
+            self.notes.add(Note::new(gap, wordings, self.text).optional().with_hit(hit));
+        }
+    }
+
+    /// Marks the last action on an expired lease. Returns its holder and its time if it is in view
+    /// and reached the storage.
+    fn draw_late_action(
+        &mut self,
+        scene: &mut Scene,
+        report: &ClusterReport<'_>,
+        writes: &[(usize, &ClientOperation)],
+    ) -> Option<(NodeId, Time)> {
+        let (ledger, red) = (self.picture.ledger, self.text.bold().token(Token::Red));
+        let index = ledger.actions.iter().rposition(|action| action.late.is_some())?;
+        let action = &ledger.actions[index];
+        let (from, holder) = (self.action_point(action)?, ledger.evidence[action.evidence].holder);
+        let (shape, anchor) = if action.act.shared {
+            let gap = self.draw_arrow(scene, from, Token::Red);
+            (gap, gap)
+        } else {
+            self.draw_inner_pin(scene, from, Token::Red)
+        };
+        let operation = operation_of(report, action);
+        let written = operation.map(value).unwrap_or_default();
+        let (long, short) = match action.act.kind {
+            ActionKind::Write => (format!("{holder} writes {written} anyway,"), "late write"),
+            ActionKind::Read if operation.is_some_and(|it| it.stale.is_some()) => {
+                (format!("{holder} returns the stale {written},"), "stale read")
+            }
+            ActionKind::Read => (format!("{holder} answers a read"), "late read"),
+            ActionKind::Load => (format!("{holder} loads the data"), "late load"),
+        };
+        let delay = number::duration(action.late?.as_us());
+        let wordings = [
+            format!("{long}\n{delay} after its lease expired"),
+            format!("{long}\n{delay} too late"),
+            short.to_owned(),
+        ];
+        let label = text::describe_action(ledger, action);
+        let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, shape).symbol("late");
+        self.notes.add(Note::new(anchor, wordings, red).with_hit(hit));
+        if let Some([_, (previous, lost)]) = writes.windows(2).find(|pair| pair[0].0 == index)
+            && ledger.actions[*previous].evidence > action.evidence
+        {
+            let reach = self.first_row.h / 2.0 + self.text.font.line_height() + 3.0;
+            let y = self.storage_row().center().y - self.outward(from.y, reach);
+            let (lost, owner) =
+                (value(lost), ledger.evidence[ledger.actions[*previous].evidence].holder);
+            let wordings = [format!("overwrites\n{owner}'s {lost}"), format!("{lost}\nis lost")];
+            let style = self.text.token(Token::Red);
+            self.notes.add(Note::starting_at(Point::new(from.x + 4.0, y), wordings, style));
+        }
+        action.act.shared.then_some((holder, action.at))
+    }
+
+    /// Marks the last request that the storage rejected. Returns its sender and its time if it is
+    /// in view.
+    fn draw_rejection(&mut self, scene: &mut Scene) -> Option<(NodeId, Time)> {
+        let ledger = self.picture.ledger;
+        let &(time, epoch) = ledger.refused.last()?;
+        let holder = ledger.evidence.iter().rfind(|evidence| evidence.epoch == epoch)?.holder;
+        let from = self.point(holder, time)?;
+        // The cross stops just short of the storage's bar.
+        let ([tail, tip], gap) = (self.way_to_storage(from), self.gap_at(from));
+        let cross = tip.toward(tail, 10.0);
+        scene.line(tail, cross, Style::stroke(Token::Red, 1.75).dashed());
+        scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
+        self.notes.avoid(gap);
+        let stored = ledger.actions.iter().filter(|action| action.act.shared && action.at <= time);
+        let newest = stored.map(|action| ledger.evidence[action.evidence].epoch).max()?;
+        let wordings = [
+            format!("The storage rejects token {epoch},\nbecause it has seen token {newest}"),
+            format!("token {epoch} is rejected:\nolder than token {newest}"),
+            "rejected".to_owned(),
+        ];
+        let label = format!("Rejected: token {epoch} is too old");
+        let hit = Hit::pointer_only(EvidenceTarget::Refused, label, gap.inset(-3.0, 0.0));
+        let note = Note::new(hit.rect, wordings, self.text.bold());
+        self.notes.add(note.with_hit(hit.symbol("fenced")));
+        Some((holder, time))
+    }
+
+    /// Returns the writes that reached `holder` and are still on record: the time of each arrival,
+    /// the write's id and its assignment.
+    fn requests(&self, holder: NodeId) -> impl Iterator<Item = (Time, OpId, String)> {
+        let messages = self.picture.context.run.trail().messages();
+        let arrived = messages.filter(move |it| it.to == holder && it.lost.is_none());
+        arrived.filter_map(|message| match message.msg {
+            WireMessage::Request(id, Op::Write(key, value), _)
+            | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, Op::Write(key, value)))) => {
+                Some((message.ended, id, assignment(key, value)))
+            }
+            _ => None,
+        })
+    }
+
+    /// Returns the last write that a pause catches in the holder's buffer, with the time at which
+    /// the holder checked its lease for that write.
+    pub(super) fn interrupted_write(&self, pause: &Outage) -> Option<(Time, String)> {
+        let (ledger, buffer) = (self.picture.ledger, self.picture.context.params.buffer);
+        if pause.is_crash || buffer == Time::ZERO || self.picture.is_raft() {
+            return None;
+        }
+        let is_caught = |at: Time| at < pause.from && pause.from < at + buffer;
+        let (at, _, value) = self.requests(pause.node).filter(|(at, ..)| is_caught(*at)).last()?;
+        let mut relied = ledger.reliances.iter().filter(|it| (it.from..it.until).contains(&at));
+        relied.any(|it| ledger.evidence[it.evidence].holder == pause.node).then_some((at, value))
+    }
+
+    /// Returns the time at which `holder` checked its lease for the write that reached the storage
+    /// at `time`. A request that waited in a pause has no such time.
+    fn check_before(&self, holder: NodeId, time: Time) -> Option<Time> {
+        let messages = self.picture.context.run.trail().messages();
+        let mut stored = messages.filter(|it| it.from == holder && it.ended == time);
+        let write = stored.find_map(|message| match message.msg {
+            WireMessage::Peer(Either::Left(PeerMessage::Act(_, id, Some(_)))) => Some(id),
+            _ => None,
+        })?;
+        let (at, ..) = self.requests(holder).find(|(_, id, _)| *id == write)?;
+        let is_paused = |it: &Outage| it.node == holder && (it.from..=it.to).contains(&at);
+        (!self.outages.iter().any(is_paused)).then_some(at)
+    }
+
+    /// Marks the lease check for a late or rejected write, or else for one that a pause interrupts.
+    fn draw_check(&mut self, scene: &mut Scene, write: Option<(NodeId, Time)>) {
+        let traced = write.and_then(|(holder, at)| Some((holder, self.check_before(holder, at)?)));
+        let mut pauses = self.outages.iter().rev();
+        let check =
+            traced.or_else(|| pauses.find_map(|it| Some((it.node, self.interrupted_write(it)?.0))));
+        let Some(foot) = check.and_then(|(holder, at)| self.point(holder, at)) else { return };
+        let length = self.outward(foot.y, self.outer_height / 2.0);
+        let (pin, head) = self.draw_pin(scene, foot, length, Token::Ink);
+        let wordings = ["checks its lease", "checks"].map(str::to_owned);
+        let hit = Hit::pointer_only(EvidenceTarget::Check, "The holder checks its lease", pin);
+        self.notes.add(Note::new(head, wordings, self.text).with_hit(hit));
+    }
+
+    /// Marks the latest read at its client's replica, unless it was late or the storage rejected it.
+    fn draw_read(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) -> Option<()> {
+        let (ledger, now) = (self.picture.ledger, self.picture.now);
+        let is_read = |it: &ClientOperation| matches!(it.op, Op::Read(_)) && it.invoked <= now;
+        let index = report.operations().iter().rposition(is_read)?;
+        let read = &report.operations()[index];
+        let period = read.invoked..=read.ended.unwrap_or(now).min(now);
+        let late = ledger.late_actions().map(|action| action.at);
+        if late.chain(ledger.refused.iter().map(|(at, _)| *at)).any(|at| period.contains(&at)) {
+            return None;
+        }
+        let (at, long, short) = match read.ended_by(now) {
+            None => (read.invoked, "a read is waiting".to_owned(), "read"),
+            Some(Outcome::Refused) => (*period.end(), "a read is refused".to_owned(), "refused"),
+            Some(Outcome::Unknown) => (*period.end(), "a read times out".to_owned(), "timeout"),
+            Some(_) => (*period.end(), format!("a read returns {}", value(read)), "read"),
+        };
+        let foot = self.point(report.home(read.id.client), at)?;
+        let (pin, head) = self.draw_inner_pin(scene, foot, Token::Ink);
+        let hit = Hit::pointer_only(RunTarget::Operation(index), &*long, pin);
+        self.notes.add(Note::new(head, [long, short.to_owned()], self.text).with_hit(hit));
+        Some(())
+    }
+
+    /// Marks the writes that clients will request, on the storage's lane.
+    fn draw_scheduled_writes(&mut self, scene: &mut Scene, report: &ClusterReport<'_>) {
+        let (row, now) = (self.storage_row(), self.picture.now);
+        for operation in report.operations().iter().filter(|it| matches!(it.op, Op::Write(..))) {
+            if operation.invoked > now && operation.invoked.as_us() < self.lanes.to_us {
+                let at = Point::new(self.lanes.x(operation.invoked.as_us()), row.center().y);
+                scene.circle(at, 4.0, Style::stroke(Token::Muted, 1.25).filled(Token::Surface));
+                let (value, start) = (value(operation), at.offset(-4.0, -15.0));
+                let text = match scene.is_narrow() {
+                    true => format!("request: {value}"),
+                    false => format!("a client will request {value}"),
+                };
+                self.notes.add(Note::starting_at(start, [text, value], self.text.muted()));
+            }
+        }
+    }
+}

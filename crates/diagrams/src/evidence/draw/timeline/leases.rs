@@ -1,0 +1,145 @@
+//! Draws each lease as a bar in its holder's lane. A `lease` is an index into the ledger's evidence.
+
+use super::Timeline;
+use crate::evidence::params::Validator;
+use crate::evidence::target::EvidenceTarget;
+use crate::evidence::{lifetime, text};
+use crate::kit::bars;
+use check::analysis::evidence::{EvidenceKind, State};
+use machine::Time;
+use scene::{Hit, Rect, Scene, Style, Token};
+
+/// The width below which a part of a lease's bar is merged with its neighbour.
+const SLIVER_WIDTH: f32 = 12.0;
+
+impl Timeline<'_> {
+    /// Draws a bar that hides the line of its lane.
+    fn draw_bar(scene: &mut Scene, bar: Rect, token: Token, is_dashed: bool) {
+        scene.rect(bar, bars::corner_radius(bar), Style::fill(Token::Surface));
+        scene.rect(bar, bars::corner_radius(bar), bars::tint(token));
+        let outline = Style::stroke(token, 1.5);
+        scene.rect(
+            bar,
+            bars::corner_radius(bar),
+            if is_dashed { outline.dashed() } else { outline },
+        );
+    }
+
+    /// Labels a bar with a bold title above its details, or else with the details alone.
+    fn label(&self, scene: &mut Scene, bar: Rect, titles: &[&str], details: &[&str], ink: Token) {
+        let (lines, style) = (bar.centered(bar.w, 2.0 * self.text.font.line_height()), self.text);
+        let has_title = bars::label(scene, lines.row(0, 2, 0.0), titles, style.bold().token(ink));
+        bars::label(scene, if has_title { lines.row(1, 2, 0.0) } else { bar }, details, style);
+    }
+
+    /// Draws a valid lease: green while its holder relies on it, and grey otherwise.
+    pub(super) fn draw_lease(&self, scene: &mut Scene, row: Rect, lease: usize) {
+        let (ledger, now) = (self.picture.ledger, self.picture.now);
+        let evidence = &ledger.evidence[lease];
+        let (holder, name) = (evidence.holder, text::short_name(evidence));
+        let end = evidence.end_time().unwrap_or(now);
+        let Some(whole) = bars::span(&self.lanes, row, evidence.granted_at, end) else { return };
+        self.draw_remaining_time(scene, row, lease);
+        let parts = self.parts(lease, whole, end);
+        for (index, &(bar, is_relied_on)) in parts.iter().enumerate() {
+            Self::draw_bar(
+                scene,
+                bar,
+                if is_relied_on { Token::Green } else { Token::Gray },
+                false,
+            );
+            if !is_relied_on {
+                let note = match index {
+                    0 => format!("granted, but {holder} cannot rely on it"),
+                    _ => format!("{holder} no longer relies on it"),
+                };
+                self.label(scene, bar, &[&name], &[&note, "unused"], Token::Ink);
+                continue;
+            }
+            let renewals = ledger.renewals.iter().filter(|(_, it)| *it == lease).count();
+            let detail = if self.picture.context.params.checks == Validator::Storage {
+                format!("lease with {}", text::epoch(evidence))
+            } else if renewals > 1
+                && !parts[index + 1..].iter().any(|(_, is_relied_on)| *is_relied_on)
+            {
+                format!("{name}, renewed {renewals} times")
+            } else {
+                String::new()
+            };
+            let titles = match evidence.kind {
+                EvidenceKind::Lock => {
+                    [format!("{holder} holds the lock"), "has the lock".to_owned()]
+                }
+                _ => [format!("{holder} is the leader"), "leader".to_owned()],
+            };
+            let details = [&*detail, &name, &evidence.epoch.to_string()];
+            self.label(scene, bar, &[&titles[0], &titles[1]], &details, Token::Ink);
+        }
+        let is_used = parts.iter().any(|(_, is_relied_on)| *is_relied_on);
+        let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), text::name(evidence), whole);
+        scene.add_hit(hit.symbol(if is_used { "active" } else { "made" }));
+    }
+
+    /// Divides the bar of a lease that is valid until `end`. Each part has a flag that is true if
+    /// the holder relied on the lease.
+    fn parts(&self, lease: usize, whole: Rect, end: Time) -> Vec<(Rect, bool)> {
+        let reliances = self.picture.ledger.reliances.iter().filter(|it| it.evidence == lease);
+        let (mut parts, mut rest) = (Vec::new(), whole);
+        let mut take_until = |x: f32, is_relied_on: bool| {
+            let width = if whole.right() - x < SLIVER_WIDTH { rest.w } else { x - rest.x };
+            let is_all = width >= whole.w;
+            if width >= SLIVER_WIDTH || is_all || (is_relied_on && width > 0.0) {
+                let (part, remainder) = rest.split_left(width);
+                parts.push((part, is_relied_on));
+                rest = remainder;
+            }
+        };
+        let spans =
+            reliances.filter_map(|it| bars::span(&self.lanes, whole, it.from, it.until.min(end)));
+        for span in spans {
+            if span.x - whole.x >= SLIVER_WIDTH {
+                take_until(span.x, false);
+            }
+            take_until(span.right(), true);
+        }
+        take_until(whole.right(), false);
+        parts
+    }
+
+    /// Outlines the time for which a lease lasts without another renewal, until the run has had a
+    /// late or rejected action.
+    fn draw_remaining_time(&self, scene: &mut Scene, row: Rect, lease: usize) {
+        let (picture, ledger) = (self.picture, self.picture.ledger);
+        let evidence = &ledger.evidence[lease];
+        let has_result = !ledger.refused.is_empty() || ledger.late_actions().next().is_some();
+        let expiry = evidence.renewed + lifetime::real_duration(picture.context.params);
+        if evidence.kind == EvidenceKind::Lock
+            && evidence.ends.is_none()
+            && !has_result
+            && let Some(bar) = bars::span(&self.lanes, row, picture.now, expiry)
+        {
+            let outline = Style::stroke(Token::Green, 1.25).dashed().filled(Token::Surface);
+            scene.rect(bar, bars::corner_radius(bar), outline);
+            bars::label(scene, bar, &["time left on the lease", "time left"], self.text.muted());
+        }
+    }
+
+    /// Draws the period in which a holder relied on a lease that had ended.
+    pub(super) fn draw_overrun(&self, scene: &mut Scene, row: Rect, lease: usize) {
+        let (ledger, now) = (self.picture.ledger, self.picture.now);
+        let evidence = &ledger.evidence[lease];
+        if let Some((ended, state)) = evidence.ends
+            && let Some(last) = ledger.reliances.iter().rfind(|it| it.evidence == lease)
+            && let Some(bar) = bars::span(&self.lanes, row, ended, last.until.min(now))
+        {
+            Self::draw_bar(scene, bar, Token::Red, true);
+            let name = text::state_name(state);
+            let title = if state == State::Expired { "lease expired" } else { "term is over" };
+            let unaware = format!("but {} is unaware", evidence.holder);
+            self.label(scene, bar, &[title, name], &[&unaware, "unaware"], Token::Red);
+            let label = format!("{}, {name}", text::name(evidence));
+            let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), label, bar);
+            scene.add_hit(hit.symbol(text::state_symbol(state)));
+        }
+    }
+}
