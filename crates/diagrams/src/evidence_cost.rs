@@ -13,7 +13,7 @@
 //! - `measure` defines the sliders' curves, and explains how latency and loss change the cost.
 //! - `reason` explains the result.
 //! - `params` declares the parameters.
-//! - `trade_off` draws the main picture, and `draw` the other views.
+//! - `trade_off` draws the main picture, `rankings` the comparisons, and `draw` the other views.
 //! - `target` lists the objects that a user can point at.
 
 mod costs;
@@ -21,6 +21,7 @@ mod diagram;
 mod draw;
 mod measure;
 mod params;
+mod rankings;
 mod reason;
 mod runs;
 mod suspicions;
@@ -28,6 +29,7 @@ mod target;
 mod trade_off;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -45,14 +47,15 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
 };
 
-const VIEWS: &[View] = &[
-    View::new("trade-off", "Yearly cost").timeless().about("Short lifetimes cost renewal messages (blue), and long ones cost downtime after a crash (red). The black line is their sum."),
-    View::new("cost", "Message rate").timeless().about("Each line is one method of detecting a crash. With every method, a lifetime ten times as long needs a tenth of the messages."),
-    View::new("dead", "Downtime").timeless().about("After a crash, a node is trusted until its last sign of life expires. With every method, this downtime grows with the lifetime."),
-    View::new("systems", "Real systems").with_tab().timeless().about("Real systems make the same trade. Leases last for seconds. TLS certificates last for months, because they need not detect crashes."),
-    View::new("cluster", "Cluster").about("One run with a lease: the lock service grants it to one replica, and only that replica may write to the storage."),
-    View::new("lanes", "Messages").about("Time runs to the right. After its holder crashes, requests fail until the lease expires and the lock service grants a new one."),
-];
+views! {
+    TradeOff => View::new("trade-off", "Yearly cost").timeless().about("Short lifetimes cost renewal messages (blue), and long ones cost downtime after a crash (red). The black line is their sum."),
+    Rate => View::new("cost", "Message rate").timeless().about("Each line is one method of detecting a crash. With every method, a lifetime ten times as long needs a tenth of the messages."),
+    Downtime => View::new("dead", "Downtime").timeless().about("After a crash, a node is trusted until its last sign of life expires. With every method, this downtime grows with the lifetime."),
+    Systems => View::new("systems", "Real systems").with_tab().timeless().about("Real systems make the same trade. Leases last for seconds. TLS certificates last for months, because they need not detect crashes."),
+    Cluster => View::new("cluster", "Cluster").about("One run with a lease: the lock service grants it to one replica, and only that replica may write to the storage."),
+    Messages => View::new("lanes", "Messages").about("Time runs to the right. After its holder crashes, requests fail until the lease expires and the lock service grants a new one."),
+    Methods => View::new("methods", "All methods").timeless().about("Each bar is one method of detecting a crash, at the lifetime that makes it cheapest."),
+}
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

@@ -1,12 +1,12 @@
-//! Draws the main picture: the yearly cost of messages and of downtime against the lifetime, their
-//! U-shaped sum, and the lowest cost of every kind of evidence.
+//! Draws the main picture: the yearly cost against the lifetime. The cost of downtime is stacked on
+//! that of messages, so their U-shaped sum is the upper edge.
 //!
 //! *Evidence* is a sign that a node is alive, and is trusted for one *lifetime*. The curves
 //! interpolate between a few measured lifetimes. One point marks the cheapest lifetime, and the
 //! user can drag another, which marks the selected lifetime.
 
 use super::costs::{self, Cost, Costs, dollars};
-use super::params::{EvidenceKind, Params};
+use super::params::Params;
 use super::target::CostTarget;
 use crate::kit::parts::label::first_fit;
 use crate::kit::plot::Plot;
@@ -20,25 +20,14 @@ const LONGEST: f64 = 30.0;
 const SEGMENTS: u32 = 192;
 /// The distance from the draggable point within which a drag can start, in pixels.
 const GRAB_RADIUS: f32 = 18.0;
-/// The width of the list of all kinds of evidence.
-const LIST_WIDTH: f32 = 224.0;
-/// The title of that list.
-const LIST_TITLE: &str = "Cheapest setting per method";
-/// The smallest picture that has room for that list.
-const LIST_PICTURE_WIDTH_MIN: f32 = 680.0;
-const LIST_PICTURE_HEIGHT_MIN: f32 = 300.0;
-/// The margin on each side of that list.
-const LIST_MARGIN: f32 = 16.0;
-/// The room for a cost after the longest bar of that list.
-const LIST_VALUE_WIDTH: f32 = 122.0;
 /// The plot width above which the curves get their long labels.
 const WIDE_PLOT: f32 = 480.0;
 /// The factor by which rounding may put a lifetime outside the measured range.
 const ROUNDING_TOLERANCE: f64 = 1.001;
 
-/// Draws the mark of the selected lifetime.
-pub fn draw_selected(scene: &mut Scene, at: Point) {
-    scene.mark(at, Shape::Diamond, 9.0, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
+/// Draws the mark of the selected lifetime, which extends `size` pixels from `at`.
+pub fn draw_selected(scene: &mut Scene, at: Point, size: f32) {
+    scene.mark(at, Shape::Diamond, size, Style::fill(Token::Yellow).outlined(Token::Ink, 1.75));
 }
 
 /// Draws the mark of the cheapest lifetime.
@@ -68,19 +57,7 @@ impl DragHandle {
 
 /// Draws the picture, and returns its draggable point.
 pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let has_list = area.w >= LIST_PICTURE_WIDTH_MIN && area.h >= LIST_PICTURE_HEIGHT_MIN;
-    let (left, right) = area.split_left(area.w - if has_list { LIST_WIDTH } else { 0.0 });
-    let mut chart = Chart::new(params, costs, left);
-    if has_list {
-        let rect =
-            Rect { x: right.x + LIST_MARGIN, w: right.w - 2.0 * LIST_MARGIN, ..chart.plot.rect };
-        scene.line(
-            Point::new(right.x, area.y + 14.0),
-            Point::new(right.x, area.bottom() - 14.0),
-            DIVIDER,
-        );
-        draw_kinds(params, costs, (rect, chart.plot.text), scene);
-    }
+    let mut chart = Chart::new(params, costs, area);
     chart.draw_axes(scene);
     chart.draw_prices(scene);
     let curves = chart.draw_curves(scene);
@@ -90,8 +67,6 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
     let [one_second_x, ten_seconds_x] = [1.0, 10.0].map(|lifetime| chart.point(lifetime, 0.0).x);
     DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
-
-const DIVIDER: Style = Style::stroke(Token::Line, 1.25);
 
 /// The chart of the selected kind of evidence.
 struct Chart<'a> {
@@ -160,36 +135,43 @@ impl<'a> Chart<'a> {
 
     fn draw_axes(&self, scene: &mut Scene) {
         let x_title = format!("Lifetime of {} (log scale)", self.params.kind.noun());
-        let (scale, unit) = match self.cost_max {
-            ..1e4 => (1.0, "dollars"),
-            ..1e7 => (1e3, "thousands of dollars"),
-            _ => (1e6, "millions of dollars"),
+        let (scale, y_title) = match self.cost_max {
+            ..1e4 => (1.0, "Cost per year"),
+            ..1e7 => (1e3, "Thousands per year"),
+            _ => (1e6, "Millions per year"),
         };
-        self.plot.draw_axes(scene, &x_title, &format!("Cost per year ({unit})"));
+        self.plot.draw_axes(scene, &x_title, y_title);
         for lifetime in costs::STANDARD_LIFETIMES.map(Time::as_s_f64) {
             let label = format!("{} s", scene::chart::format_short(lifetime));
             self.plot.draw_tick(scene, true, self.share(lifetime), label);
         }
         for share in [0.0, 0.25, 0.5, 0.75, 1.0] {
-            let label = scene::chart::format_short(share * self.cost_max / scale);
+            let label = format!("${}", scene::chart::format_short(share * self.cost_max / scale));
             self.plot.draw_tick(scene, false, share, label);
         }
     }
 
-    /// States the crash rate and the price of downtime above the chart, if there is room.
+    /// States the crash rate and the price of downtime above the chart.
     fn draw_prices(&self, scene: &mut Scene) {
         let Params { crashes, downtime_price, .. } = *self.params;
         let rect = self.plot.rect;
         let noun = if crashes == 1 { "crash" } else { "crashes" };
         let text = format!("{crashes} {noun} a year, ${downtime_price} per minute of downtime");
+        let short = format!("downtime: ${downtime_price} a minute");
         let at = Point::new(rect.right(), rect.y - 1.45 * self.plot.text.font.size);
-        first_fit(scene, scene.bounds(), at, &[&text], TextStyle::new(13.0).muted().end());
+        first_fit(
+            scene,
+            scene.bounds(),
+            at,
+            &[&text, &short, &format!("${downtime_price}/min")],
+            TextStyle::new(13.0).muted().end(),
+        );
     }
 
-    /// Draws the costs of messages and of downtime, and their sum. Returns the visible points of
-    /// these three curves.
-    fn draw_curves(&mut self, scene: &mut Scene) -> [Vec<Point>; 3] {
-        let mut curves = [const { Vec::new() }; 3];
+    /// Draws the cost of messages, and the cost of downtime on top of it. Returns the visible
+    /// points of the upper edge of each.
+    fn draw_curves(&mut self, scene: &mut Scene) -> [Vec<Point>; 2] {
+        let mut curves = [const { Vec::new() }; 2];
         let (Some(&(first, _)), Some(&(last, _))) = (self.measured.first(), self.measured.last())
         else {
             return curves;
@@ -197,28 +179,26 @@ impl<'a> Chart<'a> {
         for step in 0..=SEGMENTS {
             let lifetime = first * libm::pow(last / first, f64::from(step) / f64::from(SEGMENTS));
             let Some([messages, downtime]) = self.interpolate(lifetime) else { continue };
-            for (curve, cost) in curves.iter_mut().zip([messages, downtime, messages + downtime]) {
+            for (curve, cost) in curves.iter_mut().zip([messages, messages + downtime]) {
                 curve.push(self.point(lifetime, cost));
             }
         }
-        let rect = self.plot.rect;
-        for (curve, token) in curves.iter_mut().zip([Token::Blue, Token::Red, Token::Ink]) {
-            let (Some(from), Some(to)) = (curve.first(), curve.last()) else { continue };
-            let is_total = token == Token::Ink;
-            if !is_total {
-                let base = [to, from].map(|end| Point::new(end.x, rect.bottom()));
-                let outline = curve.iter().copied().chain(base);
-                scene.path().polyline(outline).close().draw(Style::fill(token).alpha(28));
-            }
+        let [messages, total] = &curves;
+        let base = [last, first].map(|lifetime| self.point(lifetime, 0.0));
+        let below = messages.iter().copied().chain(base);
+        scene.path().polyline(below).close().draw(Style::fill(Token::Blue).alpha(56));
+        let between = total.iter().chain(messages.iter().rev()).copied();
+        scene.path().polyline(between).close().draw(Style::fill(Token::Red).alpha(26));
+        let styles = [Style::stroke(Token::Blue, 1.25), Style::stroke(Token::Ink, 3.0)];
+        for (curve, style) in curves.iter_mut().zip(styles) {
             // Costs beyond the y axis are clamped to the top edge. The line keeps only one such
             // point at each end, so that it reaches the edge but does not run along it.
-            let is_inside = |at: &Point| at.y > rect.y + 0.01;
+            let is_inside = |at: &Point| at.y > self.plot.rect.y + 0.01;
             let start = curve.iter().position(is_inside).unwrap_or(0).saturating_sub(1);
             let end =
                 curve.iter().rposition(is_inside).map_or(0, |index| (index + 2).min(curve.len()));
             *curve = curve[start..end].to_vec();
-            let width = if is_total { 3.5 } else { 2.0 };
-            self.plot.draw_line(scene, curve, Style::stroke(token, width));
+            self.plot.draw_line(scene, curve, style);
         }
         curves
     }
@@ -239,11 +219,11 @@ impl<'a> Chart<'a> {
             None if selected.usable => "crash not detected".to_owned(),
             None => "too short for this latency".to_owned(),
         };
-        let text = format!("Your choice: {}\n{note}", number::duration(selected.lifetime.as_us()));
+        let text = format!("Lifetime of {}\n{note}", number::duration(selected.lifetime.as_us()));
         let callout_offset = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
         self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, -14.0));
-        draw_selected(scene, at);
-        let label = format!("Your choice: {}", selected.description());
+        draw_selected(scene, at, 9.0);
+        let label = format!("Selected lifetime: {}", selected.description());
         let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
         scene.add_hit(hit.symbol("yours"));
         at
@@ -256,7 +236,7 @@ impl<'a> Chart<'a> {
         };
         let title = format!("Cheapest: {} s", costs::format_rounded(lifetime));
         if lifetime > self.longest {
-            let text = format!("{title}\nbeyond the slider's range");
+            let text = format!("{title}\nbeyond this axis");
             let at = self.point(lifetime, cost).offset(0.0, -60.0);
             self.plot.draw_label(scene, (&text, Token::Ink), &[at], Point::new(0.0, -10.0));
             return;
@@ -290,24 +270,24 @@ impl<'a> Chart<'a> {
     }
 
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
-    fn label_curves(&mut self, scene: &mut Scene, [messages, downtime, total]: &[Vec<Point>; 3]) {
+    fn label_curves(&mut self, scene: &mut Scene, [messages, total]: &[Vec<Point>; 2]) {
         let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT);
         let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0;
         let renewals = match (has_suspicion_cost, is_wide) {
-            (false, true) => "Renewal messages\nshort lifetimes cost more",
+            (false, true) => "Messages\nA short lifetime needs\nconstant renewals.",
             (false, false) => "Messages\nto renew",
             (true, true) => "False suspicions and messages\nshort lifetimes cost more",
             (true, false) => "False suspicions\nand messages",
         };
         let crashes = if is_wide {
-            "Downtime after crashes\nlong lifetimes cost more"
+            "Downtime\nAfter a crash, others must\nwait out a long lifetime."
         } else {
             "Downtime\nafter crashes"
         };
         // Each label has the high end of its curve, and the x direction from there into the plot.
         let labels = [
             ((renewals, Token::Blue), messages.first(), 1.0),
-            ((crashes, Token::Red), downtime.last(), -1.0),
+            ((crashes, Token::Red), total.last(), -1.0),
         ];
         for (text, end, inward) in labels {
             let Some(end) = end.copied() else { continue };
@@ -321,7 +301,8 @@ impl<'a> Chart<'a> {
                 };
                 let anchors = [0.2, 0.15, 0.3, 0.5]
                     .map(|height| Point::new(edge, rect.bottom() - height * rect.h));
-                self.plot.draw_label(scene, text, &anchors, Point::new(6.0 * inward, 0.0));
+                let margin = if is_wide { rect.w * 0.025 } else { 6.0 };
+                self.plot.draw_label(scene, text, &anchors, Point::new(margin * inward, 0.0));
             } else {
                 let inside = Point::new(end.x + 12.0 * inward, f32::midpoint(end.y, rect.bottom()));
                 self.plot.draw_callout(scene, text, inside, Point::new(0.0, -40.0));
@@ -329,60 +310,5 @@ impl<'a> Chart<'a> {
         }
         let anchors: Vec<Point> = total.iter().copied().skip(8).step_by(6).collect();
         self.plot.draw_label(scene, ("Total cost", Token::Ink), &anchors, Point::new(9.0, 0.0));
-    }
-}
-
-/// Draws one bar for each kind of evidence: its yearly cost at its cheapest lifetime. The cheapest
-/// kind comes first.
-fn draw_kinds(params: &Params, costs: &Costs, (rect, text): (Rect, TextStyle), scene: &mut Scene) {
-    let font_size = text.font.size;
-    scene.text(
-        Point::new(rect.x, rect.y - 1.1 * font_size),
-        LIST_TITLE,
-        TextStyle::new(font_size.min(14.0)),
-    );
-    let cost_of = |best: Option<(f64, f64)>| best.map_or(f64::INFINITY, |(_, cost)| cost);
-    // Each entry is a kind with its cheapest lifetime and that lifetime's cost, if any is usable.
-    let mut ranking = Vec::new();
-    for &kind in EvidenceKind::ALL {
-        let best = costs.cheapest(params, kind);
-        let best = best.and_then(|(_, best)| Some((best.lifetime.as_s_f64(), best.total(params)?)));
-        let rank = ranking.partition_point(|&(_, other)| cost_of(other) <= cost_of(best));
-        ranking.insert(rank, (kind, best));
-    }
-    let lowest_costs = ranking.iter().filter_map(|(_, best)| best.map(|(_, cost)| cost));
-    let highest_cost = lowest_costs.fold(1e-9, f64::max);
-    let row_height = (rect.h + 2.6 * font_size) / ranking.len() as f32;
-    let text = TextStyle::new(font_size.min(14.0));
-    // The height of the line that explains each kind, if there is room for it.
-    let summary_height = if row_height >= 56.0 { 16.0 } else { 0.0 };
-    for (index, (kind, best)) in ranking.into_iter().enumerate() {
-        let row = Rect::new(rect.x, rect.y + index as f32 * row_height, rect.w, row_height);
-        let is_selected = kind == params.kind;
-        let middle = row.center().y + summary_height / 2.0;
-        let name_style = if is_selected { text.bold() } else { text };
-        scene.text(Point::new(row.x, middle - 5.0 - summary_height), kind.label(), name_style);
-        if summary_height > 0.0 {
-            scene.text(
-                Point::new(row.x, middle - 5.0),
-                kind.summary(),
-                TextStyle::new(13.0).muted(),
-            );
-        }
-        let value = best.map_or("no usable lifetime".to_owned(), |(lifetime, cost)| {
-            format!("{} at {} s", dollars(cost), costs::format_rounded(lifetime))
-        });
-        let width =
-            best.map_or(0.0, |(_, cost)| (cost / highest_cost) as f32 * (row.w - LIST_VALUE_WIDTH));
-        let fill = if is_selected { Style::fill(Token::Green) } else { Style::fill(Token::Line) };
-        scene.rect(Rect::new(row.x, middle + 2.0, width, 12.0), 2.0, fill);
-        let label = format!("Lowest yearly cost with {}: {value}", kind.label());
-        scene.text_middle(
-            Point::new(row.x + width + 6.0, middle + 8.0),
-            value,
-            TextStyle::new(13.0),
-        );
-        let target = CostTarget::Cost(kind.id(), params.lifetime.as_us() / 1_000);
-        scene.add_hit(Hit::new(target, label, row));
     }
 }

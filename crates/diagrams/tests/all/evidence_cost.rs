@@ -141,7 +141,7 @@ fn the_hints_solve_the_tasks_and_the_first_example_does_not() {
 fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
     let positions = |figure: &mut dyn Figure| {
         let scene = drawn(figure, "systems");
-        ["etcd", "Kubernetes", "Spanner, Chubby"].map(|name| -> Point {
+        ["etcd", "Kubernetes", "Spanner"].map(|name| -> Point {
             let position = scene.items.iter().find_map(|item| match item {
                 Item::Text { at, text, .. } if text == name => Some(*at),
                 _ => None,
@@ -170,7 +170,8 @@ fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
 #[test]
 fn the_cheapest_lifetime_has_one_price() {
     for (harm, life) in [(200, "2.3"), (100_000, "0.10")] {
-        let hits = drawn(run(&format!("evidence-cost?harm={harm}")).as_mut(), "trade-off").hits;
+        let mut figure = run(&format!("evidence-cost?harm={harm}"));
+        let hits = ["trade-off", "methods"].map(|view| drawn(figure.as_mut(), view).hits).concat();
         let selected = run(&format!("evidence-cost?harm={harm}&life={life}s")).report().headline;
         let price =
             selected.sentence.split("about ").nth(1).and_then(|rest| rest.split(" a year").next());
