@@ -15,7 +15,7 @@
 //! - `ranking` decides if the user's design is on the frontier, and explains that result.
 //! - `measure` samples the user's design for the sliders' curves.
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
-//! - `key` names the marks of the detailed chart, and `narration` describes the main run.
+//! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
 //! - `text_alternative` presents the chart as a table.
 //! - `target` lists the objects that a user can point at.
 
@@ -31,15 +31,16 @@ mod trials;
 mod bounds;
 mod diagram;
 mod draw;
-mod key;
 mod measure;
 mod narration;
 mod params;
+mod scale;
 mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -58,16 +59,16 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::Frontier>("frontier", 15)
 };
 
-const VIEWS: &[View] = &[
-    View::new("designs", "Frontier").timeless().about(
-        "Each dot is a protocol with a choice of regions. The best designs form the yellow frontier. Grey dots just past it are measurement noise.",
+views! {
+    Frontier => View::new("designs", "Frontier").timeless().about(
+        "Each dot is a protocol with a choice of regions. The best designs form the yellow frontier. Real systems are simulated models, not measurements.",
     ),
-    geography::MAP_VIEW,
-    geography::MESSAGES_VIEW,
-    View::new("products", "All designs").timeless().about(
+    Map => geography::MAP_VIEW,
+    Messages => geography::MESSAGES_VIEW,
+    AllDesigns => View::new("products", "All designs").timeless().about(
         "Green dots are designs that are not linearizable: their reads can be stale. Only they can cross the yellow frontier.",
     ),
-];
+}
 
 const ADDED_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
     concat_legends(draw::SYMBOLS, geography::LEGEND);

@@ -14,17 +14,19 @@
 //!   its requests.
 //! - `journey` traces the messages of a read, `race` pairs reads at two levels, and `narration`
 //!   describes them.
-//! - `track` and `curve` draw the main picture. `draw` draws the chart of all levels, and
-//!   `text_alternative` presents that chart as a table.
+//! - `track` and `curve` draw the main picture, and `all_levels` its tab. Both use the rows of
+//!   `bars`, whose texts are in `names`. `text_alternative` presents the levels as a table.
 //! - `target` lists the objects that a user can point at.
 
+mod all_levels;
+mod bars;
 mod costs;
 mod curve;
 mod diagram;
-mod draw;
 mod headline;
 mod journey;
 mod measure;
+mod names;
 mod narration;
 mod params;
 mod race;
@@ -39,6 +41,7 @@ mod transactions;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -47,9 +50,9 @@ pub static ENTRY: Entry = Entry {
     purpose: page_text(
         "A weak read is answered nearby. A strong read usually waits for distant replicas, and cannot outrun light.",
     ),
-    hint: "Click a level to run it. To move a replica, open the map and click a region.",
+    hint: "Click a level to run it, or drag the target. To move a replica, open the map and click a region.",
     charted: Some("scale"),
-    controls: &["level", "net", "scale", "loss", "crash"],
+    controls: &["level", "sla", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
     retired: &[("history", "lanes")],
@@ -58,16 +61,16 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::Latency>("latency", 8)
 };
 
-const VIEWS: &[View] = &[
-    View::new("curve", "Trade-off"),
-    View::new("costs", "All levels").with_tab().timeless().about(
-        "Each row is one way to read or write. The diamond is your median latency, and the triangle is the limit that the speed of light sets.",
+views! {
+    TradeOff => View::new("curve", "Trade-off"),
+    AllLevels => View::new("costs", "All levels").with_tab().timeless().about(
+        "Each bar is one way to read or write, measured in a separate run. Click a row to run the store that way.",
     ),
-    geography::MAP_VIEW,
-    geography::MESSAGES_VIEW,
-];
+    Map => geography::MAP_VIEW,
+    Messages => geography::MESSAGES_VIEW,
+}
 
-const EXTRA_SYMBOLS: [LegendSymbol; draw::SYMBOLS.len() + geography::LEGEND.len()] =
-    concat_legends(draw::SYMBOLS, geography::LEGEND);
+const EXTRA_SYMBOLS: [LegendSymbol; bars::SYMBOLS.len() + geography::LEGEND.len()] =
+    concat_legends(bars::SYMBOLS, geography::LEGEND);
 static SYMBOLS: [LegendSymbol; LEGEND.len() + EXTRA_SYMBOLS.len()] =
     concat_legends(LEGEND, &EXTRA_SYMBOLS);

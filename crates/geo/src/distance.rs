@@ -67,24 +67,6 @@ impl Coordinates {
         vincenty(self, to).unwrap_or_else(|| self.angle_to(to) * MEAN_RADIUS_KM)
     }
 
-    /// Returns a function that maps a fraction (0 to 1) to the point that far along the great
-    /// circle to `to`.
-    pub fn great_circle_to(self, to: Self) -> impl Fn(f64) -> Self {
-        let angle = self.angle_to(to);
-        let (sine, from, to) = (sin(angle), self.unit_vector(), to.unit_vector());
-        move |fraction| {
-            // Identical or antipodal points do not determine a great circle.
-            if sine < 1e-9 {
-                return self;
-            }
-            // Spherical linear interpolation.
-            let from_weight = sin((1.0 - fraction) * angle) / sine;
-            let to_weight = sin(fraction * angle) / sine;
-            let [x, y, z] = [0, 1, 2].map(|axis| from_weight * from[axis] + to_weight * to[axis]);
-            Self::new(atan2(z, hypot(x, y)).to_degrees(), atan2(y, x).to_degrees())
-        }
-    }
-
     /// Returns the angle between two points at the earth's centre, in radians.
     fn angle_to(self, to: Self) -> f64 {
         let (from, to) = (self.unit_vector(), to.unit_vector());
@@ -236,13 +218,5 @@ mod tests {
             let km = point.km_to(Coordinates::new(-point.latitude, point.longitude - 180.0));
             assert!((km / 20_003.9 - 1.0).abs() < 0.006, "{point:?}: {km} km to its antipode");
         }
-    }
-
-    #[test]
-    fn the_great_circle_midpoint_is_equidistant_from_both_ends() {
-        let (from, to) = (coordinates("nyc"), coordinates("tyo"));
-        let middle = from.great_circle_to(to)(0.5);
-        assert!((from.angle_to(middle) - middle.angle_to(to)).abs() < 1e-9);
-        assert!((2.0 * from.angle_to(middle) - from.angle_to(to)).abs() < 1e-9);
     }
 }

@@ -47,14 +47,14 @@ pub fn impossible_regions(params: &Params, ends: [f64; 2]) -> Vec<Bound> {
             ]
         }
         [Axis::ReadQuorum, Axis::WriteQuorum] | [Axis::WriteQuorum, Axis::ReadQuorum] => {
-            let label = "Impossible\nif linearizable and only\nquorum sizes count";
+            let label = "Impossible\nwithout stale reads:\nquorums may not overlap";
             vec![bound(sum_below(100.0), label, proved, OVERLAP)]
         }
         [Axis::Honest, _] | [_, Axis::Honest] => {
             let two_thirds_percent = 200.0 / 3.0;
             let floors =
                 axes.map(|axis| if axis == Axis::Honest { two_thirds_percent } else { 0.0 });
-            let label = "Impossible\nif linearizable when\nmessages can be late";
+            let label = "Impossible\nwithout wrong reads,\nif messages can be late";
             vec![bound(either_below(floors), label, proved, BYZANTINE)]
         }
         _ => Vec::new(),

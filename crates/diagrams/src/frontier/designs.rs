@@ -6,7 +6,7 @@
 
 use super::measurement::Measurement;
 use super::params::{Axis, Params, Settings};
-use super::plans::{self, PRODUCTS, Plan};
+use super::plans::{self, PRODUCTS, Plan, Product};
 use super::store::StoreKind;
 use super::trials::Trials;
 use figure::work_items::WorkItems;
@@ -67,6 +67,10 @@ pub struct Designs {
     cursor: usize,
     /// The design that is being measured locally, with its runs.
     in_progress: Option<(usize, Trials)>,
+    /// The user's design before its last change, if the conditions were the same.
+    previous: Option<Measurement>,
+    /// The measurements under earlier conditions. Their regions may no longer exist.
+    outdated: Vec<Measurement>,
 }
 
 /// The number of events that a worker simulates in one slice.
@@ -112,10 +116,20 @@ impl Designs {
         self.measurement(*self.priority.first()?)
     }
 
-    /// Returns the measured designs that are modelled on real products, with their labels.
-    pub fn products(&self) -> impl Iterator<Item = (&'static str, &Measurement)> {
+    /// Returns the user's design before its last change.
+    pub fn previous(&self) -> Option<&Measurement> {
+        self.previous.as_ref()
+    }
+
+    /// Returns the measurements under earlier conditions, until the new ones are complete.
+    pub fn outdated(&self) -> &[Measurement] {
+        if self.are_all_measured() { &[] } else { &self.outdated }
+    }
+
+    /// Returns the measured designs that are modelled on real systems.
+    pub fn products(&self) -> impl Iterator<Item = (&'static Product, &Measurement)> {
         let products = PRODUCTS.iter().zip(self.priority.iter().skip(1));
-        products.filter_map(|((name, ..), number)| Some((*name, self.measurement(*number)?)))
+        products.filter_map(|(product, number)| Some((product, self.measurement(*number)?)))
     }
 
     fn is_current(&self, params: &Params) -> bool {
@@ -131,27 +145,33 @@ impl Designs {
                 machine::stable_hash(&(settings.to_pairs(), matrix.to_link(), indices(clients)));
             let plans = plans::candidates(matrix);
             let (candidate_count, measured) = (plans.len(), vec![None; plans.len()]);
-            *self = Self { conditions, plans, candidate_count, measured, ..Self::default() };
+            // After several quick changes, the fuller of the two earlier results remains.
+            let outdated =
+                match self.measured().count() < self.outdated.len() && !self.are_all_measured() {
+                    true => std::mem::take(&mut self.outdated),
+                    false => self.measured.drain(..).flatten().collect(),
+                };
+            *self =
+                Self { conditions, plans, candidate_count, measured, outdated, ..Self::default() };
         }
+        let user_plan = plans::user_design(params);
+        let replaced = self.user_design().filter(|design| design.plan != user_plan).cloned();
+        self.previous = replaced.or(self.previous.take()).filter(|design| design.plan != user_plan);
         // The user's design and the products follow the candidates, unless they are candidates
         // themselves. This tail is rebuilt, and a plan that is in it again keeps its measurement.
-        let previous: Vec<Measurement> =
+        let tail: Vec<Measurement> =
             self.measured.drain(self.candidate_count..).flatten().collect();
         self.plans.truncate(self.candidate_count);
         let mut find_or_add = |plan: Plan| {
             let existing = self.plans.iter().position(|other| *other == plan);
             existing.unwrap_or_else(|| {
-                self.measured.push(previous.iter().find(|design| design.plan == plan).cloned());
+                self.measured.push(tail.iter().find(|design| design.plan == plan).cloned());
                 self.plans.push(plan);
                 self.plans.len() - 1
             })
         };
         let products = plans::products(params.texts.sites());
-        self.priority = [plans::user_design(params)]
-            .into_iter()
-            .chain(products)
-            .map(&mut find_or_add)
-            .collect();
+        self.priority = [user_plan].into_iter().chain(products).map(&mut find_or_add).collect();
         (self.in_progress, self.params) = (None, Some(params.clone()));
     }
 
@@ -192,8 +212,12 @@ impl Designs {
         only_linearizable: bool,
     ) -> impl Iterator<Item = &Measurement> {
         let is_ranked = self.params.as_ref().is_none_or(|params| !params.values.is_too_noisy());
+        let is_user = |design| self.user_design().is_some_and(|user| std::ptr::eq(user, design));
+        let rough_model =
+            self.products().find(|(it, design)| it.models_only_times && !is_user(*design));
         self.measured().filter(move |design| {
             is_ranked
+                && rough_model.is_none_or(|(_, model)| !std::ptr::eq(model, *design))
                 && (design.linearizable || !only_linearizable)
                 && axes.iter().all(|axis| design.exact(*axis).is_some())
         })

@@ -4,7 +4,6 @@
 //! user's, are measured in the background and plotted on two axes. The *frontier* consists of the
 //! designs that no other design beats on those axes.
 
-use super::ENTRY;
 use super::designs::DesignCache;
 use super::draw::Chart;
 use super::measure;
@@ -13,14 +12,16 @@ use super::narration;
 use super::params::{Axis, Params};
 use super::plans;
 use super::ranking::Rank;
+use super::scale::Scale;
 use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
 use super::trials::Period;
+use super::{ENTRY, ViewId};
 use crate::kit::cluster::{
-    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
+    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run, shared_view,
 };
-use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_views};
+use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
 use crate::kit::setups;
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
@@ -32,16 +33,13 @@ use figure::{
 use machine::Time;
 use params::Warning;
 use scene::chart::format_short;
-use scene::{Scene, Target};
+use scene::{Scene, Style, Target, Token};
 use sim::Input;
+use std::cell::RefCell;
 
 /// The verdict that no other design beats the user's.
 pub const ON_FRONTIER: Claim = ("frontier", "on the frontier");
 
-/// The index of the view that shows the chart.
-const CHART_VIEW: usize = 0;
-/// The index of the view that shows every design and bound.
-const DETAILED_VIEW: usize = 3;
 /// The chart's share of the width when all views are drawn together.
 const CHART_SHARE: f32 = 0.54;
 
@@ -50,6 +48,7 @@ const CHART_SHARE: f32 = 0.54;
 pub struct Frontier {
     designs: DesignCache,
     map: Map,
+    scale: RefCell<Scale>,
 }
 
 impl ClusterDiagram for Frontier {
@@ -154,17 +153,32 @@ impl ClusterDiagram for Frontier {
         Some(self.designs.get_mut(params))
     }
 
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let designs = self.designs.get(context.params);
-        let user_values =
-            self.user_values(context.params, &context.monitor.report(context.run, Time::MAX));
-        let is_detailed = frame.view != Some(CHART_VIEW);
-        let chart = Chart { params: context.params, designs: &designs, user_values, is_detailed };
-        // The detailed view is the same chart with more marks, so it has the same layout.
-        let view = frame.view.map(|view| if view == DETAILED_VIEW { CHART_VIEW } else { view });
-        let frame = Frame { view, ..frame };
-        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
-        draw_views(context, &self.map, (frame, ChartPosition::Left(CHART_SHARE)), scene, &draw);
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let (params, run, area) = (context.params, context.run, scene.bounds());
+        let (designs, view) = (self.designs.get(params), ViewId::of(frame));
+        let user_values = self.user_values(params, &context.monitor.report(run, Time::MAX));
+        let is_detailed = view != Some(ViewId::Frontier);
+        let chart = Chart { params, designs: &designs, user_values, is_detailed };
+        let draw = |area, scene: &mut Scene| chart.draw(&mut self.scale.borrow_mut(), area, scene);
+        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        match view {
+            Some(ViewId::Frontier | ViewId::AllDesigns) => draw(area, scene),
+            Some(ViewId::Map) => {
+                let (sites, better) = (params.texts.sites(), designs.better(params.values.axes()));
+                let better_leader = better
+                    .filter(|design| design.plan.store.has_leader() && designs.are_all_measured())
+                    .map(|design| design.plan.regions[0])
+                    .filter(|region| *region != sites.servers[sites.leader]);
+                draw_map(&mut context, &self.map, better_leader, (area, frame.zoom), scene);
+            }
+            Some(ViewId::Messages) => {
+                context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
+            }
+            None => {
+                let layout = (frame, ChartPosition::Left(CHART_SHARE));
+                draw_views(context, &self.map, layout, scene, &draw);
+            }
+        }
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -266,11 +280,12 @@ impl ClusterDiagram for Frontier {
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
         let sites = params.texts.sites();
-        let Some(FrontierTarget::Design(number)) = target.decode() else {
-            return sites.menu(target);
-        };
         let designs = self.designs.get(params);
-        let design = designs.measurement(number);
+        let design = match target.decode() {
+            Some(FrontierTarget::Design(number)) => designs.measurement(number),
+            Some(FrontierTarget::PreviousDesign) => designs.previous(),
+            _ => return sites.menu(target),
+        };
         let menu_item = |query| MenuItem::direct(Action::Set(query), "Make this your design");
         design.map(|design| menu_item(design.plan.query(&sites.matrix))).into_iter().collect()
     }

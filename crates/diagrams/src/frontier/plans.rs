@@ -15,15 +15,41 @@ pub struct Plan {
     pub regions: Vec<usize>,
 }
 
-/// Designs modelled on real products: the label, the store and the number of replicas.
+/// A design that is modelled on a real system. Its results are simulated, not published.
+pub struct Product {
+    /// The system's name.
+    pub name: &'static str,
+    /// The publication that describes the system.
+    pub source: &'static str,
+    /// The store that waits for similar messages.
+    pub store: StoreKind,
+    /// The number of replicas.
+    pub replicas: usize,
+    /// True if the system's quorums differ from the store's, so that only the times are comparable.
+    /// Such a model does not compete with the user's design.
+    pub models_only_times: bool,
+}
+
+const fn product(
+    name: &'static str,
+    source: &'static str,
+    store: StoreKind,
+    replicas: usize,
+) -> Product {
+    Product { name, source, store, replicas, models_only_times: false }
+}
+
+/// The designs that are modelled on real systems. Their order determines the designs' numbers.
 ///
-/// Spanner's F1 had five (Corbett et al. 2012, sec. 5.4), CockroachDB has three by default, as does
-/// Dynamo (DeCandia et al. 2007, sec. 6).
-pub const PRODUCTS: [(&str, StoreKind, usize); 4] = [
-    ("like Spanner", StoreKind::Lease, 5),
-    ("like CockroachDB", StoreKind::Lease, 3),
-    ("like Flexible Paxos", StoreKind::Flexible, 5),
-    ("like Dynamo", StoreKind::Sloppy, 3),
+/// Spanner's F1 had five replicas (Corbett et al. 2012, sec. 5.4). CockroachDB has three by default,
+/// as does Dynamo (DeCandia et al. 2007, sec. 6). FoundationDB has no lease: before it issues a read
+/// version, it checks that its transaction logs are still live.
+pub static PRODUCTS: [Product; 5] = [
+    product("Spanner", "Corbett 2012", StoreKind::Lease, 5),
+    product("CockroachDB", "Taft 2020", StoreKind::Lease, 3),
+    product("Flexible Paxos", "Howard 2016", StoreKind::Flexible, 5),
+    product("Dynamo", "DeCandia 2007", StoreKind::Sloppy, 3),
+    Product { models_only_times: true, ..product("FoundationDB", "Zhou 2021", StoreKind::Log, 3) },
 ];
 
 /// The stores that are tried with every placement of three replicas.
@@ -84,7 +110,7 @@ impl Plan {
         }
         match (&only_in(from, self)[..], &only_in(self, from)[..]) {
             ([], []) => {}
-            ([old], [new]) => lines.push(format!("move {}'s replica to {}", name(old), name(new))),
+            ([old], [new]) => lines.push(format!("{} replaces {}", name(new), name(old))),
             ([old], []) => lines.push(format!("remove the replica in {}", name(old))),
             ([], [new]) => lines.push(format!("add a replica in {}", name(new))),
             (old, new) => {
@@ -102,12 +128,7 @@ impl Plan {
         if self.store.has_leader()
             && (!from.store.has_leader() || self.regions[0] != from.regions[0])
         {
-            let leader = name(&self.regions[0]);
-            // The previous line may have just moved or added a replica in the leader's region.
-            lines.push(match lines.last().is_some_and(|line| line.ends_with(leader)) {
-                true => "and make it the leader".to_owned(),
-                false => format!("put the leader in {leader}"),
-            });
+            lines.push(format!("leader in {}", name(&self.regions[0])));
         }
         lines.join("\n")
     }
@@ -142,7 +163,7 @@ pub fn products(sites: &Sites) -> [Plan; PRODUCTS.len()] {
         (0..sites.matrix.regions().len()).filter(|region| *region != leader).collect();
     let (taken, free): (Vec<usize>, Vec<usize>) =
         sites.matrix.nearest(leader, &others).into_iter().partition(is_taken);
-    PRODUCTS.map(|(_, store, replicas)| {
+    PRODUCTS.each_ref().map(|&Product { store, replicas, .. }| {
         let regions = taken.iter().chain(&free).copied();
         let regions = [leader].into_iter().chain(regions).take(replicas);
         Plan::new(store, regions.collect())
@@ -237,7 +258,7 @@ mod tests {
         let params = Params::default();
         let plans = products(params.texts.sites());
         let user_regions = &params.texts.sites().servers;
-        for ((name, _, replicas), plan) in PRODUCTS.iter().zip(&plans) {
+        for (Product { name, replicas, .. }, plan) in PRODUCTS.iter().zip(&plans) {
             assert_eq!(plan.regions.len(), *replicas, "{name}");
             assert!(user_regions.iter().all(|region| plan.regions.contains(region)), "{name}");
         }

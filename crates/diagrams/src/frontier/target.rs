@@ -12,6 +12,8 @@ targets! {
         Designs = "designs",
         /// The design of the current parameters.
         UserDesign = "yours",
+        /// The user's design before the last change.
+        PreviousDesign = "previous",
         /// The area that uncertain message delays rule out.
         UncertaintyBound = "unsure",
         /// The area that the speed of light rules out.

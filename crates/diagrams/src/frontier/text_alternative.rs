@@ -15,7 +15,9 @@ pub fn text_alternative(params: &Params, designs: &Designs) -> TextAlternative {
         row
     };
     let user_design = designs.user_design().map(|user_design| row(user_design, "yours"));
-    let products = designs.products().map(|(name, design)| row(design, name));
+    let products = designs
+        .products()
+        .map(|(it, design)| row(design, &format!("like {} ({})", it.name, it.source)));
     let frontier = designs.frontier([params.values.x, params.values.y], Scope::All);
     let kind = |design: &Measurement| {
         if design.linearizable { "on the frontier, linearizable" } else { "on the frontier" }

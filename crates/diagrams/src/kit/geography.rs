@@ -5,12 +5,14 @@ mod conditions;
 mod map;
 mod map_view;
 mod panes;
+mod pins;
 mod regions;
 mod sites;
 
 pub use conditions::{Conditions, UNSCALED};
 pub use map::{Map, Projection};
-pub use map_view::{LEGEND, MapView, move_apart};
-pub use panes::{ChartPosition, MAP_VIEW, MESSAGES_VIEW, draw_views};
+pub use map_view::{LEGEND, MapView};
+pub use panes::{ChartPosition, MAP_VIEW, MESSAGES_VIEW, draw_map, draw_views};
+pub use pins::{Pins, ROUTE};
 pub use regions::{ClientPlacement, Regions, Spread};
 pub use sites::{SERVERS_MAX, Sites};

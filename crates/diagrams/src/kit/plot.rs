@@ -34,6 +34,11 @@ impl Plot {
         Self { rect, text: TextStyle::new(font_size), has_backdrops: false, occupied: Vec::new() }
     }
 
+    /// Creates the room for labels over a picture without axes, such as a map.
+    pub fn over(rect: Rect) -> Self {
+        Self { rect, text: TextStyle::new(13.0), has_backdrops: false, occupied: Vec::new() }
+    }
+
     /// Returns the point at these fractions of the x and y axes, which are limited to 0..=1.
     pub fn point(&self, right: f64, up: f64) -> Point {
         let [right, up] = [right, up].map(|share| share.clamp(0.0, 1.0) as f32);
@@ -70,11 +75,14 @@ impl Plot {
     /// Draws a line through `points`, and keeps later labels clear of it.
     pub fn draw_line(&mut self, scene: &mut Scene, points: &[Point], style: Style) {
         scene.path().polyline(points.iter().copied()).draw(style);
-        for pair in points.windows(2) {
-            let steps = (pair[0].distance(pair[1]) / OBSTACLE_SPACING) as u32 + 1;
-            let along = (0..steps).map(|step| pair[0].lerp(pair[1], step as f32 / steps as f32));
-            self.occupied.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
-        }
+        points.windows(2).for_each(|pair| self.keep_clear(pair[0], pair[1]));
+    }
+
+    /// Keeps later labels clear of the line between two points.
+    pub fn keep_clear(&mut self, from: Point, to: Point) {
+        let steps = (from.distance(to) / OBSTACLE_SPACING) as u32 + 1;
+        let along = (0..steps).map(|step| from.lerp(to, step as f32 / steps as f32));
+        self.occupied.extend(along.map(|at| Rect::around(at, 3.0, 3.0)));
     }
 
     /// Draws a label next to the first of `anchors` that has room for it, preferably at the offset

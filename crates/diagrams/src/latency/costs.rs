@@ -16,8 +16,8 @@ use crate::kit::geography::Sites;
 use crate::kit::item_results::{ItemResult, take_round_robin};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
-use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::{Budget, Op, OpStatus, Register, RegisterOp};
+use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
+use check::{Budget, Op, OpStatus, Register, RegisterOp, Witness};
 use figure::metric::us;
 use figure::work_items::WorkItems;
 use figure::{Metric, VerdictStatus};
@@ -45,7 +45,7 @@ pub enum Strategy {
 }
 
 impl Strategy {
-    /// Returns all strategies: the reads from weak to strong, then writes, then transactions.
+    /// Returns all strategies: the reads in the order of their menu, then writes, then transactions.
     pub fn all() -> impl Iterator<Item = Self> {
         let reads = ConsistencyLevel::ALL.iter().map(|level| Self::Read(*level));
         let writes = AckPolicy::ALL.iter().map(|ack| Self::Write(*ack));
@@ -232,8 +232,8 @@ impl Costs {
     pub fn update(&mut self, params: &Params) -> &mut Self {
         // The settings that affect only the main run are reset, so changing them keeps the results.
         let mut params = params.clone();
-        let Settings { level, faults, clients, length, .. } = Settings::default();
-        params.values = Settings { level, faults, clients, length, ..params.values };
+        let Settings { level, faults, clients, length, sla, .. } = Settings::default();
+        params.values = Settings { level, faults, clients, length, sla, ..params.values };
         params.values.network.loss = Ratio::ZERO;
         params.texts.set_conditions(&params.values.network);
         if self.stamp.is_none() || self.params != params {
@@ -284,11 +284,14 @@ impl Costs {
         }
     }
 
-    /// Returns the median latency of each strategy at the reader's client. The metrics of EPaxos
-    /// come last, because the order of CSV columns is part of the public interface.
+    /// Returns the median latency of each strategy at the reader's client. The newest metrics come
+    /// last, because their order is part of the public interface.
     pub fn metrics(&self) -> impl Iterator<Item = Metric> {
-        const LAST: [Strategy; 2] =
-            [Strategy::Read(ConsistencyLevel::EPaxos), Strategy::WriteEPaxos];
+        const LAST: [Strategy; 3] = [
+            Strategy::Read(ConsistencyLevel::EPaxos),
+            Strategy::WriteEPaxos,
+            Strategy::Read(ConsistencyLevel::Sequential),
+        ];
         Strategy::all().filter(|strategy| !LAST.contains(strategy)).chain(LAST).map(|strategy| {
             let p50 = self.of(strategy).and_then(|cost| cost.own).map(|(p50, _)| us(p50));
             let note = if strategy.writes() { "median write" } else { "median read" };
@@ -339,7 +342,10 @@ fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
     });
     let mean_cycle = cycles.fold(Time::ZERO, |sum, cycle| sum + cycle) / client_count;
     let begin = setups::client_start_time(sites);
-    let end = begin + mean_cycle * (OPERATIONS / client_count);
+    // The search for a cycle is slow, so the sequential level has a shorter history.
+    let is_sequential = settings.level == ConsistencyLevel::Sequential;
+    let operations = if is_sequential { OPERATIONS / 5 } else { OPERATIONS };
+    let end = begin + mean_cycle * (operations / client_count);
     let clients = Clients {
         // One request per pause, in thousandths of a request per second.
         rate: 1_000_000_000 / PAUSE.as_us(),
@@ -431,7 +437,7 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
         ConsistencyLevel::MonotonicReads => Guarantee::MonotonicReads,
         ConsistencyLevel::ReadYourWrites => Guarantee::ReadYourWrites,
         ConsistencyLevel::Prefix => Guarantee::ConsistentPrefix,
-        ConsistencyLevel::Causal => Guarantee::Causal,
+        ConsistencyLevel::Causal | ConsistencyLevel::Sequential => Guarantee::Causal,
         ConsistencyLevel::Snapshot => Guarantee::Snapshot(diagram::SNAPSHOT_OPERATIONS.into()),
         ConsistencyLevel::Bounded => Guarantee::StaleFor(settings.age),
         ConsistencyLevel::Eventual
@@ -442,6 +448,13 @@ pub fn guarantee(settings: &Settings) -> Option<Guarantee> {
         | ConsistencyLevel::Register
         | ConsistencyLevel::EPaxos => return None,
     })
+}
+
+/// Returns operations that fit no single order, if the level promises one. Sequential consistency
+/// needs this check in addition to that of its [`guarantee`].
+pub fn order_violation(settings: &Settings, ops: &[Op<RegisterOp>]) -> Option<Witness> {
+    (settings.level == ConsistencyLevel::Sequential)
+        .then(|| SessionChecker::new(ops).find_cycle(OrderConstraint::Sessions))?
 }
 
 /// Returns the name of the property that is checked for a strategy, if there is one.
@@ -464,6 +477,9 @@ pub fn check_guarantee(
     if let Strategy::Write(_) = strategy {
         let failed = ops.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
         return if failed { VerdictStatus::Violated } else { VerdictStatus::Holds };
+    }
+    if order_violation(settings, ops).is_some() {
+        return VerdictStatus::Violated;
     }
     if let Some(guarantee) = guarantee(settings) {
         return match SessionChecker::new(ops).check(guarantee) {

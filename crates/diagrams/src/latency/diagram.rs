@@ -4,21 +4,23 @@
 //! replica that it sends requests to. A *closed form* predicts a latency from the round-trip times
 //! alone. *Auxiliary* runs, which are not shown, measure all consistency levels for comparison.
 
-use super::ENTRY;
+use super::bars::Scale;
 use super::costs::{self, Costs, Strategy};
 use super::curve::Curve;
-use super::draw::Chart;
 use super::measure::{self, Median};
 use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
-use super::{narration, replay, text_alternative};
+use super::{ENTRY, ViewId, all_levels, narration, replay, text_alternative};
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, sample,
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, newest_value,
+    sample, shared_view,
 };
-use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, Spread, draw_views};
+use crate::kit::geography::{
+    ChartPosition, ClientPlacement, Map, Sites, Spread, draw_map, draw_views,
+};
 use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use figure::curves::{Measure, Sample};
@@ -38,7 +40,7 @@ use protocols::store::client::Op;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
-use scene::{Scene, Style, Target, Token};
+use scene::{Point, Scene, Style, Target, Token};
 use sim::Input;
 
 /// The latency diagram.
@@ -47,6 +49,8 @@ pub struct Latency {
     costs: Costs,
     map: Map,
     races: Races,
+    /// The scales of the bars in the last picture, on which the reader can drag the target.
+    scales: Vec<Scale>,
 }
 
 /// The simulated store: a leader-based store at the selected level, a leaderless register, or
@@ -55,9 +59,6 @@ pub type Store = OneOfThree<Levels, Abd, EPaxos>;
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const SNAPSHOT_OPERATIONS: u8 = 4;
-
-/// The index of the main picture among the views.
-const MAIN_VIEW: usize = 0;
 
 /// The chart's share of the width when all views are shown together.
 const CHART_SHARE: f32 = 0.47;
@@ -70,7 +71,8 @@ pub fn store(settings: &Settings, sites: &Sites) -> Store {
         ConsistencyLevel::MonotonicReads => Level::MonotonicReads,
         ConsistencyLevel::ReadYourWrites => Level::ReadYourWrites,
         ConsistencyLevel::Prefix => Level::ConsistentPrefix,
-        ConsistencyLevel::Causal => Level::Causal,
+        // One log orders all writes, so reads that never go behind their session fit that order.
+        ConsistencyLevel::Causal | ConsistencyLevel::Sequential => Level::Causal,
         ConsistencyLevel::Snapshot => Level::Snapshot(SNAPSHOT_OPERATIONS),
         ConsistencyLevel::Bounded => {
             Level::Bounded { age: settings.age, refuses: settings.refuses }
@@ -208,10 +210,11 @@ impl ClusterDiagram for Latency {
     }
 
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
-        // The clock uncertainty affects only the auxiliary run of transactions.
-        let mut with_old_uncertainty = after.clone();
-        with_old_uncertainty.values.uncertainty = before.values.uncertainty;
-        if with_old_uncertainty == *before { Preserved::Run } else { Preserved::Inputs }
+        // The clock uncertainty affects only an auxiliary run, and the target only the picture.
+        let mut reverted = after.clone();
+        reverted.values.uncertainty = before.values.uncertainty;
+        reverted.values.sla = before.values.sla;
+        if reverted == *before { Preserved::Run } else { Preserved::Inputs }
     }
 
     /// Keeps the auxiliary results, which track their own conditions.
@@ -235,29 +238,45 @@ impl ClusterDiagram for Latency {
         Some(self.costs.update(params))
     }
 
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let params = context.params;
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let (params, run, area) = (context.params, context.run, scene.bounds());
         let costs = &*self.costs.update(params);
-        if frame.view == Some(MAIN_VIEW) {
-            let area = scene.bounds();
-            let (run, monitor) = (context.run, &*context.monitor);
-            let report = monitor.report(run, monitor.snapshot().at);
-            let races = self.races.get(params, run);
-            let race = races.iter().rfind(|race| race.start() <= report.now);
-            let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
-            scene.rect(area, 0.0, Style::fill(Token::Surface));
-            let median = Median::of(params.texts.sites(), &report);
-            let has_faults = params.values.has_random_faults()
-                || report.was_partitioned()
-                || report.has_crash_or_pause();
-            Curve { params, costs, median, race, now: report.now, has_faults }.draw(chart, scene);
-            return Track { params, run, monitor, map: &self.map, race }.draw(map_area, scene);
+        scene.rect(area, 0.0, Style::fill(Token::Surface));
+        self.scales.clear();
+        match ViewId::of(frame) {
+            Some(ViewId::TradeOff) => {
+                let monitor = &*context.monitor;
+                let report = monitor.report(run, monitor.snapshot().at);
+                let (races, now) = (self.races.get(params, run), report.now);
+                let race = races.iter().rfind(|race| race.start() <= now);
+                let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
+                let median = Median::of(params.texts.sites(), &report);
+                let has_faults = params.values.has_random_faults()
+                    || report.was_partitioned()
+                    || report.has_crash_or_pause();
+                let curve = Curve { params, costs, median, race, now, has_faults };
+                self.scales.push(curve.draw(chart, scene));
+                let newest = newest_value(report.operations(), now);
+                Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);
+            }
+            Some(ViewId::AllLevels) => self.scales = all_levels::draw(params, costs, area, scene),
+            Some(ViewId::Map) => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
+            Some(ViewId::Messages) => {
+                context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
+            }
+            None => {
+                let draw =
+                    |area, scene: &mut Scene| _ = all_levels::draw(params, costs, area, scene);
+                let layout = (frame, ChartPosition::Left(CHART_SHARE));
+                draw_views(context, &self.map, layout, scene, &draw);
+            }
         }
-        // `draw_views` numbers the views without the main picture.
-        let frame = Frame { view: frame.view.map(|view| view - 1), ..frame };
-        let chart = Chart { params, costs };
-        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
-        draw_views(context, &self.map, (frame, ChartPosition::Left(CHART_SHARE)), scene, &draw);
+    }
+
+    /// Dragging the target's line changes the target.
+    fn drag_action(&self, _: &Params, trail: &[Point]) -> Option<Action> {
+        let milliseconds = self.scales.iter().find_map(|scale| scale.dragged(trail))?;
+        Some(Action::Set(format!("sla={milliseconds}ms")))
     }
 
     fn headline(
@@ -471,7 +490,11 @@ fn best_read_latency(params: &Params) -> Time {
 fn guarantee_verdict(settings: &Settings, report: &ClusterReport<'_>) -> Option<Verdict> {
     let guarantee = costs::guarantee(settings)?;
     let label = settings.level.label();
-    let verdict = match report.guarantee_violation(guarantee) {
+    let violation = report.guarantee_violation(guarantee).or_else(|| {
+        let witness = costs::order_violation(settings, report.history().ops())?;
+        Some(report.explain(witness)).filter(|violation| violation.violated_at <= report.now)
+    });
+    let verdict = match violation {
         None => Verdict::new(
             "promise",
             label,

@@ -4,7 +4,7 @@
 //! handler sent it. Following the causes back from the response gives the read's *journey*.
 
 use super::diagram::Store;
-use crate::kit::cluster::{Cluster, Run, text};
+use crate::kit::cluster::{Cluster, MessageKind, ObservableStore, Run, text};
 use machine::{Machine, NodeId, Time};
 use protocols::store::any::OneOfThree::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
@@ -29,6 +29,8 @@ pub struct Hop {
     pub is_lost: bool,
     /// True if the message answers a read with a written value, which `label` then shows.
     pub reports_value: bool,
+    /// The kind of a message between replicas.
+    pub kind: Option<MessageKind>,
     /// The message's label in the picture.
     pub label: String,
 }
@@ -241,6 +243,10 @@ impl Observer<Cluster<Store>> for Tracer {
                     ended: flight.due,
                     is_lost: flight.loss.is_some(),
                     reports_value: reports_value(&flight.msg),
+                    kind: match &flight.msg {
+                        WireMessage::Peer(message) => Some(Store::message_kind(message)),
+                        _ => None,
+                    },
                     label: text::message_label::<Store>(&flight.msg),
                 };
                 // A handler takes no time, so an earlier arrival cannot be the cause.

@@ -11,7 +11,7 @@ use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
 use check::{History, OpStatus, RegisterOp};
 use figure::Explanation;
-use figure::curves::{Measure, Plot, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use scene::Token;
@@ -76,6 +76,16 @@ pub fn measure() -> Measure {
     let latency = Plot::lines("reads in steady traffic", &[("read", "average run")])
         .note("These are other runs, with many reads each. A failed read counts as its timeout.");
     measure.plots.push(latency.for_sliders(&["scale"]));
+    measure.series.push(Series {
+        id: "in-time",
+        label: "reads within the target",
+        clause: "{} of your reads meet the target",
+        unit: Unit::Percent,
+        colour: Token::Green,
+    });
+    let in_time = Plot::lines("reads within the target", &[("in-time", "average run")])
+        .note("These are other runs, with many reads each. A failed read misses the target.");
+    measure.plots.push(in_time.for_sliders(&["sla"]));
     measure
 }
 
@@ -85,13 +95,17 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
     let client = u32::from(params.texts.sites().own_client().0);
     let own = history.ops().iter().filter(|op| op.process == client);
     let reads = own.filter(|op| matches!(op.data, RegisterOp::Read(_)));
-    let median = Median::among(
-        reads
-            .filter(|op| op.end != OpStatus::Pending)
-            .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked)),
-    );
+    let latencies = reads
+        .filter(|op| op.end != OpStatus::Pending)
+        .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked));
+    let median = Median::among(latencies.clone());
     let latency = median.map(|median| median.latency().unwrap_or(params.values.clients.timeout));
-    [latency.map(Time::as_ms_f64)].into_iter().chain(request_shares(history)).collect()
+    let in_time = params.values.latency_target().and_then(|target| {
+        let count = latencies.clone().flatten().filter(|latency| *latency <= target).count();
+        percent(count as u64, latencies.count() as u64)
+    });
+    let shares = request_shares(history);
+    [latency.map(Time::as_ms_f64)].into_iter().chain(shares).chain([in_time]).collect()
 }
 
 /// Explains a leader in another region, failed requests, or the freshness of the weakest level.

@@ -166,6 +166,7 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Reason {
             duration(params.values.age.as_us())
         ),
         L::Eventual => "The nearest replica answers from its own copy, without asking any other. That is fast, but the copy can miss a finished write.".to_owned(),
+        L::Sequential => "The nearest replica answers from its own copy of the one order of writes. Reads can be this fast only because every write waits for the leader and a majority.".to_owned(),
         L::MonotonicReads | L::ReadYourWrites | L::Prefix | L::Causal | L::Snapshot => "The nearest replica answers from its own copy. It waits only if that copy lacks a write that this level requires.".to_owned(),
     };
     Reason::new(text, vec![LatencyTarget::Strategy(level.id()).into()])

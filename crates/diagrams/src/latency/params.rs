@@ -34,6 +34,8 @@ choice! {
         Register "abd" => "linearizable by quorums",
         /// Linearizable without a leader. The nearest replica commits a read or a write in one round trip to a fast quorum. A conflict with a concurrent command can add a second round trip. [Moraru 2013]
         EPaxos "epaxos" => "linearizable by EPaxos",
+        /// All clients see the operations in one order, which may lag behind real time. As in ZooKeeper, a leader orders the writes, and the nearest replica answers a read once it has everything that the client has seen. [Lamport 1979; Hunt 2010]
+        Sequential "sequential" => "sequential",
     }
 }
 
@@ -105,10 +107,17 @@ params! {
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The longest acceptable median latency, or 0 for no target. The picture shows which levels meet the target. It does not change the run.
+        "sla" sla: Duration = 0, in 0..=ms(500), link secs(60), label "latency target";
     }
 }
 
 impl Settings {
+    /// Returns the latency target, if there is one.
+    pub fn latency_target(&self) -> Option<Time> {
+        (self.sla > Time::ZERO).then_some(self.sla)
+    }
+
     /// Returns true if messages are lost or replicas crash at random.
     pub fn has_random_faults(&self) -> bool {
         self.network.loss > Ratio::ZERO || self.faults.crashes > 0

@@ -49,6 +49,7 @@ pub fn name(level: ConsistencyLevel) -> &'static str {
     match level {
         ConsistencyLevel::Eventual => "local read",
         ConsistencyLevel::Causal => "causal read",
+        ConsistencyLevel::Sequential => "sequential read",
         ConsistencyLevel::Snapshot => "snapshot read",
         ConsistencyLevel::Bounded => "bounded read",
         ConsistencyLevel::Primary => "leader read",

@@ -10,6 +10,8 @@ targets! {
         Strategy(&'a str) = "way",
         /// The time that light needs to reach the leader and return.
         Floor = "floor",
+        /// The latency target.
+        Target = "sla",
         /// The map on which two reads race.
         Route = "path",
     }

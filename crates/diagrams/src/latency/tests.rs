@@ -5,9 +5,9 @@ use super::costs::{self, Cost, Costs, Strategy};
 use super::diagram::Latency;
 use super::params::{ConsistencyLevel, Params};
 use super::transactions::{self, PairHistory};
-use crate::kit::cluster::ClusterDiagram;
-use check::History;
+use crate::kit::cluster::{ClusterDiagram, sample};
 use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
+use check::{History, OpStatus, RegisterOp};
 use figure::VerdictStatus;
 use machine::Progress;
 use machine::Time;
@@ -65,6 +65,46 @@ fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
             assert_eq!(check.0, expected, "{query}: {strategy:?}: {}", check.1);
         }
     }
+}
+
+/// Checks a run with the complete checker. If each transaction is one operation, strong session
+/// serializability is sequential consistency.
+fn sequential_consistency(query: &str) -> check::Status {
+    let params = params(query);
+    let run = sample::history(&Latency::config(&params), Vec::new(), u64::MAX).expect("a history");
+    let mut history = History::default();
+    // The order between clients does not matter, so the operations can follow each other.
+    for (at, op) in (0..).step_by(2).map(Time::us).zip(run.ops()) {
+        let steps = match op.data {
+            RegisterOp::Write(value) => vec![Step::Write(op.key, value)],
+            RegisterOp::Read(value) if op.end == OpStatus::Ok => vec![Step::Read(op.key, value)],
+            _ => continue,
+        };
+        let index = history.invoke(at, op.process, 0, steps.clone());
+        match op.end {
+            OpStatus::Ok => history.ok(index, at + Time::us(1), steps),
+            OpStatus::Failed => history.fail(index, at + Time::us(1)),
+            _ => history.info(index, at + Time::us(1)),
+        }
+    }
+    let mut checker = IsolationChecker::new(history).expect("values are written once");
+    while checker.advance(100_000) == Progress::Working {}
+    checker.status(IsolationLevel::StrongSessionSerializable)
+}
+
+#[test]
+fn the_sequential_level_is_sequentially_consistent_and_the_eventual_level_is_not() {
+    let mut eventual_violations = 0;
+    for seed in 0..3 {
+        for faults in ["jitter=30%", "part=minority&at=2s&for=2s", "crash=20&loss=2%"] {
+            let query = format!("seed={seed}&{faults}&keys=2&move=on&rate=20&len=6s");
+            let sequential = sequential_consistency(&format!("level=sequential&{query}"));
+            assert_eq!(sequential, check::Status::Holds, "{query}");
+            let eventual = sequential_consistency(&format!("level=eventual&{query}"));
+            eventual_violations += usize::from(eventual == check::Status::Violated);
+        }
+    }
+    assert!(eventual_violations > 0, "the workload must be able to show a violation");
 }
 
 /// Records a run twice: as the diagram's register history, and for the isolation checker.

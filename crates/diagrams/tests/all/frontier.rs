@@ -175,7 +175,7 @@ fn the_quorum_bound_is_stated_for_threshold_quorums_because_a_grid_escapes_it() 
 }
 
 #[test]
-fn designs_of_earlier_settings_are_never_shown() {
+fn designs_of_earlier_settings_are_never_reported() {
     let mut figure = opened("frontier?runs=1");
     for _ in 0..60 {
         figure.work_auxiliary(100_000);
@@ -303,5 +303,61 @@ fn a_timeout_has_an_explanation_and_a_cure() {
 fn the_impossible_region_names_its_condition_beside_designs_that_escape_it() {
     let mut figure = opened("frontier?store=sloppy&runs=1");
     let texts = crate::first_screen::main_texts(figure.as_mut());
-    assert!(texts.iter().any(|text| text == "Impossible if linearizable"), "{texts:?}");
+    assert!(texts.iter().any(|text| text == "Impossible without stale reads"), "{texts:?}");
+}
+
+/// Returns the main picture on a wide page.
+fn main_picture(figure: &mut dyn Figure) -> Scene {
+    crate::first_screen::draw(figure, 0, (902.0, 460.0))
+}
+
+fn region(scene: &Scene, symbol: &str) -> Option<scene::Rect> {
+    scene.hits.iter().find(|hit| hit.symbol == symbol).map(|hit| hit.rect)
+}
+
+#[test]
+fn a_new_design_keeps_the_axes_and_leaves_a_mark() {
+    let mut figure = opened("frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon");
+    finish(figure.as_mut());
+    let before = main_picture(figure.as_mut());
+    assert_eq!(region(&before, "previous"), None);
+    let better = before.hits.iter().find(|hit| hit.symbol == "better").expect("a better design");
+    let choice = figure.menu(&better.target).remove(0).action;
+    figure.apply_action(&choice).expect("valid settings");
+    finish(figure.as_mut());
+    let after = main_picture(figure.as_mut());
+    assert_eq!(region(&after, "proved"), region(&before, "proved"));
+    assert_eq!(region(&after, "yours"), Some(better.rect));
+    assert_eq!(region(&after, "previous"), region(&before, "yours"));
+}
+
+#[test]
+fn new_conditions_keep_the_axes_and_the_old_dots_until_the_designs_are_measured() {
+    let mut figure = opened("frontier?net=continents&runs=1");
+    finish(figure.as_mut());
+    let dots = |scene: Scene| -> Vec<_> {
+        let dot = |item| match item {
+            scene::Item::Circle { center, radius, .. } if radius < 3.0 => Some(center),
+            _ => None,
+        };
+        scene.items.into_iter().filter_map(dot).collect()
+    };
+    let before = dots(main_picture(figure.as_mut()));
+    assert!(before.len() > 10, "{}", before.len());
+    for scale in ["90", "80"] {
+        figure.set_param("scale", scale).expect("a factor");
+        assert_eq!(dots(main_picture(figure.as_mut())), before, "{scale}");
+    }
+}
+
+#[test]
+fn the_main_picture_names_the_real_systems_with_their_sources() {
+    let mut figure = opened("frontier?net=continents&runs=1");
+    finish(figure.as_mut());
+    let texts = crate::first_screen::main_texts(figure.as_mut()).join(" ");
+    for system in
+        ["Spanner (Corbett", "CockroachDB (Taft", "Flexible Paxos (Howard", "FoundationDB (Zhou"]
+    {
+        assert!(texts.contains(system), "{system}: {texts}");
+    }
 }

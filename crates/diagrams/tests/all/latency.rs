@@ -195,10 +195,10 @@ fn epaxos_loses_a_write_only_with_the_last_disk_that_holds_it() {
 }
 
 #[test]
-fn the_metrics_of_epaxos_follow_those_of_earlier_releases() {
+fn newer_metrics_follow_those_of_earlier_releases() {
     let report = run("latency?pace=manual&len=2s").report();
     let ids: Vec<&str> = report.metrics.iter().map(|metric| metric.id).collect();
-    assert!(ids.ends_with(&["txn-write", "epaxos", "epaxos-write"]), "{ids:?}");
+    assert!(ids.ends_with(&["txn-write", "epaxos", "epaxos-write", "sequential"]), "{ids:?}");
 }
 
 /// Changes the placement in several ways, and checks that the interventions remain.
@@ -287,7 +287,7 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
         figure.text_alternative().rows
     };
     assert_eq!(table("latency?jitter=10%"), live.text_alternative().rows);
-    assert_eq!(table("latency?jitter=10%").len(), 19);
+    assert_eq!(table("latency?jitter=10%").len(), 20);
     assert!(table("latency?jitter=10%&scale=200").is_empty());
 }
 
@@ -328,8 +328,44 @@ fn the_labels_of_a_race_agree_with_each_other() {
         let texts = crate::first_screen::main_texts(figure.as_mut());
         texts.iter().filter(|text| text.contains(fragment)).count()
     };
-    assert_eq!(count("level=index", "now x = 2"), 1, "Singapore has caught up");
+    assert_eq!(count("level=index", "got x = 2 too late"), 1, "Singapore has caught up");
     assert_eq!(count("level=index", "~ marks a prediction"), 1);
     assert_eq!(count("level=epaxos", "2 round trips of 166"), 1, "the read takes 332 ms");
     assert_eq!(count("level=bounded&refuse=on", "refused"), 1);
+}
+
+#[test]
+fn the_target_sorts_the_levels_without_changing_the_run() {
+    let mut figure = run("latency?len=3s");
+    finish(figure.as_mut());
+    let (hash, report) = (figure.hash(), figure.report());
+    assert_eq!(run("latency?len=3s&sla=200ms").hash(), hash);
+    for (target, fast_levels) in [("0", 0), ("100ms", 2), ("200ms", 3), ("295ms", 5)] {
+        figure.set_param("sla", target).expect("a duration");
+        assert!(!figure.work(1) && !figure.work_auxiliary(1), "{target}: nothing runs again");
+        assert_eq!((figure.hash(), &figure.report().metrics), (hash, &report.metrics));
+        let hits = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).hits;
+        let meeting = hits.iter().filter(|hit| hit.label.contains("meets the target"));
+        assert_eq!(meeting.count(), fast_levels, "{target}");
+        assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "floor"), target == "0");
+    }
+}
+
+#[test]
+fn dragging_the_target_changes_it() {
+    let mut figure = crate::helpers::opening("latency");
+    let hits = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).hits;
+    let grip = hits.iter().find(|hit| hit.symbol == "sla").expect("the target").rect.center();
+    let dragged = |dx| figure.gesture_action(&[grip, grip.offset(dx, 0.0)]);
+    let set = |query: &str| Some(figure::Action::Set(query.to_owned()));
+    assert_eq!([dragged(0.0), dragged(-900.0)], [set("sla=200ms"), set("sla=1ms")]);
+    assert_ne!(dragged(40.0), dragged(0.0));
+}
+
+#[test]
+fn the_sequential_level_reads_locally_and_waits_to_write() {
+    let report = run("latency?level=sequential").report();
+    assert_eq!(["read", "write"].map(|id| metric(&report, id).text()), ["1.0", "295.0"]);
+    let statuses = ["promise", "linearizable"].map(|id| verdict(&report, id).status);
+    assert_eq!(statuses, [VerdictStatus::Holds, VerdictStatus::Violated]);
 }

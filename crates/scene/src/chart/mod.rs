@@ -1,4 +1,4 @@
-//! Charts as scene items: line charts with confidence bands, row charts, heat maps and legends.
+//! Charts as scene items: line charts with confidence bands, heat maps and legends.
 //!
 //! The plotters library maps values to positions, chooses ticks and draws grids, series and cells.
 //! The module `backend` turns its output into scene items. Glyphs, tokens, legends and hit regions
@@ -9,7 +9,6 @@
 
 mod axis;
 mod lines;
-mod rows;
 mod series;
 
 mod heat;
@@ -24,7 +23,6 @@ mod tests;
 pub use axis::{Axis, Tick, format_short};
 pub use heat::{Cell, HeatMap};
 pub use lines::{LineChart, Rule};
-pub use rows::{Row, RowChart, RowMarker, Span};
 pub use series::{Sample, Series, SeriesStyle};
 
 use crate::builder::TextStyle;

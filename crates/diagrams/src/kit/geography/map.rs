@@ -1,4 +1,4 @@
-//! The world map: coastlines, their projection, and great-circle routes between places.
+//! The world map: coastlines and their projection.
 //!
 //! A location is first converted to *map coordinates*, in degrees from the map's upper left corner.
 //! A [`Projection`] then shifts and scales those to pixels.
@@ -12,18 +12,14 @@ const LAND: &str = include_str!("../../../../../static/map/land.svg");
 const WEST: f32 = -169.0;
 /// The latitude of the top edge.
 const NORTH: f32 = 84.0;
-/// The latitude above which distances are compressed, so that routes stay on the map.
-const ARCTIC: f32 = 66.0;
-/// The latitude at which the pole is drawn.
-const POLE_LATITUDE: f32 = 79.0;
-/// A route that comes within this many degrees of the top edge is drawn as an arc below them.
-const POLAR_MARGIN: f32 = 10.0;
 /// The resolution of [`LAND`].
 const UNITS_PER_DEGREE: f32 = 4.0;
 /// The width of a degree of longitude relative to one of latitude. It is exact at 37°.
 const LONGITUDE_SCALE: f32 = 0.8;
+/// The factor by which a map may be stretched in one direction, to fill its area.
+const STRETCH_MAX: f32 = 1.35;
 /// The size of the visible region relative to the extent of the locations in it.
-const MARGIN_FACTOR: f32 = 1.3;
+const MARGIN_FACTOR: f32 = 1.15;
 /// The smallest height of the visible region, in degrees of latitude.
 const DEGREES_MIN: f32 = 14.0;
 
@@ -60,19 +56,15 @@ pub struct Projection {
     area: Rect,
     /// The map coordinates of the rectangle's upper left corner.
     corner: Point,
-    /// Pixels per degree of latitude.
-    scale: f32,
+    /// Pixels per degree of longitude and of latitude.
+    scale: (f32, f32),
 }
 
 /// Converts a location to degrees east of [`WEST`] and south of [`NORTH`].
 fn to_map(location: Coordinates) -> Point {
     let east = location.longitude as f32 - WEST;
     let east = if east < 0.0 { east + 360.0 } else { east };
-    let north = location.latitude as f32;
-    let arctic_fraction = ((north - ARCTIC) / (90.0 - ARCTIC)).max(0.0);
-    // This parabola starts with about the map's own slope, and is flat at the pole.
-    let compressed = ARCTIC + (POLE_LATITUDE - ARCTIC) * arctic_fraction * (2.0 - arctic_fraction);
-    Point::new(east, NORTH - if arctic_fraction > 0.0 { compressed } else { north })
+    Point::new(east, NORTH - location.latitude as f32)
 }
 
 impl Projection {
@@ -89,15 +81,17 @@ impl Projection {
         let (y, height) = range(|point| point.y);
         let scale_for_width = area.w / (width * LONGITUDE_SCALE).max(1.0);
         let scale_for_height = area.h / height.max(DEGREES_MIN);
-        let scale = scale_for_width.min(scale_for_height);
-        let corner =
-            Point::new(x - area.w / scale / LONGITUDE_SCALE / 2.0, y - area.h / scale / 2.0);
+        let scale = (
+            scale_for_width.min(scale_for_height * STRETCH_MAX) * LONGITUDE_SCALE,
+            scale_for_height.min(scale_for_width * STRETCH_MAX),
+        );
+        let corner = Point::new(x - area.w / scale.0 / 2.0, y - area.h / scale.1 / 2.0);
         Self { area, corner, scale }
     }
 
     fn project(&self, at: Point) -> Point {
         let (x, y) = (at.x - self.corner.x, at.y - self.corner.y);
-        Point::new(self.area.x + x * self.scale * LONGITUDE_SCALE, self.area.y + y * self.scale)
+        Point::new(self.area.x + x * self.scale.0, self.area.y + y * self.scale.1)
     }
 
     /// Returns the position of a location in the scene.
@@ -117,66 +111,7 @@ impl Projection {
             }
             path = path.close();
         }
-        path.draw(Style::fill(Token::Line).alpha(120));
-    }
-
-    /// Returns the point at `fraction` of the route between two locations.
-    pub fn along(&self, ends: (Coordinates, Coordinates), fraction: f32) -> Point {
-        self.project(route_curve(ends)(fraction))
-    }
-
-    /// Returns the route between two places as polylines. A route that leaves one edge of the map
-    /// continues from the opposite edge in a new polyline.
-    pub fn route(&self, ends: (Coordinates, Coordinates)) -> Vec<Vec<Point>> {
-        let (mut parts, mut last) = (vec![Vec::new()], to_map(ends.0));
-        for at in sample_fractions().map(route_curve(ends)) {
-            let wraps_around = (at.x - last.x).abs() > 180.0;
-            if wraps_around {
-                parts.push(Vec::new());
-            }
-            last = at;
-            if let Some(part) = parts.last_mut() {
-                part.push(self.project(at));
-            }
-        }
-        parts
-    }
-
-    /// Draws the route between two places and returns its polylines.
-    pub fn draw_route(
-        &self,
-        scene: &mut Scene,
-        ends: (Coordinates, Coordinates),
-        style: Style,
-    ) -> Vec<Vec<Point>> {
-        let polylines = self.route(ends);
-        for part in &polylines {
-            scene.path().polyline(part.iter().copied()).draw(style);
-        }
-        polylines
-    }
-}
-
-/// Returns the fractions of a route at which its polyline has a vertex.
-fn sample_fractions() -> impl Iterator<Item = f32> {
-    const STEPS: u8 = 24;
-    (0..=STEPS).map(|step| f32::from(step) / f32::from(STEPS))
-}
-
-/// Returns a function from a fraction of a route to its point on the map. The route is a great
-/// circle. A parabola replaces it near the pole, which the map stretches to its full width.
-fn route_curve((from, to): (Coordinates, Coordinates)) -> impl Fn(f32) -> Point {
-    let (circle, start, end) = (from.great_circle_to(to), to_map(from), to_map(to));
-    let great_circle = move |fraction: f32| to_map(circle(f64::from(fraction)));
-    let is_polar = sample_fractions().any(|fraction| great_circle(fraction).y < POLAR_MARGIN);
-    let rise = f32::midpoint(start.y, end.y) - POLAR_MARGIN;
-    move |fraction| {
-        if is_polar {
-            // 4t(1 - t) is 0 at both ends and 1 in the middle.
-            start.lerp(end, fraction).offset(0.0, -4.0 * fraction * (1.0 - fraction) * rise)
-        } else {
-            great_circle(fraction)
-        }
+        path.draw(Style::fill(Token::Line).alpha(90));
     }
 }
 
@@ -198,27 +133,10 @@ mod tests {
     }
 
     #[test]
-    fn a_pacific_route_wraps_around_the_edge() {
-        let projection = Projection::of(&[TOKYO, SEATTLE], WORLD);
-        let parts = projection.route((TOKYO, SEATTLE));
-        assert_eq!(parts.len(), 2);
-        let ends = [projection.point(TOKYO), projection.point(SEATTLE)];
-        assert!(ends.iter().all(|end| WORLD.contains(*end)), "{ends:?}");
-        assert!(parts[0][0].distance(ends[0]) < 0.01, "it begins in Tokyo");
-    }
-
-    #[test]
-    fn a_polar_route_is_one_polyline() {
-        let ends = (Coordinates::new(37.4, -78.2), Coordinates::new(1.3, 103.8));
-        let parts = Projection::of(&[ends.0, ends.1, TOKYO], WORLD).route(ends);
-        assert_eq!(parts.len(), 1, "from Virginia to Singapore");
-    }
-
-    #[test]
     fn nearby_locations_get_a_larger_scale() {
         let near =
             Projection::of(&[Coordinates::new(53.3, -6.3), Coordinates::new(51.5, -0.1)], WORLD);
         let far = Projection::of(&[TOKYO, SEATTLE], WORLD);
-        assert!(near.scale > far.scale * 5.0);
+        assert!(near.scale.0 > far.scale.0 * 5.0);
     }
 }

@@ -1,14 +1,14 @@
 //! The layout that puts a diagram's own chart next to the world map and a view of the cluster.
 
 use super::{Map, MapView, Regions};
-use crate::kit::cluster::{ClusterDiagram, DrawContext};
+use crate::kit::cluster::{ClusterDiagram, DrawContext, shared_view};
 use figure::{Frame, View};
 use params::WithTexts;
 use scene::{Point, Rect, Scene, Style, Token};
 
 /// The tab of the world map.
 pub const MAP_VIEW: View = View::new("map", "Map").with_tab().about(
-    "The bold lines are the messages that your last request waited for. Click a region to move a replica, the leader or your client.",
+    "The bold links carried the messages that your last request waited for. Click a region to move a replica, the leader or your client.",
 );
 
 /// The tab of the messages.
@@ -33,9 +33,25 @@ pub enum ChartPosition {
     Above(f32),
 }
 
+/// Draws the world map into `area`, with a mark on the region `better_leader`. If a region has no
+/// coordinates, the shared view of the cluster replaces the map.
+pub fn draw_map<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
+    context: &mut DrawContext<'_, C>,
+    map: &Map,
+    better_leader: Option<usize>,
+    (area, zoom): (Rect, f32),
+    scene: &mut Scene,
+) {
+    let (sites, run, monitor) = (context.params.texts.sites(), context.run, &*context.monitor);
+    let shows_latency = C::MAP_SHOWS_LATENCY;
+    if !(MapView { sites, run, monitor, map, shows_latency, better_leader }).draw(area, scene) {
+        context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
+    }
+}
+
 /// Draws the view that `frame` requests, or else the chart, the map and one view of the cluster.
 pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
-    context: DrawContext<'_, C>,
+    mut context: DrawContext<'_, C>,
     map: &Map,
     (frame, position): (Frame, ChartPosition),
     scene: &mut Scene,
@@ -43,17 +59,11 @@ pub fn draw_views<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
 ) {
     let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(canvas, 0.0, Style::fill(Token::Surface));
-    let DrawContext { params, run, monitor } = context;
-    let mut draw = |view: usize, area: Rect, scene: &mut Scene| {
-        let (sites, shows_latency) = (params.texts.sites(), C::MAP_SHOWS_LATENCY);
-        let map_view = |monitor| MapView { sites, run, monitor, map, shows_latency };
-        match view {
-            CHART => chart(area, scene),
-            MAP if map_view(&*monitor).draw(area, scene) => {}
-            // The shared views have no chart, so their indices are one lower. If a region has no
-            // coordinates, the map draws nothing, and the shared cluster view replaces it.
-            view => monitor.draw_view(run, (view - 1, area, frame.zoom), scene),
-        }
+    let mut draw = |view: usize, area: Rect, scene: &mut Scene| match view {
+        CHART => chart(area, scene),
+        MAP => draw_map(&mut context, map, None, (area, frame.zoom), scene),
+        // The shared views have no chart, so their indices are one lower.
+        view => context.monitor.draw_view(context.run, (view - 1, area, frame.zoom), scene),
     };
     if let Some(view) = frame.view {
         return draw(view, canvas, scene);

@@ -78,19 +78,9 @@ impl ClusterMonitor {
         &self,
         run: &Run<S>,
         positions: &[Point],
+        radius: f32,
         scene: &mut Scene,
     ) {
-        const DIAMETER_MIN: f32 = 18.0;
-        const DIAMETER_MAX: f32 = 24.0;
-        let nearest = |(index, position): (usize, &Point)| {
-            positions[..index]
-                .iter()
-                .map(|other| other.distance(*position))
-                .fold(DIAMETER_MAX, f32::min)
-        };
-        // Neighbours may touch, but each circle stays large enough for its name.
-        let spacing = positions.iter().enumerate().map(nearest).fold(DIAMETER_MAX, f32::min);
-        let radius = spacing.max(DIAMETER_MIN) / 2.0;
         self.with_view_input(run, 1.0, |input| {
             for (index, at) in positions.iter().enumerate() {
                 draw_server(input, scene, (*at, radius), NodeId(index as u8));
