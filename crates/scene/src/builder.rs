@@ -11,7 +11,7 @@ use crate::target::{LegendTarget, Target};
 
 impl Scene {
     /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
-    /// and it keeps [`Scene::pointed`] and [`Scene::print`].
+    /// and it keeps [`Scene::pointed`], [`Scene::print`] and [`Scene::glide`].
     pub fn clear(&mut self, width: f32, height: f32) {
         self.width = width;
         self.height = height;

@@ -254,6 +254,15 @@ pub struct Hit {
     pub symbol: &'static str,
 }
 
+/// The distance by which an animated picture trails its figure. It is zero in every static image.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Glide {
+    /// The steps by which the picture is behind the playhead, from -1 after a step back to 1.
+    pub steps: f32,
+    /// The share of the last change of settings that the picture has yet to show, from 0 to 1.
+    pub change: f32,
+}
+
 /// A display list.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
@@ -271,6 +280,8 @@ pub struct Scene {
     pub pointed: Option<SeriesId>,
     /// True if the scene is for print. Views then omit their controls and instructions.
     pub print: bool,
+    /// The state of the animation, for a diagram whose clock counts steps.
+    pub glide: Glide,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
     /// The texts that had to be cut short or left out.

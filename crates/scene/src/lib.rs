@@ -27,7 +27,8 @@ pub use fitting::Unfitted;
 pub use geometry::sin_cos;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};
 pub use item::{
-    Anchor, Dash, Font, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape, Style, Token,
+    Anchor, Dash, Font, Glide, Hit, Item, Path, Point, Rect, Scene, Segment, SeriesId, Shape,
+    Style, Token,
 };
 pub use shape::Pose;
 pub use target::{Address, LegendTarget, Target};
