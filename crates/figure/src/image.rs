@@ -2,6 +2,7 @@
 //!
 //! Live figures do not use this module. They compute one slice per frame and paint on a canvas.
 
+mod compose;
 mod footer;
 mod print;
 mod span;
@@ -11,6 +12,7 @@ use params::Warning;
 use scene::Scene;
 use svg::Coloring;
 
+pub use compose::append_scene;
 pub use footer::{append_footers, link_height};
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
 pub use span::{Span, span_from};

@@ -67,6 +67,9 @@ pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair
 pub use crate::view::View;
 pub use crate::work_items::WorkItems;
 
+/// The longest time at the start of a run in which its system counts as starting up.
+const START_UP_MAX: Time = Time::s(1);
+
 /// Asserts in a development build that a change of parameters has caused no warning. The diagrams
 /// call this function, because their own crate is compiled without debug assertions.
 #[track_caller]
@@ -152,10 +155,21 @@ pub trait Figure {
     fn computed_until(&self) -> Time;
     /// Returns a good time for a static image of the computed run. That is shortly after the first
     /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
+    ///
+    /// A violation at the start of the run counts only if a fault or an intervention precedes it.
+    /// Otherwise it is an effect of starting up, and the picture is still almost empty.
     fn representative_time(&self) -> Time {
-        let one_percent = Time::us(self.end().as_us() / 100);
-        let violation = self.report().marks.into_iter().find(|it| it.kind == MarkKind::Verdict);
-        violation.map_or(one_percent * 55, |mark| self.end().min(mark.at + one_percent * 2))
+        let (end, marks) = (self.end(), self.report().marks);
+        let one_percent = Time::us(end.as_us() / 100);
+        let is_cause =
+            |mark: &&Mark| matches!(mark.kind, MarkKind::Cut | MarkKind::Crash | MarkKind::Act);
+        let start_up = (one_percent * 20).min(START_UP_MAX);
+        let earliest = marks.iter().find(is_cause).map_or(start_up, |mark| mark.at.min(start_up));
+        let violation = marks.iter().find(|it| it.kind == MarkKind::Verdict && it.at >= earliest);
+        let time = violation.map_or(one_percent * 55, |mark| mark.at + one_percent * 2);
+        // Between two steps, a picture is in motion.
+        let nearest_step = Time::s((time + Time::ms(500)).as_us() / Time::s(1).as_us());
+        end.min(if matches!(self.entry().clock, Clock::Steps(_)) { nearest_step } else { time })
     }
     /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
     fn seek(&mut self, to: Time);

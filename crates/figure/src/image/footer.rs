@@ -3,11 +3,10 @@
 //! The legend is a grid below a horizontal rule. Each entry has a *sample*, which is a small
 //! drawing of a symbol, and the symbol's name.
 
+use super::append_scene;
 use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
-use scene::metrics::{ellipsize, text_width, wrap};
-use scene::{
-    Address, Hit, Item, Path, Point, Rect, Scene, Segment, Shape, Style, TextStyle, Token,
-};
+use scene::metrics::{text_width, wrap};
+use scene::{Address, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The distance of the legend and the link from the sides.
 const MARGIN: f32 = 8.0;
@@ -25,8 +24,8 @@ const SAMPLE_GAP: f32 = 6.0;
 const ROW_GAP: f32 = 7.0;
 const BELOW_LEGEND: f32 = 2.0;
 const LINK_TEXT: TextStyle = TextStyle::new(10.0);
-/// The maximum number of lines of a link. The file's description holds the whole link.
-const LINK_LINES: usize = 3;
+/// The number of a link's lines for which the picture makes room. Further lines enlarge the image.
+const LINK_LINES: f32 = 3.0;
 
 /// Extends all scenes downwards by the same height: with a legend of those `symbols` that any of
 /// them contains, and then with the link.
@@ -41,10 +40,10 @@ pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Opti
     }
 }
 
-/// Returns the height of a link below a picture that is `width` pixels wide.
+/// Returns the height that a picture of this width gives up for the link below it.
 #[must_use]
 pub fn link_height(address: &str, width: f32) -> f32 {
-    PrintedLink::new(address, width).height()
+    PrintedLink::new(address, width).height().min(LINK_LINES * LINE_HEIGHT)
 }
 
 fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
@@ -64,7 +63,7 @@ fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
         let mut row_lines = 1;
         for (column, symbol) in row.iter().enumerate() {
             let corner = Point::new(MARGIN + column as f32 * column_width, y);
-            append_sample(scene, symbol, corner);
+            append_scene(scene, Scene { hits: Vec::new(), ..sample(symbol) }, corner);
             let name_lines = wrap(symbol.name, LEGEND_TEXT.font, column_width - indent - MARGIN);
             row_lines = row_lines.max(name_lines.len());
             for (line, text) in name_lines.into_iter().enumerate() {
@@ -106,36 +105,6 @@ fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
     Some((shape, color?))
 }
 
-/// Draws the sample of a symbol with its top left corner at `corner`.
-fn append_sample(scene: &mut Scene, symbol: &LegendSymbol, corner: Point) {
-    let sample = sample(symbol);
-    let moved = |point: Point| point.offset(corner.x, corner.y);
-    // A path is a range of its scene's segments, so the copied paths must be shifted.
-    let index_shift = scene.segments.len() as u32;
-    scene.segments.extend(sample.segments.into_iter().map(|segment| match segment {
-        Segment::Move(to) => Segment::Move(moved(to)),
-        Segment::Line(to) => Segment::Line(moved(to)),
-        Segment::Cubic(a, b, to) => Segment::Cubic(moved(a), moved(b), moved(to)),
-        Segment::Close => Segment::Close,
-    }));
-    for mut item in sample.items {
-        match &mut item {
-            Item::Rect { rect, .. } | Item::Clip(rect) => {
-                *rect = Rect::new(rect.x + corner.x, rect.y + corner.y, rect.w, rect.h);
-            }
-            Item::Circle { center: at, .. } | Item::Text { at, .. } | Item::Mark { at, .. } => {
-                *at = moved(*at);
-            }
-            Item::Line { from, to, .. } => (*from, *to) = (moved(*from), moved(*to)),
-            Item::Path { path, .. } => {
-                *path = Path { start: path.start + index_shift, end: path.end + index_shift };
-            }
-            Item::EndClip | Item::Series(_) | Item::EndSeries => {}
-        }
-        scene.items.push(item);
-    }
-}
-
 /// A link in small print, broken into lines.
 struct PrintedLink<'a> {
     address: &'a str,
@@ -150,15 +119,10 @@ impl<'a> PrintedLink<'a> {
         for character in address.chars() {
             let last = lines.len() - 1;
             lines[last].push(character);
-            if text_width(&lines[last], LINK_TEXT.font) <= width {
-                continue;
+            if text_width(&lines[last], LINK_TEXT.font) > width {
+                lines[last].pop();
+                lines.push(character.into());
             }
-            if lines.len() == LINK_LINES {
-                lines[last] = ellipsize(&lines[last], LINK_TEXT.font, width);
-                break;
-            }
-            lines[last].pop();
-            lines.push(character.into());
         }
         Self { address, lines }
     }
@@ -171,8 +135,8 @@ impl<'a> PrintedLink<'a> {
     fn append_to(self, scene: &mut Scene) {
         let area = Rect::new(0.0, scene.height, scene.width, self.height());
         scene.height = area.bottom();
-        for (line, text) in (0_u8..).zip(self.lines) {
-            let middle = area.y + LINE_HEIGHT * (f32::from(line) + 0.5);
+        for (line, text) in self.lines.into_iter().enumerate() {
+            let middle = area.y + LINE_HEIGHT * (line as f32 + 0.5);
             scene.text_middle(Point::new(MARGIN, middle), text, LINK_TEXT.muted());
         }
         if svg::is_url(self.address) {

@@ -16,7 +16,8 @@ const WIDE_SIZE: (f32, f32) = (915.0, 472.0);
 pub struct PrintOptions {
     /// An index into [`Entry::views`](crate::Entry::views), or `None` for all views together.
     pub view: Option<usize>,
-    /// The width and height in CSS pixels. They include the link. A legend adds to the height.
+    /// The width and height in CSS pixels. They include three lines of the link. Its further lines
+    /// and a legend add to the height.
     pub size: (f32, f32),
     /// The source of the colours.
     pub theme: Coloring,
