@@ -8,7 +8,7 @@ import { dirname, join, relative, resolve } from "node:path";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
 const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment"];
-const SWITCHES = ["autoplay", "controls", "compact"];
+const SWITCHES = ["autoplay", "controls", "compact", "opening"];
 
 /** The folder for generated files, in the project's folder. */
 const OUTPUT = resolve("_build", "bivalent");
@@ -194,17 +194,17 @@ function folderFor(key) {
 
 /**
  * Checks a figure and draws its steps, or else its runs.
- * @param {{ src: string, against?: string, view?: string, names?: string }} model
+ * @param {{ src: string, against?: string, view?: string, names?: string, opening?: boolean }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string }} story
  * @param {(message: string) => void} warn
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
-function draw({ src, against, view: views, names }, { steps, ...choices }, warn) {
+function draw({ src, against, view: views, names, opening }, { steps, ...choices }, warn) {
   const view = idsOf(views ?? "")[0];
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
   const named = (link) => (value ? link.replace(/^[^#]*/, add) : link);
-  const folder = folderFor([src, against, view, names, steps, choices]);
+  const folder = folderFor([src, against, view, names, opening, steps, choices]);
   if (steps.length) {
     // As in the element, a step without a view has the figure's view.
     const ownView = view ?? /[?&]view=([^&#]+)/.exec(src)?.[1];
@@ -217,7 +217,7 @@ function draw({ src, against, view: views, names }, { steps, ...choices }, warn)
   }
   const files = [src, against].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
-    const options = ["--no-link", ...(view ? [`--view=${view}`] : []), "--", named(link)];
+    const options = ["--no-link", ...(opening ? ["--opening"] : []), ...(view ? [`--view=${view}`] : []), "--", named(link)];
     if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
     return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "") };
@@ -335,6 +335,7 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   const [, prose, ownList] = /^([^]*?)(<ol\s[^>]*slot=["']?steps[^]*)?$/.exec(body);
   if (storyName && ownList) throw new Error("a story file has its own steps; remove them from the directive");
   if (ownList && !/<\/ol>\s*$/.test(ownList)) throw new Error("the directive must end with the steps' </ol>; put the caption before them");
+  if (attributes.opening && (storyName || ownList)) throw new Error("opening cannot be combined with a story, which has its own run");
   const story = storyName ? readStory(storyName, folder) : null;
   const src = story ? site + story.src.replace(/^(?:[^?#]*\/)?([a-z0-9-]+)\/?(?=[?#]|$)/, "$1/") : arg;
   const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes, ...(alt && { alt }) };

@@ -16,7 +16,7 @@ mod player;
 #[cfg(feature = "bench")]
 pub use bench::{BareRun, RewindableRun};
 #[cfg(feature = "lab")]
-pub use lab::{Compare, Exploring, Shrink, Sweep, Whole};
+pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};
 pub use paint::paint;
 pub use player::{Player, run, run_hash};
 

@@ -334,6 +334,16 @@ impl Player {
         self.frame.zoom = zoom;
     }
 
+    /// Chooses whether later pictures are for print, and so have no words of the interface.
+    pub fn set_print(&mut self, print: bool) {
+        self.scene.print = print;
+    }
+
+    /// Sets the distance by which the picture trails the playhead and the last change of settings.
+    pub fn glide(&mut self, steps: f32, change: f32) {
+        self.scene.glide = scene::Glide { steps, change };
+    }
+
     /// Draws the run at the playhead.
     pub fn paint(&mut self, context: &CanvasRenderingContext2d, dark: bool) {
         self.figure.draw(self.frame, &mut self.scene);

@@ -33,6 +33,8 @@ export interface BivalentProperties {
   clock: string | null;
   /** With "poster", a link without a time opens at the moment that `bivalent render` draws. */
   moment: "poster" | "start" | null;
+  /** Shows the run, the moment and the view that the diagram's page opens with. Keys in `src` replace those of the page. */
+  opening: boolean;
   /** The id of the only view to show, or "all". */
   view: string | null;
   /** The ids of the verdicts to show, separated by commas, or "none". */

@@ -4,6 +4,40 @@ import type * as wire from "./wire";
 /* eslint-disable */
 
 /**
+ * A captioned animation at the size of a slide.
+ */
+export class Animation {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Paints a frame.
+     *
+     * # Errors
+     * Fails if there is no such frame, or if the browser has no `OffscreenCanvas`.
+     */
+    bitmap(index: number, dark: boolean): ImageBitmap;
+    /**
+     * Creates an animation without frames. By default, it has the frame rate of a GIF.
+     */
+    constructor(frame_ms?: number | null);
+    /**
+     * Animates a link's whole run. The first frame shows the time `poster`, or else a
+     * representative time. Returns the duration of each frame in milliseconds.
+     *
+     * # Errors
+     * Fails if the link names no known diagram.
+     */
+    run(link: string, poster?: number | null): Uint32Array;
+    /**
+     * Animates a story, given as JSON. Returns the duration of each frame in milliseconds.
+     *
+     * # Errors
+     * Fails if the story is invalid.
+     */
+    story(json: string): Uint32Array;
+}
+
+/**
  * A comparison of two runs, which computes them incrementally.
  */
 export class Compare {
@@ -162,6 +196,10 @@ export class Player {
      */
     frame(width: number, height: number, ratio: number, view: number): void;
     /**
+     * Sets the distance by which the picture trails the playhead and the last change of settings.
+     */
+    glide(steps: number, change: number): void;
+    /**
      * Returns true once the run is computed, so that it has a fingerprint.
      */
     has_fingerprint(): boolean;
@@ -281,6 +319,10 @@ export class Player {
      * Sets a parameter and recomputes the run. Returns a warning if there is one.
      */
     set(id: string, text: string): wire.Issue | undefined;
+    /**
+     * Chooses whether later pictures are for print, and so have no words of the interface.
+     */
+    set_print(print: boolean): void;
     /**
      * Stores the results of work items from workers, and returns up to `count` pending items.
      */

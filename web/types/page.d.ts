@@ -27,6 +27,7 @@ export type Module = typeof module;
 
 /** What a worker can be asked to do: one object of a class. */
 export type Lab = {
+  Animation: module.Animation;
   Attempt: Attempt;
   Compare: module.Compare;
   Exploring: module.Exploring;

@@ -17,6 +17,10 @@ weights: Record<string, number>,
  */
 stills: Record<string, string>,
 /**
+ * The link with which each diagram's page opens, by the diagram's id.
+ */
+openings: Record<string, string>,
+/**
  * The version of the release.
  */
 version: string,

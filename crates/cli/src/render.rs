@@ -3,19 +3,19 @@
 //! A *figure* is a diagram opened with a link's settings. It draws its run at the *playhead*, the
 //! time that `seek` sets.
 
-pub mod caption;
+pub mod gif;
 pub mod options;
-pub mod slides;
 
 use crate::{ExitStatus, open, parsers, terminal};
 use anyhow::{Result, anyhow, bail, ensure};
 use figure::Figure;
 use figure::image::{self, PrintOptions};
+use gif::Gif;
+use lab::slides::{Excerpt, Slides};
 use machine::Time;
 use options::{PictureArgs, check_pixels, warn_of_missing_characters};
 use site::files;
 use site::raster::Rasterizer;
-use slides::Part;
 use std::io::Write;
 use std::path::Path;
 
@@ -25,6 +25,10 @@ use std::path::Path;
 pub struct Args {
     /// A link such as cap or cap?n=7&seed=3, or the full URL of a diagram's page
     link: String,
+    /// Draw the run, the moment and the view that the diagram's page opens with.
+    /// Settings in LINK, --at and --view replace those of the page
+    #[arg(long, verbatim_doc_comment)]
+    opening: bool,
     /// The time to draw: 3s, 200ms, or a bare number of seconds. The default is
     /// the time in the link, or else the moment that makes the run's point
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
@@ -45,23 +49,30 @@ const NOTES: &str = "\
 The link that replays the run is printed below the image. If LINK is a full URL, the printed link
 includes the address of the site.
 
-A GIF plays the run with its narration as captions. It plays the whole run, or the part that starts
-at --from and ends at --at.
+A GIF opens on the moment that makes the run's point, and then plays the run with its narration as
+captions. It plays the whole run, or the part that starts at --from and ends at --at.
 
 Examples:
+  bivalent render cap --opening --no-link -o cap.png --scale 2
   bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
-  bivalent render cap -o cap.png --scale 2
-  bivalent render cap --from 0.5s --at 1.5s -o cap.gif
+  bivalent render cap --opening --from 0.5s --at 1.5s -o cap.gif
   bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
   bivalent render cap --view cluster --size 640x360 --theme dark -o - > cluster.svg";
+
+const COMPLETE_RUN: &str =
+    "note: --opening has no effect, because a link with the key v or z is a complete run.\n";
 
 /// Renders the image and writes it to a file or to standard output.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let is_gif = args.file.ends_with(".gif");
     let png_scale = if is_gif { None } else { args.png_scale()? };
-    let (mut figure, _) = open::link(&args.link)?;
-    let figure = figure.as_mut();
-    let (parsed, _) = params::Link::parse(&args.link);
+    let opening = args.opening.then(|| lessons::with_opening(&args.link)).flatten();
+    let link = opening.as_ref().unwrap_or(&args.link);
+    let (mut figure, _) = open::link(link)?;
+    if args.opening && opening.is_none() {
+        terminal::print_stderr(COMPLETE_RUN);
+    }
+    let (parsed, _) = params::Link::parse(link);
     let view = args.picture.view_index(figure.entry(), parsed.view.as_deref())?;
     // The time comes from the link, not from the playhead: opening a link computes only the start
     // of a long run, so the playhead may not have reached that time yet.
@@ -69,14 +80,15 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
-    open::complete(figure);
-    let options = args.picture.print_options(view, &args.link);
+    open::complete(figure.as_mut());
+    let options = args.picture.print_options(view, link);
     let mut rasterizer = Rasterizer::default();
     let picture = if is_gif {
         args.animation(figure, &options, &mut rasterizer)?
     } else {
-        figure.seek(args.at.or(link_time).unwrap_or_else(|| lessons::opening_time(figure)));
-        args.static_image(figure, options, png_scale, &mut rasterizer)?
+        let time = args.at.or(link_time);
+        figure.seek(time.unwrap_or_else(|| lessons::opening_time(figure.as_ref())));
+        args.static_image(figure.as_mut(), options, png_scale, &mut rasterizer)?
     };
     if args.file == "-" {
         out.write_all(&picture)?;
@@ -133,7 +145,7 @@ impl Args {
     /// Returns a GIF of the run from `--from` to `--at`.
     fn animation(
         &self,
-        figure: &mut dyn Figure,
+        mut figure: Box<dyn Figure>,
         options: &PrintOptions,
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
@@ -143,10 +155,11 @@ impl Args {
         let to = self.at.unwrap_or(end).min(end);
         ensure!(from <= to, "the animation would start at {from} s, after its end at {to} s");
         figure.seek(from);
-        let replay_url = options.replay_url(figure, &self.link);
-        let link = (!self.picture.no_link).then(|| replay_url.clone());
-        let whole = Part { narration: &figure.narration(), options, from, to };
-        slides::narrate(figure, &whole, &self.picture, link)?.finish(rasterizer, &replay_url)
+        let replay_url = options.replay_url(figure.as_ref(), &self.link);
+        let gif = Gif::new(&self.picture, (!self.picture.no_link).then_some(&*replay_url))?;
+        let poster = lessons::opening_time(figure.as_ref());
+        let excerpt = Excerpt { view: options.view, zoom: options.zoom, from, to, poster };
+        gif.encode(Slides::of_run(figure, excerpt, &gif.format), rasterizer, &replay_url)
     }
 }
 

@@ -8,7 +8,6 @@ mod embed;
 mod html;
 mod link;
 mod render;
-mod slides;
 
 use crate::{ExitStatus, input_file, terminal, text};
 use anyhow::{Result, anyhow, bail};

@@ -1,5 +1,5 @@
 //! Analyses of whole runs: sweeps, comparison, shrinking, causal pasts and exports. It also draws
-//! counterexamples.
+//! counterexamples and the frames of animations.
 //!
 //! The command line and a page's workers share this code. A live figure computes one slice per
 //! frame, whereas these functions take a link and compute its whole run. This crate never uses
@@ -9,6 +9,7 @@ pub mod compare;
 pub mod open;
 pub mod qr;
 pub mod shrink;
+pub mod slides;
 pub mod sweep;
 pub mod why;
 

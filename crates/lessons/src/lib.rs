@@ -9,6 +9,7 @@ pub mod challenges;
 mod example;
 mod expectations;
 pub mod incidents;
+mod opening;
 pub mod released;
 pub mod story;
 mod task;
@@ -17,6 +18,7 @@ pub mod tours;
 
 pub use example::{Example, Question, Span, Step};
 pub use expectations::{EventPattern, Expectations, Observed, Unmet};
+pub use opening::{opening_link, with_opening};
 pub use task::{Move, Task};
 pub use texts::{ExampleText, Texts};
 

@@ -40,7 +40,7 @@ pub struct BlockOption {
 const PREPROCESSOR_OPTIONS: [&str; 5] = ["caption", "instruction", "expect", "label", "story"];
 
 /// The attributes that are on or off.
-const SWITCHES: [&str; 3] = ["autoplay", "controls", "compact"];
+const SWITCHES: [&str; 4] = ["autoplay", "controls", "compact", "opening"];
 
 /// The attributes that take one of a few values.
 const CHOICES: [(&str, &[&str]); 3] = [
@@ -93,6 +93,11 @@ impl Block {
                 block.add_option(line, text).map_err(at_line)?;
             }
         }
+        let has_story = block.option("story").is_some() || !block.steps.is_empty();
+        if let Some(opening) = block.opening().filter(|_| has_story) {
+            let message = "opening cannot be combined with a story, which has its own run";
+            return Err(BlockError::new(opening.line, message));
+        }
         match block.option("story") {
             Some(story) if !block.link.is_empty() || !block.steps.is_empty() => {
                 let message = "a story file has its own link and steps; remove them from the block";
@@ -117,6 +122,17 @@ impl Block {
         self.option(key).map(|option| option.value.as_str()).filter(|value| !value.is_empty())
     }
 
+    /// Returns the switch `opening` if it is on.
+    fn opening(&self) -> Option<&BlockOption> {
+        self.option("opening").filter(|option| option.value.is_empty())
+    }
+
+    /// Returns the link to the run that the element shows for `link`, which is the block's own link
+    /// or that of `against`. They differ if the block has the switch `opening`.
+    pub fn shown_link(&self, link: &str) -> String {
+        self.opening().and_then(|_| lessons::with_opening(link)).unwrap_or_else(|| link.to_owned())
+    }
+
     /// Returns the author's names for nodes, clients and keys, from the option or from the link.
     pub fn names(&self) -> String {
         self.value("names").map_or_else(|| Link::parse(&self.link).0.names, str::to_owned)
@@ -125,7 +141,7 @@ impl Block {
     /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
     /// else the link's view.
     pub fn view(&self) -> Option<String> {
-        let link = Link::parse(&self.link).0;
+        let link = Link::parse(&self.shown_link(&self.link)).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
         let chosen = self.option("view").and_then(|option| option.ids().next());
         chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(link.view)

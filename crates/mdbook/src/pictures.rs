@@ -89,7 +89,7 @@ impl Pictures {
         }
         let names = block.names();
         let block_error = |message| BlockError::new(block.line, message);
-        let mut run = Run::new(&block.link, &names).map_err(block_error)?;
+        let mut run = Run::new(&block.shown_link(&block.link), &names).map_err(block_error)?;
         run.check_options(block, book)?;
         let view = block.view();
         if let Err(message) = run.choose_curve(block) {
@@ -103,8 +103,9 @@ impl Pictures {
         };
         let mut runs = vec![draw_opening(&mut run).map_err(block_error)?];
         if let Some(against) = block.option("against") {
-            let picture =
-                run.comparison_run(&against.value).and_then(|mut other| draw_opening(&mut other));
+            let picture = link_from_address(&against.value)
+                .and_then(|link| run.comparison_run(&block.shown_link(&link)))
+                .and_then(|mut other| draw_opening(&mut other));
             let against_error =
                 |message| BlockError::new(against.line, format!("against: {message}"));
             runs.push(picture.map_err(against_error)?);
@@ -164,8 +165,8 @@ impl Run {
     }
 
     /// Computes another run of the same diagram, with the same names.
-    fn comparison_run(&self, address: &str) -> Result<Self, String> {
-        let other = Self::new(&link_from_address(address)?, &self.link.names)?;
+    fn comparison_run(&self, link: &str) -> Result<Self, String> {
+        let other = Self::new(link, &self.link.names)?;
         let (first, second) = (&self.link.diagram, &other.link.diagram);
         if first != second {
             let rule = "both runs must use the same diagram";

@@ -1,4 +1,4 @@
-//! `catalogue.json`: the diagrams, the static images of their examples, and the module sizes.
+//! `catalogue.json`: the diagrams, their openings and static images, and the module sizes.
 
 use crate::assets::Assets;
 use crate::{files, images, modules};
@@ -42,6 +42,10 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
         figures: ENTRIES.iter().map(|entry| DiagramSummary::of(entry)).collect(),
         weights: sizes.collect::<Result<_>>()?,
         static_images: defaults.chain(examples).collect(),
+        openings: ENTRIES
+            .iter()
+            .map(|it| (it.id, lessons::opening_link(it.id).to_string()))
+            .collect(),
         version,
         pinned: dir.join(&release).is_dir().then_some(release),
     };

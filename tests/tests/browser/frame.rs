@@ -92,7 +92,10 @@ fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
     let reader = still_reader(Screen::DESKTOP);
     for id in cases(diagrams::ENTRIES.iter().map(|entry| entry.id), 2) {
         let caption = "<span slot=caption>A caption.</span>";
-        show_in_column(&reader, &format!("<bivalent-figure src={id}>{caption}</bivalent-figure>"));
+        show_in_column(
+            &reader,
+            &format!("<bivalent-figure src={id} opening>{caption}</bivalent-figure>"),
+        );
         wait_until_true(&reader, "shown('.headline b')[0]?.textContent");
         let sizes = eval_on_figure(&reader, "[figure.offsetHeight, inside('.area').offsetHeight]");
         let [whole, picture] = [0, 1].map(|index| sizes[index].as_u64().expect("a height"));

@@ -45,6 +45,7 @@ mod links;
 mod modes;
 mod offline;
 mod old_browsers;
+mod opening;
 mod pacelc;
 mod pages;
 mod partitions;

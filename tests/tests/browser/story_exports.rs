@@ -1,15 +1,16 @@
-//! A story as one offline file, as a GIF and as a video.
+//! A story as one offline file, as a GIF, as a video and on paper.
 
+use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
 use crate::reader::Reader;
 use crate::share::CAPTURE_DOWNLOADS;
 use base64::Engine;
-use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
-use figure::image::{PrintOptions, render_print};
-use flate2::{Compression, write::ZlibEncoder};
+use base64::engine::general_purpose::STANDARD;
+use figure::image::{PrintOptions, render_print, run_to_end};
+use lab::slides::{self, Excerpt, Format, Slides};
 use lessons::story::Story;
+use machine::Time;
 use serde_json::json;
 use std::fs;
-use std::io::Write;
 use std::path::Path;
 use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 
@@ -41,12 +42,16 @@ fn story() -> Story {
     lessons::story::parse(STORY).expect("a story").remove(0)
 }
 
+/// Returns the path that opens the story in the site, with the run `link` in place of its own.
+pub(crate) fn story_path(link: &str) -> String {
+    let mut story = story();
+    story.steps.iter_mut().for_each(|step| link.clone_into(&mut step.link));
+    story.address("", 1).expect("a short story").trim_start_matches('/').to_owned()
+}
+
 /// Opens the story from its link, and then opens Share.
 fn open_story_exports() -> Reader {
-    let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(story().link_json().to_string().as_bytes()).expect("memory");
-    let data = URL_SAFE_NO_PAD.encode(encoder.finish().expect("memory"));
-    let reader = Reader::on_desktop(&format!("cap/#story={data}"));
+    let reader = Reader::on_desktop(&story_path(&story().steps[0].link));
     reader.wait_for_text(".caption", "Alice writes.");
     reader.open_exports();
     reader
@@ -195,30 +200,53 @@ fn decode_gif(file: &[u8], mut visit: impl FnMut(&[u8], u32)) {
     assert_eq!(decoder.repeat(), gif::Repeat::Infinite);
 }
 
-/// A script that records the texts painted on slides in `window.written`, and the last pixels
-/// that were read in `window.painted`.
-const RECORD_SLIDES: &str = "
-    window.written = new Set();
-    const context = CanvasRenderingContext2D.prototype, { fillText, getImageData } = context;
-    context.fillText = function (...args) { if (this.canvas.height === 720) written.add(args[0]); fillText.apply(this, args); };
+/// A script that saves the last pixels that were read from a canvas in `window.painted`.
+const RECORD_PIXELS: &str = "
+    const context = CanvasRenderingContext2D.prototype, { getImageData } = context;
     context.getImageData = function (...args) { return (window.painted = getImageData.apply(this, args)); };";
+
+/// Returns the share of a GIF's picture that has another colour than the command's frame.
+fn share_unlike_the_command(picture: &[u8], slides: &mut Slides, index: usize) -> f64 {
+    let options =
+        svg::Options { theme: svg::Coloring::Light, standalone: true, ..Default::default() };
+    let frame = site::raster::Frame {
+        svg: svg::to_svg(&slides.draw(index).expect("a frame"), &options),
+        ms: 10,
+    };
+    let (scale, theme) = (slides.scale(), scene::tokens::Theme::Light);
+    let animation =
+        site::raster::Animation { frames: &[frame], scale, theme, description: "A frame" };
+    let file = site::raster::Rasterizer::default().gif(&animation, |_| {}).expect("a GIF");
+    let mut different = 0;
+    decode_gif(&file, |expected, _| {
+        // The two painters place the edges of letters slightly differently, so compare blocks.
+        let block = |pixels: &[u8], corner: usize| -> u32 {
+            (0..64).map(|at| u32::from(pixels[4 * (corner + at / 8 * 1280 + at % 8) + 1])).sum()
+        };
+        let corners = (0..160 * 90).map(|at| 8 * (at / 160 * 1280 + at % 160));
+        different = corners
+            .filter(|at| block(picture, *at).abs_diff(block(expected, *at)) > 64 * 48)
+            .count();
+    });
+    different as f64 / (160.0 * 90.0)
+}
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_gif_of_a_story_holds_each_step_and_matches_the_painted_frames() {
+fn the_gif_of_a_story_has_the_frames_of_the_command() {
     let reader = open_story_exports();
-    reader.run(RECORD_SLIDES, &[]);
+    reader.run(RECORD_PIXELS, &[]);
     let (mut delays, mut last) = (Vec::new(), Vec::new());
     decode_gif(&reader.save_file("Save a GIF", "cap-story.gif"), |picture, delay| {
         delays.push(delay);
         picture.clone_into(&mut last);
     });
-    assert!(delays.len() >= 18, "{delays:?}");
-    delays.dedup();
-    assert_eq!(delays, [100, 2000, 100, 2030]);
-    for text in ["Alice writes.", "Seen?", "The answer is: No.", "Bob misses <!-- it."] {
-        assert_eq!(reader.run("return written.has(arguments[0])", &[json!(text)]), true, "{text}");
-    }
+    let story = slides::Story::from_json(&story().link_json()).expect("a story");
+    let mut slides = Slides::of_story(&story, &Format::default()).expect("an animation");
+    let rounded: Vec<u32> = slides.durations_ms().iter().map(|ms| (ms + 5) / 10 * 10).collect();
+    assert_eq!(delays, rounded);
+    let unlike = share_unlike_the_command(&last, &mut slides, delays.len() - 1);
+    assert!(unlike < 0.005, "{unlike} of the last frame differs from the command's");
     let red = "return btoa(Array.from({ length: 1280 * 720 }, (_, at) => String.fromCharCode(painted.data[4 * at])).join(''))";
     let red = STANDARD.decode(reader.run(red, &[]).as_str().expect("a text")).expect("Base64");
     let errors = red.iter().zip(last.chunks(4)).map(|(red, pixel)| red.abs_diff(pixel[0]));
@@ -231,16 +259,21 @@ fn the_gif_of_a_story_holds_each_step_and_matches_the_painted_frames() {
 fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
     let reader = Reader::on_desktop("cap/?mode=cp&t=1");
     reader.open_exports();
-    reader.run(RECORD_SLIDES, &[]);
-    let first = "const { Player } = await imported(arguments[0], 'cap.js'); \
-                 const player = new Player('cap?mode=cp'); while (player.work(1e5)); \
-                 return player.narration().cues[0].text.slice(0, 40)";
-    let first = reader.run_async(first, &[json!(suite::site::url())]);
+    let (mut figure, _) = lab::open::link("cap?mode=cp").expect("a known diagram");
+    run_to_end(figure.as_mut());
+    let (from, to, poster) = (Time::ZERO, figure.end(), lessons::opening_time(figure.as_ref()));
+    let excerpt = Excerpt { view: Some(0), zoom: 1.0, from, to, poster };
+    let expected = Slides::of_run(figure, excerpt, &Format::default()).durations_ms();
+    // The narration determines the frames' durations, which are the worker's first answer.
+    let record = "const { addEventListener } = Worker.prototype; \
+        Worker.prototype.addEventListener = function (...args) { \
+          addEventListener.call(this, 'message', ({ data }) => \
+            data.answer instanceof Uint32Array && (window.durations = [...data.answer])); \
+          addEventListener.apply(this, args); \
+        }";
+    reader.run(record, &[]);
     reader.press_named("Save a GIF");
-    reader.wait_for(
-        "the narration",
-        &format!("return [...written].some(it => it.startsWith({first}))"),
-    );
+    assert_eq!(reader.wait_for("the frames", "return window.durations"), json!(expected));
     reader.assert_no_errors("during an export");
     reader.press_named("Cancel the export");
     reader.wait_for_text(".exports", "cap.gif was not saved: it was cancelled.");
@@ -265,6 +298,28 @@ fn a_browser_that_can_record_saves_a_video_of_slide_size() {
     );
     reader.open_from_disk("video.html", &page);
     let played = "const { ended, videoWidth, videoHeight, currentTime } = document.querySelector('video'); \
-                  return ended && [videoWidth, videoHeight, currentTime > 5 && currentTime < 12]";
+                  return ended && [videoWidth, videoHeight, currentTime > 10 && currentTime < 20]";
     assert_eq!(reader.wait_for("the video's end", played), json!([1280, 720, true]));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_story_without_images_prints_a_picture_of_each_step() {
+    let browser = open_in_column(Screen::DESKTOP, &story().element_html(|_| None));
+    wait_until_true(&browser, "shown('.authored').length");
+    eval_on_figure(&browser, "dispatchEvent(new Event('beforeprint'))");
+    let pictures = "[...figure.querySelectorAll('[slot=steps] > li > canvas')]";
+    let distinct = format!("new Set({pictures}.map(canvas => canvas.toDataURL())).size");
+    assert_eq!(eval_on_figure(&browser, &distinct), 2);
+    if Capability::PrintMedia.is_supported() {
+        browser.emulate_print();
+        let is_printed =
+            "canvas => canvas.checkVisibility() && canvas.offsetWidth > 300 && canvas.ariaLabel";
+        wait_until_true(
+            &browser,
+            &format!("{pictures}.every({is_printed}) && !shown('canvas').length"),
+        );
+    }
+    eval_on_figure(&browser, "dispatchEvent(new Event('afterprint'))");
+    assert_eq!(eval_on_figure(&browser, &format!("{pictures}.length")), 0);
 }

@@ -79,7 +79,10 @@ fn exports_keep_links_and_answers_as_they_are() {
 
     project.run("myst build --site --strict");
     let tree = project.read("_build/site/content/index.json");
-    assert_in_order(&tree, &["\"verdicts\":\"linearizable\",\"params\":\"none\"", "\"poster\""]);
+    assert_in_order(
+        &tree,
+        &["\"verdicts\":\"linearizable\",\"params\":\"none\"", "\"opening\":true"],
+    );
 }
 
 #[test]

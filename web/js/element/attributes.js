@@ -6,7 +6,7 @@ import { withData } from "../figure/fragment.js";
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
 /** The attributes that are either on or off. */
-const SWITCHES = ["autoplay", "controls", "compact"];
+const SWITCHES = ["autoplay", "controls", "compact", "opening"];
 
 export const ATTRIBUTES = ["src", "against", "names", "theme", "reveal", "steps", "clock", "moment", "alt", ...PARTS, ...SWITCHES];
 
@@ -36,12 +36,20 @@ export const wordsOf = (el, name) => wordsIn(el.getAttribute(name));
 export const fragmentOf = (el) => /#.*/s.exec(el.getAttribute("src") ?? "")?.[0] ?? "";
 
 /**
+ * Reduces a link or a full address to its link.
+ * @param {string} source
+ */
+export function linkIn(source) {
+  const [address, fragment = ""] = source.split(/(#.*)/s);
+  return withData(address.replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1"), fragment);
+}
+
+/**
  * Returns the link that `src` and `names` specify. `src` may be a link or a full address.
  * @param {Element} el
  */
 export function sourceOf(el) {
-  const [address] = (el.getAttribute("src") ?? "").split("#");
-  const link = withData(address.replace(/^(?:[^?]*\/)?([^/?]+)\/?(?=\?|$)/, "$1"), fragmentOf(el));
+  const link = linkIn(el.getAttribute("src") ?? "");
   const names = el.getAttribute("names");
   return link && names ? withKey(link, "names", names) : link;
 }

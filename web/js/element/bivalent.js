@@ -18,8 +18,8 @@ import {
 import { setClock, takeLead } from "./clock.js";
 import { exposeParts, makeFooter } from "./footer.js";
 import { containKeys } from "./key-boundary.js";
-import { isDiagramId, load, NAME, script } from "./loading.js";
-import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
+import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
+import { applyHostStyles, applyStyles, ENGLISH, make, STEP_PICTURE } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { Selection } from "./selection.js";
@@ -73,6 +73,8 @@ class BivalentFigure extends HTMLElement {
   #generation = 0;
   /** @type {{ link: string, playing: boolean } | null} the state with which the next start continues */
   #saved = null;
+  /** The link that `src` and `opening` specify, once the figure has loaded. */
+  #source = "";
   /** False until the element is first connected, and while it is disconnected. */
   #connected = false;
 
@@ -119,13 +121,13 @@ class BivalentFigure extends HTMLElement {
     // The reader may have toggled the controls, so setting the same value again has an effect.
     if (name === "controls") this.#showControls(isOn(this, name));
     if (before === now) return;
-    if (name === "src" || name === "against") return this.#restart(null);
+    if (["src", "against", "opening"].includes(name)) return this.#restart(null);
     if (name === "names") return this.#rename();
     this.#applyLayout();
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
     if (name === "theme") this.#applyTheme();
     if (["steps", "verdicts", "params"].includes(name)) this.#narrate();
-    if (name === "moment") this.#openAtMoment(sourceOf(this));
+    if (name === "moment") this.#openAtMoment(this.#source);
     if (!this.#starting && this.#connected && (name === "reveal" || name === "alt" || PARTS.includes(name))) this.#wait();
     const figure = this.#figure;
     if (!figure?.player) return;
@@ -205,10 +207,11 @@ class BivalentFigure extends HTMLElement {
   /** @returns {Promise<Figure | null>} */
   async #load() {
     const generation = this.#generation;
-    const link = this.#saved?.link ?? sourceOf(this);
-    let loaded, comparison;
+    const saved = this.#saved?.link;
+    let loaded, comparison, sources;
     try {
-      loaded = await load(diagramOf(link));
+      loaded = await load(diagramOf(saved ?? sourceOf(this)));
+      sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
       if (this.hasAttribute("against")) comparison = await script("pair");
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
@@ -221,13 +224,39 @@ class BivalentFigure extends HTMLElement {
     }
     applyStyles(this.#shadow, (this.#figureStyle = loaded.style));
     this.#showLive(true);
-    const figure = comparison ? await this.#openPair(comparison) : this.#openFigure(link, loaded);
-    if (generation === this.#generation && (figure?.player || this.#pair)) await this.#narrate();
-    if (generation === this.#generation) await this.#openAtMoment(link);
+    [this.#source] = sources;
+    const link = saved ?? this.#source;
+    const figure = comparison ? await this.#openPair(comparison, sources) : this.#openFigure(link, loaded);
+    if (generation !== this.#generation) return this.#starting;
+    const opened = this.#narrate().then(() => (generation === this.#generation ? this.#openAtMoment(link) : undefined));
+    if (figure?.player && !saved) this.#keepPoster(loaded, opened);
+    await opened;
     if (generation !== this.#generation) return this.#starting;
     if (this.#figure?.player) this.#figure.stage.altText.setOwn(this.getAttribute("alt"));
     if (figure?.player || this.#pair) this.dispatchEvent(new CustomEvent("ready"));
     return figure;
+  }
+
+  /**
+   * Moves the static image over the live picture, until that is complete.
+   * @param {Awaited<ReturnType<typeof load>>} loaded
+   * @param {Promise<unknown>} narrated resolves once the story or the attribute `moment` has taken effect
+   */
+  async #keepPoster({ keepPoster }, narrated) {
+    const [generation, pair, { el }] = [this.#generation, this.#pair, this.#placeholder];
+    // Each of two runs has its own image, unless the page has supplied images.
+    if (pair && !this.#placeholder.isSupplied) return;
+    const figures = pair ? await Promise.all(pair.elements.map((one) => one.start())) : [this.#figure];
+    if (generation !== this.#generation || !figures.every((figure) => figure?.player)) return;
+    // An example's link without a time opens at the example's moment, which is among the diagram's texts.
+    const awaitsTexts = figures.filter((figure) => !figure.playing && figure.playback.isDefaultMoment);
+    const opened = Promise.allSettled([narrated, ...awaitsTexts.map(({ texts }) => texts)]);
+    const isExact = this.#placeholder.isExact(figures[0].stage.view === 0);
+    this.#placeholder.offerStart(false);
+    el.hidden = false;
+    await keepPoster(figures, { content: el, isExact, opened, place: pair?.el.querySelector(".runs") });
+    this.#body.prepend(el);
+    el.hidden = !this.#live.hidden;
   }
 
   /**
@@ -260,11 +289,12 @@ class BivalentFigure extends HTMLElement {
   /**
    * Shows the run beside the run of `against`. The element's methods then apply to the first run.
    * @param {typeof import("./pair.js")} module
+   * @param {string[]} links
    * @returns {Promise<Figure | null>}
    */
-  #openPair({ Pair }) {
+  #openPair({ Pair }, links) {
     const shared = SHARED.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
-    const pair = (this.#pair = new Pair([sourceOf(this), this.getAttribute("against") ?? ""], Object.fromEntries(shared)));
+    const pair = (this.#pair = new Pair(links, Object.fromEntries(shared)));
     this.#applyLayout();
     this.#live.replaceChildren(pair.el);
     for (const type of ["change", "answer", "error"])
@@ -294,7 +324,7 @@ class BivalentFigure extends HTMLElement {
       if (generation !== this.#generation) return;
       if (!figures.every((figure) => figure?.player)) return this.#root.classList.remove("narrated");
       this.#narration ??= new Narration(this, figures, {
-        sources: () => stepSources(this),
+        sources: () => stepSources(this, this.#source),
         report: (message) => this.#showProblem(message),
         lead: () => takeLead(figures[0]),
       });
@@ -389,7 +419,7 @@ class BivalentFigure extends HTMLElement {
   /** Sets the classes that the style sheets select by. */
   #applyLayout() {
     const { classList, dataset } = this.#root;
-    const illustrated = stepElements(this).some((step) => step.querySelector("img"));
+    const illustrated = stepElements(this).some((step) => step.querySelector(STEP_PICTURE));
     classList.toggle("small", isSmall(this));
     classList.toggle("guided", hasStory(this));
     classList.toggle("illustrated", illustrated);

@@ -1,6 +1,8 @@
 // Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
 
-import { diagramOf, sourceOf } from "./attributes.js";
+import { diagramOf, isOn, linkIn, sourceOf } from "./attributes.js";
+import { withOpening } from "./opening.js";
+import { hasStory } from "./story-source.js";
 import { asset, build, importAsset, site } from "../site/addresses.js";
 import { isOutdated, refreshElementScript, UPDATED } from "../site/release.js";
 import { isSupportedBrowser, SUPPORTED_BROWSERS } from "../site/support.js";
@@ -64,12 +66,24 @@ export async function load(id) {
   checkRelease();
   const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */
-  const { Figure, module } = shell;
+  const { Figure, keepPoster, module } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(`there is no diagram "${id}"; the diagrams are ${ids.join(", ")}`);
   const name = chosen(id, weights);
   const { Player } = await module(name).catch(explainFailure);
-  return { Figure, Player, module: name, style };
+  return { Figure, Player, keepPoster, module: name, style };
+}
+
+/**
+ * Returns the link that an element shows for `src` or `against`, which the attribute `opening` may complete.
+ * @param {Element} el
+ * @param {string} source a link or a full address
+ */
+export async function shownLink(el, source) {
+  // A story has its own run.
+  if (!isOn(el, "opening") || hasStory(el)) return source;
+  const link = linkIn(source);
+  return withOpening(link, (await listed()).openings[diagramOf(link)], isOn(el, "autoplay"));
 }
 
 /** Returns a canonical form of a link's run, without its moment and view. */
@@ -79,15 +93,18 @@ function run(link) {
   return [id, ...pairs.map(String).sort()].join("&");
 }
 
-/** Returns the address of a static image of the link's run. If the site has none, the image shows the diagram's title. */
+/**
+ * Returns the address of a static image of the link's run. If the site has none, the image shows the diagram's title.
+ * @param {string} link
+ */
 export async function picture(link) {
   const [id] = link.split("?");
   const stills = await listed().then(
     (catalogue) => Object.entries(catalogue.stills),
     () => [],
   );
-  const path = stills.find(([known]) => run(known) === run(link))?.[1] ?? `${id}/cover.svg`;
-  return new URL(`${path}?build=${build}`, site).href;
+  const path = stills.find(([known]) => run(known) === run(link))?.[1];
+  return { src: new URL(`${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
 }
 
 /** The module with every diagram. */

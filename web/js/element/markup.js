@@ -3,6 +3,9 @@
 /** The figure's text is English, whatever the language of the host page. The caption is the host's own. */
 export const ENGLISH = { dir: "ltr", lang: "en" };
 
+/** The picture in a story's step: the author's image, or a canvas that the element adds for print. */
+export const STEP_PICTURE = ":is(img,[data-bivalent-picture])";
+
 /**
  * Creates an element with properties and children.
  * @param {string} tag
@@ -61,12 +64,12 @@ const BASE_STYLE = [
 
 /** The styles for steps. They belong to the host page, because `::slotted` cannot select descendants. */
 const HOST_STYLE = [
-  "@media screen{bivalent-figure>[slot=steps] img{display:none!important}",
+  `@media screen{bivalent-figure>[slot=steps] ${STEP_PICTURE}{display:none!important}`,
   ":where([data-bivalent-step]){cursor:pointer}",
   ":where([data-bivalent-step][aria-current]){border-image:linear-gradient(90deg,",
   "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
   "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
-  "@media print{:where(bivalent-figure>[slot=steps] img){display:block;max-width:min(100%,12cm);height:auto}",
+  `@media print{:where(bivalent-figure>[slot=steps] ${STEP_PICTURE}){display:block;max-width:min(100%,12cm);height:auto}`,
   ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
 ].join("");
 

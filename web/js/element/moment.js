@@ -12,6 +12,16 @@ const SLICE = 250;
 const PAUSE_AFTER = 8;
 
 /**
+ * Returns the opening moment of the current or released example that has the figure's run, if there is one.
+ * @param {Figure} figure
+ * @returns {number | undefined}
+ */
+export function exampleMoment(figure) {
+  const run = withKey(figure.plain, "names", null).replace(/\?v=1$/, "");
+  return figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at ?? figure.openings[run];
+}
+
+/**
  * Shows the moment that the attribute names, unless the playhead has been moved.
  * @param {Figure} figure a figure whose link has no time
  * @param {string} moment
@@ -24,8 +34,7 @@ export async function openAt(figure, moment) {
   const isUnmoved = () => figure.player && !figure.playing && !figure.touched && (figure.playback.isDefaultMoment || !figure.moment);
   if (moment !== "poster" || !isUnmoved()) return;
   await figure.texts?.catch(() => {});
-  const run = withKey(figure.plain, "names", null).replace(/\?v=1$/, "");
-  const opening = figure.examples.find(({ steps }) => steps[0].link === run)?.steps[0].at ?? figure.openings[run];
+  const opening = exampleMoment(figure);
   // A figure computes nothing by itself while it is out of view, but it may be printed.
   let pause = performance.now() + PAUSE_AFTER;
   while (isUnmoved() && !figure.call("has_fingerprint") && figure.call("work", SLICE)) {

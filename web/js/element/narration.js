@@ -1,8 +1,10 @@
 // Shows an author's steps in a live figure: a story in the guide, or steps in the page's prose.
 // The element loads this script only if it has steps.
 
+import { stepPictures } from "../story/pictures.js";
 import { attributeMistakes, invalidTime, markupMistakes, readProseTime, readSteps } from "../story/steps.js";
 import { checkProse, openLinkedStory, showStep, showStory } from "../story/story.js";
+import { STEP_PICTURE } from "./markup.js";
 import { ScrollSteps } from "./scroll-steps.js";
 
 /** @import { Issue, Step } from "../../types/page.d.ts" */
@@ -67,6 +69,24 @@ export class Narration {
     this.#report = report;
     this.#lead = lead;
     host.ownerDocument.addEventListener("DOMContentLoaded", () => this.update(), this.#until);
+    addEventListener("beforeprint", () => this.#illustrate(), this.#until);
+  }
+
+  /** Gives each step in the slot `steps` a picture until the page is printed, unless the author has supplied images. */
+  #illustrate() {
+    const [figure] = this.#figures;
+    const { slotted } = this.#sources();
+    const steps = figure.player && this.#story && figure.guide.story?.steps;
+    if (!steps || steps.length !== slotted.length || slotted.some((el) => el.querySelector(STEP_PICTURE))) return;
+    for (const picture of stepPictures(figure, steps)) {
+      if (!picture) continue;
+      const { index, canvas, alt } = picture;
+      Object.assign(canvas, { role: "img", ariaLabel: alt }).dataset.bivalentPicture = "";
+      const question = slotted[index].querySelector("[data-question]");
+      if (question) question.before(canvas);
+      else slotted[index].append(canvas);
+      addEventListener("afterprint", () => canvas.remove(), { once: true });
+    }
   }
 
   close() {

@@ -1,7 +1,7 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
 import { diagramOf, sourceOf } from "./attributes.js";
-import { picture } from "./loading.js";
+import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 
@@ -12,6 +12,8 @@ export class Placeholder {
   #button;
   /** Counts the updates, so that a slow one does not overwrite a later one. */
   #updates = 0;
+  /** True if our image shows the host's run. */
+  #showsRun = false;
   el = make("div", { className: "stand", ...ENGLISH }, make("slot", { name: "poster" }, this.#image, this.#blank));
 
   /**
@@ -21,6 +23,21 @@ export class Placeholder {
   constructor(host, onclick) {
     this.#host = host;
     this.#button = make("button", { className: "start", part: "start", type: "button", onclick }, make("span", {}, "Run this figure"));
+  }
+
+  /** True if the page has its own image. */
+  get isSupplied() {
+    return Boolean(this.#host.querySelector(":scope>[slot=poster]"));
+  }
+
+  /**
+   * Returns true if the image shows the run and the view of the live picture.
+   * @param {boolean} isMainView true if the live picture is the diagram's main picture, as our own images are
+   */
+  isExact(isMainView) {
+    const host = this.#host;
+    if (this.isSupplied) return true;
+    return !this.#image.hidden && (hasStory(host) || (this.#showsRun && isMainView && !host.hasAttribute("against")));
   }
 
   /** @param {boolean} on true to show the button */
@@ -38,7 +55,7 @@ export class Placeholder {
   async update() {
     const host = this.#host;
     // If the page has its own image, ours is not even fetched.
-    if (host.querySelector(":scope>[slot=poster]")) return;
+    if (this.el.classList.toggle("supplied", this.isSupplied)) return;
     if (hasStory(host)) {
       // The diagram's title is not the subject of an author's story.
       const first = stepElements(host)[0]?.querySelector("img");
@@ -49,8 +66,10 @@ export class Placeholder {
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
     const alt = (this.#image.alt = host.getAttribute("alt") || `A static image of the diagram ${diagramOf(link)}.`);
-    const src = await picture(link);
-    if (update === this.#updates && !this.el.hidden) this.#show(src, alt);
+    const { src, showsRun } = await picture(await shownLink(host, link).catch(() => link));
+    if (update !== this.#updates || this.el.hidden) return;
+    this.#showsRun = showsRun;
+    this.#show(src, alt);
   }
 
   /** @param {string} src @param {string} alt */

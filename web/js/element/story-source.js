@@ -40,10 +40,11 @@ export function hasStrayStep(host) {
 
 /**
  * @param {Element} host
+ * @param {string} link the link that the element shows
  * @returns {import("./narration.js").Sources}
  */
-export const stepSources = (host) => ({
-  link: sourceOf(host),
+export const stepSources = (host, link) => ({
+  link,
   view: viewOf(host),
   slotted: stepElements(host),
   hasStrayStep: hasStrayStep(host),

@@ -3,7 +3,9 @@
 
 /** The same list as in attributes.js. */
 const ATTRIBUTES =
-  "src against names theme reveal steps clock moment alt view verdicts params transport actions autoplay controls compact".split(" ");
+  "src against names theme reveal steps clock moment alt view verdicts params transport actions autoplay controls compact opening".split(
+    " ",
+  );
 
 /** Shows the figure in `el`, and keeps it in step with the model. Returns a function that removes it. */
 function render({ model, el }) {

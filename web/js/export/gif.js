@@ -11,8 +11,8 @@ import { HEIGHT, WIDTH, withSlides } from "./slides.js";
 /** @import { Story } from "../story/story.js" */
 /** @import { Progress } from "./controls.js" */
 
-/** The duration of a frame while the run plays, in milliseconds. */
-const FRAME_DURATION = 100;
+/** The unit of a frame's duration in a GIF, in milliseconds. */
+const TICK = 10;
 
 /** The offsets of the parts of a one-frame file from the encoder, and of the fields that are changed. */
 const COLORS = 13;
@@ -34,18 +34,14 @@ const TRAILER = ";";
  * @returns {Promise<Blob>}
  */
 export const gif = (figure, story, progress) =>
-  withSlides(figure, story, progress, async (slides) => {
-    const frames = slides.shots.flatMap((shot) => {
-      if (shot.from === shot.at) return [{ shot, part: 0, delay: shot.duration }];
-      const length = Math.round(shot.duration / FRAME_DURATION);
-      return Array.from({ length }, (_, index) => ({ shot, part: index / length, delay: FRAME_DURATION }));
-    });
+  withSlides(figure, { story }, progress, async ({ durations, paint, context }) => {
     const parts = [];
     let shown = new Uint32Array(WIDTH * HEIGHT);
-    for (const [index, { shot, part, delay }] of frames.entries()) {
-      await progress(`${Math.floor((100 * index) / frames.length)} %`);
-      slides.paint(shot, part);
-      const pixels = new Uint32Array(slides.context.getImageData(0, 0, WIDTH, HEIGHT).data.buffer);
+    for (const [index, duration] of durations.entries()) {
+      await progress(`${Math.floor((100 * index) / durations.length)} %`);
+      await paint(index);
+      const pixels = new Uint32Array(context.getImageData(0, 0, WIDTH, HEIGHT).data.buffer);
+      const delay = Math.round(duration / TICK) * TICK;
       const { left, top, width, height, data } = changes(shown, pixels);
       const file = new Uint8Array(await encode({ width, height, frames: [{ data, delay }] }));
       // The first frame covers the whole picture, so its header is that of the animation.

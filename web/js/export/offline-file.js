@@ -1,17 +1,14 @@
 // Saves a story as one HTML file that works offline. `bivalent story html` fills the same template,
 // and crates/site/src/standalone.rs describes its fields.
 
-import { withRuns } from "./runs.js";
 import { trusted } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
+import { stepPictures } from "../story/pictures.js";
 import { storyHtml } from "../story/story-html.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Story } from "../story/story.js" */
 /** @import { Progress } from "./controls.js" */
-
-/** The pictures of the steps have the size of those from `bivalent story render`. */
-const PICTURE = { width: 640, height: 440, scale: 2, dark: false };
 
 /**
  * @param {Figure} figure
@@ -51,17 +48,17 @@ export async function offlineFile(figure, story, progress) {
  * @param {Story} story
  * @param {Progress} progress
  */
-function illustratedElement(figure, story, progress) {
+async function illustratedElement(figure, story, progress) {
   const page = new DOMParser().parseFromString(trusted.createHTML(storyHtml(story, figure.base)), "text/html");
-  return withRuns(figure, story.steps, progress, async (runs) => {
-    for (const [index, item] of page.querySelectorAll("[slot=steps]>li").entries()) {
-      await progress(`Drawing step ${index + 1}…`);
-      const src = runs.paint(story.steps[index], PICTURE).toDataURL();
-      const image = Object.assign(page.createElement("img"), { src, alt: runs.altText(story.steps[index]) });
-      item.insertBefore(image, item.querySelector("[data-question]"));
-    }
-    return page.querySelector("bivalent-figure")?.outerHTML ?? "";
-  });
+  const items = page.querySelectorAll("[slot=steps]>li");
+  for (const picture of stepPictures(figure, story.steps)) {
+    await progress("Drawing the steps…");
+    if (!picture) continue;
+    const { index, canvas, alt } = picture;
+    const image = Object.assign(page.createElement("img"), { src: canvas.toDataURL(), alt });
+    items[index].insertBefore(image, items[index].querySelector("[data-question]"));
+  }
+  return page.querySelector("bivalent-figure")?.outerHTML ?? "";
 }
 
 /**

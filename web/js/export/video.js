@@ -7,7 +7,7 @@ import { withSlides } from "./slides.js";
 /** @import { Progress } from "./controls.js" */
 /** @import { Slides } from "./slides.js" */
 
-const FRAMES_PER_SECOND = 30;
+const FRAMES_PER_SECOND = 25;
 const BITS_PER_SECOND = 4e6;
 
 /**
@@ -18,8 +18,8 @@ const BITS_PER_SECOND = 4e6;
  * @returns {Promise<Blob>}
  */
 export const record = (figure, story, mimeType, progress) =>
-  withSlides(figure, story, progress, async (slides) => {
-    slides.paint(slides.shots[0], 0);
+  withSlides(figure, { story, frameDuration: 1000 / FRAMES_PER_SECOND }, progress, async (slides) => {
+    await slides.paint(0);
     const stream = slides.context.canvas.captureStream(FRAMES_PER_SECOND);
     const recorder = new MediaRecorder(stream, { mimeType, videoBitsPerSecond: BITS_PER_SECOND });
     /** @type {Blob[]} */
@@ -48,7 +48,7 @@ export const record = (figure, story, mimeType, progress) =>
  * @param {Progress} progress
  */
 async function play(slides, recorder, progress) {
-  const total = slides.shots.reduce((sum, { duration }) => sum + duration, 0);
+  const total = slides.durations.reduce((sum, duration) => sum + duration, 0);
   let [elapsed, start, last] = [0, 0, performance.now()];
   const followVisibility = () => {
     if (recorder.state !== "inactive") recorder[document.hidden ? "pause" : "resume"]();
@@ -57,17 +57,20 @@ async function play(slides, recorder, progress) {
   document.addEventListener("visibilitychange", followVisibility);
   try {
     followVisibility();
-    for (const shot of slides.shots) {
-      while (elapsed < start + shot.duration) {
+    for (const [index, duration] of slides.durations.entries()) {
+      // A slow machine skips the frames whose time has passed.
+      if (elapsed < start + duration) await slides.paint(index);
+      while (elapsed < start + duration) {
         if (recorder.state === "inactive") throw new Error("the browser's video encoder failed");
-        slides.paint(shot, (elapsed - start) / shot.duration);
+        // The recorder takes a picture only from a canvas that has been painted.
+        slides.context.drawImage(slides.context.canvas, 0, 0, 1, 1, 0, 0, 1, 1);
         await progress(`Recording: ${Math.floor(elapsed / 1000)} of ${Math.ceil(total / 1000)} s. Keep this tab in view.`);
         do await new Promise(requestAnimationFrame);
         while (performance.now() - last < 900 / FRAMES_PER_SECOND);
         const now = performance.now();
         [elapsed, last] = [elapsed + now - last, now];
       }
-      start += shot.duration;
+      start += duration;
     }
   } finally {
     document.removeEventListener("visibilitychange", followVisibility);

@@ -9,4 +9,5 @@ export * from "./fragment.js";
 export { later, module } from "./modules.js";
 export { Pace } from "./pace.js";
 export { SIGNS, WORDS } from "./panel.js";
+export { keepPoster } from "./poster.js";
 export { dark, themeButton } from "./theme.js";

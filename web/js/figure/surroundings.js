@@ -23,7 +23,7 @@ export function follow(figure) {
   stillness.addEventListener("change", () => figure.still && figure.pause(), until);
   figure.controls.listen(until);
   addEventListener("beforeprint", () => figure.player && plate(figure), until);
-  addEventListener("afterprint", () => (figure.status(""), figure.loop.setVisible(figure.seen)), until);
+  addEventListener("afterprint", () => returnToScreen(figure), until);
 }
 
 /**
@@ -32,5 +32,13 @@ export function follow(figure) {
  */
 function plate(figure) {
   figure.status(figure.address(permalink(figure, true)));
+  figure.call("set_print", true);
   figure.stage.paint(false);
+}
+
+/** @param {Figure} figure */
+function returnToScreen(figure) {
+  figure.status("");
+  figure.call("set_print", false);
+  figure.loop.setVisible(figure.seen);
 }

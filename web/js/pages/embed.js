@@ -12,7 +12,18 @@ const asked = new URLSearchParams(location.search);
 
 // `view` is also a key of links. On its own, it only chooses the view in which the whole figure opens.
 const selectsView = [...PARTS, "against"].some((key) => asked.has(key));
-const options = ["against", "alt", "autoplay", "compact", "controls", "moment", "reveal", ...PARTS, ...(selectsView ? ["view"] : [])];
+const options = [
+  "against",
+  "alt",
+  "autoplay",
+  "compact",
+  "controls",
+  "moment",
+  "opening",
+  "reveal",
+  ...PARTS,
+  ...(selectsView ? ["view"] : []),
+];
 
 /** @param {string} pair */
 const belongsToLink = (pair) => pair && !["embed", "theme", ...options].includes(pair.split("=")[0]);

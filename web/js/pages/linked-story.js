@@ -9,6 +9,7 @@ import { setStep, storyIn, text } from "../figure/shell.js";
  * Shows the story in the page's address, now and whenever the reader follows a link to another. While the
  * story is shown, the page has its title, and the address has its current step.
  * @param {Figure} figure
+ * @returns {Promise<void>} resolves when the address that the page has now is shown
  */
 export function followStoryLinks(figure) {
   const [heading, purpose] = document.querySelectorAll(".head>*");
@@ -30,5 +31,5 @@ export function followStoryLinks(figure) {
   figure.addEventListener("story", showTitle);
   figure.addEventListener("report", () => shown() && setStep(figure.guide.storyStep));
   addEventListener("hashchange", open);
-  open();
+  return open();
 }

@@ -1,6 +1,20 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
-import { button, currentPanel, Figure, h, later, module, same, stored, themeButton, trusted, withData } from "../figure/shell.js";
+import {
+  button,
+  currentPanel,
+  Figure,
+  h,
+  keepPoster,
+  later,
+  module,
+  same,
+  stored,
+  storyIn,
+  themeButton,
+  trusted,
+  withData,
+} from "../figure/shell.js";
 import { withoutAppended } from "./appended.js";
 import { showAsFront } from "./front.js";
 import { followStoryLinks } from "./linked-story.js";
@@ -13,6 +27,7 @@ const part = (id) => document.getElementById(id);
 /** @type {any} */
 const main = document.querySelector("main");
 const live = part("figure");
+const poster = live.querySelector("img");
 
 const [query, hash] = [location.search, location.hash].map(withoutAppended);
 if (page && query + hash !== location.search + location.hash) history.replaceState(null, "", location.pathname + query + hash);
@@ -26,6 +41,8 @@ else {
 
 /** The page's figure. */
 async function opened() {
+  // A story's script loads together with the module. `followStoryLinks` reports a failure.
+  if (page && storyIn(location.hash)) later("story").catch(() => {});
   const { Player } = await module(id ?? "");
   // Without a link of its own, a page opens on its first example.
   const { first, told } = document.body.dataset;
@@ -42,8 +59,9 @@ function start(figure) {
   const chosen = page && visit?.type === "navigate";
   if (chosen && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams())) figure.markTouched();
   controls(figure);
-  if (page) followStoryLinks(figure);
-  else if (figure.player) showAsFront(figure);
+  const story = page ? followStoryLinks(figure) : undefined;
+  if (!page && figure.player) showAsFront(figure);
+  if (figure.player) cover(figure, story);
   if (page) figure.texts?.then(() => below(figure)).catch(() => {});
   // The figure comes first, but who reads it waits for the legend.
   setTimeout(async () => {
@@ -52,6 +70,19 @@ function start(figure) {
     await mark(main);
     figure.guide.onWords = (el) => mark(el);
   }, 60);
+}
+
+/**
+ * Hides a run that a story is about to replace, or keeps the poster if the figure shows the same.
+ * @param {Figure} figure
+ * @param {Promise<void> | undefined} story resolves when the story in the address is open
+ */
+function cover(figure, story) {
+  if (page && storyIn(location.hash)) return keepPoster([figure], { content: null, isExact: false, opened: story });
+  const opening = new URLSearchParams(document.body.dataset.first);
+  const linked = page && location.search ? new URLSearchParams(location.search) : opening;
+  const isOpening = same(figure.entry, linked, opening) && ["t", "view", "zoom"].every((key) => linked.get(key) === opening.get(key));
+  if (isOpening) keepPoster([figure], { content: poster, isExact: true });
 }
 
 /** Offers the panels that stand below a figure. */

@@ -5,5 +5,5 @@ import { themeButton } from "../figure/theme.js";
 themeButton(document.querySelector("button.theme"));
 // Some browsers let the keyboard scroll a wide table or code block only if it can take the focus.
 for (const block of document.querySelectorAll("pre, table")) block.setAttribute("tabindex", "0");
-// The style sheet hides a figure's static image, which is then not downloaded, unless the figure fails.
+// The style sheet hides the list of a story's steps, unless the figure fails.
 for (const figure of document.querySelectorAll("bivalent-figure")) figure.addEventListener("error", () => figure.classList.add("static"));

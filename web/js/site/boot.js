@@ -23,6 +23,8 @@ if (!isFile) {
 if (isSupportedBrowser()) {
   addEventListener("error", reportFailure, true);
   closeMenuAfterUse();
+  // The page's poster shows the diagram's own example, which a story's reader has not asked for.
+  if (/[#&]story(=|%3D)/i.test(location.hash)) document.documentElement.classList.add("story-link");
 } else whenParsed(explainOldBrowser);
 
 /** Applies the content security policy, because not every host sends one. */

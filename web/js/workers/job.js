@@ -69,7 +69,7 @@ export class Job {
   /**
    * Starts a worker with an object of the class `kind` of the module `lab`, or of the module that is named with it.
    * @param {K | [K, string]} kind
-   * @param {...(string | Uint8Array)} args
+   * @param {...(string | number | Uint8Array | undefined)} args
    */
   constructor(kind, ...args) {
     this.kind = Array.isArray(kind) ? kind[0] : kind;

@@ -7,17 +7,16 @@
 //! A worker calls `work` until the run is computed. For a picture, it then calls `compose`,
 //! followed by `svg` or `bitmap`.
 
+use super::bitmap::bitmap;
 use crate::js::to_js;
 use figure::Figure;
 use figure::image::{self, PrintOptions};
-use js_sys::{Array, Function, Reflect};
+use js_sys::Array;
 use lab::{history, trace};
 use machine::Time;
-use scene::Token;
-use scene::tokens::{self, Theme};
 use svg::Coloring;
 use wasm_bindgen::prelude::*;
-use web_sys::{Blob, CanvasRenderingContext2d};
+use web_sys::Blob;
 
 /// The approximate size of the chunks in which a file is passed to the browser. A long trace
 /// exceeds the maximum length of a JavaScript string.
@@ -110,20 +109,7 @@ impl Whole {
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
     pub fn bitmap(&mut self, dark: bool, scale: f64) -> Result<JsValue, JsValue> {
         let scene = image::print_scene(self.figure.as_mut(), &self.print_options);
-        let (width, height) = (f64::from(scene.width), f64::from(scene.height));
-        let size = Array::of2(&(width * scale).into(), &(height * scale).into());
-        // In JavaScript: `new OffscreenCanvas(...size).getContext("2d")`.
-        let canvas = Reflect::construct(&method(&js_sys::global(), "OffscreenCanvas")?, &size)?;
-        let context: CanvasRenderingContext2d =
-            method(&canvas, "getContext")?.call1(&canvas, &"2d".into())?.unchecked_into();
-        let theme = if dark { Theme::Dark } else { Theme::Light };
-        crate::paint(&context, &scene, theme, scale);
-        // `paint` leaves the background transparent, so fill it in behind the picture.
-        context.set_global_alpha(1.0);
-        context.set_global_composite_operation("destination-over")?;
-        context.set_fill_style_str(&tokens::color(Token::Surface, theme).hex());
-        context.fill_rect(0.0, 0.0, width, height);
-        method(&canvas, "transferToImageBitmap")?.call0(&canvas)
+        bitmap(&scene, dark, scale)
     }
 
     /// Returns the causal past for a target and a time, such as `o:3@1.5`.
@@ -160,12 +146,6 @@ impl Whole {
         let format = find_format(&trace::FORMATS, form)?;
         lines_to_blob(|line| trace::write(self.figure.as_ref(), format, line))
     }
-}
-
-/// Looks up a function that is a property of `object`.
-fn method(object: &JsValue, name: &str) -> Result<Function, JsValue> {
-    let found = Reflect::get(object, &name.into())?.dyn_into();
-    found.map_err(|_| JsError::new(&format!("this browser has no {name}")).into())
 }
 
 /// Collects the lines that `produce` emits into one file.

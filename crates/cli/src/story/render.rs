@@ -1,18 +1,20 @@
 //! `bivalent story render`: writes a picture of each step, and an animation.
 //!
 //! Each step of a story shows one moment of a run, in one of the diagram's views. The animation is
-//! an animated PNG without captions, or with `--gif` a captioned GIF, which [`slides`] draws.
+//! an animated PNG without captions, or with `--gif` a captioned GIF.
 
-use super::{StoryFile, slides};
+use super::StoryFile;
 use crate::render::checked_svg;
+use crate::render::gif::{Gif, to_svg};
 use crate::render::options::{
     MAIN_VIEW, PictureArgs, check_frame_pixels, warn_of_missing_characters,
 };
-use crate::render::slides::to_svg;
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use diagrams::ENTRIES;
 use figure::image::{self, PrintOptions};
+use lab::slides::{self, Slides};
+use lessons::Step;
 use lessons::story::{ReachedStep, Story};
 use machine::Time;
 use params::Link;
@@ -92,8 +94,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         outputs.push((format!("{stem}-{number}.{extension}"), picture?));
     }
     if args.gif {
-        let gif = slides::animate(&story, &args.picture)?.finish(&mut rasterizer, &story.title)?;
-        outputs.push((format!("{stem}-animation.gif"), gif));
+        outputs.push((format!("{stem}-animation.gif"), args.gif(&story, &mut rasterizer)?));
     } else if !args.no_animation {
         let png = args.animated_png(&story, size, &mut rasterizer)?;
         outputs.push((format!("{stem}-animation.png"), png));
@@ -137,6 +138,23 @@ impl Args {
         }
         let scale = self.picture.scale.unwrap_or(PNG_SCALE);
         rasterizer.png(&checked_svg(figure, &options, scale)?, scale, &step.caption)
+    }
+
+    /// Returns the captioned animation of all steps.
+    fn gif(&self, story: &Story, rasterizer: &mut Rasterizer) -> Result<Vec<u8>> {
+        let options = |step: &Step| self.picture.print_options(MAIN_VIEW, &step.link);
+        let first = &story.steps[0];
+        let link = if self.picture.with_link {
+            let mut figure = story.compute(ENTRIES, first).map_err(|message| anyhow!(message))?;
+            figure.seek(Time::ZERO);
+            Some(options(first).replay_url(figure.as_ref(), &first.link))
+        } else {
+            None
+        };
+        let gif = Gif::new(&self.picture, link.as_deref())?;
+        let mut animated = slides::Story::from_json(&story.link_json())?;
+        animated.set_zooms(story.steps.iter().map(|step| options(step).zoom));
+        gif.encode(Slides::of_story(&animated, &gif.format)?, rasterizer, &story.title)
     }
 
     /// Animates the last step's run, in that step's view. By default, it plays from the earliest

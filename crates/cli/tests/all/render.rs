@@ -1,6 +1,8 @@
 //! `bivalent render`.
 
 use crate::call::{bivalent, call, folder};
+use figure::image::{self, PrintOptions};
+use machine::Time;
 use std::fs;
 use std::path::Path;
 
@@ -46,16 +48,66 @@ fn a_picture_contains_the_link_that_replays_it() {
     for markup in [format!("<a href=\"{address}\">"), format!(">{address}</text>")] {
         assert!(site.contains(&markup), "{markup} is not in {site}");
     }
-    // Only three lines of a long link are printed, but the file contains the whole link.
+    // A long link is printed in full, and the picture gives up only three lines for it.
     let crashes = (0..200).map(|ms| format!("xA@0.{ms:03},rA@0.{ms:03}5"));
     let long = draw(&format!("cap?t=1&ev={}", crashes.collect::<Vec<_>>().join(",")));
-    assert!(long.contains("…</text>") && long.contains("rA@0.1995&amp;t=1&amp;fp="), "{long}");
+    let line = |element: &str| Some(element.split_once('>')?.1.split_once("</text>")?.0.to_owned());
+    let printed: String = long.split("<text").skip(1).filter_map(line).collect();
+    assert!(
+        printed.contains("rA@0.1995&amp;t=1&amp;fp=") && !long.contains("0 0 640 440"),
+        "{long}"
+    );
 
     let file = folder("signed").join("x.png");
     assert_eq!(bivalent(&format!("render cap?t=1 -o {}", file.display())).status, 0);
     let text = "Description\0\0\0\0\0cap?v=1&t=1";
     let png = fs::read(file).expect("a picture");
     assert!(png.windows(text.len()).any(|part| part == text.as_bytes()), "the PNG lacks the link");
+}
+
+#[test]
+fn the_opening_is_the_first_example_with_the_settings_of_the_link() {
+    let example = lessons::of("cap").first_example();
+    let draw = |args: &str| {
+        let output = bivalent(&format!("render {args}"));
+        assert_eq!(output.status, 0, "{args}: {}", output.err);
+        output.out
+    };
+    assert_eq!(draw("cap --opening"), draw(&example.link));
+    assert_eq!(draw("cap --opening --at 1s"), draw(&format!("{}&t=1", example.link)));
+    let changed = example.link.replace("mode=ap", "mode=cp");
+    assert_eq!(draw("cap?mode=cp&t=1 --opening"), draw(&format!("{changed}&t=1")));
+    let complete = bivalent("render cap?v=1&mode=cp --opening");
+    assert!(
+        complete.err.contains("--opening has no effect") && complete.out == draw("cap?mode=cp")
+    );
+    let unknown = bivalent("render cpa --opening");
+    assert!(unknown.status == 3 && unknown.err.contains("unknown diagram"), "{}", unknown.err);
+}
+
+#[test]
+fn a_bare_id_is_never_drawn_at_an_empty_moment() {
+    for entry in diagrams::ENTRIES {
+        let mut figure = entry.open(&params::Link::default());
+        while figure.work(image::SLICE) {}
+        let (time, end) = (figure.representative_time(), figure.end());
+        assert!(time >= end / 5, "{} is drawn at {time} s of {end} s", entry.id);
+        let mut items_at = |time: Time| {
+            figure.seek(time);
+            image::print_scene(figure.as_mut(), &PrintOptions::default()).items.len()
+        };
+        let most = (1..=4).map(|quarter| items_at(end * quarter / 4)).max().unwrap_or_default();
+        let drawn = items_at(time);
+        assert!(3 * drawn >= most, "{} draws {drawn} of {most} items at {time} s", entry.id);
+    }
+}
+
+#[test]
+fn an_early_violation_is_drawn_if_a_fault_precedes_it() {
+    let link = "cap?mode=ap&pace=manual&clients=2&part=none&len=9s&ev=pCD@0.1,ic1-1@0.2,ic2-0@0.5";
+    let (mut figure, _) = lab::open::link(link).expect("a known diagram");
+    image::run_to_end(figure.as_mut());
+    assert!((Time::ms(500)..Time::s(1)).contains(&figure.representative_time()));
 }
 
 #[test]

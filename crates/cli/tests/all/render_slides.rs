@@ -122,12 +122,14 @@ fn a_gif_holds_each_caption_question_and_answer_for_its_reading_time() {
 fn a_step_plays_without_highlights_and_a_long_caption_takes_several_pages() {
     let dir = folder("slides-pages");
     let long: String = (0..60).map(|number| format!("word{number} ")).collect();
-    let story = SHORT.replace("caption = \"One.\"", &format!("at = \"5ms\"\ncaption = {long:?}"));
+    let steps =
+        format!("caption = \"Zero.\"\n[[examples.steps]]\nat = \"5ms\"\ncaption = {long:?}");
+    let story = SHORT.replace("caption = \"One.\"", &steps);
     let output = render_story(&dir, &story, "--gif --size 480x270 --legend");
     assert_eq!((output.status, &*output.err), (0, ""));
     let gif = read_gif(&dir.join("story-animation.gif"));
     assert!(gif.size.0 == 480 && gif.size.1 > 270, "{:?}", gif.size);
-    assert!(!has_highlight(&gif.pictures[0]));
+    assert!(!has_highlight(&gif.pictures[1]), "the second step plays");
     let holds = gif.pictures.iter().filter(|picture| has_highlight(picture)).count();
     assert_eq!(holds, 3 + 2, "three pages, the question and the answer");
 }

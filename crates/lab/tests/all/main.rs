@@ -1,7 +1,8 @@
-//! Comparisons, metrics, shrinking and exports of whole runs.
+//! Comparisons, metrics, shrinking, exports and animations of whole runs.
 
 mod compare;
 mod exports;
 mod metrics;
 mod shrink;
 mod shrink_losses;
+mod slides;

@@ -5,10 +5,8 @@ use crate::images;
 use crate::modules::LAB;
 use crate::templates::{list, strings};
 use figure::Entry;
-use lessons::Step;
 use lessons::tours::{Tour, TourStep, TransferQuestion};
 use minijinja::{Value, context};
-use params::Link;
 use reference::{Run, Source, source_named};
 
 /// Converts a name to an HTML id.
@@ -25,13 +23,11 @@ pub fn diagram(&Entry { id, number, title, purpose, .. }: &Entry) -> Value {
 
 /// Describes the figure that runs in a page. It opens with the diagram's first example.
 pub fn live_figure(site: &Site<'_>, entry: &Entry) -> Value {
-    let Step { link, at, view, caption, .. } = lessons::of(entry.id).first_example().opening();
-    let link = Link { moment: Some(at.as_us()), view, ..Link::parse(&link).0 }.to_string();
     context! {
         id => entry.id,
         module => if site.is_draft { LAB } else { entry.id },
-        query => link.split_once('?').map_or("", |(_, query)| query),
-        caption,
+        query => lessons::opening_link(entry.id).query(),
+        caption => &lessons::of(entry.id).first_example().caption,
     }
 }
 

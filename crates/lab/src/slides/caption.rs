@@ -1,15 +1,15 @@
 //! The captions of an animation, and the band below the picture that shows them.
 //!
-//! A *slide* is the picture with its band. A caption is wrapped to the band's width, and divided
-//! into *pages* if it has more lines than the band holds. Its number appears at the right.
+//! A caption is wrapped to the band's width, and divided into *pages* if it has more lines than the
+//! band holds. Its number appears at the right.
 
 use figure::Cue;
 use machine::Time;
 use scene::metrics::text_width;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
-/// The distance of the text from the sides of the band.
-const MARGIN_X: f32 = 20.0;
+/// The distance of the text from the sides of a slide.
+pub const MARGIN_X: f32 = 20.0;
 /// The distance of the text from the top and bottom of the band.
 const MARGIN_Y: f32 = 9.0;
 /// The width of a slide as a multiple of the font size, which stays within the two limits below.
@@ -37,6 +37,11 @@ struct Glyph {
 pub struct Caption(Vec<Glyph>);
 
 impl Caption {
+    /// Creates a caption without bold words.
+    pub fn plain(text: &str) -> Self {
+        Self::default().with(text, false)
+    }
+
     /// Appends text. Each run of white space becomes one space.
     pub fn with(mut self, text: &str, is_bold: bool) -> Self {
         for character in text.chars() {
@@ -57,6 +62,7 @@ impl Caption {
 }
 
 /// The lines of a caption that are shown together.
+#[derive(Clone)]
 pub struct Page(Vec<Vec<Glyph>>);
 
 impl Page {
@@ -87,6 +93,11 @@ impl Band {
         let lines_needed =
             captions.map(|caption| tallest.wrap(caption).len()).max().unwrap_or_default();
         Self { lines_per_page: lines_needed.min(lines_max).max(1), ..tallest }
+    }
+
+    /// Returns the size of the captions' font.
+    pub fn font_size(&self) -> f32 {
+        self.font_size
     }
 
     /// Returns the height.

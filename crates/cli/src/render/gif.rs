@@ -1,0 +1,70 @@
+//! Writes a captioned animation as a GIF. [`lab::slides`] draws its frames.
+
+use super::options::{PictureArgs, check_frame_pixels};
+use crate::terminal;
+use anyhow::{Result, ensure};
+use figure::image;
+use lab::slides::{Format, Slides};
+use scene::Scene;
+use scene::tokens::Theme;
+use site::raster::{Animation, Frame, Rasterizer};
+use std::io::{self, IsTerminal};
+use svg::Coloring;
+
+/// The smallest size that leaves room for a picture between its title and its caption.
+const SIZE_MIN: (f32, f32) = (480.0, 270.0);
+
+/// A GIF that is about to be written.
+pub struct Gif<'a> {
+    args: &'a PictureArgs,
+    /// The format of its slides.
+    pub format: Format<'a>,
+}
+
+impl<'a> Gif<'a> {
+    /// Prepares a GIF with `link` below every frame. Fails if its size is outside the limits.
+    pub fn new(args: &'a PictureArgs, link: Option<&'a str>) -> Result<Self> {
+        let default = Format::default();
+        let (width, height) = args.size.unwrap_or(default.size);
+        let (min_width, min_height) = SIZE_MIN;
+        ensure!(
+            width >= min_width && height >= min_height,
+            "--size {width}x{height}: a GIF needs at least {min_width}x{min_height}; use --scale \
+             for fewer pixels"
+        );
+        check_frame_pixels((width, height), args.scale.unwrap_or(1.0))?;
+        Ok(Self { args, format: Format { size: (width, height), link, ..default } })
+    }
+
+    /// Returns the file, with `description` in its metadata.
+    pub fn encode(
+        &self,
+        mut slides: Slides,
+        rasterizer: &mut Rasterizer,
+        description: &str,
+    ) -> Result<Vec<u8>> {
+        let mut scenes: Vec<Scene> = (0..).map_while(|index| slides.draw(index)).collect();
+        let legend = if self.args.legend { slides.entry().legend } else { &[] };
+        image::append_footers(&mut scenes, legend, self.format.link);
+        let theme = self.args.raster_theme();
+        let frame = |(scene, ms)| Frame { svg: to_svg(&scene, theme), ms };
+        let frames: Vec<Frame> = scenes.into_iter().zip(slides.durations_ms()).map(frame).collect();
+        let total = frames.len();
+        let is_terminal = io::stderr().is_terminal();
+        let scale = self.args.scale.unwrap_or(1.0) * slides.scale();
+        rasterizer.gif(&Animation { frames: &frames, scale, theme, description }, |done| {
+            let line = format!("Drawing picture {done} of {total}");
+            if is_terminal {
+                // The last update erases the progress line.
+                let line = if done < total { line } else { " ".repeat(line.len()) };
+                terminal::print_stderr(&format!("{line}\r"));
+            }
+        })
+    }
+}
+
+/// Writes one picture of an animation.
+pub fn to_svg(scene: &Scene, theme: Theme) -> String {
+    let theme = if theme == Theme::Dark { Coloring::Dark } else { Coloring::Light };
+    svg::to_svg(scene, &svg::Options { theme, standalone: true, ..svg::Options::default() })
+}

@@ -1,0 +1,69 @@
+//! The *opening* of a diagram: the run, the moment and the view with which its page opens.
+
+use crate::Step;
+use params::Link;
+
+/// The keys that mark a link as a complete run: the format's version, and compressed settings.
+const COMPLETE_RUN_KEYS: [&str; 2] = ["v", "z"];
+
+/// Returns the link to the opening of the diagram with this id.
+///
+/// # Panics
+/// The diagram has no lesson file.
+#[must_use]
+pub fn opening_link(id: &str) -> Link {
+    let Step { link, at, view, .. } = crate::of(id).first_example().opening();
+    Link { moment: Some(at.as_us()), view, ..Link::parse(&link).0 }
+}
+
+/// Completes a link or an address with those keys of its diagram's opening that it does not set.
+/// `web/js/element/opening.js` follows the same rule.
+///
+/// Returns `None` if the diagram is unknown, or if the link is a complete run. Such a link leaves
+/// out the keys that have their default values, so the opening's keys would change its run.
+#[must_use]
+pub fn with_opening(link: &str) -> Option<String> {
+    let diagram = Link::parse(link).0.diagram;
+    let id = crate::ids().find(|id| *id == diagram)?;
+    let address = link.trim().split('#').next().unwrap_or_default();
+    let (path, query) = address.split_once('?').unwrap_or((address, ""));
+    let key = |pair: &str| pair.split('=').next().unwrap_or_default().to_ascii_lowercase();
+    let own: Vec<&str> = query.split('&').filter(|pair| !pair.is_empty()).collect();
+    let is_set = |name: &str| own.iter().any(|pair| key(pair) == name);
+    if COMPLETE_RUN_KEYS.into_iter().any(is_set) {
+        return None;
+    }
+    let opening = opening_link(id).query();
+    let added: Vec<&str> = opening.split('&').filter(|pair| !is_set(&key(pair))).collect();
+    Some(format!("{path}?{}", [added, own].concat().join("&")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_bare_id_becomes_the_opening() {
+        for id in crate::ids() {
+            assert_eq!(with_opening(id), Some(opening_link(id).to_string()));
+        }
+    }
+
+    #[test]
+    fn the_keys_of_the_link_replace_those_of_the_opening() {
+        let address = with_opening("https://example.org/cap/?mode=cp&t=0.5#sweep").expect("a link");
+        let (link, warnings) = Link::parse(&address);
+        assert!(address.starts_with("https://example.org/cap/?v=1&") && warnings.is_empty());
+        let modes: Vec<_> = link.pairs.iter().filter(|(key, _)| key == "mode").collect();
+        assert_eq!(modes, [&("mode".to_owned(), "cp".to_owned())]);
+        assert_eq!((link.moment, link.ev), (Some(500_000), opening_link("cap").ev));
+    }
+
+    #[test]
+    fn a_complete_run_and_an_unknown_diagram_have_no_opening() {
+        assert_eq!(
+            ["cap?v=1&mode=cp", "cap?z#z=eJwr", "nowhere"].map(with_opening),
+            [const { None }; 3]
+        );
+    }
+}

@@ -1,0 +1,89 @@
+//! The first moments of a figure: the attribute `opening`, and the poster that covers an incomplete picture.
+
+use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
+use crate::reader::{Reader, strings};
+use crate::story_exports::story_path;
+use serde_json::{Value, json};
+use suite::browser::{BrowserConfig, Capability, Screen, Theme};
+use suite::site;
+
+/// A script that looks at the page's first figure in every frame. It records in `window.exposed` each
+/// result that a reader can see, and each picture that no poster covers, as the result that belongs to it.
+const WATCH: &str = "window.exposed = new Set();
+    (function look() {
+      const element = document.querySelector('bivalent-figure');
+      const find = css => (element?.shadowRoot ?? document).querySelector(css);
+      const result = find('.headline b');
+      const isVisible = el => el?.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+      if (result && (isVisible(result) && result.textContent || !find('.area > .poster'))) exposed.add(result.textContent);
+      if (isVisible(find('.loading img'))) window.sawPoster = true;
+      requestAnimationFrame(look);
+    })()";
+
+/// Returns the link of a figure that has opened `link`, with its time.
+fn normalized(link: &str) -> String {
+    let (mut figure, _) = lab::open::link(link).expect("a known diagram");
+    while figure.work(figure::image::SLICE) {}
+    figure.link(true).to_string()
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_attribute_opening_shows_the_run_that_the_command_draws() {
+    let browser =
+        open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap opening></bivalent-figure>");
+    let wait_for_link = |link: &str| {
+        wait_until_true(&browser, &format!("figure?.link(true) === {}", json!(normalized(link))));
+    };
+    let opening = |link| lessons::with_opening(link).expect("a link that is not complete");
+    wait_for_link(&opening("cap"));
+    let image = format!("stills/{}.svg", lessons::of("cap").first_example().id);
+    let shown_image = eval_on_figure(&browser, "inside('.stand img').src");
+    assert!(shown_image.as_str().is_some_and(|it| it.contains(&image)), "{shown_image}");
+    eval_on_figure(&browser, "figure.src = 'cap?mode=cp&t=1'");
+    wait_for_link(&opening("cap?mode=cp&t=1"));
+    eval_on_figure(&browser, "figure.opening = false");
+    wait_for_link("cap?mode=cp&t=1");
+    browser.open(&format!("{}cap/?embed&opening", site::url()));
+    wait_for_link(&opening("cap"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_figure_shows_nothing_but_its_poster_until_it_is_complete() {
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
+    reader.before_each_page(WATCH);
+    // `frontier` needs auxiliary runs. The story's result is the opposite of that of the page's example.
+    let story = story_path("cap?mode=cp&part=none&len=2s");
+    for page in ["frontier/", "frontier/?embed&opening", &story] {
+        reader.open(&format!("{}{page}", site::url()));
+        reader.wait_for("the live picture", "return exposed.size > 0");
+        reader.wait_for_frames();
+        let exposed = strings(&reader.run("return [...exposed]", &[]));
+        let [result] = &exposed[..] else { panic!("{page} shows {exposed:?}") };
+        assert!(!result.is_empty() && !result.starts_with("Measuring"), "{page} shows {result:?}");
+    }
+    assert_eq!(reader.run("return window.sawPoster", &[]), Value::Null, "a story has no poster");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn using_a_figure_removes_its_poster() {
+    // This browser samples no runs, so the view "Many runs" never becomes complete.
+    let figure = "<bivalent-figure src='cap?t=1' view=runs params=lat><i slot=poster>Poster</i></bivalent-figure>";
+    let browser = open_in_column(Screen::DESKTOP, figure);
+    if Capability::EarlyScripts.is_supported() {
+        wait_until_true(&browser, "!figure.figure.working");
+        browser.wait_for_frames();
+        wait_until_true(
+            &browser,
+            "figure.firstChild.checkVisibility() && shown('.area > .poster').length",
+        );
+    }
+    eval_on_figure(&browser, "inside('.area').click()");
+    wait_until_true(&browser, "!figure.firstChild.checkVisibility() && !shown('.poster').length");
+}
