@@ -36,6 +36,7 @@ mod text_alternative;
 
 use crate::kit::agreement::{DECIDED, VALID};
 use crate::kit::entry::base_entry;
+use crate::kit::views::views;
 use figure::{Entry, Gesture, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -48,7 +49,7 @@ pub static ENTRY: Entry = Entry {
     subject: Some("give"),
     hint: "Choose an edge of the triangle, or click a property to give it up.",
     legend: &legend::LEGEND,
-    views: &[View::new("triangle", "Triangle"), View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. At the left edge is the value with which each process starts.")],
+    views: VIEWS,
     models: &[
         "wait-all",
         "wait-one",
@@ -63,3 +64,8 @@ pub static ENTRY: Entry = Entry {
     gesture: Gesture::Drag,
     ..base_entry::<diagram::Triangle>("flp-triangle", 1)
 };
+
+views! {
+    Triangle => View::new("triangle", "Triangle"),
+    Messages => View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. Each process's line shows its value at the start of a round, and its decision in blue."),
+}

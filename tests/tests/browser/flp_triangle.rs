@@ -3,6 +3,12 @@
 use crate::reader::Reader;
 use suite::browser::{Capability, Screen, Theme};
 
+/// Returns a point near the middle of the handle.
+fn find_handle(reader: &Reader) -> (f64, f64) {
+    let (left, top) = reader.hover_over("Your choice").expect("the handle");
+    (left + 8.0, top + 8.0)
+}
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_click_or_a_drag_of_the_handle_drops_an_assumption() {
@@ -22,10 +28,8 @@ fn a_click_or_a_drag_of_the_handle_drops_an_assumption() {
     reader.press_named("Restore all properties");
     reader.wait_for_verdict("never decided");
     reader.seek(0.9);
-    let corner = |name: &str| reader.centre_of(name);
-    let (top, left, right) = (corner("Safety"), corner("Liveness"), corner("Asynchrony"));
-    let middle = ((top.0 + left.0 + right.0) / 3.0, (top.1 + left.1 + right.1) / 3.0);
-    reader.drag(&[middle, ((top.0 + left.0) / 2.0, (top.1 + left.1) / 2.0)]);
+    let edge = reader.centre_of("Give up asynchrony");
+    reader.drag(&[find_handle(&reader), edge]);
     reader.wait_for("the link", "return location.search.includes('async=off')");
     reader.seek(0.43);
     reader.wait_for_verdict("all have decided");
@@ -72,18 +76,17 @@ fn a_swipe_drags_the_handle_only_if_it_starts_on_the_handle() {
     let scroll_into_view =
         "document.querySelector('.area').scrollIntoView({ block: 'center' }); return scrollY";
     let scrolled = reader.run(scroll_into_view, &[]);
-    let [top, left, right] =
-        ["Safety", "Liveness", "Asynchrony"].map(|name| reader.centre_of(name));
-    let middle = ((top.0 + left.0 + right.0) / 3.0, (top.1 + left.1 + right.1) / 3.0);
+    let [edge, right, bottom] =
+        ["Give up asynchrony", "Asynchrony", "Give up safety"].map(|name| reader.centre_of(name));
+    let handle = find_handle(&reader);
     // The swipe starts vertically, which would normally scroll the page.
-    let edge = ((top.0 + left.0) / 2.0, (top.1 + left.1) / 2.0);
-    reader.swipe(&[middle, (middle.0, middle.1 - 20.0), edge]);
+    reader.swipe(&[handle, (handle.0, handle.1 - 20.0), edge]);
     reader.wait_for("the link", "return location.search.includes('async=off')");
     reader.wait_for_verdict("all have decided");
     assert_eq!(reader.run("return scrollY", &[]), scrolled, "the page stays where it is");
 
     // A swipe that starts beside the handle is left to the page.
-    let beside = (right.0 - 12.0, middle.1);
+    let beside = (right.0 - 12.0, bottom.1 - 70.0);
     reader.swipe(&[beside, (beside.0, beside.1 - 40.0), (beside.0, beside.1 - 160.0)]);
     assert!(reader.address().contains("async=off"), "nothing was dragged");
     reader.assert_no_errors("after touch input");

@@ -1,70 +1,41 @@
-//! Draws the two views: the triangle with an example run, and the full space-time diagram.
+//! Draws the two views: the triangle with the processes inside it, and the space-time diagram.
 
-mod example_run;
+mod corners;
 pub mod glyph;
-mod inboxes;
-mod round;
+mod messages;
+mod processes;
 mod triangle;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
-use super::protocol::Msg;
+use super::protocol::{Msg, Protocol};
+use super::report::ReportInput;
 use super::run::Run;
-use super::text;
-use crate::kit::agreement::Lanes;
-use crate::kit::lanes::MessageStyle;
+use super::{ViewId, text};
+use crate::kit::agreement::{Lanes, ObservableConsensus as _, Record};
+use crate::kit::lanes::{self, MessageStyle};
+use crate::kit::sequence::Message;
 use figure::Frame;
-use machine::Time;
-use scene::{Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use machine::{NodeId, Time};
+use protocols::consensus::ben_or::Payload;
+use scene::layout::Span::Share;
+use scene::{Point, Rect, Scene, Shape, Style, Token};
 
-pub use example_run::draw_tag;
 pub use triangle::{KnobPosition, TriangleLayout};
-
-/// The index of the space-time diagram among the views.
-const RUN_VIEW: usize = 1;
-
-/// The smallest canvas on which the example run appears beside the triangle.
-const SIDE_BY_SIDE_WIDTH: f32 = 640.0;
-const SIDE_BY_SIDE_HEIGHT: f32 = 280.0;
-
-/// The height from which a narrow canvas shows the messages in motion below the triangle.
-const INBOXES_HEIGHT: f32 = 310.0;
 
 /// The style of an ordinary message.
 pub const MESSAGE: MessageStyle = MessageStyle {
     symbol: "message",
-    line: Style { alpha: 150, ..Style::stroke(Token::Ink, 1.0) },
+    line: Style::stroke(Token::Ink, 1.25).alpha(190),
     head: (Shape::Circle, 1.8, Style::fill(Token::Ink)),
 };
 
 /// The style of a message that the adversary delays.
 pub const LATE: MessageStyle =
-    MessageStyle { symbol: "late", line: Style::stroke(Token::Red, 2.0), ..MESSAGE };
+    MessageStyle { symbol: "late", line: Style::stroke(Token::Red, 2.5), ..MESSAGE };
 
 /// The style of a triangle edge that is not chosen.
-pub const EDGE: Style = Style::stroke(Token::Ink, 1.5);
-
-/// The gap between lines of wrapped text, and the smallest width to which text is wrapped.
-const LINE_GAP: f32 = 4.0;
-const WRAP_WIDTH_MIN: f32 = 40.0;
-/// The width from which the triangle takes a slightly smaller share of the canvas.
-const WIDE_WIDTH: f32 = 800.0;
-/// The width below which the space-time diagram shows a shorter period.
-const FULL_WINDOW_WIDTH: f32 = 500.0;
-
-/// Returns the fill of the triangle.
-pub fn inside() -> Style {
-    Style::fill(Token::Gray).alpha(22)
-}
-
-/// Writes text wrapped to `width`, starting at `at`. Returns the middle of the next line.
-fn write_lines(scene: &mut Scene, mut at: Point, text: &str, style: TextStyle, width: f32) -> f32 {
-    for line in metrics::wrap(text, style.font, width.max(WRAP_WIDTH_MIN)) {
-        scene.text_middle(at, line, style);
-        at.y += style.font.size + LINE_GAP;
-    }
-    at.y
-}
+pub const EDGE: Style = Style::stroke(Token::Line, 2.0);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -83,16 +54,15 @@ impl Picture<'_> {
     pub fn draw(&self, frame: Frame, scene: &mut Scene) -> Option<TriangleLayout> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
-        match frame.view {
-            Some(RUN_VIEW) => {
+        match ViewId::of(frame) {
+            Some(ViewId::Triangle) => Some(triangle::draw(self, canvas, scene)),
+            Some(ViewId::Messages) => {
                 self.draw_run(canvas, scene);
                 None
             }
-            Some(_) => Some(self.draw_main(canvas, scene)),
             None => {
-                let triangle_share = 0.46;
-                let (left, right) = canvas.split_left((canvas.w * triangle_share).round());
-                let layout = triangle::draw(self, left.inset(8.0, 12.0), scene);
+                let [left, right] = canvas.columns([Share(1.0); 2], 0.0);
+                let layout = triangle::draw(self, left, scene);
                 self.draw_run(right, scene);
                 let (top, bottom) = (Point::new(right.x, 0.0), Point::new(right.x, canvas.h));
                 scene.line(top, bottom, Style::stroke(Token::Line, 1.25));
@@ -101,58 +71,68 @@ impl Picture<'_> {
         }
     }
 
-    /// Draws the triangle with the example run beside it, or with a summary of the run below it.
-    fn draw_main(&self, canvas: Rect, scene: &mut Scene) -> TriangleLayout {
-        let divider = Style::stroke(Token::Line, 1.0);
-        if canvas.w >= SIDE_BY_SIDE_WIDTH && canvas.h >= SIDE_BY_SIDE_HEIGHT {
-            let triangle_share = if canvas.w < WIDE_WIDTH { 0.55 } else { 0.54 };
-            let (left, right) =
-                canvas.inset(14.0, 12.0).split_left((canvas.w * triangle_share).round());
-            let (gap_before_divider, gap_after_divider) = (12.0, 14.0);
-            let layout =
-                triangle::draw(self, Rect { w: left.w - gap_before_divider, ..left }, scene);
-            scene.line(Point::new(right.x, right.y), Point::new(right.x, right.bottom()), divider);
-            example_run::draw(self, right.split_left(gap_after_divider).1, scene);
-            return layout;
-        }
-        let has_inboxes =
-            self.params.processes as usize == inboxes::PROCESSES && canvas.h >= INBOXES_HEIGHT;
-        let example_height = if has_inboxes { 116.0 } else { 62.0 };
-        let (triangle_height_min, gap_before_divider) = (60.0, 5.0);
-        let (top, bottom) =
-            canvas.inset(4.0, 2.0).split_top((canvas.h - example_height).max(triangle_height_min));
-        let layout = triangle::draw(self, Rect { h: top.h - gap_before_divider, ..top }, scene);
-        scene.line(Point::new(bottom.x, bottom.y), Point::new(bottom.right(), bottom.y), divider);
-        if has_inboxes {
-            example_run::draw_compact(self, bottom, scene);
-        } else {
-            example_run::draw_summary(self, bottom, scene);
-        }
-        layout
+    fn now(&self) -> Time {
+        self.run.playhead().now()
+    }
+
+    fn record(&self) -> &Record {
+        &self.run.record().record
+    }
+
+    fn report(&self) -> ReportInput<'_> {
+        ReportInput { params: self.params, run: self.run, now: self.now() }
+    }
+
+    /// Returns true if the adversary has delayed a message that takes this long.
+    fn is_held(&self, delay: Time) -> bool {
+        Witness::of(self.params).has_adversary() && delay > self.params.latency
+    }
+
+    /// Returns the *victim* of a kind of message: the receiver for which the adversary's delay
+    /// matters most. The pictures emphasize the messages to it. B misses a vote that would change
+    /// its result, and the last process misses the proposal of the value that has a majority.
+    fn victim(&self, msg: &Msg) -> Option<NodeId> {
+        let is_proposal =
+            matches!(msg, Msg::BenOr(it) if matches!(it.payload, Payload::Proposal(_)));
+        let victim = NodeId(if is_proposal { self.params.processes as u8 - 1 } else { 1 });
+        let is_up = self.run.playhead().state(victim).is_some();
+        (Witness::of(self.params).has_adversary() && is_up).then_some(victim)
     }
 
     /// Draws the full space-time diagram.
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
-        let (params, witness) = (self.params, Witness::of(self.params));
-        let has_adversary = witness.has_adversary();
-        let title =
-            if has_adversary { "Red arrows: held back by the adversary" } else { "Messages" };
-        let message_style = |_: &Msg, delay: Time| {
-            if has_adversary && delay > params.latency { LATE } else { MESSAGE }
+        let (params, witness, report) = (self.params, Witness::of(self.params), self.report());
+        let title = match report.repeats() {
+            true if area.is_narrow() => "No decision: each round repeats the last".to_owned(),
+            true => "No process ever decides: each round starts with the same votes".to_owned(),
+            false => report.annotation(),
+        };
+        let window = if area.is_narrow() { self.window * 7 / 8 } else { self.window };
+        let (window_start, _) = lanes::span(self.now(), window);
+        // All messages of Ben-Or's protocol would be a thicket, so the picture follows one process.
+        let followed =
+            |msg: &Msg| self.victim(msg).or((witness == Witness::Coin).then_some(NodeId(1)));
+        let label = |msg: &Msg, message: &Message| {
+            let ((_, receiver), label) = (message.ends, Protocol::message_label(msg));
+            let label = match (message.style == LATE, area.is_narrow()) {
+                _ if message.sent < window_start => String::new(),
+                (true, true) => "held back".to_owned(),
+                (true, false) => format!("{label}, held back"),
+                (false, _) => label,
+            };
+            followed(msg).is_none_or(|node| node == receiver).then_some(label)
         };
         let partial = witness == Witness::AfterGst && params.timing == Timing::Partial;
-        let gst = partial.then_some(params.gst);
-        let narrator = text::narrator(params, self.run);
         Lanes {
-            narrator,
-            window: if area.w < FULL_WINDOW_WIDTH { self.window * 2 / 3 } else { self.window },
+            narrator: text::narrator(params, self.run),
+            window,
             steps: false,
             first_round: witness.is_ben_or().then_some(1),
-            title,
-            message_style: &message_style,
-            gst,
+            title: &title,
+            message_style: &|_, delay| if self.is_held(delay) { LATE } else { MESSAGE },
+            gst: partial.then_some(params.gst),
             value_caption: &|_| None,
         }
-        .draw(area, scene);
+        .draw_with_labels(area, scene, &label);
     }
 }

@@ -2,6 +2,7 @@
 
 use super::draw::{self, glyph};
 use crate::kit::agreement;
+use crate::kit::parts::replica::Look;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LegendSymbol, concat_legends};
 use scene::{Rect, Scene, Token};
@@ -28,18 +29,21 @@ const OWN: &[LegendSymbol] = &[
     symbol("possible", "a protocol guarantees all three corners", |scene| inside(scene, false)),
     symbol("message", "message", |scene| draw::MESSAGE.sample(scene)),
     symbol("late", "message that the adversary delays", |scene| draw::LATE.sample(scene)),
-    symbol("value", "value of a process", |scene| tag(scene, "value")),
-    symbol("decision", "final decision of a process", |scene| tag(scene, "decision")),
+    symbol("value", "undecided process, with its value", |scene| process(scene, Look::Hollow)),
+    symbol("decision", "process that has decided (red if that violates safety)", |scene| {
+        process(scene, Look::Solid(Token::Blue));
+    }),
     symbol("band", "round", |scene| {
         scene.rect(Rect::around(MIDDLE, 13.0, 7.0), 0.0, agreement::glyph::BAND);
     }),
-    symbol("crash", "crash", |scene| tag(scene, "crash")),
+    symbol("crash", "process that has crashed", |scene| process(scene, Look::Crashed)),
 ];
 
 fn inside(scene: &mut Scene, impossible: bool) {
     glyph::knob(scene, MIDDLE, (8.0, impossible));
 }
 
-fn tag(scene: &mut Scene, symbol: &str) {
-    draw::draw_tag(scene, Rect::around(MIDDLE, 13.0, 7.0), symbol);
+fn process(scene: &mut Scene, look: Look) {
+    let (body, _) = look.styles();
+    scene.circle(MIDDLE, 7.0, body);
 }

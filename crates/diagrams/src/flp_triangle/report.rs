@@ -79,7 +79,7 @@ impl ReportInput<'_> {
     }
 
     /// Returns true if a process is undecided, and no message or timer can change that.
-    fn is_stalled(&self) -> bool {
+    pub fn is_stalled(&self) -> bool {
         let has_timers = matches!(self.witness(), Witness::AfterGst | Witness::Rounds);
         !has_timers
             && self.now > Time::ZERO

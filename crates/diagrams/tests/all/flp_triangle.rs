@@ -1,6 +1,7 @@
 //! The verdicts and metrics of the FLP triangle for known links.
 
 use crate::agreeing_texts::{after_change, explanation};
+use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
 use crate::slider_helpers::{adjusted, apply_cure, means};
 use diagrams::ENTRIES;
@@ -231,19 +232,16 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     let center_of = |target: &str| {
         scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect.center()
     };
-    let corners = ["a:safe", "a:live", "a:async"].map(center_of);
-    let middle = Point::new(
-        corners.iter().map(|corner| corner.x).sum::<f32>() / 3.0,
-        corners.iter().map(|corner| corner.y).sum::<f32>() / 3.0,
-    );
-    let safety_and_liveness = corners[0].lerp(corners[1], 0.5);
+    let spot = |hit: &&scene::Hit| hit.target.as_str() == "s:3" && hit.symbol == "spot";
+    let safety_and_liveness = scene.hits.iter().find(spot).expect("an edge").rect.center();
+    let middle = center_of("knob");
     assert_eq!(
         figure.gesture_action(&[safety_and_liveness, middle]),
         None,
         "the handle is elsewhere"
     );
     assert_eq!(
-        figure.gesture_action(&[middle, Point::new(380.0, 60.0)]),
+        figure.gesture_action(&[middle, Point::new(195.0, 260.0)]),
         None,
         "the handle snaps back"
     );
@@ -335,7 +333,7 @@ fn every_view_is_drawn_at_every_moment_and_width() {
 }
 
 #[test]
-fn the_main_picture_shows_the_held_vote_and_the_majorities_that_the_processes_heard() {
+fn the_main_picture_shows_the_held_vote_and_the_process_that_heard_a_majority() {
     let mut figure = run("?len=200ms");
     let mut main_picture = |ms, (width, height)| {
         let mut scene = Scene::default();
@@ -343,21 +341,17 @@ fn the_main_picture_shows_the_held_vote_and_the_majorities_that_the_processes_he
         figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
         scene
     };
-    for size in crate::first_screen::SIZES {
+    for size in SIZES {
         // The vote from A to B travels, waits at the barrier, and arrives after the round's phase.
         let [sent, stopped, waiting, released] = [2, 11, 19, 28].map(|ms| {
             let hits = main_picture(ms, size).hits;
-            hits.iter().find(|hit| hit.target.as_str() == "m:1").expect("the vote").rect.center().x
+            hits.iter().find(|hit| hit.target.as_str() == "m:1").expect("the vote").rect.center().y
         });
         assert!(sent < stopped && (stopped - waiting).abs() < 0.01 && waiting < released);
     }
-    let drawn: Vec<bool> = (main_picture(25, (902.0, 460.0)).items.iter())
-        .filter_map(|item| match item {
-            scene::Item::Text { text, .. } if text.ends_with(": a majority") => Some(true),
-            scene::Item::Text { text, .. } if text.ends_with(": no majority") => Some(false),
-            _ => None,
-        })
-        .collect();
+    figure.seek(Time::ms(25));
+    let texts = main_texts(figure.as_mut()).join("\n");
+    let drawn = ["A", "B", "C"].map(|name| texts.contains(&format!("{name} heard a majority")));
     // A process proposes a value only if it has heard a majority. Ids 7 to 12 are the proposals of
     // A, C and B in the first round.
     let proposes = |id: u8| {
@@ -365,6 +359,40 @@ fn the_main_picture_shows_the_held_vote_and_the_majorities_that_the_processes_he
         proposal.contains("which a majority reported")
     };
     assert_eq!(drawn, [7, 11, 9].map(proposes));
+}
+
+#[test]
+fn the_corners_give_the_verdicts_of_the_run() {
+    for (query, findings) in [
+        ("", ["no two decisions differ", "no process ever decides", "any message can be late"]),
+        ("safe=off", ["two decisions differ", "every survivor decided", "Safety: given up"]),
+        ("safe=off&lose=validity", ["no process proposed 0", "every survivor decided", "chose 0"]),
+        (
+            "async=off",
+            ["no two decisions differ", "every survivor decided", "Asynchrony: given up"],
+        ),
+        ("crash=off", ["no two decisions differ", "every process decided", "without crashes"]),
+        ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
+    ] {
+        let texts = main_texts(run(&format!("flp-triangle?{query}")).as_mut());
+        assert!(findings.iter().all(|it| texts.contains(&(*it).to_owned())), "{query}: {texts:?}");
+    }
+}
+
+#[test]
+fn the_triangle_is_legible_for_every_protocol_and_number_of_processes() {
+    let variants = ["none", "async&time=always", "safe&lose=validity", "none&loss=20%"];
+    for (give, n) in
+        PROPERTIES.iter().chain(&variants).flat_map(|give| (3..=7).map(move |n| (give, n)))
+    {
+        let mut figure = run(&format!("flp-triangle?n={n}&len=200ms&give={give}"));
+        for (ms, size) in [3, 15, 33, 58, 200].into_iter().flat_map(|ms| SIZES.map(|it| (ms, it))) {
+            figure.seek(Time::ms(ms));
+            let scene = draw(figure.as_mut(), 0, size);
+            let problems = (scene.illegible_texts(13.0), scene.unfitted);
+            assert_eq!(problems, (vec![], vec![]), "{give}, {n} processes, {ms} ms, {size:?}");
+        }
+    }
 }
 
 #[test]

@@ -3,36 +3,26 @@
 use scene::{Point, Rect, Scene, Shape, Style, Token};
 
 /// The corner radius of a property's box.
-const CORNER_RADIUS: f32 = 9.0;
+const CORNER_RADIUS: f32 = 7.0;
 /// The size of the knob's mark, relative to the knob.
 const KNOB_MARK_SCALE: f32 = 0.43;
 
-/// Draws the box of a property: tinted if the property is kept, and dashed if it is given up.
+/// Draws the box of a property, which is dashed if the property is given up.
 pub fn property(scene: &mut Scene, rect: Rect, (kept, token): (bool, Token)) {
-    scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Surface));
-    if kept {
-        scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(36));
-        scene.rect(
-            rect,
-            CORNER_RADIUS,
-            Style::stroke(token, if token == Token::Gray { 1.0 } else { 2.0 }),
-        );
-    } else {
-        scene.rect(rect, CORNER_RADIUS, Style::stroke(Token::Muted, 1.5).dashed());
-    }
+    let style = Style::stroke(token, if token == Token::Gray { 1.0 } else { 2.0 });
+    let style = if kept { style } else { style.dashed() };
+    scene.rect(rect, CORNER_RADIUS, style.filled(Token::Surface));
 }
 
 /// Draws the knob, with a cross if no protocol has the chosen properties.
 pub fn knob(scene: &mut Scene, at: Point, (size, impossible): (f32, bool)) {
-    scene.circle(at, size, Style::fill(Token::Surface).outlined(Token::Ink, 2.0));
-    if impossible {
-        scene.mark(at, Shape::Cross, size * KNOB_MARK_SCALE, Style::stroke(Token::Red, 3.0));
-    } else {
-        scene.mark(at, Shape::Check, size * KNOB_MARK_SCALE, Style::stroke(Token::Ink, 2.5));
-    }
+    let (shape, token) =
+        if impossible { (Shape::Cross, Token::Red) } else { (Shape::Check, Token::Ink) };
+    scene.circle(at, size, Style::fill(token));
+    scene.mark(at, shape, size * KNOB_MARK_SCALE, Style::stroke(Token::Surface, 2.25));
 }
 
 /// Draws a position that the knob can take.
 pub fn position(scene: &mut Scene, at: Point) {
-    scene.circle(at, 5.0, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
+    scene.circle(at, 5.0, Style::fill(Token::Surface).outlined(Token::Muted, 1.5));
 }

@@ -1,29 +1,24 @@
-//! The triangle of safety, liveness and asynchrony. Each edge gives up the opposite corner. The
-//! theorem's two other assumptions, one crash and determinism, appear below the triangle.
+//! The triangle of safety, liveness and asynchrony, with the run inside it. Each edge gives up the
+//! opposite corner. The theorem's two other assumptions, one crash and determinism, are outside.
 //!
-//! The *knob* marks the reader's choice. It is at the centre if all corners are kept, and otherwise
-//! in the middle of an edge.
+//! The *knob* marks the reader's choice. It is beside the theorem's claim if all corners are kept,
+//! and otherwise on an edge.
 
-use super::{EDGE, LINE_GAP, Picture, WRAP_WIDTH_MIN, glyph, inside, write_lines};
+use super::{EDGE, Picture, corners, glyph, processes};
 use crate::flp_triangle::claim::{Assumption, Witness};
 use crate::flp_triangle::params::Params;
 use crate::flp_triangle::target::TriangleTarget;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+use scene::layout::Span::{Fixed, Share};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The greatest distance from which a dragged knob snaps to a position.
 const SNAP_DISTANCE: f32 = 56.0;
-
-/// The height below which the triangle leaves out its explanations.
-const FLAT_HEIGHT: f32 = 240.0;
-
-/// The height from which the bottom edge has room for its explanation.
-const TALL_HEIGHT: f32 = 290.0;
-
-/// The size from which the triangle uses larger boxes and text.
-const LARGE_WIDTH: f32 = 460.0;
-const LARGE_HEIGHT: f32 = 380.0;
-/// The width from which the triangle uses its largest boxes and text.
-const LARGEST_WIDTH: f32 = 540.0;
+/// The radius of the knob.
+const KNOB_RADIUS: f32 = 10.0;
+/// The height from which a wide triangle uses larger boxes and text.
+const LARGE_HEIGHT: f32 = 400.0;
+/// The height of an assumption's box.
+const ASSUMPTION_HEIGHT: f32 = 21.0;
 
 /// The positions of the knob and of its possible destinations, as last drawn.
 #[derive(Clone, Default)]
@@ -85,193 +80,182 @@ impl TriangleLayout {
 
 /// Draws the triangle into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLayout {
-    let large = area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT;
-    let (half_box, text_size) = match large {
-        true if area.w >= LARGEST_WIDTH => ((80.0, 27.0), 15.0),
-        true => ((78.0, 26.0), 14.0),
-        false => ((61.0, 20.0), 13.0),
-    };
-    let (half_box_width, half_box_height) = half_box;
-    let top = Point::new(area.center().x, area.y + half_box_height + 2.0);
-    let explanation_height = if area.h >= TALL_HEIGHT { 18.0 } else { 0.0 };
-    let footer_height = if large { 82.0 } else { 62.0 } + explanation_height;
-    let height = (area.bottom() - footer_height - top.y).max(40.0);
-    let half_base_max = height * if area.h < FLAT_HEIGHT { 1.1 } else { 0.9 };
-    let fitting_half_base = area.w / 2.0 - half_box_width - 2.0;
-    let half_base = fitting_half_base.min(half_base_max).max(20.0);
-    let corners = [top, top.offset(-half_base, height), top.offset(half_base, height)];
-    let drawing = Drawing { params: picture.params, corners, area, half_box, text_size, large };
-    let centre = top.offset(0.0, height * 2.0 / 3.0);
-    let mut positions = vec![(CENTRE, centre)];
-    scene.path().polyline(corners).close().draw(inside());
-    for corner in [TOP, LEFT, RIGHT] {
-        positions.push((KnobPosition::without(corner), drawing.draw_edge(scene, corner)));
-    }
-    drawing.draw_centre(scene, centre);
-    drawing.draw_corners(scene);
+    let drawing = Drawing::new(picture.params, area);
+    let [top_left, left, right, top_right] = drawing.outline;
+    scene.path().polyline(drawing.outline).close().draw(Style::fill(Token::Gray).alpha(14));
+    let edges = [(left, right), (top_right, right), (top_left, left)];
+    let spots = [TOP, LEFT, RIGHT].map(|corner| drawing.draw_edge(scene, corner, edges[corner]));
+    let (centre, claim_bottom) = drawing.draw_claim(scene);
+    corners::draw(picture, drawing.boxes, drawing.text, scene);
     drawing.draw_assumptions(scene);
+    let mut positions = vec![(CENTRE, centre)];
+    positions
+        .extend([TOP, LEFT, RIGHT].map(|corner| (KnobPosition::without(corner), spots[corner])));
     // If several corners are given up, the knob shows the last, which `Witness::of` prefers too.
     let dropped = CORNERS.iter().rposition(|corner| !corner.holds(picture.params));
     // `positions` has the centre first, and then the edge opposite each corner.
     let (current, knob) = positions[dropped.map_or(0, |corner| corner + 1)];
     let is_interactive = !scene.print;
-    for (position, at) in
-        positions.iter().filter(|(position, _)| is_interactive && *position != current)
-    {
-        let hit = Hit::new(
-            TriangleTarget::Position(position.0),
-            position.label(),
-            Rect::around(*at, 14.0, 14.0),
-        );
+    for &(position, at) in positions.iter().filter(|(it, _)| is_interactive && *it != current) {
+        glyph::position(scene, at);
+        let rect = Rect::around(at, 14.0, 14.0);
+        let hit = Hit::new(TriangleTarget::Position(position.0), position.label(), rect);
         scene.add_hit(hit.symbol("spot"));
     }
-    let (at, radius) = (picture.dragged_knob.unwrap_or(knob), if large { 17.0 } else { 12.0 });
-    glyph::knob(scene, at, (radius, Witness::of(picture.params) == Witness::Impossible));
-    let label = "Your choice: drag it to an edge or to the centre";
-    let hit = Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 16.0, 16.0));
-    scene.add_hit(hit.symbol("knob"));
+    let note = drawing.inside(drawing.boxes[LEFT].y - 22.0, 20.0);
+    let field = Rect { y: claim_bottom, h: (note.y - claim_bottom).max(0.0), ..note };
+    processes::draw(picture, field, scene);
+    processes::draw_note(picture, note, drawing.text, scene);
+    let at = picture.dragged_knob.unwrap_or(knob);
+    glyph::knob(scene, at, (KNOB_RADIUS, Witness::of(picture.params) == Witness::Impossible));
+    let label = "Your choice: drag it to an edge or back inside the triangle";
+    scene.add_hit(
+        Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 13.0, 13.0)).symbol("knob"),
+    );
     TriangleLayout { positions, knob }
 }
 
 struct Drawing<'a> {
     params: &'a Params,
-    /// The coordinates of the corners, in the order of [`CORNERS`].
-    corners: [Point; 3],
     area: Rect,
-    /// Half the width and half the height of a corner's box.
-    half_box: (f32, f32),
-    /// The size of ordinary text.
-    text_size: f32,
-    large: bool,
+    /// The boxes of the corners, in the order of [`CORNERS`].
+    boxes: [Rect; 3],
+    /// The outline, anticlockwise from the top left. The top box hides its blunt tip.
+    outline: [Point; 4],
+    /// The style of ordinary text.
+    text: TextStyle,
 }
 
-impl Drawing<'_> {
+impl<'a> Drawing<'a> {
+    fn new(params: &'a Params, area: Rect) -> Self {
+        let (width, height, text_size, tip) = match area.is_narrow() {
+            true => (126.0, 42.0, 13.0, 50.0),
+            false if area.h < LARGE_HEIGHT => (190.0, 46.0, 13.0, 48.0),
+            false => (206.0, 54.0, 14.0, 46.0),
+        };
+        let (margin, footer) = if area.is_narrow() { (3.0, 26.0) } else { (10.0, 0.0) };
+        let area = area.centered(area.h * 2.0, area.h).inset(margin, margin);
+        let rows = [Fixed(height), Share(1.0), Fixed(height), Fixed(footer)];
+        let [top, _, bottom, _] = area.rows(rows, 0.0);
+        let [left, _, right] = bottom.columns([Fixed(width), Share(1.0), Fixed(width)], 0.0);
+        let (apex, base_y) = (Point::new(top.center().x, top.bottom() - 4.0), bottom.y + 9.0);
+        let inset = if area.is_narrow() { 4.0 } else { area.w * 0.06 };
+        let outline = [
+            apex.offset(-tip, 0.0),
+            Point::new(area.x + inset, base_y),
+            Point::new(area.right() - inset, base_y),
+            apex.offset(tip, 0.0),
+        ];
+        let boxes = [top.centered(width, height), left, right];
+        Self { params, area, boxes, outline, text: TextStyle::new(text_size) }
+    }
+
+    fn is_narrow(&self) -> bool {
+        self.area.is_narrow()
+    }
+
+    /// Returns the strip of the triangle that starts at `y`. It has the width of its middle.
+    fn inside(&self, y: f32, height: f32) -> Rect {
+        let ([top, bottom, ..], middle) = (self.outline, y + height / 2.0);
+        let left = top.lerp(bottom, ((middle - top.y) / (bottom.y - top.y).max(1.0)).min(1.0)).x;
+        Rect::new(left, y, (2.0 * (self.area.center().x - left)).max(0.0), height)
+    }
+
     /// Draws the edge opposite a corner, with the result of giving that corner up. Returns the
-    /// middle of the edge.
-    fn draw_edge(&self, scene: &mut Scene, corner: usize) -> Point {
-        let [a, b] = [1, 2].map(|next| self.corners[(corner + next) % 3]);
-        let chosen = !CORNERS[corner].holds(self.params);
-        scene.line(a, b, if chosen { Style::stroke(Token::Ink, 5.0) } else { EDGE });
-        let (position, at) = (KnobPosition::without(corner), a.lerp(b, 0.5));
-        if !scene.print {
-            glyph::position(scene, at);
-        }
+    /// position of the knob on the edge.
+    fn draw_edge(&self, scene: &mut Scene, corner: usize, (from, to): (Point, Point)) -> Point {
+        let is_chosen = !CORNERS[corner].holds(self.params);
+        scene.line(from, to, if is_chosen { Style::stroke(Token::Ink, 3.5) } else { EDGE });
+        // A narrow picture has room for a label only beside the upper part of a slope.
+        let slope_share = ((self.area.w - 140.0) / 760.0).clamp(0.2, 0.4);
+        let share = if corner == TOP { 0.5 } else { slope_share };
+        let (position, at) = (KnobPosition::without(corner), from.lerp(to, share));
         let rect = Rect::around(at, 3.0, 3.0);
         let hit = Hit::pointer_only(TriangleTarget::Position(position.0), position.label(), rect);
-        scene.add_hit(hit.along(a, b).symbol("edge"));
-        let outcome = [
-            "all decide, but may disagree",
-            "never wrong, but may never decide",
-            "all agree, if delays have a limit",
-        ][corner];
-        let outcome = if self.area.h >= FLAT_HEIGHT { outcome } else { "" };
-        let (plain, gap) = (TextStyle::new(self.text_size), if self.large { 26.0 } else { 20.0 });
-        let right_edge_x = self.corners[TOP].lerp(self.corners[RIGHT], 0.5).x;
-        let text_width = self.area.right() - right_edge_x - gap + 4.0;
-        let is_bottom_edge = corner == TOP;
-        if is_bottom_edge {
-            let start = at.offset(0.0, gap + 4.0);
-            let y = write_lines(scene, start, position.label(), plain.bold().middle(), self.area.w);
-            if self.area.h >= TALL_HEIGHT {
-                scene.text_middle(Point::new(at.x, y), outcome, plain.muted().middle());
+        scene.add_hit(hit.along(from, to).symbol("edge"));
+
+        let (line_height, gap) = (self.text.font.line_height(), KNOB_RADIUS + 3.0);
+        let (height, [_, left_box, right_box]) = (2.0 * line_height, self.boxes);
+        // A label beside a slope ends level with the knob, so that it stays clear of the slope.
+        let beside = Rect::new(self.area.x, at.y - height, 0.0, height);
+        let side_width = (self.area.w / 2.0 - (at.x - self.area.center().x).abs() - gap).max(0.0);
+        let style = if is_chosen { self.text } else { self.text.muted() };
+        let (room, style, outcome) = match corner {
+            TOP => {
+                let height = if self.is_narrow() { line_height } else { height };
+                let below = Rect::new(left_box.right(), at.y + gap - 2.0, 0.0, height);
+                (Rect { w: right_box.x - below.x, ..below }, style.middle(), "may disagree")
             }
-            return at;
-        }
-        // The text ends level with the middle of the edge, so that it stays clear of the slope.
-        let is_right_edge = corner == LEFT;
-        let (shift, style) =
-            if is_right_edge { (gap - 4.0, plain) } else { (4.0 - gap, plain.end()) };
-        let line_count = |text, style: TextStyle| {
-            metrics::wrap(text, style.font, text_width.max(WRAP_WIDTH_MIN)).len()
+            LEFT => (Rect { x: at.x + gap, w: side_width, ..beside }, style, "may never decide"),
+            _ => (Rect { w: side_width, ..beside }, style.end(), "timeouts work"),
         };
-        let lines = line_count(position.label(), style.bold()) + line_count(outcome, style);
-        let start = at.offset(shift, 8.0 - lines as f32 * (self.text_size + LINE_GAP));
-        let y = write_lines(scene, start, position.label(), style.bold(), text_width);
-        write_lines(scene, Point::new(start.x, y), outcome, style.muted(), text_width);
+        if self.is_narrow() {
+            let short = format!("No {}", CORNERS[corner].label().to_lowercase());
+            scene.fit_text(
+                room,
+                &[position.label(), &short],
+                if is_chosen { style.bold() } else { style },
+            );
+        } else {
+            scene.fit_text(room.row(0, 2, 0.0), &[position.label()], style.bold());
+            scene.fit_text(room.row(1, 2, 0.0), &[outcome], style);
+        }
         at
     }
 
-    /// States whether a protocol can have all three corners.
-    fn draw_centre(&self, scene: &mut Scene, at: Point) {
-        let (title, detail, symbol) = if !self.params.deterministic {
-            ("Possible", "with coin tosses", "possible")
+    /// States whether a protocol can have all three corners. Returns the position of the knob beside
+    /// the claim, and the claim's lower edge.
+    fn draw_claim(&self, scene: &mut Scene) -> (Point, f32) {
+        let (title, detail, symbol): (_, &[&str], _) = if !self.params.deterministic {
+            ("Possible", &["with coin tosses"], "possible")
         } else if !self.params.crash {
-            ("Possible", "without crashes", "possible")
+            ("Possible", &["without crashes"], "possible")
         } else {
-            ("Impossible", "to guarantee all three", "impossible")
+            ("Impossible", &["to guarantee all three", "to have all three"], "impossible")
         };
-        let (shape, token) = match symbol {
-            "possible" => (Shape::Check, Token::Ink),
-            _ => (Shape::Cross, Token::Red),
+        let token = match Witness::of(self.params) {
+            Witness::Impossible => Token::Red,
+            Witness::Coin | Witness::WaitAll => Token::Ink,
+            _ => Token::Muted,
         };
-        scene.mark(at, shape, 6.0, Style::stroke(token, 3.0));
-        let (size, gap) = if self.large { (20.0, 34.0) } else { (14.0, 23.0) };
+        let size = self.text.font.size + if self.is_narrow() { 2.0 } else { 4.0 };
+        // In a taller triangle, the claim moves down to where it has more room.
+        let gap = ((self.area.h - 280.0) / 8.0).clamp(2.0, 22.0);
+        let first = self.inside(self.boxes[TOP].bottom() + gap, size + 4.0);
+        let second = self.inside(first.bottom(), self.text.font.line_height());
+        // The title and the knob to its left are centred together.
+        let room = Rect { x: first.x + KNOB_RADIUS + 2.0, ..first };
         let style = TextStyle::new(size).bold().middle().token(token);
-        scene.text_middle(at.offset(0.0, -gap), title, style);
-        if self.area.h >= FLAT_HEIGHT {
-            scene.text_middle(at.offset(0.0, gap), detail, TextStyle::new(self.text_size).middle());
-        }
-        let rect = Rect::around(at, 56.0, gap + 10.0);
-        let label = format!("{title} {detail}");
+        let drawn = scene.fit_text(room, &[title], style);
+        let rect = drawn.union(scene.fit_text(second, detail, self.text.middle().token(token)));
+        let label = format!("{title} {}", detail[0]);
         scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
+        (Point::new(drawn.x - KNOB_RADIUS - 4.0, first.center().y - 1.0), second.bottom())
     }
 
-    fn draw_corners(&self, scene: &mut Scene) {
-        let tokens = [Token::Blue, Token::Green, Token::Orange];
-        for ((corner, at), token) in CORNERS.into_iter().zip(self.corners).zip(tokens) {
-            let kept = corner.holds(self.params);
-            self.draw_box(scene, corner, Rect::around(at, self.half_box.0, self.half_box.1), token);
-            let (size, gap) = if self.large { (18.0, 10.0) } else { (14.0, 8.0) };
-            let ink = if kept { Token::Ink } else { Token::Muted };
-            let name = TextStyle::new(size).bold().middle().token(ink);
-            scene.text_middle(at.offset(0.0, -gap), corner.label(), name);
-            let short_meaning = if kept { corner.short_meaning() } else { "given up" };
-            let style = TextStyle::new(self.text_size).middle().token(ink);
-            scene.text_middle(at.offset(0.0, gap + 1.0), short_meaning, style);
-        }
-    }
-
-    /// Draws the row of the two assumptions that are not corners.
+    /// Draws the two assumptions that are not corners: in a row below a narrow triangle, and
+    /// otherwise in the top left corner.
     fn draw_assumptions(&self, scene: &mut Scene) {
-        let style = TextStyle::new(self.text_size);
-        let (padding, box_gap, box_height) = (7.0, 6.0, 22.0);
-        let items = [Assumption::Crash, Assumption::Determinism].map(|assumption| {
-            let text = match (assumption, assumption.holds(self.params)) {
-                (_, true) => assumption.short_meaning(),
-                (Assumption::Crash, false) => "no crashes",
-                (_, false) => "coin tosses allowed",
+        let [heading, crash, determinism] = if self.is_narrow() {
+            let [_, row] = self.area.rows([Share(1.0), Fixed(ASSUMPTION_HEIGHT)], 0.0);
+            row.columns([Share(0.19), Share(0.46), Share(0.35)], 4.0)
+        } else {
+            let corner = Rect { w: 160.0, h: 3.0 * ASSUMPTION_HEIGHT + 8.0, ..self.area };
+            corner.rows([Share(1.0); 3], 4.0)
+        };
+        let style = TextStyle::new(13.0).muted();
+        scene.fit_text(heading, &["Assuming", "If"], style);
+        for (assumption, rect, opposite) in [
+            (Assumption::Crash, crash, "no process crashes"),
+            (Assumption::Determinism, determinism, "coin tosses"),
+        ] {
+            let is_kept = assumption.holds(self.params);
+            let (text, style, token) = match is_kept {
+                true => (assumption.short_meaning(), style, Token::Gray),
+                false => (opposite, style.bold().token(Token::Ink), Token::Ink),
             };
-            (assumption, text, metrics::text_width(text, style.font) + 2.0 * padding)
-        });
-        let prefix_width = metrics::text_width("Assuming", style.font) + 8.0;
-        let [crash_width, determinism_width] = items.map(|(.., width)| width);
-        let boxes_width = crash_width + determinism_width + box_gap;
-        let prefix_width =
-            if prefix_width + boxes_width <= self.area.w { prefix_width } else { 0.0 };
-        let x = self.area.center().x - (prefix_width + boxes_width) / 2.0;
-        let bottom_offset = if self.large { 16.0 } else { 12.0 };
-        let mut at = Point::new(x, self.area.bottom() - bottom_offset);
-        if prefix_width > 0.0 {
-            scene.text_middle(at, "Assuming", style.muted());
+            corners::draw_box(self.params, assumption, (rect, token), scene);
+            scene.fit_text(rect.inset(3.0, 0.0), &[text], style.middle());
         }
-        at.x += prefix_width;
-        for (assumption, text, width) in items {
-            self.draw_box(
-                scene,
-                assumption,
-                Rect::new(at.x, at.y - box_height / 2.0, width, box_height),
-                Token::Gray,
-            );
-            scene.text_middle(at.offset(padding, 0.0), text, style);
-            at.x += width + box_gap;
-        }
-    }
-
-    fn draw_box(&self, scene: &mut Scene, assumption: Assumption, rect: Rect, token: Token) {
-        let kept = assumption.holds(self.params);
-        glyph::property(scene, rect, (kept, token));
-        let (state, symbol) = if kept { ("kept", "assumed") } else { ("given up", "dropped") };
-        let label = format!("{}, {}: {state}", assumption.label(), assumption.short_meaning());
-        scene.add_hit(Hit::new(TriangleTarget::Assumption(assumption), label, rect).symbol(symbol));
     }
 }

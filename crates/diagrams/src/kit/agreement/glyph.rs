@@ -1,5 +1,6 @@
 //! The symbols for values, decisions and rounds, used in the views and in their legends.
 
+use crate::kit::parts::replica::Look;
 use protocols::consensus::Bit;
 use scene::{Point, Scene, Shape, Style, TextStyle, Token};
 
@@ -12,13 +13,12 @@ pub const BAND: Style = Style::fill(Token::Gray).alpha(26);
 /// The smallest symbol that has room for its digit.
 const LABELLED_SIZE: f32 = 7.0;
 
-/// Returns the mark of a value: a green circle for 0, an orange square for 1, or else a cyan
-/// diamond.
-fn shape_and_colour(value: Bit) -> (Shape, Token) {
+/// Returns the shape of a value, which identifies it where its digit has no room.
+fn shape(value: Bit) -> Shape {
     match value {
-        0 => (Shape::Circle, Token::Green),
-        1 => (Shape::Square, Token::Orange),
-        _ => (Shape::Diamond, Token::Cyan),
+        0 => Shape::Circle,
+        1 => Shape::Square,
+        _ => Shape::Diamond,
     }
 }
 
@@ -32,30 +32,31 @@ pub fn symbol_id(value: Bit) -> &'static str {
 }
 
 /// Draws a small symbol for a value that a process holds.
-pub fn held_value(scene: &mut Scene, at: Point, value: Bit) {
-    let (shape, token) = shape_and_colour(value);
-    scene.mark(at, shape, 5.0, Style::fill(token).outlined(Token::Ink, 1.25));
+pub fn held_value(scene: &mut Scene, at: Point, bit: Bit) {
+    value(scene, at, (bit, 5.0));
 }
 
-/// Draws the symbol of a value, with its digit if the symbol is large enough.
+/// Draws the hollow symbol of a value, with its digit if the symbol is large enough.
 pub fn value(scene: &mut Scene, at: Point, (value, size): (Bit, f32)) {
-    let (shape, token) = shape_and_colour(value);
-    scene.mark(at, shape, size, Style::fill(token).outlined(Token::Ink, 1.25));
-    if size >= LABELLED_SIZE {
-        scene.text_middle(
-            at,
-            value.to_string(),
-            TextStyle::new(13.0).bold().middle().token(Token::Night),
-        );
-    }
+    draw_value(scene, at, (value, size), Look::Hollow);
 }
 
-/// Draws a decision as a yellow ring, with the decided value inside if `bit` is given.
+/// Draws a decision as a solid symbol, with the decided value if `bit` is given.
 pub fn decision(scene: &mut Scene, at: Point, (bit, size): (Option<Bit>, f32)) {
-    let ring_radius = size * 1.4;
-    scene.circle(at, ring_radius, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+    let (look, size) = (Look::Solid(Token::Blue), size * 1.3);
     if let Some(bit) = bit {
-        value(scene, at, (bit, size));
+        return draw_value(scene, at, (bit, size), look);
+    }
+    let (body, ink) = look.styles();
+    scene.circle(at, size, body);
+    scene.mark(at, Shape::Check, size * 0.45, Style::stroke(ink, 2.0));
+}
+
+fn draw_value(scene: &mut Scene, at: Point, (value, size): (Bit, f32), look: Look) {
+    let (body, ink) = look.styles();
+    scene.mark(at, shape(value), size, body);
+    if size >= LABELLED_SIZE {
+        scene.text_middle(at, value.to_string(), TextStyle::new(13.0).bold().middle().token(ink));
     }
 }
 

@@ -7,11 +7,11 @@
 use super::record::{EventKind, RecordedEvent};
 use super::{Narrator, ObservableConsensus, glyph};
 use crate::kit::lanes::{self, MessageStyle, SpaceTime};
-use crate::kit::parts::label::first_fit;
+use crate::kit::parts::label::{first_fit, is_free, try_fit};
 use crate::kit::sequence::{Band, Message, Sequence, TEXT};
 use crate::kit::target::AgreementTarget;
 use figure::RunTarget;
-use machine::{NodeId, Time};
+use machine::{Machine, NodeId, Time};
 use protocols::consensus::Note;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, Token, layout, metrics};
 
@@ -32,6 +32,12 @@ const CAPTIONED_HEIGHT: f32 = 34.0;
 const CAPTION_WIDTH: f32 = 63.0;
 /// The radius that a decision occupies on its lane.
 const DECISION_RADIUS: f32 = 12.0;
+
+/// The line of a message without a label.
+const FAINT: Style = Style::stroke(Token::Gray, 1.0).alpha(70);
+
+/// A function that returns the label of a message, given its content and its arrow.
+type Labeller<'a, P> = &'a dyn Fn(&<P as Machine>::Msg, &Message) -> Option<String>;
 
 /// The input for drawing the sequence diagram of a consensus run.
 pub struct Lanes<'a, P: ObservableConsensus> {
@@ -54,13 +60,17 @@ pub struct Lanes<'a, P: ObservableConsensus> {
 }
 
 impl<P: ObservableConsensus> Lanes<'_, P> {
-    /// Draws the lanes into `area`.
-    pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        self.draw_with_phases(area, scene, Vec::new());
+    /// Draws the lanes into `area`. A message for which `label` returns `None` is faint.
+    pub fn draw_with_labels(&self, area: Rect, scene: &mut Scene, label: Labeller<'_, P>) {
+        self.draw(area, scene, Vec::new(), label);
     }
 
     /// Draws the lanes into `area`, with bands that show the phases of the processes.
     pub fn draw_with_phases(&self, area: Rect, scene: &mut Scene, phases: Vec<Band>) {
+        self.draw(area, scene, phases, &|content, _| Some(P::message_label(content)));
+    }
+
+    fn draw(&self, area: Rect, scene: &mut Scene, phases: Vec<Band>, label: Labeller<'_, P>) {
         let axis_height = if self.steps { 42.0 } else { 26.0 };
         let margins = HEADER_HEIGHT + axis_height;
         let rect = Rect::new(
@@ -71,6 +81,11 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         );
         let mut view = View::new(self, rect);
         view.sequence.bands.extend(phases);
+        for (message, (_, content)) in view.sequence.messages.iter_mut().zip(&view.contents) {
+            if label(content, message).is_none() {
+                message.style.line = FAINT;
+            }
+        }
         let (sequence, plot) = (&view.sequence, &view.sequence.plot);
         let (margin, baseline) = (8.0, area.y + 16.0);
         let title = metrics::ellipsize(self.title, TEXT.bold().font, area.w - 2.0 * margin);
@@ -92,7 +107,7 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         sequence.draw_omissions(scene, view.heartbeats);
         sequence.draw_labels(scene, occupied, &|message| {
             let found = view.contents.iter().rfind(|(id, _)| *id == message.id);
-            found.map_or_else(String::new, |(_, content)| P::message_label(content))
+            found.and_then(|(_, content)| label(content, message)).unwrap_or_default()
         });
     }
 }
@@ -146,6 +161,10 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let (rect, height) = (lanes.rect, lanes.height());
         let (name_x, name_width, proposal_x) = (rect.x - 62.0, 26.0, rect.x - 22.0);
         let (hit_width, hit_height) = (54.0, height.min(44.0));
+        if record.proposals.iter().any(Option::is_some) {
+            let at = Point::new(proposal_x, (lanes.y(0) - 24.0).max(rect.y - 9.0));
+            first_fit(scene, scene.bounds(), at, &["input"], TEXT.middle().muted());
+        }
         for (lane, &proposal) in record.proposals.iter().enumerate() {
             let (y, node) = (lanes.y(lane), NodeId(lane as u8));
             let (from, to) = (Point::new(rect.x, y), Point::new(rect.right(), y));
@@ -180,7 +199,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
                 glyph::byzantine(scene, at, (height / 2.0).min(5.0));
                 "liar"
             } else if let Some(value) = proposal {
-                glyph::value(scene, at, (value, (height / 2.0).min(8.0)));
+                glyph::value(scene, at, (value, value_size(height)));
                 glyph::symbol_id(value)
             } else {
                 continue;
@@ -223,7 +242,14 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let (label_height, hit_height) = (20.0, 14.0);
         let above = Rect { y: band.y - label_height, h: label_height, ..band };
         let at = Point::new(left + 4.0, band.y - 9.0);
-        first_fit(scene, above, at, &[&name, &round.to_string()], TEXT.muted());
+        // The last or first round in the window may have no room for its name.
+        try_fit(
+            scene,
+            Rect { w: above.w - 8.0, ..above },
+            at,
+            &[&name, &round.to_string()],
+            TEXT.muted(),
+        );
         scene.add_hit(
             Hit::pointer_only(AgreementTarget::Round(round), name, Rect { h: hit_height, ..band })
                 .symbol("band"),
@@ -254,7 +280,8 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         let before = Rect { w: x - rect.x, ..rect };
         let texts = ["no limit on delays yet", "long delays"];
         let style = TEXT.token(Token::Red).end();
-        first_fit(scene, before, Point::new(x - 4.0, rect.y + 9.0), &texts, style);
+        // The label leaves the window together with its period.
+        try_fit(scene, before, Point::new(x - 4.0, rect.y + 9.0), &texts, style);
     }
 
     /// Draws the rounds, values, crashes and decisions on their lanes.
@@ -271,23 +298,28 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         visible().for_each(|(_, event)| self.draw_event(scene, event));
         visible().for_each(|(index, event)| self.add_hit(scene, (index, event)));
         self.draw_decisions(scene);
+        visible().for_each(|(_, event)| self.draw_adopted_value(scene, event));
     }
 
-    /// Draws the start of a round, a crash, a checkpoint or a newly adopted value.
+    /// Draws the start of a round, a crash or a checkpoint.
     fn draw_event(&self, scene: &mut Scene, event: &RecordedEvent) {
         let Some(at) = self.sequence.plot.position(event.node, event.at) else { return };
         match event.kind {
             EventKind::Noted(Note::EnteredRound(_)) => glyph::round(scene, at),
             EventKind::Crashed => scene.mark(at, Shape::Cross, 5.0, glyph::CRASHED),
-            EventKind::Noted(Note::Adopted(value)) => {
-                glyph::value(
-                    scene,
-                    at,
-                    (value, (self.sequence.plot.lanes.height() / 2.0).min(5.0)),
-                );
-            }
             EventKind::Noted(Note::Stable(number)) => glyph::checkpoint(scene, at, number),
             _ => {}
+        }
+    }
+
+    /// Draws a newly adopted value, unless it would cover a decision or another text.
+    fn draw_adopted_value(&self, scene: &mut Scene, event: &RecordedEvent) {
+        let (plot, size) = (&self.sequence.plot, value_size(self.sequence.plot.lanes.height()));
+        if let EventKind::Noted(Note::Adopted(value)) = event.kind
+            && let Some(at) = plot.position(event.node, event.at)
+            && is_free(scene, Rect::around(at, size, size))
+        {
+            glyph::value(scene, at, (value, size));
         }
     }
 
@@ -303,7 +335,7 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
         };
         let label = self.input.narrator.describe_event(event.node, &event.kind);
         let hit =
-            Hit::pointer_only(AgreementTarget::Event(index), label, Rect::around(at, 6.0, 8.0));
+            Hit::pointer_only(AgreementTarget::Event(index), label, Rect::around(at, 9.0, 9.0));
         scene.add_hit(hit.symbol(symbol));
     }
 
@@ -338,6 +370,11 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             scene.add_hit(hit.symbol("decided"));
         }
     }
+}
+
+/// Returns the size of a value's symbol on a lane of this height.
+fn value_size(lane_height: f32) -> f32 {
+    (lane_height / 2.0).min(9.0)
 }
 
 /// Returns a band for each period in which a process is down.

@@ -16,7 +16,7 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("one", "value 1 (at the left edge: the input)", |scene| {
         glyph::held_value(scene, MIDDLE, 1);
     }),
-    symbol("decided", "decision", |scene| glyph::decision(scene, MIDDLE, (Some(1), 5.5))),
+    symbol("decided", "decision", |scene| glyph::decision(scene, MIDDLE, (Some(1), 6.0))),
     symbols::LOST_MESSAGE,
     symbol("round", "start of a round, ballot or view", |scene| glyph::round(scene, MIDDLE)),
     symbol("crashed", "crashed process", crashed),

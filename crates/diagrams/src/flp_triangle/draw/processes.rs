@@ -1,0 +1,131 @@
+//! The processes inside the triangle, and the line below them that explains the present step.
+
+use super::{Picture, messages};
+use crate::flp_triangle::claim::Witness;
+use crate::flp_triangle::protocol::{Msg, State};
+use crate::flp_triangle::text;
+use crate::kit::parts::replica::{self, Look, Replica};
+use figure::RunTarget;
+use machine::NodeSet;
+use protocols::consensus::ben_or::{self, Payload};
+use scene::{Hit, Point, Rect, Scene, TextStyle, Token, sin_cos};
+use std::f32::consts::TAU;
+
+/// The positions and the size of the processes.
+pub struct Ring {
+    /// The centre of each process.
+    pub centres: Vec<Point>,
+    /// The radius of a process.
+    pub radius: f32,
+}
+
+impl Ring {
+    /// Places the processes anticlockwise from the top. `field` is as wide as the triangle's base.
+    fn new(count: usize, field: Rect, scene: &Scene) -> Self {
+        let radius_max = (field.h / (count as f32 * 0.8 + 3.2)).min(field.w / 12.0);
+        let radius = replica::radius(scene, radius_max);
+        let room = field.inset(0.0, (radius + 6.0).min(field.h / 2.0));
+        let centres = if count == 3 {
+            let bottom = Point::new(room.center().x, room.bottom());
+            let spread = (field.w * 0.32).min(room.h * 1.2);
+            vec![
+                bottom.offset(0.0, -room.h),
+                bottom.offset(-spread, 0.0),
+                bottom.offset(spread, 0.0),
+            ]
+        } else {
+            let on_ellipse = |index: usize| {
+                let (sin, cos) = sin_cos(TAU * index as f32 / count as f32);
+                // The ellipse widens towards its bottom, as the triangle does.
+                room.center().offset(-sin * field.w * (0.24 - 0.1 * cos), -cos * room.h / 2.0)
+            };
+            (0..count).map(on_ellipse).collect()
+        };
+        Self { centres, radius }
+    }
+}
+
+/// Draws the processes and their messages into `field`.
+pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
+    let ring = Ring::new(picture.params.processes as usize, field, scene);
+    messages::draw_links(picture, &ring, scene);
+    let (record, now) = (picture.record(), picture.now());
+    let narrator = text::narrator(picture.params, picture.run);
+    let first_decision = record.decisions(now).next().map(|(.., value)| value);
+    for (node, &at) in NodeSet::first(ring.centres.len()).iter().zip(&ring.centres) {
+        let decision = record.decisions(now).find(|(_, decider, _)| *decider == node);
+        let input = record.proposals[node.index()].unwrap_or_default();
+        let described = |text: String, value: u8| [text, value.to_string()];
+        let (look, symbol, [long, short]) = match (decision, picture.run.playhead().state(node)) {
+            (_, None) => (Look::Crashed, "crash", ["crashed", "down"].map(str::to_owned)),
+            (Some((.., value)), _) => {
+                let is_safe =
+                    first_decision == Some(value) && record.proposals.contains(&Some(value));
+                let look = Look::Solid(if is_safe { Token::Blue } else { Token::Red });
+                (look, "decision", described(format!("chose {value}"), value))
+            }
+            (_, Some(State::BenOr(ben_or::State { value, .. }))) => {
+                (Look::Hollow, "value", described(format!("votes {value}"), *value))
+            }
+            (_, Some(State::Naive(_))) => {
+                (Look::Hollow, "value", described(format!("votes {input}"), input))
+            }
+            _ => (Look::Hollow, "value", described(format!("input {input}"), input)),
+        };
+        let name = node.to_string();
+        let rect =
+            Replica { name: &name, details: &[&long, &short], look }.draw(scene, at, ring.radius);
+        let hit = Hit::new(RunTarget::Process(&name), narrator.describe_process(node), rect);
+        scene.add_hit(hit.symbol(symbol));
+    }
+    messages::draw(picture, &ring, scene);
+}
+
+/// Explains the present step of the protocol in `room`.
+pub fn draw_note(picture: &Picture<'_>, room: Rect, style: TextStyle, scene: &mut Scene) {
+    let witness = Witness::of(picture.params);
+    let name = witness.protocol_name();
+    let wordings = match picture.report().outside_model() {
+        Some(note) => vec![note.to_owned()],
+        None => delay_note(picture).unwrap_or_else(|| {
+            let method = witness.method();
+            vec![format!("Example: {name}. {method}."), format!("Example: {name}")]
+        }),
+    };
+    let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
+    scene.fit_text(room.inset(8.0, 0.0), &wordings, style.middle());
+}
+
+/// Returns the wordings that explain the message that the adversary keeps from its victim in the
+/// present phase of Ben-Or's protocol. After a crash, a delay no longer has that effect.
+fn delay_note(picture: &Picture<'_>) -> Option<Vec<String>> {
+    if picture.record().crashes(picture.now()) > 0 {
+        return None;
+    }
+    let world = picture.run.playhead();
+    world.in_flight_messages().find_map(|flight| {
+        let (from, to) = (flight.from, flight.to);
+        let (Msg::BenOr(msg), State::BenOr(state)) = (&flight.msg, world.state(to)?) else {
+            return None;
+        };
+        let is_awaited = ben_or::round_and_phase(msg) == (state.round, state.phase);
+        let is_held = picture.is_held(flight.due - flight.sent);
+        if !is_awaited || !is_held || picture.victim(&flight.msg) != Some(to) {
+            return None;
+        }
+        let round = msg.round;
+        match msg.payload {
+            Payload::Report(value) if value == state.value => Some(vec![
+                format!("Round {round}: {to} needs {from}'s vote for a majority, but cannot wait, because {from} may have crashed"),
+                format!("Round {round}: {to} needs {from}'s vote, but cannot wait: {from} may have crashed"),
+                format!("Round {round}: {to} needs {from}'s vote, but cannot wait"),
+                format!("Round {round}"),
+            ]),
+            Payload::Proposal(Some(_)) => Some(vec![
+                format!("Round {round}: {from} heard a majority, but {to} learns of it too late"),
+                format!("Round {round}: {to} misses {from}'s majority"),
+            ]),
+            _ => None,
+        }
+    })
+}
