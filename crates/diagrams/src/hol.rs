@@ -38,6 +38,7 @@ mod tests;
 pub use run::END;
 
 use crate::kit::entry::base_entry;
+use crate::kit::views::views;
 use figure::{Chart, Curve, Entry, View, page_text};
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
@@ -51,16 +52,18 @@ pub static ENTRY: Entry = Entry {
     charted: Some("k"),
     controls: &["k", "mode", "d", "rtt", "loss"],
     legend: legend::LEGEND,
-    views: &[
-        View::new("streams", "Streams"),
-        View::new("tcp", "TCP packets").about("Time runs to the right, and packets travel down. After a loss, TCP keeps the data of every stream in its buffer (yellow)."),
-        View::new("quic", "QUIC packets").about("Time runs to the right, and packets travel down. After a loss, QUIC buffers only the streams that lost data (yellow)."),
-        View::new("charts", "Charts").about("The first chart shows how long each stream has stalled. The second shows the data delivered so far, which stays flat during a stall."),
-    ],
+    views: VIEWS,
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
     ..base_entry::<diagram::Hol>("hol", 11)
 };
+
+views! {
+    Streams => View::new("streams", "Streams"),
+    Tcp => View::new("tcp", "TCP packets").about("Time runs to the right, and packets travel down. After a loss, TCP keeps the data of every stream in its buffer (yellow)."),
+    Quic => View::new("quic", "QUIC packets").about("Time runs to the right, and packets travel down. After a loss, QUIC buffers only the streams that lost data (yellow)."),
+    Charts => View::new("charts", "Charts").about("The first chart shows how long each stream has stalled. The second shows the data delivered so far, which stays flat during a stall."),
+}
 
 const fn curve(metric: &'static str, name: &'static str) -> Curve {
     Curve { metric, name, is_closed_form: false }

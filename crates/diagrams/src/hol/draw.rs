@@ -4,6 +4,7 @@
 //! A *lane* is the record of one transport, and its part of a packet view. Time runs to the right.
 //! The buffer and the application each have one row for each stream.
 
+use super::ViewId;
 use super::measure::Measurements;
 use super::run::{Lane, QUIC, TCP};
 use super::target::HolTarget;
@@ -56,10 +57,6 @@ pub struct Picture<'a> {
     pub end: Time,
 }
 
-/// Indices into the views of the diagram's `Entry`. The remaining view shows QUIC's packets.
-const STREAMS_VIEW: usize = 0;
-const TCP_VIEW: usize = 1;
-const CHARTS_VIEW: usize = 3;
 /// The line that separates the parts of the picture.
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width of the row labels.
@@ -106,11 +103,11 @@ impl Picture<'_> {
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let area = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(area, 0.0, Style::fill(Token::Surface));
-        match frame.view {
-            Some(STREAMS_VIEW) => streams::draw(self, area, scene),
-            Some(CHARTS_VIEW) => self.draw_charts(area, scene),
-            Some(TCP_VIEW) => self.draw_lanes(area, &[TCP], scene),
-            Some(_) => self.draw_lanes(area, &[QUIC], scene),
+        match ViewId::of(frame) {
+            Some(ViewId::Streams) => streams::draw(self, area, scene),
+            Some(ViewId::Charts) => self.draw_charts(area, scene),
+            Some(ViewId::Tcp) => self.draw_lanes(area, &[TCP], scene),
+            Some(ViewId::Quic) => self.draw_lanes(area, &[QUIC], scene),
             None => {
                 let charts_width = (area.w * 0.29).min(300.0);
                 let (lanes, charts) = area.split_left(area.w - charts_width);

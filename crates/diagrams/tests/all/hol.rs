@@ -1,5 +1,6 @@
 //! The sliders, the result and the packets of the `hol` diagram.
 
+use crate::first_screen::{SIZES, draw};
 use crate::helpers::{amount, run};
 use crate::slider_helpers::{means, sampled_run};
 use figure::{Frame, Tone};
@@ -71,5 +72,17 @@ fn a_setting_that_changes_the_lesson_is_explained() {
         while figure.work(10_000) {}
         let cause = figure.report().explanation.expect(id).cause;
         assert!(cause.contains(phrase), "{cause}");
+    }
+}
+
+#[test]
+fn the_packet_that_stalls_the_streams_is_named_even_in_a_low_picture() {
+    for streams in [1, 4, 12] {
+        let mut figure = run(&format!("hol?loss=0%&ev=d20@0&k={streams}"));
+        figure.seek(Time::ms(750));
+        for size in SIZES.into_iter().chain([(698.0, 280.0)]) {
+            let items = format!("{:?}", draw(figure.as_mut(), 0, size).items);
+            assert!(items.contains("packet 21 is lost"), "{streams} streams at {size:?}");
+        }
     }
 }

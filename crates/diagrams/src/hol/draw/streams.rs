@@ -1,8 +1,8 @@
 //! The main picture: the streams as the receiver sees them over time, in one *panel* for TCP above
 //! one for QUIC.
 //!
-//! In a panel, each stream has a thick *row*, between its name and its status. Coloured *bands*
-//! show when its data flowed, was blocked or was missing. Numbered boxes on top are its packets, at
+//! In a panel, each stream has a *row*, between its name and its status. A line shows when its data
+//! flowed, and *bands* when it was blocked or missing. Numbered boxes on top are its packets, at
 //! their arrival times. A `Lane` is the recorded run of one transport.
 
 use super::{HITS_MAX, Picture};
@@ -12,24 +12,23 @@ use crate::hol::report::TRANSPORTS;
 use crate::hol::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
 use crate::hol::text;
+use crate::kit::parts::label::try_fit;
 use machine::Time;
-use protocols::transport::Pacing;
 use scene::layout::Lanes;
+use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::number::duration;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::LossReason;
 
-/// The width from which the picture uses longer labels and larger text.
-const WIDE_WIDTH: f32 = 600.0;
-/// The height from which the picture uses larger vertical gaps.
-const ROOMY_HEIGHT: f32 = 400.0;
 /// The corner radius of rows, bands and packets.
 const CORNER_RADIUS: f32 = 4.0;
 /// The height that a stream's labels need. With thinner rows, only some streams have labels.
 const LABEL_HEIGHT: f32 = 16.0;
-/// The gap between a row and its status, in the wide layout.
-const STATUS_GAP: f32 = 12.0;
+/// The smallest height of a packet that shows its number.
+const NUMBERED_HEIGHT: f32 = 14.0;
+/// The gap between a row and its status.
+const STATUS_GAP: f32 = 8.0;
 /// The distance between a stream's packets below which only lost packets are drawn.
 const CROWDED_PITCH: f32 = 7.0;
 /// The smallest gap before a packet's box.
@@ -39,9 +38,9 @@ const PACKET_GAP: f32 = 2.0;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
     Lost,
+    Resent,
     /// The packet arrived, but its frame had to wait in the buffer.
     Held,
-    Resent,
     Delivered,
 }
 
@@ -74,33 +73,34 @@ struct Panel<'a> {
     rows: Lanes,
     /// The greatest width of a packet. The rows extend this far beyond their time scale.
     packet_width: f32,
-    wide: bool,
     text: TextStyle,
 }
 
 /// Draws both transports over one time axis.
 pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
-    let wide = canvas.w >= WIDE_WIDTH;
-    let (margin, names_width, status_width) =
-        if wide { (22.0, 74.0, 196.0) } else { (8.0, 64.0, 60.0) };
-    let roomy = canvas.h >= ROOMY_HEIGHT;
-    let (top, axis_height, heading_height, gap) =
-        if roomy { (10.0, 46.0, 50.0, 16.0) } else { (3.0, 37.0, 39.0, 5.0) };
-    let height = ((canvas.h - top - axis_height - gap) / 2.0).max(heading_height + 4.0);
-    let packet_width = if wide { 46.0 } else { 30.0 };
-    let width = (canvas.w - 2.0 * margin - names_width - status_width - packet_width).max(8.0);
+    let (margin, names_width, status_width, packet_width, text_size) = match canvas.is_narrow() {
+        true => (6.0, 62.0, 56.0, 30.0, 13.0),
+        false => (16.0, 74.0, 176.0, 46.0, 14.0),
+    };
+    // Only the upper panel names the kinds of packet, in a line between its heading and its rows.
+    let (heading, gap) = (Fixed(24.0), Fixed(23.0));
+    let rows =
+        [heading, Fixed(canvas.h * 0.03 + 13.0), Share(1.0), gap, heading, Share(1.0), Fixed(22.0)];
+    let [tcp_heading, _, tcp, _, quic_heading, quic, _] =
+        canvas.inset(margin, margin / 2.0).rows(rows, 0.0);
     let (from, to) = window(picture);
-    let text = TextStyle::new(if wide { 14.0 } else { 13.0 });
-    for transport in [TCP, QUIC] {
-        let y = top + transport as f32 * (height + gap);
-        let area = Rect::new(margin, y, canvas.w - 2.0 * margin, height);
-        let rect =
-            Rect::new(margin + names_width, y + heading_height, width, height - heading_height);
+    for (transport, heading, area) in [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)] {
+        let columns = [Fixed(names_width), Share(1.0), Fixed(packet_width), Fixed(status_width)];
+        let [_, rect, ..] = area.columns(columns, 0.0);
         let count = picture.workload.streams as usize;
         let rows = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-        let panel = Panel { picture, transport, area, rows, packet_width, wide, text };
-        panel.draw(scene);
-        if transport == QUIC {
+        let panel =
+            Panel { picture, transport, area, rows, packet_width, text: TextStyle::new(text_size) };
+        panel.draw_heading(heading, scene);
+        let packets = panel.draw_rows(scene);
+        if transport == TCP {
+            panel.annotate(packets, scene);
+        } else {
             panel.draw_axis(scene);
         }
     }
@@ -117,58 +117,79 @@ fn window(picture: &Picture<'_>) -> (Time, Time) {
     (now.saturating_sub(span), now.max(span))
 }
 
-/// Draws a lightly tinted box with a solid outline.
+/// A drawn packet that an annotation may name.
+struct DrawnPacket {
+    outcome: Outcome,
+    number: u32,
+    is_awaited: bool,
+    rect: Rect,
+}
+
+/// Draws an opaque box with a light tint.
 fn draw_tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
     scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Surface));
     scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
-    scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.5));
 }
 
 impl Panel<'_> {
-    fn draw(&self, scene: &mut Scene) {
-        self.draw_heading(scene);
-        let mut annotation_candidates = Vec::new();
+    /// Draws the streams, and returns the packets that an annotation may name.
+    fn draw_rows(&self, scene: &mut Scene) -> Vec<DrawnPacket> {
+        let mut packets = Vec::new();
         for stream in 0..self.picture.workload.streams {
             let height = self.rows.height();
-            let thickness = (height * 0.86).min(52.0);
+            let thickness = (height * 0.88).min(52.0);
             let y = self.rows.y(stream as usize) - thickness / 2.0;
             let row =
                 Rect { y, h: thickness, w: self.rows.rect.w + self.packet_width, ..self.rows.rect };
-            self.draw_bands(stream, row, scene);
-            self.draw_packets(stream, row, &mut annotation_candidates, scene);
+            let blocked = self.draw_bands(stream, row, scene);
+            self.draw_packets(stream, row, &mut packets, scene);
+            // A band stands in for its packets if they are too crowded to be drawn.
+            let held =
+                |rect| DrawnPacket { outcome: Outcome::Held, number: 0, is_awaited: false, rect };
+            if stream == 0 && packets.iter().all(|packet| packet.outcome == Outcome::Lost) {
+                packets.extend(blocked.into_iter().map(held));
+            }
             let streams_per_label = (LABEL_HEIGHT / height).ceil().max(1.0) as u32;
             if stream % streams_per_label == 0 {
                 self.draw_labels(stream, row, scene);
             }
         }
-        self.annotate(&annotation_candidates, scene);
+        packets
     }
 
-    /// Names the transport and counts its stalled streams.
-    fn draw_heading(&self, scene: &mut Scene) {
+    /// Names the transport and its rule, and counts its stalled streams.
+    fn draw_heading(&self, heading: Rect, scene: &mut Scene) {
         let Picture { workload, lanes, measured, now, .. } = self.picture;
-        let at = Point::new(self.area.x, self.area.y + 16.0);
-        let size = if self.wide { 19.0 } else { 16.0 };
-        scene.text(at, TRANSPORTS[self.transport], TextStyle::new(size).bold());
-        if self.wide {
-            let rule = ["keeps one order across all streams", "orders each stream separately"];
-            scene.text(Point { x: self.rows.rect.x, ..at }, rule[self.transport], self.text);
-        }
+        let summary_width = (self.area.right() - self.status_x()).max(104.0);
+        let columns = [Fixed(self.rows.rect.x - heading.x), Share(1.0), Fixed(summary_width)];
+        let [name, rule, summary] = heading.centered(heading.w, 20.0).columns(columns, 0.0);
+        let large = TextStyle::new(self.text.font.size + 4.0).bold();
+        scene.fit_text(name, &[TRANSPORTS[self.transport]], large);
+        let rules = [
+            ["delivers all streams in one order", "one order for all streams"],
+            ["delivers each stream in its own order", "one order per stream"],
+        ];
+        scene.fit_text(rule, &rules[self.transport], self.text);
         let stalled = text::stalled_streams(workload, &lanes[self.transport], *now);
-        let measured = &measured[self.transport];
-        let summary = match stalled {
-            0 if measured.late_frames > 0 => {
-                format!("{} of data late", text::late_share(measured))
-            }
-            _ => format!("{stalled} of {} stalled", text::stream_count(workload.streams)),
-        };
-        let style = TextStyle::new(if self.wide { 16.0 } else { 14.0 }).bold();
-        if self.wide {
-            let x = self.rows.rect.right() + self.packet_width + STATUS_GAP;
-            scene.text(Point { x, ..at }, summary, style);
+        let (measured, count) = (&measured[self.transport], workload.streams);
+        let [long, short] = if stalled == 0 && measured.late_frames > 0 {
+            let share = text::late_share(measured);
+            [format!("{share} of data late"), format!("{share} late")]
         } else {
-            scene.text(Point { x: self.area.right(), ..at }, summary, style.end());
-        }
+            let streams = text::stream_count(count);
+            [format!("{stalled} of {streams} stalled"), format!("{stalled} of {count} stalled")]
+        };
+        let style = TextStyle::new(self.text.font.size + 1.0).bold();
+        scene.fit_text(
+            summary,
+            &[&long, &short],
+            if scene.is_narrow() { style.end() } else { style },
+        );
+    }
+
+    /// Returns the left edge of the column of statuses.
+    fn status_x(&self) -> f32 {
+        self.rows.rect.right() + self.packet_width + STATUS_GAP
     }
 
     /// Returns the part of a row that covers a period. A period that is still open also covers the
@@ -180,11 +201,12 @@ impl Panel<'_> {
         Rect { x: left, w: (right - left).max(0.0), ..row }
     }
 
-    /// Colours a row: green while data flows, yellow while it is blocked, red while it is missing.
-    fn draw_bands(&self, stream: u32, row: Rect, scene: &mut Scene) {
+    /// Draws a green line while data flows, a yellow band while it is blocked, and a red band while
+    /// it is missing. Returns the yellow bands.
+    fn draw_bands(&self, stream: u32, row: Rect, scene: &mut Scene) -> Vec<Rect> {
         let Picture { workload, lanes, now, .. } = self.picture;
         let lane = &lanes[self.transport];
-        scene.rect(row, CORNER_RADIUS, Style::fill(Token::Gray).alpha(16));
+        scene.rect(row.centered(row.w, 1.0), 0.0, Style::fill(Token::Line));
         let name = format!("Stream {} over {}", stream + 1, TRANSPORTS[self.transport]);
         let whole = Rect { x: self.area.x, w: self.area.w, ..row };
         let target = lane_target(HolTarget::Stream, self.transport, stream);
@@ -192,27 +214,28 @@ impl Panel<'_> {
         // The streams take turns, so frame n is the first frame of stream n.
         let first_due = lane.due.get(stream as usize).copied().flatten();
         if let Some(start) = first_due.filter(|at| at <= now) {
-            scene.rect(
-                self.period_rect(row, start, *now),
-                CORNER_RADIUS,
-                Style::fill(Token::Green).alpha(45),
-            );
+            let flowing = self.period_rect(row, start, *now);
+            scene.rect(flowing.centered(flowing.w, 2.5), 0.0, Style::fill(Token::Green));
         }
         let [missing, waiting] = bars(workload, lane, stream, (Time::us(self.rows.from_us), *now));
+        let mut blocked = Vec::new();
         for (bars, token, alpha, kind, symbol) in [
-            (waiting, Token::Yellow, 90, HolTarget::Waiting as TargetConstructor, "waits"),
+            (waiting, Token::Yellow, 110, HolTarget::Waiting as TargetConstructor, "waits"),
             (missing, Token::Red, 40, HolTarget::Missing, "missing"),
         ] {
             for bar in bars {
                 let rect = self.period_rect(row, bar.from, bar.to);
                 if rect.w > 0.0 {
                     draw_tinted(rect, token, alpha, scene);
+                    scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.5));
                     let target = lane_target(kind, self.transport, bar.frame);
                     let label = text::bar_label(stream, symbol);
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
+                    blocked.extend((token == Token::Yellow).then_some(rect));
                 }
             }
         }
+        blocked
     }
 
     /// Returns the visible packets that carry data of a stream, in order of arrival. If the loss
@@ -289,7 +312,7 @@ impl Panel<'_> {
         &self,
         stream: u32,
         row: Rect,
-        annotation_candidates: &mut Vec<(Outcome, Rect)>,
+        drawn: &mut Vec<DrawnPacket>,
         scene: &mut Scene,
     ) {
         let Picture { workload, packet_time, .. } = self.picture;
@@ -305,8 +328,14 @@ impl Panel<'_> {
         let mut arrivals = self.arrivals(stream);
         let crowded = pitch < CROWDED_PITCH || arrivals.len() > HITS_MAX;
         arrivals.retain(|arrival| !crowded || arrival.outcome == Outcome::Lost);
-        for (Arrival { index, packet, outcome, .. }, x) in self.place(arrivals, row, width) {
-            let rect = Rect { x, w: width, ..row.inset(0.0, row.h * 0.13) };
+        for (Arrival { index, packet, outcome, is_awaited, .. }, x) in
+            self.place(arrivals, row, width)
+        {
+            let rect = Rect {
+                x,
+                w: width,
+                ..row.inset(0.0, ((row.h - NUMBERED_HEIGHT) / 2.0).clamp(0.0, row.h * 0.13))
+            };
             self.draw_packet(rect, outcome, text::number(packet), scene);
             let symbol = match outcome {
                 Outcome::Lost => "lost",
@@ -319,7 +348,7 @@ impl Panel<'_> {
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
             // Annotations are above the top row, so only a loss is annotated in other rows.
             if stream == 0 || outcome == Outcome::Lost {
-                annotation_candidates.push((outcome, rect));
+                drawn.push(DrawnPacket { outcome, number: text::number(packet), is_awaited, rect });
             }
         }
     }
@@ -340,13 +369,19 @@ impl Panel<'_> {
                 );
                 style = style.token(Token::Night);
             }
-            Outcome::Resent => draw_tinted(rect, Token::Ink, 0, scene),
-            Outcome::Delivered => draw_tinted(rect, Token::Green, 25, scene),
+            Outcome::Resent => {
+                scene.rect(
+                    rect,
+                    CORNER_RADIUS,
+                    Style::stroke(Token::Ink, 1.5).filled(Token::Surface),
+                );
+            }
+            Outcome::Delivered => draw_tinted(rect, Token::Green, 50, scene),
         }
         let label = number.to_string();
         let spare_width = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
-        let is_too_small = rect.h < 14.0 || spare_width < 3.0;
+        let is_too_small = rect.h < NUMBERED_HEIGHT - 0.5 || spare_width < 3.0;
         let fits_cross = rect.w.min(rect.h) >= 9.0;
         let fits_cross_and_label = spare_width >= 15.0;
         if is_too_small {
@@ -369,111 +404,97 @@ impl Panel<'_> {
     /// Writes the name of a stream to the left of its row, and its state to the right.
     fn draw_labels(&self, stream: u32, row: Rect, scene: &mut Scene) {
         let Picture { workload, lanes, measured, now, .. } = self.picture;
-        let (lane, y) = (&lanes[self.transport], row.center().y);
-        let name = format!("Stream {}", stream + 1);
-        scene.text_middle(Point::new(self.area.x, y), name, self.text);
+        let (lane, number) = (&lanes[self.transport], stream + 1);
+        let line = Rect::around(
+            Point::new(self.area.center().x, row.center().y),
+            self.area.w / 2.0,
+            LABEL_HEIGHT / 2.0,
+        );
+        let (name, _) = line.split_left(row.x - line.x);
+        scene.fit_text(name, &[&format!("Stream {number}"), &number.to_string()], self.text);
         let [delivered, waiting, missing] = text::counts(workload, lane, stream, *now);
         let stall = measured[self.transport].stalls[stream as usize];
         let is_done = lane.done().is_some_and(|done| done <= *now);
         let is_stalled = waiting + missing > 0;
-        let state = match (is_stalled, self.wide) {
-            (true, false) => "stalled".to_owned(),
-            (true, true) if missing > 0 => "stalled by its own loss".to_owned(),
-            (true, true) => {
-                let next_frame = stream + delivered as u32 * workload.streams;
-                let packet = awaited_packet(workload, lanes, (self.transport, next_frame), *now);
-                format!("stalled behind packet {packet}")
-            }
-            (false, true) if is_done && stall > Time::ZERO => {
-                format!("done, stalled for {}", duration(stall.as_us()))
-            }
-            _ if is_done => "done".to_owned(),
-            _ if delivered == 0 => "no data".to_owned(),
-            _ => "flowing".to_owned(),
+        let (long, short) = if missing > 0 {
+            ("stalled by its own loss".to_owned(), "stalled")
+        } else if is_stalled {
+            let next_frame = stream + delivered as u32 * workload.streams;
+            let packet = awaited_packet(workload, lanes, (self.transport, next_frame), *now);
+            (format!("stalled behind packet {packet}"), "stalled")
+        } else if is_done && stall > Time::ZERO {
+            (format!("done, stalled for {}", duration(stall.as_us())), "done")
+        } else if is_done {
+            (String::new(), "done")
+        } else {
+            (String::new(), if delivered == 0 { "no data" } else { "flowing" })
         };
-        let style = if is_stalled { self.text.bold() } else { self.text };
-        let x = row.right() + if self.wide { STATUS_GAP } else { 8.0 };
-        scene.text_middle(Point::new(x, y), state, style);
+        let (_, status) = line.split_left(self.status_x() - line.x);
+        scene.fit_text(
+            status,
+            &[&long, short],
+            if is_stalled { self.text.bold() } else { self.text },
+        );
     }
 
-    /// Names one packet of each outcome above the rows, where there is room. A label is either
-    /// centred over its packet, or indented with an arrow that points at the packet.
-    fn annotate(&self, annotation_candidates: &[(Outcome, Rect)], scene: &mut Scene) {
-        let mut taken: Vec<Rect> = Vec::new();
-        for (outcome, long, short) in [
-            (Outcome::Lost, "packet lost", "lost"),
-            (Outcome::Held, "arrived, but held back", "held back"),
-            (Outcome::Resent, "retransmitted", "resent"),
-            (Outcome::Delivered, "delivered at once", "delivered"),
-        ] {
-            let label = if self.wide { long } else { short };
-            let style = if outcome == Outcome::Lost {
-                self.text.bold().token(Token::Red)
-            } else {
-                self.text
-            };
-            let width = text_width(label, style.font);
-            let centred = matches!(outcome, Outcome::Lost | Outcome::Resent);
-            let indent = if centred { 0.0 } else { 12.0 };
-            let (label_top, label_height) = (self.rows.rect.y - 19.0, 13.0);
-            let matching = annotation_candidates.iter().filter(|(other, _)| *other == outcome);
-            let candidates = matching.map(|(_, packet)| {
-                let x = packet.center().x - if centred { width / 2.0 } else { 0.0 };
-                (Rect::new(x, label_top, width + indent, label_height), packet)
-            });
-            let mut free = candidates.filter(|(bounds, _)| {
-                let padded = bounds.inset(-4.0, 0.0);
-                bounds.right() <= self.area.right()
-                    && !taken.iter().any(|other| other.overlaps(padded))
-            });
-            if let Some((bounds, packet)) = free.next() {
-                scene.text(Point::new(bounds.x + indent, bounds.bottom()), label, style);
-                if !centred {
-                    let (corner, tip) =
-                        (Point::new(bounds.x, bounds.y + 8.0), Point::new(bounds.x, packet.y));
-                    let line = [corner.offset(8.0, 0.0), corner, tip.offset(0.0, -3.0)];
-                    scene.path().polyline(line).draw(Style::stroke(Token::Ink, 1.25));
-                    scene.arrow_head(corner, tip, 4.0, Style::fill(Token::Ink));
-                }
-                taken.push(bounds);
+    /// Names one packet of each outcome above the rows. The loss that stalls a stream comes first,
+    /// and the other names are left out where they have no room.
+    fn annotate(&self, mut packets: Vec<DrawnPacket>, scene: &mut Scene) {
+        machine::sort_by_key(&mut packets, |packet| (packet.outcome as u8, !packet.is_awaited));
+        let mut named = None;
+        for packet in &packets {
+            if named != Some(packet.outcome) && self.name_packet(packet, scene) {
+                named = Some(packet.outcome);
             }
         }
+    }
+
+    /// Writes a packet's outcome above the rows. Returns false if there is no room for it.
+    fn name_packet(&self, packet: &DrawnPacket, scene: &mut Scene) -> bool {
+        let (number, rect) = (packet.number, packet.rect);
+        let (lost, short_lost) = (format!("packet {number} is lost"), format!("{number} lost"));
+        let (wordings, style): (&[&str], _) = match packet.outcome {
+            Outcome::Lost => (&[&lost, &short_lost], self.text.bold().token(Token::Red)),
+            Outcome::Held => (&["arrived, but held back", "held back"], self.text),
+            Outcome::Resent => (&["retransmitted", "resent"], self.text),
+            Outcome::Delivered => (&["delivered"], self.text),
+        };
+        let line = Rect { y: self.rows.rect.y - 23.0, h: 18.0, ..self.area };
+        let tip = Point::new(rect.x + rect.w.min(self.packet_width) / 2.0, rect.y);
+        // The name of a loss extends to the left, because the held packets follow on its right.
+        let has_room_before = tip.x - line.x > text_width(&lost, style.font);
+        let (overhang, style) = match packet.outcome {
+            Outcome::Lost if has_room_before => (10.0, style.end()),
+            _ => (-10.0, style),
+        };
+        let at = Point::new(tip.x + overhang, line.center().y);
+        let is_named = try_fit(scene, line, at, wordings, style).is_some();
+        // A line to a lower row would cross other packets.
+        if is_named && rect.y < self.rows.rect.y + self.rows.height() {
+            scene.line(Point { y: line.bottom(), ..tip }, tip, Style::stroke(style.token, 1.25));
+        }
+        is_named
     }
 
     fn draw_axis(&self, scene: &mut Scene) {
         let rect = self.rows.rect;
         let (y, line) = (rect.bottom() + 2.0, Style::stroke(Token::Muted, 1.0));
-        let style = TextStyle::new(13.0).middle().muted();
+        let style = TextStyle::new(13.0).muted();
         scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
         scene.time_axis = Some((self.rows.from_us, self.rows.to_us));
-        let (tick_spacing, tick_length, label_drop) = (70.0, 4.0, 16.0);
-        for tick in self.rows.ticks(tick_spacing) {
+        let labels = Rect { y: y + 4.0, h: LABEL_HEIGHT, ..self.area };
+        let (_, title) = labels.split_left(self.status_x() - labels.x);
+        scene.fit_text(title, &["arrival time", "time"], style);
+        for tick in self.rows.ticks(70.0) {
             let at = Point::new(tick.x, y);
-            scene.line(at, at.offset(0.0, tick_length), line);
-            scene.text(at.offset(0.0, label_drop), tick.label, style);
-        }
-        // This is the lower panel, so its top is about half the height of the picture.
-        let is_tall = self.area.y > 200.0;
-        let title_drop = if is_tall { 35.0 } else { 31.0 };
-        scene.text(Point::new(rect.center().x, y + title_drop), self.axis_title(), style);
-    }
-
-    /// Returns the title of the time axis. At a constant rate, it also gives the time between two
-    /// packets and the time until a retransmission.
-    fn axis_title(&self) -> String {
-        let Pacing::Ideal { slot_duration: packet_time, retransmit_slots } =
-            self.picture.workload.pace
-        else {
-            return "Arrival time at the receiver".to_owned();
-        };
-        let [interval, wait] = [packet_time, packet_time * u64::from(retransmit_slots)]
-            .map(|time| duration(time.as_us()));
-        if self.wide {
-            format!(
-                "Arrival time (one packet every {interval}; a lost packet is resent after {wait})"
-            )
-        } else {
-            format!("Arrival time (resent after {wait})")
+            scene.line(at, at.offset(0.0, 4.0), line);
+            try_fit(
+                scene,
+                labels,
+                Point::new(tick.x, labels.center().y),
+                &[&tick.label],
+                style.middle(),
+            );
         }
     }
 }
