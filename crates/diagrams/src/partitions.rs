@@ -41,6 +41,7 @@ mod text;
 mod text_alternative;
 
 use crate::kit::entry::base_entry;
+use crate::kit::views::views;
 use figure::{Chart, Curve, Entry, PasteBox, View, page_text};
 
 /// The diagram's entry.
@@ -54,18 +55,20 @@ pub static ENTRY: Entry = Entry {
     charted: Some("to"),
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
-    views: &[
-        View::new("faults", "Faults"),
-        View::new("cluster", "Cluster").about("Each pair of nodes has one link in each direction. Red links lose every message, and a badge counts the nodes that suspect a node."),
-        View::new("matrix", "Suspicions").with_tab().about("Each row shows what one node believes about the others. Dark cells are suspicions, and the last row is the truth."),
-        View::new("detectors", "Detectors").about("Six failure detectors watch the same node. Each suspects it when its own measure of the silence reaches its threshold."),
-    ],
+    views: VIEWS,
     claims: &[report::COMPLETE, report::STABLE_LEADER],
     charts: CHARTS,
     summarize_sweep: Some(summary::summarize),
     samples: Some(PasteBox::Latencies),
     ..base_entry::<diagram::Partitions>("partitions", 12)
 };
+
+views! {
+    Faults => View::new("faults", "Faults"),
+    Cluster => View::new("cluster", "Cluster").about("Each pair of nodes has one link in each direction. Red links lose every message, and a badge counts the nodes that suspect a node."),
+    Suspicions => View::new("matrix", "Suspicions").with_tab().about("The top row is the truth. Each other row shows what one node believes about the others, and wrong beliefs are red."),
+    Detectors => View::new("detectors", "Detectors").about("Six failure detectors watch the same node. Each suspects it when its own measure of the silence reaches its threshold."),
+}
 
 /// The sweep chart. A run without a crash has no detection time, and a run without false suspicions
 /// has no recurrence time.

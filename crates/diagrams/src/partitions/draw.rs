@@ -9,21 +9,25 @@ mod overview;
 mod table;
 mod wire;
 
+use super::ViewId;
 use super::ground_truth::GroundTruth;
 use super::params::{DetectorPanel, Params};
 use super::run::Run;
 use super::table::Table;
+use crate::kit::parts::replica::{Look, Replica};
 pub use cluster::{HEARTBEAT, MessageStyle, PROBE, ProcessMarker, RAFT, badge, link};
-use figure::Frame;
+use figure::{Frame, RunTarget};
 pub use levels::{link_state_style, suspicion};
-use machine::{NodeSet, Time};
+use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
-use scene::{Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
 
-/// Indices into the views of the diagram's `Entry`. The remaining view is the detector panel.
-const OVERVIEW: usize = 0;
-const CLUSTER_VIEW: usize = 1;
-const MATRIX_VIEW: usize = 2;
+/// The style of a node that is up, and of the correct belief that it is.
+const UP: Style = Style::fill(Token::Green).alpha(45);
+/// The style of a node that has crashed, and of the correct belief that it has.
+const CRASHED: Style = Style::fill(Token::Gray);
+/// The style of the wrong belief that a node has crashed.
+const WRONG: Style = Style::fill(Token::Red);
 
 /// The data that the views draw.
 pub struct Picture<'a> {
@@ -42,11 +46,11 @@ impl Picture<'_> {
     pub fn draw(&self, frame: Frame, scene: &mut Scene) {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
-        match frame.view {
-            Some(OVERVIEW) => overview::draw(self, canvas, frame.zoom, scene),
-            Some(CLUSTER_VIEW) => cluster::draw(self, canvas, scene),
-            Some(MATRIX_VIEW) => matrix::draw(self, canvas, scene),
-            Some(_) => self.draw_detector_panel(canvas, frame.zoom, scene),
+        match ViewId::of(frame) {
+            Some(ViewId::Faults) => overview::draw(self, canvas, frame.zoom, scene),
+            Some(ViewId::Cluster) => cluster::draw(self, canvas, scene),
+            Some(ViewId::Suspicions) => matrix::draw(self, canvas, scene),
+            Some(ViewId::Detectors) => self.draw_detector_panel(canvas, frame.zoom, scene),
             None => {
                 let (left_share, cluster_share) = (0.42, 0.56);
                 let (left, right) = canvas.split_left((canvas.w * left_share).round());
@@ -68,6 +72,23 @@ impl Picture<'_> {
             DetectorPanel::Table => table::draw(self, area, scene),
             DetectorPanel::Belief => belief::draw(self, area, scene),
         }
+    }
+
+    /// Draws a node with its true state.
+    fn draw_node(&self, node: NodeId, (at, radius): (Point, f32), scene: &mut Scene) {
+        let (look, symbol, details): (_, _, &[&str]) = if self.truth.down(self.now()).contains(node)
+        {
+            (Look::Crashed, "crashed", &["crashed", "down", "×"])
+        } else if self.run.playhead().paused(node) {
+            (Look::Hollow, "paused", &["paused", "idle"])
+        } else {
+            (Look::Hollow, "process", &["is up", "up"])
+        };
+        let name = node.to_string();
+        let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+        scene.add_hit(
+            Hit::new(RunTarget::Process(&name), format!("Node {node}"), rect).symbol(symbol),
+        );
     }
 
     /// Returns the time at the playhead.

@@ -145,7 +145,7 @@ fn frontier_has_only_the_averaged_latencies() {
     let mut figure = opening("frontier");
     assert_eq!(caption(figure.as_ref()), "The slowest read of this run starts in Singapore.");
     let map = picture(figure.as_mut(), "map");
-    assert!(map.contains("Your last read waited for 2 messages") && !map.contains(" ms"), "{map}");
+    assert!(map.contains("The route of the last read") && !map.contains(" took "), "{map}");
 }
 
 #[test]
@@ -158,8 +158,10 @@ fn modes_states_each_number_once() {
 }
 
 #[test]
-fn partitions_says_that_it_draws_two_nodes() {
-    assert!(picture(opening("partitions").as_mut(), "faults").contains("2 of 5 nodes shown"));
+fn partitions_draws_the_other_nodes_that_its_result_counts() {
+    let mut figure = opening("partitions");
+    assert!(figure.report().headline.sentence.contains("also suspects 3 other"));
+    assert!(picture(figure.as_mut(), "faults").contains("A also suspects C, D and E"));
 }
 
 #[test]
@@ -175,7 +177,7 @@ fn a_caption_names_its_subject() {
     assert!(caption(figure.as_ref()).starts_with("The read from Seattle is stale"));
     assert_eq!(
         explanation(after_change("layers", "loss", "off").as_ref()),
-        "The limit “CAP theorem” does not apply, because you do not assume message loss."
+        "You now assume reliable links. The limits “slow or crashed” and “CAP” no longer apply."
     );
 }
 
@@ -184,7 +186,10 @@ fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
     let mut figure = after_change("guardian", "loss", "50%");
     let cause = explanation(figure.as_ref());
     assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
-    assert!(picture(figure.as_mut(), "comparison").contains("violated in the logs at"));
+    let texts = picture(figure.as_mut(), "comparison");
+    for expected in ["a leader lacked a committed entry", "lacked an entry", "wins term"] {
+        assert!(texts.contains(expected), "{expected}: {texts}");
+    }
 }
 
 #[test]

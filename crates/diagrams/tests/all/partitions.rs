@@ -1,7 +1,7 @@
 //! The sliders of the `partitions` diagram.
 
-use crate::first_screen::draw;
-use crate::helpers::{amount, open};
+use crate::first_screen::{SIZES, draw};
+use crate::helpers::{amount, open, opening};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use figure::Tone;
 
@@ -43,7 +43,9 @@ fn a_long_timeout_misses_the_partition_and_the_crash() {
 
 #[test]
 fn only_the_timeout_charts_the_detection_time() {
-    for (detector, note) in [("fixed", "at the last heartbeat"), ("jk", "adapts"), ("phi", "ignores")] {
+    for (detector, note) in
+        [("fixed", "at the last heartbeat"), ("jk", "adapts"), ("phi", "ignores")]
+    {
         let mut figure = open(&format!("partitions?det={detector}"));
         let measure = &figure.curves().expect("a measure").plan().measure;
         assert!(["p50", "base", "crashes"].iter().all(|slider| measure.plot(slider).is_stacked));
@@ -68,5 +70,19 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
         assert_eq!(narration.contains("notices nothing"), !has_crashed, "{query}");
         let scene = draw(figure.as_mut(), 0, (880.0, 480.0));
         assert_eq!(format!("{scene:?}").contains("A itself is down"), has_crashed, "{query}");
+    }
+}
+
+#[test]
+fn every_size_has_the_timeout_curve_and_all_nodes() {
+    let mut figure = opening("partitions");
+    for size in SIZES {
+        let scene = draw(figure.as_mut(), 0, size);
+        for target in ["d:0", "c:AB", "c:BA", "n:A", "n:B", "n:C", "n:D", "n:E"] {
+            assert!(
+                scene.hits.iter().any(|hit| hit.target.as_str() == target),
+                "{target} {size:?}"
+            );
+        }
     }
 }

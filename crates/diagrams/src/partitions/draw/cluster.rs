@@ -2,6 +2,7 @@
 
 use super::Picture;
 use crate::kit::parts::label::first_fit;
+use crate::kit::parts::replica::Look;
 use crate::kit::parts::text::list;
 use crate::partitions::cluster::Msg;
 use crate::partitions::ground_truth::LinkState;
@@ -221,11 +222,9 @@ impl ProcessMarker {
 
     /// Draws the marker without the name of the process.
     pub fn draw(self, scene: &mut Scene, at: Point, radius: f32) {
-        let outline = if self.crashed { Token::Gray } else { Token::Ink };
-        scene.circle(at, radius, Style::fill(Token::Surface).outlined(outline, 1.5));
-        if self.crashed {
-            scene.mark(at, Shape::Cross, radius * 0.8, Style::stroke(Token::Gray, 1.5));
-        } else if self.paused {
+        let (body, _) = Look::of(self.crashed, false).styles();
+        scene.circle(at, radius, body);
+        if self.paused && !self.crashed {
             scene.mark(at, Shape::Bars, radius * 0.7, Style::stroke(Token::Gray, 2.0));
         }
         match self.role {

@@ -1,99 +1,106 @@
-//! Draws the table of suspicions: one row for each node's opinions, and a last row for the truth.
+//! Draws the table of suspicions: the true state of each node, and a row for each node's beliefs.
 
-use super::Picture;
-use crate::kit::parts::label::{first_fit, labelled_box};
+use super::{CRASHED, Picture, UP, WRONG};
+use crate::kit::parts::replica;
+use crate::kit::parts::text::list;
 use crate::partitions::ground_truth::DetectionOutcome;
 use crate::partitions::target::DetectorTarget;
-use figure::{RunTarget, ServerPair};
+use figure::ServerPair;
 use machine::{NodeId, NodeSet};
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
-
-/// The height of the column headings.
-const HEADING: f32 = 24.0;
-
-/// The width from which the table uses longer row labels and larger text.
-const WIDE_WIDTH: f32 = 560.0;
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let count = picture.params.nodes as usize;
-    let (names_width, size) = if area.w >= WIDE_WIDTH { (104.0, 15.0) } else { (44.0, 13.0) };
-    let (headers, body) = area.inset(10.0, 8.0).split_top(HEADING);
-    let (names, body) = body.split_left(names_width);
-    let (width, height) = (body.w / count as f32, body.h / (count + 1) as f32);
-    let (padding_x, padding_y) = ((width / 30.0).min(3.0), (height / 20.0).min(3.0));
-    let cell = |row: usize, column: usize| {
-        let (x, y) = (body.x + column as f32 * width, body.y + row as f32 * height);
-        Rect::new(x, y, width, height).inset(padding_x, padding_y)
-    };
-    let text_style = TextStyle::new(size);
-    let down = picture.truth.down(picture.now());
-    let name_row = |row: usize, labels: &[&str], scene: &mut Scene| {
-        first_fit(
-            scene,
-            names,
-            Point::new(names.x, cell(row, 0).center().y),
-            labels,
-            text_style.bold(),
-        );
-    };
-    name_row(count, &["The truth", "Truth"], scene);
-    let suspects = picture.suspects(picture.params.method());
-    for node in NodeSet::first(count).iter() {
-        let (index, name) = (node.index(), node.to_string());
-        name_row(index, &[&format!("{node}'s view"), &name], scene);
-        let header = Rect { y: headers.y, h: HEADING, ..cell(0, index) };
-        let about = format!("About {node}");
-        first_fit(scene, header, header.center(), &[&about, &name], text_style.bold().middle());
-        // A crashed node has no opinions, so its row stays empty.
-        for of in NodeSet::first(count).iter().filter(|of| *of != node && !down.contains(node)) {
-            let is_suspected = suspects[index].contains(of);
-            draw_opinion(
-                picture,
-                (node, of, is_suspected),
-                (cell(index, of.index()), text_style),
-                scene,
-            );
+    let (names_width, gap, size) =
+        if area.is_narrow() { (68.0, 3.0, 13.0) } else { (110.0, 6.0, 15.0) };
+    let area = area.inset(2.0 * gap, 8.0);
+    let column_width = (area.w - names_width) / count as f32;
+    let radius = replica::radius(scene, (column_width / 2.0 - 2.0).min(area.h / 8.0));
+    let text = TextStyle::new(size);
+    let heading_height = text.font.line_height() * if area.is_narrow() { 2.0 } else { 1.0 };
+    let rows = [Fixed(heading_height), Fixed(2.0 * radius), Share(1.0)];
+    let [heading, truth, beliefs] = area.rows(rows, 6.0 + gap);
+    let rule_y = f32::midpoint(truth.bottom(), beliefs.y);
+    let rule = Style::stroke(Token::Line, 1.25);
+    scene.line(Point::new(area.x, rule_y), Point::new(area.right(), rule_y), rule);
+    let split = |row: Rect| row.columns([Fixed(names_width), Share(1.0)], 0.0);
+    let [name, nodes] = split(truth);
+    scene.fit_text(name, &["In fact"], text.bold());
+    let (down, suspects) =
+        (picture.truth.down(picture.now()), picture.suspects(picture.params.method()));
+    let mut outcomes = Vec::new();
+    for by in NodeSet::first(count).iter() {
+        picture.draw_node(by, (nodes.column(by.index(), count, gap).center(), radius), scene);
+        let [name, cells] = split(beliefs.row(by.index(), count, gap));
+        scene.fit_text(name, &[&format!("{by} believes"), &by.to_string()], text.bold());
+        if down.contains(by) {
+            let note = format!("nothing, because {by} has crashed");
+            scene.fit_text(cells, &[&note], text.middle().muted());
+            continue;
         }
-        let state = if down.contains(node) { "down" } else { "up" };
-        let (label, rect) = (format!("{node} is {state}"), cell(count, index));
-        labelled_box(
-            scene,
-            rect,
-            Style::stroke(Token::Ink, 1.5),
-            &[(&[&label, state], text_style)],
-        );
-        scene.add_hit(Hit::pointer_only(RunTarget::Process(&name), label, rect));
+        for of in NodeSet::first(count).iter().filter(|of| *of != by) {
+            let link = picture.truth.link_state((of, by), picture.now());
+            let outcome =
+                DetectionOutcome::of(suspects[by.index()].contains(of), down.contains(of), link);
+            draw_belief((by, of), outcome, cells.column(of.index(), count, gap), scene);
+            outcomes.push((by, of, outcome));
+        }
     }
+    scene.fit_text(heading, &[&summary(picture, &outcomes)], text.bold());
 }
 
-/// Draws the opinion that `by` has of `of`, in the colours of the main picture.
-fn draw_opinion(
-    picture: &Picture<'_>,
-    (by, of, is_suspected): (NodeId, NodeId, bool),
-    (rect, text_style): (Rect, TextStyle),
+/// Explains the first wrong belief, given the outcome of each node's belief about each other node.
+fn summary(picture: &Picture<'_>, outcomes: &[(NodeId, NodeId, DetectionOutcome)]) -> String {
+    let mut explanations = outcomes.iter().filter_map(|&(by, of, outcome)| match outcome {
+        DetectionOutcome::Partitioned => {
+            let alike = outcomes.iter().filter(|it| (it.0, it.2) == (by, outcome));
+            let names = list(picture.params.names(), alike.map(|&(_, of, _)| of).collect());
+            Some(format!(
+                "Messages from {names} do not reach {by}, which mistakes the silence for a crash"
+            ))
+        }
+        DetectionOutcome::FalseAlarm => Some(format!(
+            "Node {by} waited too long for {of}, and mistakes the silence for a crash"
+        )),
+        DetectionOutcome::Missed => {
+            Some(format!("Node {by} has not noticed yet that {of} has crashed"))
+        }
+        DetectionOutcome::CorrectlyTrusted | DetectionOutcome::Detected => None,
+    });
+    explanations.next().unwrap_or_else(|| "Every belief is correct at this moment".to_owned())
+}
+
+/// Draws the belief that `by` has about `of`, in the colours of the main picture.
+fn draw_belief(
+    (by, of): (NodeId, NodeId),
+    outcome: DetectionOutcome,
+    cell: Rect,
     scene: &mut Scene,
 ) {
-    let (truth, now) = (picture.truth, picture.now());
-    let is_down = truth.down(now).contains(of);
-    let outcome = DetectionOutcome::of(is_suspected, is_down, truth.link_state((of, by), now));
-    let notes: &[&str] = match outcome {
-        DetectionOutcome::CorrectlyTrusted => &[],
-        DetectionOutcome::Detected => &["correct"],
-        DetectionOutcome::Partitioned => &["wrong: the link is down", "wrong"],
-        DetectionOutcome::FalseAlarm => &["wrong: a false alarm", "wrong"],
-        DetectionOutcome::Missed => &["wrong: a missed crash", "wrong"],
+    let (style, ink, note) = match outcome {
+        DetectionOutcome::CorrectlyTrusted => (UP, Token::Ink, ""),
+        DetectionOutcome::Detected => (CRASHED, Token::Surface, "(correct)"),
+        DetectionOutcome::Partitioned | DetectionOutcome::FalseAlarm => {
+            (WRONG, Token::Surface, "(wrong)")
+        }
+        DetectionOutcome::Missed => (Style::stroke(Token::Red, 1.5), Token::Red, "(wrong)"),
     };
-    let (verb, short, style, text_style) = if is_suspected {
-        ("suspects", "?", Style::fill(Token::Ink), text_style.bold().token(Token::Surface))
-    } else {
-        ("trusts", "up", Style::fill(Token::Blue).alpha(28), text_style)
-    };
-    let sentence = format!("{by} {verb} {of}");
-    let note = TextStyle::new(13.0).token(text_style.token);
-    // Each line lists its alternative texts, longest first.
-    let lines: [(&[&str], _); 2] = [(&[&sentence, verb, short], text_style), (notes, note)];
-    labelled_box(scene, rect, style, &lines[..if notes.is_empty() { 1 } else { 2 }]);
+    let (up, crashed) = (format!("{of} is up"), format!("{of} has crashed"));
+    let is_trusted =
+        matches!(outcome, DetectionOutcome::CorrectlyTrusted | DetectionOutcome::Missed);
+    let beliefs: &[&str] =
+        if is_trusted { &[&up, "up"] } else { &[&crashed, "crashed", "down", "×"] };
+    scene.rect(cell, 5.0, style);
+    let text = TextStyle::new(if cell.w >= 130.0 { 15.0 } else { 13.0 }).middle().token(ink);
+    let has_note = !note.is_empty() && cell.h >= 2.0 * text.font.line_height() && cell.w >= 51.0;
+    let lines = if has_note { 2 } else { 1 };
+    let room = cell.centered(cell.w - 2.0, lines as f32 * text.font.line_height());
+    scene.fit_text(room.row(0, lines, 0.0), beliefs, text);
+    if has_note {
+        scene.fit_text(room.row(1, lines, 0.0), &[note], text);
+    }
     let label = format!("{by} of {of}: {}", outcome.label());
-    scene.add_hit(Hit::new(DetectorTarget::Suspicion(ServerPair(by, of)), label, rect));
+    scene.add_hit(Hit::new(DetectorTarget::Suspicion(ServerPair(by, of)), label, cell));
 }

@@ -25,7 +25,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (note_width, note_at) = (area.w - 28.0, Point::new(area.x + 16.0, area.y + 43.0));
     let text = metrics::ellipsize(note(picture.params), text_style.font, note_width);
     scene.text(note_at, text, text_style);
-    let names_width = (area.w * 0.21).min(112.0);
+    let names_width = (area.w * 0.18).min(112.0);
     let rect = Rect::new(
         area.x + names_width,
         area.y + TITLE_HEIGHT,
@@ -37,10 +37,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     for (index, method) in Method::ALL.into_iter().enumerate() {
         let is_selected = method == picture.params.method();
         let header = TextStyle::new(11.0).middle();
-        let at = Point::new(rect.x + (index as f32 + 0.5) * width, rect.y + 12.0);
-        scene.text_middle(
-            at,
-            text::short(method),
+        let room = Rect {
+            y: rect.y - 2.0,
+            h: HEADER_HEIGHT + 2.0,
+            ..rect.column(index, Method::ALL.len(), 0.0)
+        };
+        scene.fit_text(
+            room,
+            &[text::short(method)],
             if is_selected { header.bold() } else { header },
         );
     }
@@ -68,19 +72,17 @@ fn draw_row_header(scenario: Scenario, line: Rect, width: f32, scene: &mut Scene
     let (token, shape) = scenario.marker();
     let style = Style::stroke(Token::Line, 1.25);
     scene.line(Point::new(line.x, line.y), Point::new(line.right(), line.y), style);
-    let at = Point::new(line.x + 10.0, line.center().y);
     let style = match shape {
         Shape::Arrow | Shape::Cross => Style::stroke(token, 2.0),
         _ => Style::fill(token).outlined(Token::Ink, 1.0),
     };
-    scene.mark(at, shape, 4.5, style);
-    let text_style = TextStyle::new(11.5);
-    let (marker_width, label_gap, line_height) = (20.0, 11.0, 14.0);
-    let lines = metrics::wrap(scenario.label(), text_style.font, width - marker_width);
-    for (index, text) in lines.iter().enumerate() {
-        let dy = (index as f32 - (lines.len() as f32 - 1.0) / 2.0) * line_height;
-        scene.text_middle(at.offset(label_gap, dy), text.clone(), text_style);
+    // On a phone, the name needs the room of the marker.
+    let marker_width = if scene.is_narrow() { 0.0 } else { 21.0 };
+    let (marker, name) = Rect { w: width, ..line }.split_left(marker_width);
+    if marker.w > 0.0 {
+        scene.mark(marker.center(), shape, 4.5, style);
     }
+    scene.fit_text(name, &[scenario.label()], TextStyle::new(11.5));
 }
 
 /// Draws the time to the first suspicion above the rate of false suspicions. A tick means that the

@@ -1,102 +1,160 @@
-//! The live part of the main picture: the selected pair of nodes, and the messages between them.
+//! The live part of the main picture: the selected pair of nodes, the messages between them, and the
+//! other nodes of the cluster.
 
-use super::{Picture, ProcessMarker};
-use crate::kit::parts::label::first_fit;
-use crate::kit::parts::pill::pill;
+use super::Picture;
+use crate::kit::parts::replica::{self, Look, Replica};
+use crate::kit::parts::text::list;
+use crate::kit::parts::traveller::progress;
 use crate::partitions::cluster::Msg;
 use crate::partitions::ground_truth::LinkState;
+use crate::partitions::params::HeartbeatChoice;
+use crate::partitions::target::DetectorTarget;
 use figure::{RunTarget, ServerPair};
-use machine::NodeId;
+use machine::{NodeId, NodeSet};
 use protocols::detector::estimate::Method;
-use protocols::detector::{monitor, swim};
+use protocols::detector::monitor;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The distance of each direction of the link from the line between the nodes.
-const DIRECTION_OFFSET: f32 = 12.0;
-/// The distance from the centre of a message's label to the end of its path.
-const LABEL_REACH: f32 = 44.0;
+const DIRECTION_OFFSET: f32 = 6.0;
+/// The height of a line of text.
+const LINE: f32 = 16.0;
+const TEXT: TextStyle = TextStyle::new(13.0).middle();
 
-/// The width from which each node has its status beside it, and the space for that status.
-const WIDE_WIDTH: f32 = 560.0;
-const STATUS_WIDTH: f32 = 144.0;
-
-/// Draws the monitoring node on the left of `area`, and the monitored node on the right.
+/// Draws the monitoring node on the left of `area`, then the monitored node, then the others.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
-    let (radius, y) = ((area.h / 2.0 - 2.0).clamp(1.0, 25.0), area.center().y);
-    let margin = radius + if area.w >= WIDE_WIDTH { STATUS_WIDTH } else { 0.0 };
-    let (left, right) = (Point::new(area.x + margin, y), Point::new(area.right() - margin, y));
-    let reach = radius + 2.0;
-    let outward = (left.offset(reach, -DIRECTION_OFFSET), right.offset(-reach, -DIRECTION_OFFSET));
-    let inward = (right.offset(-reach, DIRECTION_OFFSET), left.offset(reach, DIRECTION_OFFSET));
-    let link = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
-    let rect =
-        Rect::around(area.center(), (right.x - left.x).abs() / 2.0 - reach, 2.0 * DIRECTION_OFFSET);
-    scene.add_hit(Hit::pointer_only(link, format!("Link between {by} and {of}"), rect));
-    for (nodes, ends) in [((by, of), outward), ((of, by), inward)] {
-        draw_direction(picture.truth.link_state(nodes, picture.now()), ends, scene);
+    let (slot, others_width) = if area.is_narrow() { (82.0, 92.0) } else { (110.0, 200.0) };
+    let columns = [Fixed(slot), Share(1.0), Fixed(slot), Fixed(others_width)];
+    let [left, _, right, others] = area.columns(columns, 0.0);
+    let suspects = picture.suspects(picture.params.method());
+    let radius = replica::radius(scene, (area.h - LINE - 2.0) / 2.0);
+    let [left, right] = [((by, of), left), ((of, by), right)].map(|((node, other), slot)| {
+        let [body, status] = slot.rows([Share(1.0), Fixed(LINE)], 2.0);
+        picture.draw_node(node, (body.center(), radius), scene);
+        draw_opinion(picture, (node, other), suspects[node.index()], status, scene);
+        body.center()
+    });
+    let link = Rect::around(
+        left.lerp(right, 0.5),
+        (right.x - left.x) / 2.0 - radius - 3.0,
+        DIRECTION_OFFSET,
+    );
+    let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
+    let label = format!("Link between {by} and {of}");
+    scene.add_hit(Hit::pointer_only(target, label, link.inset(0.0, -LINE)));
+    let (start, end) = (Point::new(link.x, link.y), Point::new(link.right(), link.y));
+    for (nodes, ends, label_y) in [
+        ((by, of), (start, end), link.y - LINE - 4.0),
+        ((of, by), (end.offset(0.0, link.h), start.offset(0.0, link.h)), link.bottom() + 4.0),
+    ] {
+        draw_direction(picture, nodes, ends, Rect { y: label_y, h: LINE, ..link }, scene);
         draw_messages(picture, nodes, ends, scene);
     }
-    let status_gap = 10.0;
-    for (nodes, at, side) in [((by, of), left, -1.0), ((of, by), right, 1.0)] {
-        let status = draw_node(picture, nodes, (at, radius), scene);
-        let style = TextStyle::new(15.0).bold();
-        let style = if side < 0.0 { style.end() } else { style };
-        first_fit(scene, area, at.offset(side * (radius + status_gap), 0.0), &[&status], style);
-    }
-    // The result also counts the suspicions of the other nodes.
-    if picture.params.nodes > 2 {
-        let note = format!("2 of {} nodes shown", picture.params.nodes);
-        let at = right.offset(radius + status_gap, 18.0);
-        first_fit(scene, area.inset(0.0, -4.0), at, &[&note], TextStyle::new(13.0).muted());
-    }
+    draw_others(picture, suspects[by.index()], others, scene);
 }
 
-/// Draws a node, and returns its status: crashed, paused, or its opinion of the other node.
-fn draw_node(
+/// Writes whether a node that is up trusts the other node.
+fn draw_opinion(
     picture: &Picture<'_>,
     (node, other): (NodeId, NodeId),
-    (at, radius): (Point, f32),
+    suspects: NodeSet,
+    room: Rect,
     scene: &mut Scene,
-) -> String {
-    let (params, now, name) = (picture.params, picture.now(), node.to_string());
-    let crashed = picture.truth.down(now).contains(node);
-    let paused = picture.run.playhead().paused(node);
-    ProcessMarker { crashed, paused, role: None }.draw(scene, at, radius);
-    scene.text_middle(at, &*name, TextStyle::new(17.0).bold().middle());
-    let rect = Rect::around(at, radius, radius);
-    scene.add_hit(Hit::pointer_only(RunTarget::Process(&name), format!("Node {node}"), rect));
-    let suspects =
-        picture.truth.record.suspects(node, params.method(), (params.nodes as usize, now));
-    match (crashed, paused) {
-        (true, _) => format!("{node} has crashed"),
-        (_, true) => format!("{node} is paused"),
-        _ if suspects.contains(other) => format!("{node} suspects {other}"),
-        _ => format!("{node} trusts {other}"),
+) {
+    if picture.truth.down(picture.now()).contains(node) {
+        return;
+    }
+    let text = match suspects.contains(other) {
+        true => format!("{node} suspects {other}"),
+        false => format!("{node} trusts {other}"),
+    };
+    let rect = scene.fit_text(room, &[&text], TEXT);
+    scene.add_hit(Hit::pointer_only(
+        DetectorTarget::Suspicion(ServerPair(node, other)),
+        text,
+        rect,
+    ));
+}
+
+/// Draws the rest of the cluster, and names those that the monitoring node wrongly `suspects`.
+fn draw_others(picture: &Picture<'_>, suspects: NodeSet, area: Rect, scene: &mut Scene) {
+    let ((by, of), down) = (picture.params.pair(), picture.truth.down(picture.now()));
+    let others =
+        NodeSet::first(picture.params.nodes as usize).minus([by, of].into_iter().collect());
+    let victims = if down.contains(by) { NodeSet::default() } else { suspects.minus(down) };
+    let victims: NodeSet = others.iter().filter(|node| victims.contains(*node)).collect();
+    let [body, status] = area.rows([Share(1.0), Fixed(LINE)], 2.0);
+    let count = others.iter().count();
+    // More than four nodes take two rows.
+    let columns = if count > 4 { count.div_ceil(2) } else { count };
+    let grid = body.centered(columns as f32 * 38.0, 48.0);
+    for (index, node) in others.iter().enumerate() {
+        let row = grid.row(index / columns, count.div_ceil(columns), 2.0);
+        let cell = row.column(index % columns, columns, 3.0);
+        let (look, symbol) = match down.contains(node) {
+            true => (Look::Crashed, "crashed"),
+            false => (Look::Hollow, "process"),
+        };
+        let (name, radius) = (node.to_string(), (cell.w.min(cell.h) / 2.0).min(15.0));
+        let rect = Replica { name: &name, details: &[], look }.draw(scene, cell.center(), radius);
+        let hit = Hit::pointer_only(RunTarget::Process(&name), format!("Node {node}"), rect);
+        scene.add_hit(hit.symbol(symbol));
+    }
+    if victims.is_empty() {
+        scene.fit_text(status, &["the other nodes", "other nodes"], TEXT.muted());
+    } else {
+        let (names, count) = (list(picture.params.names(), victims), victims.iter().count());
+        let long = match suspects.contains(of) {
+            true => format!("{by} also suspects {names}"),
+            false => format!("{by} suspects {names}"),
+        };
+        let is_all = victims == others && suspects.contains(of);
+        let short = if is_all { "also suspected".to_owned() } else { format!("{count} suspected") };
+        scene.fit_text(status, &[&long, &short], TEXT);
     }
 }
 
-/// Draws one direction of the link. A broken one ends halfway, where its messages are lost.
-fn draw_direction(state: LinkState, (from, to): (Point, Point), scene: &mut Scene) {
-    let style = Style::stroke(Token::Gray, 1.5);
-    if state != LinkState::Dead {
-        super::link(scene, (from, to), state);
-        return scene.arrow_head(from, to, 5.0, style);
+/// Draws and labels one direction of the link. A broken one ends halfway, where its messages are lost.
+fn draw_direction(
+    picture: &Picture<'_>,
+    nodes: (NodeId, NodeId),
+    (from, to): (Point, Point),
+    room: Rect,
+    scene: &mut Scene,
+) {
+    let ((sender, receiver), params, now) = (nodes, picture.params, picture.now());
+    let (state, line) = (picture.truth.link_state(nodes, now), Style::stroke(Token::Ink, 1.5));
+    // SWIM sends probes, and a ring sends heartbeats over only some of the links.
+    let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
+    let down = picture.truth.down(now);
+    let is_silent = down.contains(sender);
+    let (wordings, token) = match state {
+        _ if is_silent => (["nothing is sent", "silence"], Token::Muted),
+        LinkState::Dead if has_heartbeats => (["heartbeats are lost", "lost"], Token::Red),
+        LinkState::Dead => (["messages are lost", "lost"], Token::Red),
+        LinkState::Poor => (["messages are late or lost", "late or lost"], Token::Ink),
+        _ if !has_heartbeats || down.contains(receiver) => {
+            (["the link works", "works"], Token::Muted)
+        }
+        _ => (["heartbeats arrive", "heartbeats"], Token::Muted),
+    };
+    let style = if token == Token::Red { TEXT.bold() } else { TEXT };
+    scene.fit_text(room, &wordings, style.token(token));
+    if state == LinkState::Dead {
+        let middle = from.lerp(to, 0.5);
+        scene.line(from, middle.toward(from, 8.0), line);
+        scene.mark(middle, Shape::Cross, 5.5, Style::stroke(Token::Red, 3.0));
+    } else {
+        let line = if is_silent { line.alpha(60) } else { line };
+        scene.line(
+            from,
+            to.toward(from, 4.0),
+            if state == LinkState::Poor { line.dashed() } else { line },
+        );
+        scene.arrow_head(from, to, 5.0, Style::fill(Token::Ink).alpha(line.alpha));
     }
-    let middle = from.lerp(to, 0.5);
-    let (gap_before_cross, gap_after_cross) = (9.0, 14.0);
-    scene.line(from, middle.toward(from, gap_before_cross), style);
-    scene.mark(middle, Shape::Cross, 7.0, Style::stroke(Token::Red, 3.0));
-    let style = TextStyle::new(14.0).bold().token(Token::Red);
-    let style = if to.x < from.x { style.end() } else { style };
-    let room = Rect::around(middle, from.distance(middle), DIRECTION_OFFSET);
-    first_fit(
-        scene,
-        room,
-        middle.toward(to, gap_after_cross),
-        &["messages are lost here", "lost"],
-        style,
-    );
 }
 
 /// Draws the selected detector's messages that travel in one direction.
@@ -106,32 +164,22 @@ fn draw_messages(
     (from, to): (Point, Point),
     scene: &mut Scene,
 ) {
+    let is_swim = picture.params.method() == Method::Swim;
     let flights = picture.run.playhead().in_flight_messages();
     for flight in flights.filter(|flight| (flight.from, flight.to) == nodes) {
-        let Some(label) = label(&flight.msg, picture.params.method()) else { continue };
-        let flight_us = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
-        let progress =
-            (picture.now().saturating_sub(flight.sent).as_us() as f32 / flight_us).min(1.0);
+        let Msg::Detector(msg) = &flight.msg else { continue };
+        if matches!(msg, monitor::Msg::Swim(_)) != is_swim {
+            continue;
+        }
         let (end, token) = match flight.loss {
-            Some(_) => (from.lerp(to, 0.5).toward(from, 6.0), Token::Red),
-            None => (to, Token::Blue),
+            Some(_) => (from.lerp(to, 0.5), Token::Red),
+            None => (to, Token::Ink),
         };
-        let at = from.toward(end, LABEL_REACH).lerp(end.toward(from, LABEL_REACH), progress);
-        if let Some(rect) = pill(scene, at, label, token, true) {
-            let label = format!("Message from {} to {}", flight.from, flight.to);
-            scene.add_hit(Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect));
-        }
-    }
-}
-
-/// Returns the label of a message, or `None` if the detector `method` does not use the message.
-fn label(msg: &Msg, method: Method) -> Option<&'static str> {
-    match (msg, method == Method::Swim) {
-        (Msg::Detector(monitor::Msg::Alive(_)), false) => Some("heartbeat"),
-        (Msg::Detector(monitor::Msg::Probe), false) => Some("still up?"),
-        (Msg::Detector(monitor::Msg::Swim(msg)), true) => {
-            Some(if msg.kind == swim::Kind::Ack { "reply" } else { "probe" })
-        }
-        _ => None,
+        let at =
+            from.lerp(end.toward(from, 12.0), progress(flight.sent, flight.due, picture.now()));
+        scene.circle(at, 4.0, Style::fill(token));
+        let label = format!("Message from {} to {}", flight.from, flight.to);
+        let rect = Rect::around(at, 6.0, 6.0);
+        scene.add_hit(Hit::pointer_only(RunTarget::Message(flight.id.0), label, rect));
     }
 }
