@@ -11,17 +11,23 @@ use figure::LegendSymbol;
 use machine::NodeSet;
 use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Process, ProcessDisk};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::ProcessState;
 
 /// The legend symbols that this view adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] =
     &[symbol("in-sync", "member of the in-sync replica set", |scene| {
-        scene.circle(MIDDLE, SWATCH_RADIUS, MEMBER);
+        _ = draw_badge(MIDDLE, scene)
     })];
 
-const MEMBER: Style = Style::fill(Token::Blue).alpha(56);
-const SWATCH_RADIUS: f32 = 7.0;
+const BADGE_RADIUS: f32 = 8.0;
+
+/// Draws the mark of a member of the in-sync set, and returns its rectangle.
+fn draw_badge(at: Point, scene: &mut Scene) -> Rect {
+    scene.circle(at, BADGE_RADIUS, Style::fill(Token::Green).outlined(Token::Surface, 1.0));
+    scene.mark(at, Shape::Check, 3.5, Style::stroke(Token::Surface, 2.0));
+    Rect::around(at, BADGE_RADIUS, BADGE_RADIUS)
+}
 
 /// Draws the view into the whole scene.
 pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene) {
@@ -33,18 +39,18 @@ pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene)
     let hit = |rect| Hit::pointer_only(PacelcTarget::InSync, label, rect).symbol("in-sync");
     let (positions, radius) = context.monitor.ring();
     for member in members.iter() {
-        let at = positions[member.index()];
-        scene.circle(at, radius, MEMBER);
-        scene.add_hit(hit(Rect::around(at.offset(-radius, 0.0), 3.0, 4.0)));
+        // The badge sits on the rim, below the label of the replica's role.
+        let badge = draw_badge(positions[member.index()].offset(radius, -0.35 * radius), scene);
+        scene.add_hit(hit(badge));
     }
     let footer = context.monitor.cluster_footer();
     let swatch = Point::new(footer.x + 8.0, footer.center().y + 1.0);
     let count = members.len();
-    scene.circle(swatch, SWATCH_RADIUS, MEMBER);
+    let badge = draw_badge(swatch, scene);
     let texts = [&*format!("In-sync set: {{{members}}}"), &*format!("{count} in sync")];
     let style = TextStyle::new(13.0).bold();
     if let Some(rect) = first_fit(scene, area, swatch.offset(12.0, 0.0), &texts, style) {
-        scene.add_hit(hit(rect));
+        scene.add_hit(hit(rect.union(badge)));
     }
 }
 

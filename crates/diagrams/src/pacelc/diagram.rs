@@ -212,7 +212,11 @@ impl ClusterDiagram for Pacelc {
                 monitor: context.monitor,
                 operations: report.operations(),
             };
-            let tree = Tree { settings, auxiliary, followed, network, phases: &self.phases, now };
+            let durability = report.durability();
+            let has_lost =
+                durability.status == VerdictStatus::Violated && !discards_writes(context.params);
+            let (lost_writes, phases) = (has_lost.then_some(&*durability.label), &self.phases);
+            let tree = Tree { settings, auxiliary, followed, network, phases, lost_writes, now };
             return tree.draw(scene.bounds(), scene);
         }
         // `draw_views` numbers the views without the tree.

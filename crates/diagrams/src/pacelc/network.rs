@@ -38,10 +38,10 @@ impl Network<'_> {
     /// Draws the decision into `area`.
     pub fn draw(&self, area: Rect, text: TextStyle, scene: &mut Scene) {
         let wordings = ["Is the network partitioned?", "Partition?"];
-        draw_decision(area, 10.0, wordings[0], scene);
+        draw_decision(area, 7.0, wordings[0], scene);
         let [question, row] = match scene.is_narrow() {
-            true => area.inset(7.0, 3.0).columns([Fixed(98.0), Share(1.0)], 2.0),
-            false => area.inset(8.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
+            true => area.inset(9.0, 3.0).columns([Fixed(98.0), Share(1.0)], 2.0),
+            false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
         };
         scene.fit_text(question, &wordings, text.bold().middle());
         let [row, names] = row.rows([Share(1.0), Fixed(16.0)], 1.0);

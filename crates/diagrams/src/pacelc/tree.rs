@@ -15,6 +15,7 @@ use super::target::PacelcTarget;
 use crate::kit::cluster::ClientOperation;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::traveller::progress;
+use crate::kit::target::ClusterTarget;
 use figure::LegendSymbol;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
@@ -102,6 +103,8 @@ pub struct Tree<'a> {
     pub network: Network<'a>,
     /// The phases of the main run.
     pub phases: &'a Phases,
+    /// The number of acknowledged writes that the main run has lost so far, in words.
+    pub lost_writes: Option<&'a str>,
     /// The time of the playhead.
     pub now: Time,
 }
@@ -136,6 +139,11 @@ impl Tree<'_> {
                     self.draw_followed(index, branch, meter, scene);
                 }
             }
+        }
+        if let Some((margin, lost)) = branches[PARTITIONED].margin.zip(self.lost_writes) {
+            let style = TextStyle::new(13.0).bold().token(Token::Red);
+            let rect = scene.fit_text_top(Rect { h: 32.0, ..margin }, &[lost], style);
+            scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, lost, rect));
         }
         if let Some(margin) = branches[1].margin {
             let style = TextStyle::new(13.0).muted().end();

@@ -187,7 +187,7 @@ fn the_cluster_view_marks_the_in_sync_set() {
         figure.seek(Time::s(seconds));
         figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
         let marks = scene.hits.iter().filter(|hit| hit.symbol == "in-sync").count();
-        assert_eq!(marks, members + 1, "one ring for each member and the caption, at {seconds} s");
+        assert_eq!(marks, members + 1, "one badge for each member and the caption, at {seconds} s");
     }
 }
 
@@ -257,7 +257,7 @@ fn a_leaf_that_is_not_chosen_predicts_the_run_that_chooses_it() {
             figure.seek(Time::s(7));
             chosen.seek(Time::s(7));
             let expected = leaf(chosen.as_mut(), id);
-            assert!(expected.contains(" % stale reads"), "{expected}");
+            assert!(expected.contains(" % of reads are stale"), "{expected}");
             assert_eq!(leaf(figure.as_mut(), id), expected, "{faults}");
         }
     }

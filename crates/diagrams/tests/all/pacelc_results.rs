@@ -1,7 +1,7 @@
-//! The result of `pacelc` and its "Why?" agree with the store's class.
+//! The result of `pacelc` and its "Why?" agree with the store's class, and its pictures with its runs.
 
-use crate::agreeing_texts::{after_change, explanation, picture};
-use crate::helpers::{measured, run};
+use crate::agreeing_texts::{after_change, caption, explanation, picture};
+use crate::helpers::{finish, measured, run};
 use figure::Figure;
 
 fn reason(figure: &dyn Figure) -> String {
@@ -35,5 +35,46 @@ fn fewer_failures_on_a_slow_network_and_a_read_over_a_cut_route_are_explained() 
     for (seconds, is_cut) in [(3, false), (7, true)] {
         figure.seek(machine::Time::s(seconds));
         assert_eq!(picture(figure.as_mut(), "map").contains("before the partition"), is_cut);
+    }
+}
+
+#[test]
+fn a_branch_names_the_price_of_consistency_only_once_it_is_measured() {
+    let mut figure = measured("pacelc");
+    for (ms, costs_time, costs_requests) in
+        [(100, false, false), (3_900, true, false), (7_500, true, true)]
+    {
+        figure.seek(machine::Time::ms(ms));
+        let tree = picture(figure.as_mut(), "tree");
+        assert_eq!(tree.contains("consistency costs time"), costs_time, "{tree}");
+        assert_eq!(tree.contains("consistency costs failed requests"), costs_requests, "{tree}");
+    }
+    let tree = picture(measured("pacelc?in=dub").as_mut(), "tree");
+    assert!(!tree.contains("costs failed requests"), "one replica is never cut off: {tree}");
+}
+
+#[test]
+fn the_pictures_keep_their_numbers_until_new_ones_are_measured() {
+    let mut figure = measured("pacelc");
+    let stores = picture(figure.as_mut(), "costs");
+    figure.set_param("scale", "200%").expect("a latency");
+    while figure.work(10_000) {}
+    figure.seek(figure.end());
+    assert_eq!(picture(figure.as_mut(), "tree").matches("of reads are stale").count(), 4);
+    assert_eq!(picture(figure.as_mut(), "costs"), stores);
+    assert!(figure.text_alternative().rows.is_empty(), "an outdated number is not a result");
+    finish(figure.as_mut());
+    assert_ne!(picture(figure.as_mut(), "costs"), stores);
+}
+
+#[test]
+fn every_caption_names_its_subject() {
+    for choice in ["p=consistent", "p=available", "e=fast", "store=leader&lead=iad"] {
+        let mut figure = run(&format!("pacelc?{choice}&loss=5%&crash=10"));
+        for tenths in 0..120 {
+            figure.seek(machine::Time::ms(100 * tenths));
+            let text = caption(figure.as_ref());
+            assert!(!text.starts_with("It ") && !text.starts_with("They "), "{choice}: {text}");
+        }
     }
 }
