@@ -45,10 +45,9 @@ pub fn draw(context: &mut DrawContext<'_, Pacelc>, zoom: f32, scene: &mut Scene)
     }
     let footer = context.monitor.cluster_footer();
     let swatch = Point::new(footer.x + 8.0, footer.center().y + 1.0);
-    let count = members.len();
     let badge = draw_badge(swatch, scene);
-    let texts = [&*format!("In-sync set: {{{members}}}"), &*format!("{count} in sync")];
-    let style = TextStyle::new(13.0).bold();
+    let texts = ["Member of the in-sync set", "In sync"];
+    let style = TextStyle::new(13.0);
     if let Some(rect) = first_fit(scene, area, swatch.offset(12.0, 0.0), &texts, style) {
         scene.add_hit(hit(rect.union(badge)));
     }

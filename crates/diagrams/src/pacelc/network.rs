@@ -15,7 +15,7 @@ use figure::RunTarget;
 use machine::NodeId;
 use protocols::store::client::{Op, Value};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;
@@ -58,7 +58,13 @@ impl Network<'_> {
             let x = positions[group[0]].x.midpoint(positions[group[group.len() - 1]].x);
             let width = pitch * (group.len() as f32 + GROUP_GAP) - 4.0;
             let room = Rect { x: x - width / 2.0, w: width, ..names };
-            scene.fit_text(room, &[self.group_name(group[0])], TextStyle::new(13.0).middle());
+            // A narrow picture keeps its middle free, for the note that invites a first click.
+            let (room, anchor) = match scene.is_narrow() && group.len() > 1 {
+                true if group[0] == order[0] => (room.inset(12.0, 0.0), Anchor::Start),
+                true if group.last() == order.last() => (room.inset(12.0, 0.0), Anchor::End),
+                _ => (room, Anchor::Middle),
+            };
+            scene.fit_text(room, &[self.group_name(group[0])], TextStyle::new(13.0).anchor(anchor));
         }
     }
 

@@ -1,4 +1,4 @@
-//! Draws the chart of all stores: a row of bars for each, with its test results and its yearly cost.
+//! Draws the chart of all stores: a row of bars for each, with its results and its yearly cost.
 
 use super::auxiliary::Auxiliary;
 use super::class::{self, LEAVES, PA_EC, PA_EL, PC_EC, PC_EL, PacelcClass};
