@@ -7,7 +7,7 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
-//! - `chain` describes each mechanism: its invariant, its threat and how it works.
+//! - `chain` describes each mechanism: its threat, invariant, evidence and action.
 //! - `cards` draws that description, and `narration` narrates both runs.
 //! - `control_run` holds the control run.
 //! - `seed_search` searches many short runs for a small counterexample.
@@ -15,9 +15,11 @@
 //! - `nemesis` injects the faults into the runs of the search and of the curves.
 //! - `bisection` finds the step that the mechanism would have prevented.
 //! - `probe` executes one auxiliary run for the search or the bisection.
-//! - `comparison` draws the main picture.
+//! - `evidence` replays a run, and records the evidence that each action had.
+//! - `comparison` draws the main picture, with `replicas` for a cluster and `attempt` for evidence.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
+mod attempt;
 mod bisection;
 mod cards;
 mod chain;
@@ -26,27 +28,31 @@ mod config;
 mod control_run;
 mod diagram;
 mod draw;
+mod evidence;
 mod measure;
 mod narration;
 mod nemesis;
 mod params;
 mod probe;
+mod replicas;
 mod seed_search;
 mod target;
 mod violation;
 
+pub use evidence::EVIDENCE_EVENTS_MAX;
 pub use probe::EVENTS_MAX;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {
     title: "Invariants and what guards them",
     purpose: page_text(
-        "An invariant is a rule that must always hold. Switch off the mechanism that guards it, and a fault can break the rule.",
+        "An invariant is a rule that must always hold. To keep it, a server acts only when it has enough evidence.",
     ),
-    hint: "Choose a mechanism, then click a replica in the outlined cluster to crash or pause it. Faults apply to both runs.",
+    hint: "Choose a mechanism, then click a replica in the selected run to crash or pause it. Faults apply to both runs.",
     controls: &["guard", "on", "f", "lat", "loss", "crash"],
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
@@ -56,17 +62,17 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::Guardian>("guardian", 9)
 };
 
-const VIEWS: &[View] = &[
-    View::new("comparison", "Comparison"),
-    cluster::VIEWS[0],
-    cluster::VIEWS[1],
-    View::new("logs", "Logs").about(
+views! {
+    Comparison => View::new("comparison", "Comparison"),
+    Cluster => cluster::VIEWS[0],
+    Messages => cluster::VIEWS[1],
+    Logs => View::new("logs", "Logs").about(
         "Each row is one replica's log. Compare the rows to see which entries are committed, and where the logs disagree.",
     ),
-    View::new("twin", "Both runs").about(
+    BothRuns => View::new("twin", "Both runs").about(
         "The same scenario runs without the mechanism (top) and with it (bottom). Time runs from left to right.",
     ),
-];
+}
 
 static SYMBOLS: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

@@ -1,5 +1,5 @@
-//! For each mechanism, the invariant that it guards, the threat to that invariant, and the settings
-//! for finding a counterexample.
+//! For each mechanism, its chain from a threat to an authorized action, and the settings for
+//! finding a counterexample.
 
 use super::nemesis::{Fault, Nemesis, Trigger};
 use super::params::Guard;
@@ -9,8 +9,10 @@ use super::seed_search::RunSize;
 pub struct Chain {
     /// The mechanism that this chain describes.
     guard: Guard,
-    /// Short labels for the invariant, the threat and the mechanism.
-    pub labels: [&'static str; 3],
+    /// Short labels for the invariant, the threat, the mechanism, the evidence and the action.
+    pub labels: [&'static str; 5],
+    /// The plural noun for the pieces of evidence.
+    pub unit: &'static str,
     /// The fault or hazard, which can occur in any distributed system.
     pub threat: &'static str,
     /// The property that must hold despite the threat.
@@ -26,13 +28,6 @@ pub struct Chain {
     pub min_size: RunSize,
 }
 
-impl Chain {
-    /// Returns the sentences that explain the three labels.
-    pub fn sentences(&self) -> [&'static str; 3] {
-        [self.invariant, self.threat, self.mechanism]
-    }
-}
-
 /// Returns the chain of a mechanism.
 pub fn of(guard: Guard) -> &'static Chain {
     CHAINS.iter().find(|chain| chain.guard == guard).expect("every mechanism has a chain")
@@ -44,7 +39,14 @@ const NO_FAULTS: Nemesis =
 static CHAINS: &[Chain] = &[
     Chain {
         guard: Guard::Majority,
-        labels: ["No stale reads", "Network partition", "Majority quorums"],
+        labels: [
+            "Reads see every confirmed write",
+            "A partition splits the network",
+            "Wait until a majority replies",
+            "The replies that have arrived",
+            "Confirm a write, or become leader",
+        ],
+        unit: "replies",
         threat: "A partition leaves running servers on both sides.",
         invariant: "Every read sees the latest acknowledged write.",
         mechanism: "More than half of the servers must agree to each leader and write.",
@@ -59,7 +61,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Vote,
-        labels: ["One leader per term", "Crash after voting", "Votes on disk"],
+        labels: [
+            "One leader per election term",
+            "A server votes, then crashes",
+            "Save each vote to disk first",
+            "Saved votes of a majority",
+            "Become the leader",
+        ],
+        unit: "votes",
         threat: "A server votes, crashes and restarts soon afterwards.",
         invariant: "Each term (a numbered election) has at most one leader.",
         mechanism: "A server writes its vote to disk before sending it.",
@@ -70,7 +79,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Flush,
-        labels: ["Acknowledged writes survive", "Power failure", "Entries on disk"],
+        labels: [
+            "No confirmed write is lost",
+            "The power fails after a write",
+            "Save each entry to disk first",
+            "Saved copies on a majority",
+            "Confirm the write",
+        ],
+        unit: "copies",
         threat: "Servers crash after acknowledging an entry.",
         invariant: "No acknowledged write is lost, so no read is stale.",
         mechanism: "A server writes an entry to disk before acknowledging it.",
@@ -86,7 +102,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::OwnTerm,
-        labels: ["Leaders have all commits", "Entry from an earlier term", "Raft's commit rule"],
+        labels: [
+            "Leaders have all committed entries",
+            "A leader inherits an old entry",
+            "Count only copies of a new entry",
+            "The new entry on a majority",
+            "Commit the old entry",
+        ],
+        unit: "copies",
         threat: "A new leader finds an old entry on a majority.",
         invariant: "Every new leader has all committed entries.",
         mechanism: "A leader counts replicas only for entries of its own term.",
@@ -101,7 +124,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::ReadIndex,
-        labels: ["No stale reads", "Deposed leader", "ReadIndex"],
+        labels: [
+            "Reads see every confirmed write",
+            "An old leader still answers",
+            "Ask a majority before each read",
+            "Replies that back the leader",
+            "Answer the read",
+        ],
+        unit: "replies",
         threat: "A leader has been replaced and does not know it.",
         invariant: "A read returns the latest value.",
         mechanism: "The leader asks a majority to confirm that it still leads.",
@@ -117,7 +147,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Session,
-        labels: ["A write takes effect once", "A client retries", "Deduplication"],
+        labels: [
+            "A write takes effect only once",
+            "A client retries a write",
+            "Keep a record of requests",
+            "The record of this request",
+            "Apply the write",
+        ],
+        unit: "records",
         threat: "A response is lost, and the client retries.",
         invariant: "A write takes effect at most once.",
         mechanism: "Servers record each client's last request.",
@@ -133,7 +170,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::StoredSession,
-        labels: ["A write takes effect once", "Retry after a crash", "Atomic deduplication"],
+        labels: [
+            "A write takes effect only once",
+            "A client retries after a crash",
+            "Save the record with the data",
+            "The record of this request",
+            "Apply the write",
+        ],
+        unit: "records",
         threat: "A server crashes, and the client retries.",
         invariant: "A write takes effect at most once.",
         mechanism: "A request's record and its effect reach the disk together.",
@@ -149,7 +193,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Fencing,
-        labels: ["Old leases have no effect", "Pause or clock drift", "Fencing tokens"],
+        labels: [
+            "An expired lease has no effect",
+            "A lease holder is paused",
+            "The storage checks tokens",
+            "The newest lease's token",
+            "Serve the request",
+        ],
+        unit: "checks",
         threat: "A lease holder is paused, or its clock drifts.",
         invariant: "An old lease has no effect, so no read is stale.",
         mechanism: "The storage rejects tokens below the highest it has seen.",
@@ -165,7 +216,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::WriteBack,
-        labels: ["Reads never go backwards", "Reads during a write", "Write-back"],
+        labels: [
+            "Reads never go back in time",
+            "Reads overlap a slow write",
+            "A read stores its value first",
+            "The value on a majority",
+            "Return the value",
+        ],
+        unit: "copies",
         threat: "Two reads overlap the same unfinished write.",
         invariant: "No read returns an older value than an earlier read.",
         mechanism: "A read stores its value on a quorum before returning.",
@@ -176,7 +234,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Masking,
-        labels: ["No forged value is read", "Byzantine replica", "Byzantine quorums"],
+        labels: [
+            "No forged value is ever read",
+            "A replica forges a value",
+            "Wait for enough to outvote it",
+            "Replies, of which two must match",
+            "Return the value",
+        ],
+        unit: "replies",
         threat: "A Byzantine replica reports a forged value.",
         invariant: "No read returns a value that no client wrote.",
         mechanism: "Quorums overlap enough to outvote Byzantine replicas.",
@@ -187,7 +252,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Pbft,
-        labels: ["Honest replicas agree", "Byzantine leader", "PBFT quorums"],
+        labels: [
+            "Honest replicas decide the same",
+            "The leader sends two values",
+            "Wait for over 2/3 of the votes",
+            "The votes for one value",
+            "Decide the value",
+        ],
+        unit: "votes",
         threat: "The leader proposes two values and votes for both.",
         invariant: "No two honest replicas decide differently.",
         mechanism: "2f + 1 of 3f + 1 vote, so quorums share an honest replica.",
@@ -197,7 +269,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Dependencies,
-        labels: ["Causes appear before effects", "Reordered messages", "Dependency tracking"],
+        labels: [
+            "Causes appear before effects",
+            "Updates arrive out of order",
+            "Each update lists its causes",
+            "The causes that have arrived",
+            "Store the update",
+        ],
+        unit: "causes",
         threat: "One message overtakes another.",
         invariant: "No client sees an effect without its cause.",
         mechanism: "An update waits for every update that its writer had seen.",
@@ -213,7 +292,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::CommitWait,
-        labels: ["The later write wins", "Clock skew", "Commit wait"],
+        labels: [
+            "The later write wins",
+            "Clocks are off by up to 40 ms",
+            "Wait out the clock error",
+            "The time that has passed",
+            "Confirm the write",
+        ],
+        unit: "waits",
         threat: "Clocks are wrong, here by up to 40 ms.",
         invariant: "Of two successive writes, the later one wins.",
         mechanism: "A write waits until its timestamp has passed on every clock.",
@@ -224,7 +310,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Tombstones,
-        labels: ["Deleted data stays deleted", "A replica misses a delete", "Tombstones"],
+        labels: [
+            "Deleted data stays deleted",
+            "A replica misses a deletion",
+            "Mark deletions with tombstones",
+            "The stored value or tombstone",
+            "Store an offered value if newer",
+        ],
+        unit: "records",
         threat: "A replica is partitioned while a value is deleted.",
         invariant: "A deleted value stays deleted.",
         mechanism: "A tombstone records the deletion and its timestamp.",
@@ -240,7 +333,14 @@ static CHAINS: &[Chain] = &[
     },
     Chain {
         guard: Guard::Membership,
-        labels: ["No stale reads", "Two competing changes", "Raft's membership rule"],
+        labels: [
+            "Reads see every confirmed write",
+            "Two leaders each remove a server",
+            "Commit an entry before a change",
+            "The leader's entry on a majority",
+            "Change the membership",
+        ],
+        unit: "copies",
         threat: "Two leaders change the same configuration.",
         invariant: "Every read sees the latest acknowledged write.",
         mechanism: "A leader commits an entry of its own term before any change.",

@@ -3,6 +3,7 @@
 use super::bisection::Bisection;
 use super::config::{Store, cluster_config};
 use super::diagram::invariant_verdict;
+use super::evidence::Attempts;
 use super::params::Params;
 use super::target::GuardianTarget;
 use crate::kit::cluster::{ClusterMonitor, ClusterReport, Run};
@@ -10,17 +11,18 @@ use figure::run::Run as _;
 use machine::Time;
 use scene::{Hit, Rect, Scene, Target};
 use sim::Input;
+use std::cell::OnceCell;
 
 /// The largest number of slices that one drawing computes, and the events in each slice.
 const SLICES_MAX: u32 = 100;
 const SLICE_EVENTS: u32 = 1_000;
 
-/// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict
-/// keeps its own target.
+/// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
+/// its radio button and the links of the chain keep their own targets.
 pub fn retarget(hits: &mut [Hit]) {
-    use GuardianTarget::{InControlRun, VerdictWith, VerdictWithout};
+    use GuardianTarget::{Chain, InControlRun, Switch, VerdictWith, VerdictWithout};
     for hit in hits {
-        if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout)) {
+        if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout | Switch | Chain(_))) {
             hit.target = InControlRun(std::mem::take(&mut hit.target)).into();
         }
     }
@@ -36,6 +38,8 @@ pub struct ControlRun {
     monitor: ClusterMonitor,
     /// True once [`Self::catch_up`] has found that the run has no more events.
     is_complete: bool,
+    /// The attempts of the runs without and with the mechanism, replayed on first use.
+    attempts: OnceCell<[Attempts; 2]>,
     /// The search for the step that the mechanism would have prevented in the run that lacks it.
     pub bisection: Bisection,
 }
@@ -53,6 +57,7 @@ impl ControlRun {
             run,
             monitor,
             is_complete: false,
+            attempts: OnceCell::new(),
             bisection: Bisection::default(),
         }
     }
@@ -89,6 +94,16 @@ impl ControlRun {
     pub fn computed_until(&self, now: Time) -> Option<(&ClusterMonitor, &Run<Store>)> {
         let is_ready = self.is_complete || self.run.computed_until() >= now;
         is_ready.then_some((&self.monitor, &self.run))
+    }
+
+    /// Returns the attempts of the runs without and with the mechanism.
+    pub fn attempts(&self, main: &Run<Store>) -> &[Attempts; 2] {
+        self.attempts.get_or_init(|| {
+            [false, true].map(|on| {
+                let run = if on == self.main_params.on { main } else { &self.run };
+                Attempts::of(&Params { on, ..self.main_params.clone() }, run)
+            })
+        })
     }
 
     /// Moves the playhead to the main run's time.

@@ -5,7 +5,6 @@
 //! main run with the guard toggled, and the *search* tries many seeds under injected faults to find
 //! a small counterexample.
 
-use super::ENTRY;
 use super::cards::MECHANISM;
 use super::chain;
 use super::comparison;
@@ -18,6 +17,7 @@ use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
 use super::violation;
+use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::{
@@ -37,9 +37,6 @@ use protocols::store::any::OneOfFive::First;
 use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use scene::{Point, Scene, Style, Target, Token, number};
 use sim::{Input, Intervention, NodeNames};
-
-/// The index of the view that compares the two runs.
-const COMPARISON_VIEW: usize = 0;
 
 /// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;
@@ -205,7 +202,7 @@ impl ClusterDiagram for Guardian {
         let control_run =
             self.control_run.get_or_insert_with(|| ControlRun::new(context.params, &self.inputs));
         control_run.catch_up(self.now);
-        if frame.view == Some(COMPARISON_VIEW) {
+        if ViewId::of(frame) == Some(ViewId::Comparison) {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
             self.row = comparison::draw(&context, control_run, scene);
         } else {

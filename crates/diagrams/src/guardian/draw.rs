@@ -1,40 +1,40 @@
 //! Lays out the views other than the main picture, and draws the two runs' histories.
 
-use super::cards;
+use super::attempt::draw_slot;
 use super::control_run::ControlRun;
 use super::diagram::{Guardian, invariant_verdict};
+use super::evidence::Worth;
 use super::params::Guard;
 use super::target::GuardianTarget;
 use super::violation::usual_invariant;
+use super::{ViewId, cards};
 use crate::kit::cluster::DrawContext;
 use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict, VerdictStatus};
 use machine::Time;
-use scene::metrics::wrap;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// The legend symbols that only this diagram uses.
-pub const SYMBOLS: &[LegendSymbol] =
-    &[symbol("stopped", "step that the mechanism would have prevented", |scene| {
+pub const SYMBOLS: &[LegendSymbol] = &[
+    symbol("stopped", "step that the mechanism would have prevented", |scene| {
         draw_prevented_mark(scene, MIDDLE);
-    })];
+    }),
+    symbol("evidence", "piece of evidence", |scene| draw_slot(scene, SLOT, Some(Worth::Valid))),
+    symbol("unsound", "evidence that proves nothing", |scene| {
+        draw_slot(scene, SLOT, Some(Worth::Invalid));
+    }),
+    symbol("missing", "missing evidence", |scene| draw_slot(scene, SLOT, None)),
+];
 
-// The indices of views in this diagram's list. The view of both runs follows them.
-const CLUSTER_VIEW: usize = 1;
-const MESSAGES_VIEW: usize = 2;
-const LOGS_VIEW: usize = 3;
-
+const SLOT: Rect = Rect::new(MIDDLE.x - 7.0, MIDDLE.y - 7.0, 14.0, 14.0);
 const TEXT: TextStyle = TextStyle::new(13.0);
 const HAIRLINE: Style = Style::stroke(Token::Line, 1.25);
 /// The width that the heading of a view takes, with margins.
 const HEADING_WIDTH: f32 = 140.0;
-/// The width below which the pictures use their layout for phones.
-pub const NARROW_WIDTH: f32 = 560.0;
 /// The cluster's share of the width when all views are shown together.
 const CLUSTER_SHARE: f32 = 0.42;
-const LINE_HEIGHT: f32 = 15.0;
 
 fn draw_prevented_mark(scene: &mut Scene, at: Point) {
     scene.mark(at, Shape::Triangle, 5.0, Style::fill(Token::Red));
@@ -55,20 +55,16 @@ impl Picture<'_> {
     pub fn draw(mut self, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        let (view, area) = match frame.view {
-            Some(CLUSTER_VIEW) => (CLUSTER, bounds),
-            Some(MESSAGES_VIEW) => (MESSAGES, bounds),
-            Some(LOGS_VIEW) => (LOGS, bounds),
+        let (view, area) = match ViewId::of(frame) {
+            Some(ViewId::Cluster) => (CLUSTER, bounds),
+            Some(ViewId::Messages) => (MESSAGES, bounds),
+            Some(ViewId::Logs) => (LOGS, bounds),
             Some(_) => return self.draw_both_runs(bounds, frame.zoom, scene),
             None => {
-                let (top, rest) = bounds.split_top(cards::HEIGHT + 12.0);
+                let (top, rest) = bounds.split_top(cards::height(bounds) + 12.0);
                 let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
-                cards::draw(
-                    self.context.params,
-                    usual_invariant(self.context.params.guard),
-                    top.inset(12.0, 6.0),
-                    scene,
-                );
+                let guard = self.context.params.guard;
+                cards::draw(guard, usual_invariant(guard), top.inset(8.0, 6.0), scene);
                 self.draw_both_runs(right, frame.zoom, scene);
                 scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
                 (CLUSTER, left)
@@ -79,7 +75,7 @@ impl Picture<'_> {
 
     /// Draws the run without the mechanism above the run with it.
     fn draw_both_runs(&mut self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let footer_height = if area.w < NARROW_WIDTH { 52.0 } else { 36.0 };
+        let footer_height = if area.is_narrow() { 52.0 } else { 36.0 };
         let (runs, footer) = area.split_top(area.h - footer_height);
         let DrawContext { run, monitor, params } = &mut self.context;
         // Without clients there is no history, so the two runs show their messages.
@@ -106,13 +102,9 @@ impl Picture<'_> {
         let time = number::seconds(time.as_us(), 3);
         let text =
             format!("The mechanism would have prevented the step at {time} s: {description}.");
-        let mut at = Point::new(area.x + 19.0, area.y + 10.0);
-        draw_prevented_mark(scene, at);
-        let (indent, text_width) = (12.0, area.w - 42.0);
-        for line in wrap(&text, TEXT.font, text_width) {
-            first_fit(scene, area, at.offset(indent, 0.0), &[&line], TEXT);
-            at.y += LINE_HEIGHT;
-        }
+        draw_prevented_mark(scene, Point::new(area.x + 19.0, area.y + 10.0));
+        let room = Rect::new(area.x + 31.0, area.y + 2.0, area.w - 42.0, area.h - 2.0);
+        scene.fit_text_top(room, &[&text], TEXT);
         scene.add_hit(
             Hit::new(GuardianTarget::PreventedStep, text, area.inset(12.0, 0.0)).symbol("stopped"),
         );

@@ -11,10 +11,14 @@ targets! {
         VerdictWith = "said:with",
         /// The verdict of the run without the guard.
         VerdictWithout = "said:without",
-        /// The card of the invariant, the threat or the mechanism, by index.
+        /// The card of one of the five links, by index.
         Chain(usize) = "chain",
-        /// The switch that turns the mechanism on and off.
+        /// The radio button that turns the mechanism on and off.
         Switch = "switch",
+        /// The evidence that a server has collected.
+        Evidence = "evidence",
+        /// The action that the server takes or withholds.
+        Action = "action",
         /// A target in the picture of the control run.
         InControlRun(Target) = "twin",
     }

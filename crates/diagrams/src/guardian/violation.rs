@@ -6,11 +6,15 @@
 use super::chain;
 use super::diagram::invariant_verdict;
 use super::params::Guard;
-use crate::kit::cluster::ClusterReport;
-use figure::{Explanation, Verdict, VerdictStatus};
+use crate::kit::cluster::{ClientOperation, ClusterReport};
+use figure::{Explanation, MarkKind, Verdict, VerdictStatus};
+use machine::{NodeId, Time};
+use protocols::store::client::Outcome;
+use protocols::store::lazy::invariants::{CAUSAL_ORDER, LASTING_DELETIONS, TIMESTAMP_ORDER};
 use protocols::store::raft::invariants::{
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
 };
+use protocols::store::register::FORGED;
 use scene::number::seconds;
 
 /// An invariant as a short label and as a sentence.
@@ -46,18 +50,36 @@ pub fn violated_invariant(guard: Guard, report: &ClusterReport<'_>) -> Option<Wo
 
 /// Describes a violation, such as "two leaders in a term".
 pub fn describe<'a>(verdict: &'a Verdict, report: &ClusterReport<'_>) -> &'a str {
+    let is_forged = |it: &ClientOperation| matches!(it.ended_by(report.now), Some(Outcome::Read(value, _)) if value == FORGED.value);
+    let has_read_forgery = report.operations().iter().any(is_forged);
     match verdict.id {
+        "linearizable" if has_read_forgery => "a client read a forged value",
         "linearizable" if report.has_stale_read() => "a client read a stale value",
         "linearizable" => "a read returned a wrong value",
         id if id == LEADER_COMPLETENESS.id => "a leader lacked a committed entry",
         id if is_about_equal_logs(id) => "log entries conflicted",
+        id if id == CAUSAL_ORDER.id => "an effect appeared before its cause",
+        id if id == TIMESTAMP_ORDER.id => "the later write got the lower timestamp",
+        id if id == LASTING_DELETIONS.id => "a deleted value came back",
+        "agreement" => "honest replicas decided differently",
         _ => verdict.label.trim_start_matches("violated: "),
     }
 }
 
-/// Returns the time of a violation in the logs, in seconds. The main picture draws only the value
-/// of x, so it cannot show such a violation.
-pub fn time_in_logs(verdict: &Verdict) -> Option<String> {
+/// Returns true if a term has had two leaders.
+pub fn is_split(verdict: &Verdict) -> bool {
+    verdict.id == ELECTION_SAFETY.id && verdict.status == VerdictStatus::Violated
+}
+
+/// Returns the server whose election violated the invariant, if an election did.
+pub fn wrong_leader(verdict: &Verdict, report: &ClusterReport<'_>) -> Option<NodeId> {
+    let at = verdict.since.filter(|_| is_split(verdict) || verdict.id == LEADER_COMPLETENESS.id)?;
+    let leader = report.leader_before(at + Time::us(1));
+    leader.filter(|_| report.marks().iter().any(|it| (it.at, it.kind) == (at, MarkKind::Election)))
+}
+
+/// Returns the time of a violation in the logs, in seconds.
+fn time_in_logs(verdict: &Verdict) -> Option<String> {
     let is_in_logs = verdict.id == LEADER_COMPLETENESS.id || is_about_equal_logs(verdict.id);
     let at = verdict.since.filter(|_| is_in_logs && verdict.status == VerdictStatus::Violated)?;
     Some(seconds(at.as_us(), 2))

@@ -4,6 +4,7 @@ use crate::agreeing_texts::picture;
 use crate::helpers::{achieved, amount, finish, labels, measured, run, violated};
 use diagrams::guardian::ENTRY;
 use figure::Figure;
+use machine::Time;
 use params::Kind;
 use scene::Target;
 use seeds::scaled;
@@ -125,14 +126,14 @@ fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
 #[test]
 fn the_card_names_the_invariant_that_the_run_has_violated() {
     let mut figure = run(&example_link("majority"));
-    assert!(picture(figure.as_mut(), "comparison").contains("Every read sees"));
+    assert!(picture(figure.as_mut(), "comparison").contains("Reads see every"));
     let mut figure = measured("guardian?guard=majority");
     open_smallest(figure.as_mut());
     let report = figure.report();
     let election = report.verdicts.iter().find(|verdict| verdict.id == "election-safety");
     figure.seek(election.and_then(|verdict| verdict.since).expect("two leaders in a term"));
     let texts = picture(figure.as_mut(), "comparison");
-    assert!(texts.contains("Each term") && !texts.contains("Every read sees"), "{texts}");
+    assert!(texts.contains("One leader per") && !texts.contains("Reads see every"), "{texts}");
 }
 
 #[test]
@@ -149,4 +150,66 @@ fn a_rejected_token_tests_fencing() {
     let mut figure = run(&(example_link("fencing") + "&on=on"));
     assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
     assert!(picture(figure.as_mut(), "comparison").contains("holds, but a request failed"));
+}
+
+/// Returns the evidence and the action of the run without the mechanism, then of the run with it.
+fn attempts(figure: &mut dyn Figure) -> String {
+    let hits = crate::first_screen::draw(figure, 0, (902.0, 460.0)).hits;
+    let label = |target: &str| {
+        let hit = hits.iter().rfind(|hit| hit.target.as_str() == target).expect(target);
+        hit.label.split_once(": ").expect("a title").1.replace(['\u{2063}', '\u{2064}'], "")
+    };
+    ["evidence", "action", "twin:evidence", "twin:action"].map(label).join(" | ")
+}
+
+#[test]
+fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
+    for (id, unfounded, guarded) in [
+        ("majority", "2 of 3 required replies | taken anyway. A confirms x = 2", "blocked"),
+        ("vote", "C forgot, and votes twice | taken anyway. B wins term 2", "already voted for A"),
+        ("flush", "only in memory | taken anyway. B confirms x = 1", "2 copies | authorized"),
+        ("own-term", "only the old entry | taken anyway. B commits entry 2", "commits nothing"),
+        ("five-servers", "only the old entry | taken anyway. A commits entry", "commits nothing"),
+        ("read-index", "1 of 2 required replies | taken anyway. B returns x = 1", "waiting"),
+        ("dedup", "reveals the retry | taken anyway. B applies x = 1", "a retry | blocked"),
+        ("dedup-atomic", "erased its record | taken anyway", "a retry | blocked"),
+        ("fencing", "token 2 is newer | taken anyway. A returns x = 1", "is newer | blocked"),
+        ("write-back", "B has an older value | taken anyway", "2 copies | authorized"),
+        ("masking", "Only E reports 999999 | taken anyway", "waiting"),
+        ("pbft", "2 of 3 required votes | taken anyway", "3 votes | authorized"),
+        ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
+        ("commit-wait", "not reached 182 | taken anyway", "has passed 182 | authorized"),
+        ("tombstones", "No record of the deletion | taken anyway", "is older | blocked"),
+        ("membership", "taken anyway. C starts to remove A", "blocked. C refuses"),
+    ] {
+        let example = lessons::of(ENTRY.id).examples.iter().find(|it| it.id == id).expect(id);
+        let mut figure = run(&example.link);
+        figure.seek(example.at);
+        let shown = attempts(figure.as_mut());
+        let (_, with) = shown.split_once(unfounded).unwrap_or_else(|| panic!("{id}: {shown}"));
+        assert!(with.contains(guarded), "{id}: {shown}");
+    }
+}
+
+#[test]
+fn evidence_arrives_during_the_run() {
+    let mut figure = run(&example_link("majority"));
+    for (ms, expected) in [(630, "1 of 3 required replies | waiting"), (700, "3 replies | auth")] {
+        figure.seek(Time::ms(ms));
+        let shown = attempts(figure.as_mut());
+        assert!(shown.contains(expected), "{ms} ms: {shown}");
+    }
+}
+
+#[test]
+fn a_run_with_the_mechanism_never_acts_on_too_little_evidence() {
+    for mechanism in mechanisms() {
+        let mut figure = run(&format!("guardian?guard={mechanism}&keys=2&loss=5%&crash=30&len=2s"));
+        for ms in (0..2_000).step_by(50) {
+            figure.seek(Time::ms(ms));
+            let shown = attempts(figure.as_mut());
+            let action = shown.rsplit(" | ").next().expect("an action");
+            assert!(!action.contains("anyway"), "{mechanism} at {ms} ms: {shown}");
+        }
+    }
 }

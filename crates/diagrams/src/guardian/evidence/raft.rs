@@ -1,0 +1,244 @@
+//! The evidence in Raft: votes, copies of an entry, confirmations of a leader, and the record of
+//! applied requests.
+
+use super::{Act, Attempts, Collector, Event, Piece, Worth};
+use crate::guardian::params::{Guard, Params};
+use machine::{NodeId, NodeSet};
+use protocols::store::any::OneOfFive::First;
+use protocols::store::client::{Op, OpId, Outcome};
+use protocols::store::raft::{AdminNote, Append, Message, Note, Role, State};
+
+/// The result of an attempt to apply a write that the record of requests already has.
+const ALREADY_APPLIED: u32 = 1;
+
+/// A server after its latest step.
+#[derive(Clone, Copy, Default)]
+struct Server {
+    leads: bool,
+    term: u32,
+    /// The index and the term of its last entry.
+    last: (u32, u32),
+    /// The number of its latest round of heartbeats.
+    round: u32,
+    voters: NodeSet,
+    /// The term and the candidate of its latest vote, even if a crash has erased that vote.
+    vote: Option<(u32, NodeId)>,
+    /// True if that vote was its second in one term.
+    has_voted_twice: bool,
+}
+
+/// Collects the evidence for one of Raft's mechanisms.
+pub struct Replies {
+    guard: Guard,
+    on: bool,
+    servers: Vec<Server>,
+}
+
+impl Collector for Replies {
+    fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
+        match event {
+            Event::Request(id, op) | Event::Received(_, &First(Message::Forward(id, op))) => {
+                self.on_request(attempts, node, (id, op));
+            }
+            Event::Sent(&First(Message::Relay(id, outcome))) => attempts.answer(id, outcome),
+            Event::Sent(First(Message::Append(append))) => self.on_append(attempts, node, append),
+            Event::Response(id, Outcome::Refused) if self.guard == Guard::Majority => {
+                // A server refuses a write if it knows no leader, so its own election has failed.
+                let votes = latest_pieces(attempts, node, |act| matches!(act, Act::Lead(_)));
+                attempts.serving(id).into_iter().for_each(|it| it.pieces.clone_from(&votes));
+            }
+            Event::Received(from, First(message)) => self.on_reply(attempts, [from, node], message),
+            Event::Noted(First(note)) => self.on_note(attempts, node, *note),
+            Event::Stepped(First(state)) => {
+                if matches!(self.guard, Guard::Session | Guard::StoredSession) {
+                    self.check_records(attempts, node, state);
+                }
+                let everyone = NodeSet::first(self.servers.len()).iter();
+                let server = &mut self.servers[node.index()];
+                (server.leads, server.term) = (state.role() == Role::Leader, state.term());
+                server.last = (state.last_index(), state.log().last_term());
+                server.voters = everyone.filter(|id| state.members().is_voter(*id)).collect();
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Returns the evidence of a server's latest attempt at such an action.
+fn latest_pieces(attempts: &mut Attempts, node: NodeId, is_wanted: fn(Act) -> bool) -> Vec<Piece> {
+    let latest = attempts.recent().find(|attempt| attempt.actor == node && is_wanted(attempt.act));
+    latest.map_or_else(Vec::new, |attempt| attempt.pieces.clone())
+}
+
+impl Replies {
+    pub fn new(params: &Params) -> Self {
+        let servers = vec![Server::default(); params.replicas as usize];
+        Self { guard: params.guard, on: params.on, servers }
+    }
+
+    fn majority(&self, node: NodeId) -> usize {
+        self.servers[node.index()].voters.len() / 2 + 1
+    }
+
+    fn on_request(&self, attempts: &mut Attempts, node: NodeId, (id, op): (OpId, Op)) {
+        let (server, now) = (self.servers[node.index()], attempts.now);
+        match (self.guard, op) {
+            (Guard::Majority | Guard::Flush, Op::Write(..)) if attempts.serving(id).is_none() => {
+                attempts.serve(node, (id, op), self.majority(node));
+            }
+            (Guard::ReadIndex, Op::Read(_)) => {
+                let attempt = attempts.serve(node, (id, op), self.majority(node));
+                if server.leads {
+                    // Only a round that begins after the read confirms the leader.
+                    attempt.topic = (server.term, server.round + 1);
+                    attempt.add(Piece::reply(now, node));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Makes a leader the actor of a write, when it first sends the write's entry.
+    fn on_append(&mut self, attempts: &mut Attempts, node: NodeId, append: &Append) {
+        self.servers[node.index()].round = append.round;
+        let Some(write) = append.entries.as_slice().first().and_then(|it| it.command) else {
+            return;
+        };
+        if attempts.serving(write.id).is_some_and(|attempt| attempt.topic.0 < append.term) {
+            let (request, now) = ((write.id, Op::Write(write.key, write.value)), attempts.now);
+            let attempt = attempts.serve(node, request, self.majority(node));
+            attempt.topic = (append.term, append.prev + 1);
+            attempt.add(Piece::reply(now, node));
+        }
+    }
+
+    fn vote(&self, attempts: &Attempts, voter: NodeId, term: u32, is_granted: bool) -> Piece {
+        let vote = Piece::reply(attempts.now, voter);
+        let note = match (is_granted, self.servers[voter.index()]) {
+            (false, Server { vote: Some((voted_in, other)), .. }) if voted_in == term => {
+                format!("{voter} already voted for {other}")
+            }
+            (false, _) => format!("{voter} refuses its vote"),
+            _ if self.on || self.guard != Guard::Vote => return vote,
+            (_, Server { has_voted_twice: true, .. }) => format!("{voter} forgot, and votes twice"),
+            _ => "The votes are not on disk".to_owned(),
+        };
+        vote.noted(Worth::Invalid, note)
+    }
+
+    fn on_reply(&self, attempts: &mut Attempts, [from, to]: [NodeId; 2], message: &Message) {
+        let (term, round, matched) = match *message {
+            Message::Vote { term, granted } if granted || self.guard == Guard::Vote => {
+                let vote = self.vote(attempts, from, term, granted);
+                let election = attempts.open(to).find(|attempt| attempt.act == Act::Lead(term));
+                return election.into_iter().for_each(|attempt| attempt.add(vote.clone()));
+            }
+            Message::Appended { term, round, matched } => (term, round, matched),
+            Message::Rejected { term, round, prev: 1.., .. } => (term, round, 0),
+            _ => return,
+        };
+        let (now, is_voter) = (attempts.now, self.servers[to.index()].voters.contains(from));
+        for attempt in attempts.open(to).filter(|attempt| is_voter && attempt.topic.0 == term) {
+            let (reply, (_, wanted)) = (Piece::reply(now, from), attempt.topic);
+            let piece = match attempt.act {
+                Act::Answer(Op::Read(_)) if round >= wanted => reply,
+                Act::Answer(Op::Read(_)) | Act::Apply(..) => continue,
+                Act::Commit(_) if matched > 0 && matched + 1 == wanted => {
+                    reply.noted(Worth::Invalid, format!("{from} has only the old entry"))
+                }
+                _ if matched < wanted => continue,
+                _ if self.guard == Guard::Flush && !self.on => {
+                    reply.noted(Worth::Invalid, format!("{from} has it only in memory"))
+                }
+                _ => reply,
+            };
+            attempt.add(piece);
+        }
+    }
+
+    fn on_note(&mut self, attempts: &mut Attempts, node: NodeId, note: Note) {
+        let (server, now, majority) =
+            (self.servers[node.index()], attempts.now, self.majority(node));
+        match (note, self.guard) {
+            (Note::Voted { term, candidate }, _) => self.record_vote(node, term, candidate),
+            (Note::StartedElection { term }, Guard::Majority | Guard::Vote) => {
+                self.record_vote(node, term, node);
+                let vote = self.vote(attempts, node, term, true);
+                attempts.abandon(node);
+                attempts.begin(node, Act::Lead(term), majority).add(vote);
+            }
+            (Note::BecameLeader { term }, Guard::OwnTerm | Guard::Membership) => {
+                let is_change = self.guard == Guard::Membership;
+                let act = if is_change { Act::Change(None) } else { Act::Commit(term) };
+                let attempt = attempts.begin(node, act, majority);
+                attempt.topic = (term, server.last.0 + 1);
+                attempt.inherited = Some(server.last).filter(|(index, _)| *index > 0);
+                attempt.add(Piece::reply(now, node));
+            }
+            (Note::BecameLeader { term }, _) => {
+                let election = attempts.open(node).find(|attempt| attempt.act == Act::Lead(term));
+                election.into_iter().for_each(|attempt| attempt.end = Some((now, true)));
+            }
+            (Note::Committed { index }, Guard::OwnTerm | Guard::Membership) => {
+                for attempt in attempts.open(node) {
+                    (attempt.end, attempt.result) = (Some((now, true)), index);
+                }
+            }
+            // A request stays open, because the next leader may still answer it.
+            (Note::BecameFollower { .. }, _) => {
+                let own = attempts.open(node).filter(|it| !matches!(it.act, Act::Answer(_)));
+                own.for_each(|attempt| attempt.end = Some((now, false)));
+            }
+            (Note::Admin(it @ (AdminNote::Started(change) | AdminNote::Refused(change, _))), _) => {
+                let copies = latest_pieces(attempts, node, |act| act == Act::Change(None));
+                let attempt = attempts.begin(node, Act::Change(Some(change)), majority);
+                attempt.pieces.extend(copies.into_iter().filter(|_| server.leads));
+                attempt.end = Some((now, it == AdminNote::Started(change)));
+            }
+            _ => {}
+        }
+    }
+
+    fn record_vote(&mut self, voter: NodeId, term: u32, candidate: NodeId) {
+        let server = &mut self.servers[voter.index()];
+        server.has_voted_twice = server.vote.is_some_and(|it| it.0 == term && it.1 != candidate);
+        server.vote = Some((term, candidate));
+    }
+
+    /// Looks up each write that a leader has just appended in its record of requests, and ends the
+    /// attempts whose entries it has committed.
+    fn check_records(&self, attempts: &mut Attempts, node: NodeId, state: &State) {
+        let (before, now) = (self.servers[node.index()], attempts.now);
+        let write_at = |index| state.log().entry(index)?.command;
+        let index = state.last_index();
+        let is_appended = state.role() == Role::Leader && index > before.last.0;
+        if let Some(write) = write_at(index).filter(|_| is_appended) {
+            let is_repeat = attempts.recent().any(|attempt| attempt.request == Some(write.id));
+            // The leader applies the entries before this one first.
+            let mut earlier = (state.commit_index() + 1..index).filter_map(write_at);
+            let is_known = state.store().executed(write.id) || earlier.any(|it| it.id == write.id);
+            let was_applied = attempts
+                .recent()
+                .any(|it| it.request == Some(write.id) && it.is_taken(now) == Some(true));
+            let attempt = attempts.begin(node, Act::Apply(write.key, write.value), 1);
+            (attempt.request, attempt.topic) = (Some(write.id), (state.term(), index));
+            attempt.is_harmless = !is_repeat;
+            let record = |label: &str| Piece::new(now, 0, label.to_owned());
+            if self.guard == Guard::Session && !self.on {
+                let lack = if is_repeat { "No record reveals the retry" } else { "No record" };
+                lack.clone_into(&mut attempt.lack);
+            } else if is_known {
+                attempt.result = ALREADY_APPLIED;
+                attempt.add(record("seen before").noted(Worth::Valid, "The request is a retry"));
+            } else if was_applied && !self.on {
+                attempt
+                    .add(record("looks new").noted(Worth::Invalid, "The crash erased its record"));
+            } else {
+                attempt.add(record("new").noted(Worth::Valid, "The request is not on record"));
+            }
+        }
+        for attempt in attempts.open(node).filter(|it| it.topic.1 <= state.commit_index()) {
+            attempt.end = Some((now, attempt.result != ALREADY_APPLIED));
+        }
+    }
+}

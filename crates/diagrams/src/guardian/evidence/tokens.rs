@@ -1,0 +1,56 @@
+//! The evidence under a lease: the holder's fencing token, and the storage's check of it.
+
+use super::{Attempts, Collector, Event, Piece, Worth};
+use machine::NodeId;
+use protocols::store::any::OneOfFive::Second;
+use protocols::store::lock::{Epoch, HolderAction, Note, PeerMessage};
+
+/// Collects the token of each request.
+pub struct Tokens {
+    is_checked: bool,
+    /// The highest token that has reached the storage.
+    highest: Epoch,
+}
+
+impl Tokens {
+    pub fn new(is_checked: bool) -> Self {
+        Self { is_checked, highest: 0 }
+    }
+}
+
+impl Collector for Tokens {
+    fn observe(&mut self, attempts: &mut Attempts, node: NodeId, event: Event<'_>) {
+        let highest = self.highest;
+        let (id, token, worth, note) = match event {
+            Event::Request(id, op) | Event::Received(_, &Second(PeerMessage::Forward(id, op))) => {
+                attempts.serve(node, (id, op), 1).lack = format!("{node} has shown no token");
+                return;
+            }
+            Event::Sent(&Second(PeerMessage::Outcome(id, outcome))) => {
+                return attempts.answer(id, outcome);
+            }
+            Event::Sent(&Second(PeerMessage::Act(token, id, _))) => {
+                (id, token, Worth::Invalid, "Not checked yet".to_owned())
+            }
+            Event::Noted(&Second(Note::Fenced(token, id))) => {
+                (id, token, Worth::Invalid, format!("Rejected: token {highest} is newer"))
+            }
+            Event::Noted(&Second(Note::Acted { epoch, act, is_local })) => {
+                self.highest = if is_local { highest } else { highest.max(epoch) };
+                let (HolderAction::Read(id) | HolderAction::Write(id)) = act else { return };
+                let (worth, note) = match (self.is_checked, epoch < highest) {
+                    (true, _) => (Worth::Valid, "Checked: no token is newer".to_owned()),
+                    (_, true) => (Worth::Invalid, format!("Unchecked: token {highest} is newer")),
+                    _ => (Worth::Invalid, "Nobody checks the token".to_owned()),
+                };
+                (id, epoch, worth, note)
+            }
+            _ => return,
+        };
+        let piece = Piece::new(attempts.now, 0, format!("token {token}")).noted(worth, note);
+        if let Some(attempt) = attempts.serving(id) {
+            attempt.is_harmless = token >= highest;
+            attempt.add(piece);
+        }
+    }
+}

@@ -1,0 +1,346 @@
+//! The cluster in a panel of the main picture: a row of replicas above their clients.
+//!
+//! The *tag* above a replica has its role, and the one fact about it that the mechanism concerns,
+//! such as its term, its token or the error of its clock.
+
+use super::comparison::Panel;
+use super::config::byzantine;
+use super::evidence::Act;
+use super::params::Guard;
+use super::violation;
+use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::text::{self, assignment};
+use crate::kit::cluster::{
+    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, newest_value,
+    process_name,
+};
+use crate::kit::parts::client::latest_operation;
+use crate::kit::parts::label::{extent, is_free, try_fit};
+use crate::kit::parts::replica::{Look, Replica, radius};
+use crate::kit::parts::symbols::lost_at;
+use crate::kit::replica_row::ReplicaRow;
+use crate::kit::row_traffic::RowTraffic;
+use crate::kit::target::ClusterTarget;
+use figure::{RunTarget, Verdict, VerdictStatus};
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::any::OneOfFive::{First, Fourth};
+use protocols::store::client::{Op, Outcome, Value};
+use protocols::store::register::FORGED;
+use scene::layout::Span::{Fixed, Share};
+use scene::number::duration;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+
+const TEXT: TextStyle = TextStyle::new(13.0).middle();
+const TAG_HEIGHT: f32 = 15.0;
+/// The height of the gap below the replicas from which messages get labels.
+const LABELLED_GAP: f32 = 24.0;
+/// The radius from which a replica has room for `x = 1` instead of `1`.
+const ASSIGNMENT_RADIUS: f32 = 21.0;
+/// The largest width of a client's box.
+const CLIENT_WIDTH: f32 = 180.0;
+
+/// Returns true if a request had been refused or had timed out by `now`.
+pub fn has_failed(operation: &ClientOperation, now: Time) -> bool {
+    matches!(operation.ended_by(now), Some(Outcome::Refused | Outcome::Unknown))
+}
+
+/// The cluster of one run at the playhead.
+pub struct ClusterView<'a> {
+    /// The run.
+    pub panel: &'a Panel<'a>,
+    /// The report on the run.
+    pub report: &'a ClusterReport<'a>,
+    /// The verdict on its invariant.
+    pub verdict: &'a Verdict,
+}
+
+impl ClusterView<'_> {
+    /// Draws the cluster, and returns the layout of the replicas.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) -> ReplicaRow {
+        let Panel { monitor, run, .. } = *self.panel;
+        let snapshot = monitor.snapshot();
+        let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
+        let (gap, clients_height) = match area.h {
+            _ if client_ids.is_empty() => (area.h * 0.15, 0.0),
+            ..100.0 => (4.0, 18.0),
+            ..135.0 => (15.0, 34.0),
+            _ => (LABELLED_GAP, 38.0),
+        };
+        let spans = [Fixed(TAG_HEIGHT), Share(1.0), Fixed(gap), Fixed(clients_height)];
+        let [_, circles, gap, strip] = area.rows(spans, 0.0);
+        let count = snapshot.servers;
+        let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.38).max(1.0));
+        let row = ReplicaRow { area: circles, count, radius, tags_stale: false };
+        let mut clients = row.place_clients(monitor, client_ids, strip, CLIENT_WIDTH);
+        // An idle client is only there to be clicked.
+        clients.retain_mut(|(id, rect)| {
+            let is_idle = latest_operation(self.report.operations(), *id, snapshot.at).is_none();
+            *rect = if is_idle { rect.centered(74.0, 22.0) } else { *rect };
+            !(is_idle && scene.print)
+        });
+        let lane = gap.center().y;
+        // Each partition adds one hit region, which gives its position.
+        let first_hit = scene.hits.len();
+        let failed_links = row.draw_partitions(monitor, scene);
+        let partition = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
+        let traffic = RowTraffic { monitor, row, clients: &clients, lane, listener: None };
+        traffic.draw_client_links(scene);
+        let failed_links: Vec<_> =
+            failed_links.iter().map(|link| draw_failed_link(&row, *link, lane, scene)).collect();
+        let flights = if scene.print { Vec::new() } else { traffic.draw_paths(scene) };
+        snapshot.all_servers().iter().for_each(|id| self.draw_replica(&row, id, scene));
+        self.draw_clients(&clients, scene);
+        // The threat's card also names the fault, so a crowded picture can do without these labels.
+        let red = TEXT.token(Token::Red);
+        for at in failed_links.into_iter().flatten() {
+            try_fit(scene, circles, at, &["link down"], red);
+        }
+        if let Some(x) = partition.filter(|_| gap.h >= TAG_HEIGHT) {
+            let at = Point::new(x, lane - 1.0);
+            let backing = extent(at, "partition", red);
+            if is_free(scene, backing) {
+                scene.rect(backing.inset(-2.0, 0.0), 3.0, Style::fill(Token::Surface));
+                try_fit(scene, area, at, &["partition"], red);
+            }
+        }
+        if gap.h >= LABELLED_GAP {
+            traffic.draw_labels(run, &flights, scene);
+        }
+        row
+    }
+
+    /// Returns two wordings of the fact about a replica that the mechanism concerns.
+    fn fact(&self, id: NodeId) -> Option<[String; 2]> {
+        let Panel { params, monitor, run, attempt, .. } = *self.panel;
+        let same = |text: String| [text.clone(), text];
+        Some(match (params.guard, cluster::server(run.playhead(), id)?) {
+            (Guard::CommitWait, _) => {
+                let offset = run.setup().clocks[id.index()].offset_us;
+                let error = duration(offset.unsigned_abs());
+                if offset > 0 {
+                    [format!("clock {error} fast"), format!("+{error}")]
+                } else {
+                    [format!("clock {error} slow"), format!("−{error}")]
+                }
+            }
+            (Guard::Dependencies, Fourth(state)) => {
+                let other = state.entries().iter().rfind(|entry| entry.key != SHOWN_KEY)?;
+                same(assignment(other.key, other.value))
+            }
+            (Guard::Tombstones, Fourth(state)) => match state.entry(SHOWN_KEY)?.value {
+                NEVER_WRITTEN => same("tombstone".to_owned()),
+                value => self.is_revived(value).then(|| same("revived".to_owned()))?,
+            },
+            (Guard::Pbft, _) if !byzantine(params).contains(id) => {
+                let server = &monitor.snapshot().nodes[id.index()].server;
+                [server.version.clone(), server.short_version.clone()]
+            }
+            (Guard::Fencing, _) => {
+                let server = &monitor.snapshot().nodes[id.index()].server;
+                (server.role == Role::Leader).then(|| same(server.version.clone()))?
+            }
+            (Guard::OwnTerm, First(state)) => {
+                let (index, term) = attempt?.inherited.filter(|it| it.0 >= state.log().base())?;
+                if state.log().term_at(index) == Some(term) {
+                    [format!("has entry {index}"), "has it".to_owned()]
+                } else {
+                    [format!("lacks entry {index}"), "lacks it".to_owned()]
+                }
+            }
+            (Guard::Membership, First(state)) => {
+                let mut everyone = monitor.snapshot().all_servers().iter();
+                let removed = everyone.find(|other| !state.members().is_voter(*other))?;
+                [format!("excludes {removed}"), format!("no {removed}")]
+            }
+            (guard, First(state)) if guard == Guard::Vote || violation::is_split(self.verdict) => {
+                same(format!("term {}", state.term()))
+            }
+            _ => return None,
+        })
+    }
+
+    /// Returns true if this deleted value has come back.
+    fn is_revived(&self, value: Value) -> bool {
+        self.panel.params.guard == Guard::Tombstones
+            && self.verdict.status == VerdictStatus::Violated
+            && self.panel.attempt.is_some_and(|it| it.act == Act::Store(SHOWN_KEY, value))
+    }
+
+    /// Draws the tag of a replica. Returns its longest wording, and the replica's legend symbol.
+    fn draw_tag(&self, id: NodeId, room: Rect, scene: &mut Scene) -> (String, &'static str) {
+        let Panel { params, monitor, run, attempt, .. } = *self.panel;
+        let server = &monitor.snapshot().nodes[id.index()].server;
+        let is_byzantine = byzantine(params).contains(id);
+        let (role, symbol) = match server.role {
+            _ if run.playhead().state(id).is_none() => ("crashed", "crashed"),
+            _ if run.playhead().paused(id) => ("paused", "paused"),
+            _ if is_byzantine => ("Byzantine", "replica"),
+            _ if !server.special_role.is_empty() => (server.special_role, "replica"),
+            Role::Leader if params.guard == Guard::Fencing => ("holder", "leader"),
+            Role::Leader => ("leader", "leader"),
+            _ => ("", "replica"),
+        };
+        let is_wrong_leader = violation::wrong_leader(self.verdict, self.report) == Some(id);
+        let is_dissenter = self.verdict.status == VerdictStatus::Violated
+            && attempt.is_some_and(|it| (it.act, it.actor) == (Act::Decide, id));
+        let lacking = || ["lacked an entry", "lacked entry"].map(str::to_owned);
+        let [fact, brief] = self.fact(id).or(is_wrong_leader.then(lacking)).unwrap_or_default();
+        let with_role = |fact: &str| match (role, fact) {
+            ("", only) | (only, "") => only.to_owned(),
+            _ => format!("{role}, {fact}"),
+        };
+        let (tag, first_word) = (with_role(&fact), role.split(' ').next().unwrap_or_default());
+        let is_red =
+            is_byzantine || is_wrong_leader || is_dissenter || self.is_revived(server.value);
+        let style = if is_red { TEXT.token(Token::Red) } else { TEXT };
+        scene.fit_text(room, &[&tag, &with_role(&brief), role, first_word], style);
+        (tag, symbol)
+    }
+
+    fn draw_replica(&self, row: &ReplicaRow, id: NodeId, scene: &mut Scene) {
+        let Panel { params, monitor, run, .. } = *self.panel;
+        let (server, column) =
+            (&monitor.snapshot().nodes[id.index()].server, row.column(id.index()));
+        let room = Rect { y: column.center().y - row.radius - TAG_HEIGHT, h: TAG_HEIGHT, ..column };
+        let (tag, symbol) = self.draw_tag(id, room.inset(-1.5, 0.0), scene);
+        let value =
+            if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
+        let [word, short] = ["empty", "–"].map(|initial| text::value_or(server.value, initial));
+        let details: &[&str] = match server.value {
+            _ if !server.has_value || self.report.operations().is_empty() => &[],
+            forged if forged == FORGED.value => &[&short, "fake"],
+            _ if row.radius < ASSIGNMENT_RADIUS => &[&short],
+            NEVER_WRITTEN => &[&word, &short],
+            _ => &[&value, &short],
+        };
+        let newest = newest_value(self.report.operations(), self.report.now);
+        let is_newest =
+            server.has_value && Some(server.value) == newest && !self.is_revived(server.value);
+        let look = match Look::of(run.playhead().state(id).is_none(), is_newest) {
+            look if look == Look::Crashed || !byzantine(params).contains(id) => look,
+            _ => Look::Faulty,
+        };
+        let name = id.to_string();
+        let rect = Replica { name: &name, details, look }.draw(scene, column.center(), row.radius);
+        let parts = [tag, value].into_iter().filter(|text| !text.is_empty());
+        let label = parts.fold(format!("Replica {name}"), |all, text| all + ", " + &text);
+        let label = label + &monitor.label_suffix(run, id);
+        scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
+    }
+
+    /// Returns true if a read is a victim of the violated invariant. Some stores allow stale reads.
+    fn is_victim(&self, operation: &ClientOperation) -> bool {
+        let Some(Outcome::Read(value, _)) = operation.ended_by(self.report.now) else {
+            return false;
+        };
+        let Some(since) = self.verdict.since else { return false };
+        let is_wrong = operation.stale.is_some() || operation.ended == Some(since);
+        operation.ended >= Some(since) && (is_wrong || self.is_revived(value))
+    }
+
+    /// Returns the wordings of a request and its outcome, longest first.
+    fn request_labels(&self, operation: &ClientOperation) -> [String; 3] {
+        let now = self.report.now;
+        let data = |value| assignment(operation.op.key(), value);
+        let stamp = self.panel.attempts.stamp(operation.id, now).map(|it| it.as_us() / 1000);
+        let [long, brief, _] = text::operation_labels(operation, now);
+        let [long, medium] = match (operation.op, operation.ended_by(now), stamp) {
+            (Op::Write(_, value), _, Some(stamp)) => {
+                let data = data(value);
+                [format!("{data}, timestamp {stamp}"), format!("{data}, stamp {stamp}")]
+            }
+            (Op::Write(_, value), None, _) => [0, 1].map(|_| format!("writing {}", data(value))),
+            (Op::Write(_, value), Some(Outcome::Written), _) => {
+                [format!("write {} confirmed", data(value)), format!("wrote {}", data(value))]
+            }
+            (Op::Write(_, value), Some(Outcome::Refused), _) => {
+                [format!("write {} refused", data(value)), long]
+            }
+            (_, Some(Outcome::Read(value, _)), _)
+                if value == FORGED.value || !self.is_victim(operation) =>
+            {
+                let short = format!("read {}", text::value_or(value, "empty"));
+                return [format!("read {}", data(value)), format!("read {}", data(value)), short];
+            }
+            _ => [long.clone(), long],
+        };
+        [long, medium, brief]
+    }
+
+    /// Draws each client with its latest request. The requests of a script also show their order.
+    fn draw_clients(&self, clients: &[(NodeId, Rect)], scene: &mut Scene) {
+        let (&Panel { params, run, .. }, now) = (self.panel, self.report.now);
+        let latest_of = |id| latest_operation(self.report.operations(), id, now);
+        let latest: Vec<_> = clients.iter().filter_map(|(id, _)| latest_of(*id)).collect();
+        for &(id, rect) in clients {
+            let (name, operation) = (self.report.name(id), latest_of(id));
+            let idle = || ["idle"; 3].map(str::to_owned);
+            let labels = operation.map_or_else(idle, |it| self.request_labels(it));
+            let labels = labels.each_ref().map(String::as_str);
+            let is_wrong = operation.is_some_and(|it| self.is_victim(it));
+            let (token, width, style) = match operation {
+                None => (Token::Muted, 0.75, TEXT),
+                _ if is_wrong => (Token::Red, 2.5, TEXT.bold()),
+                _ => (Token::Ink, 1.0, TEXT),
+            };
+            scene.rect(rect, 5.0, Style::stroke(token, width).filled(Token::Surface));
+            let (inner, style) = (rect.inset(2.0, 1.0), style.token(token));
+            let number = (id.index() + 1 - self.report.servers()).to_string();
+            if operation.is_none() {
+                scene.fit_text(inner, &[&name, &number], style);
+            } else if inner.h < 30.0 {
+                let named = labels.map(|label| format!("{name}: {label}"));
+                let wordings = [&named[0], &named[1], labels[1], labels[2], &number];
+                scene.fit_text(inner, &wordings, style);
+            } else {
+                let is_scripted = params.clients.pace == Pace::Manual && latest.len() > 1;
+                let ordered =
+                    operation.filter(|_| is_scripted).map(|it| heading(&name, it, &latest));
+                let (upper, lower) = (inner.row(0, 2, 0.0), inner.row(1, 2, 0.0));
+                scene.fit_text(
+                    upper,
+                    &[&ordered.unwrap_or_default(), &name, &number],
+                    style.bold(),
+                );
+                scene.fit_text(lower, &labels, style);
+            }
+            let (short, home) = (process_name(run, id), self.report.home(id));
+            let label = format!("Client {short}, connected to {home}, {}", labels[0]);
+            scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
+        }
+    }
+}
+
+/// Names a client, and the position in time of its request among the `latest` requests.
+fn heading(client: &str, request: &ClientOperation, latest: &[&ClientOperation]) -> String {
+    let earlier = || latest.iter().filter(|other| other.invoked < request.invoked);
+    match earlier().max_by_key(|other| other.invoked) {
+        None => format!("First: {client}"),
+        Some(previous) if previous.ended_by(request.invoked).is_none() => {
+            format!("Meanwhile: {client}")
+        }
+        _ if latest.len() > 2 && earlier().count() + 1 == latest.len() => format!("Last: {client}"),
+        _ => format!("Then: {client}"),
+    }
+}
+
+/// Draws a failed link with a cross: straight between neighbours, and otherwise below the row.
+/// Returns the position of its label, if it has room for one.
+fn draw_failed_link(
+    row: &ReplicaRow,
+    [a, b]: [NodeId; 2],
+    lane: f32,
+    scene: &mut Scene,
+) -> Option<Point> {
+    let [from, to] = [a, b].map(|id| row.column(id.index()));
+    let is_straight = a.0 + 1 == b.0;
+    let (y, bend) = (if is_straight { from.center().y } else { lane }, from.w * 0.35);
+    let bends = [from.center().x + bend, to.center().x - bend].map(|x| Point::new(x, y));
+    let line = [from.center(), bends[0], bends[1], to.center()];
+    scene.path().polyline(line).draw(Style::stroke(Token::Red, 1.25).dashed());
+    let cross = Point::new(from.right(), y);
+    lost_at(cross, scene);
+    let (label, rect) = (format!("Failed link {a}–{b}"), Rect::around(cross, 8.0, 8.0));
+    scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect));
+    (is_straight && from.w - 2.0 * row.radius > 58.0).then_some(cross.offset(0.0, -14.0))
+}
