@@ -11,7 +11,7 @@
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
 //! - `violations` checks a run against a vector.
 //! - `result` measures each guarantee and writes the headline.
-//! - `stages` arranges the graph as a row, and `lanes` draws that row as the main picture.
+//! - `stages` arranges the graph as a row. `boxes` and `lanes` draw that row as the main picture.
 //! - `trips` finds the service that answered a request, and `narration` describes those trips.
 //! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
 //! - `target` lists the objects that a user can point at, and `text` writes their tooltips.
@@ -24,6 +24,7 @@ mod params;
 mod result;
 mod violations;
 
+mod boxes;
 mod canvas;
 mod diagram;
 mod draw;
@@ -40,6 +41,7 @@ pub use chain::PATHS_MAX;
 pub use compose::{Composition, Graph};
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -48,7 +50,7 @@ pub static ENTRY: Entry = Entry {
     purpose: page_text(
         "A chain of services guarantees no more than its weakest service, and often less.",
     ),
-    hint: "Click a service to change or remove it. Click the clients to send a request.",
+    hint: "Click + to insert a service, − to remove it, or the service itself to change it. Click the client to send a request.",
     charted: Some("cache"),
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
@@ -58,18 +60,18 @@ pub static ENTRY: Entry = Entry {
     ..cluster::entry::<diagram::Guarantees>("guarantees", 6)
 };
 
-const VIEWS: &[View] = &[
-    View::new("guarantees", "Guarantees"),
-    View::new("chain", "Editor").about(
-        "Each arrow is a call, from the clients to the stores. Drag a tool onto a service to change the chain, or click a service.",
+views! {
+    Lanes => View::new("guarantees", "Guarantees"),
+    Editor => View::new("chain", "Editor").about(
+        "Each arrow is a call, from the clients on the right to the stores on the left. Drag a tool onto a service to change the chain, or click a service.",
     ),
-    View::new("vector", "Table").about(
+    Table => View::new("vector", "Table").about(
         "The whole chain offers at most what its weakest service offers. Where it offers less, a red badge opens a counterexample.",
     ),
-    View::new("cluster", "Cluster")
+    Cluster => View::new("cluster", "Cluster")
         .about("The store has several replicas, and each of them runs the whole chain of services."),
-    cluster::VIEWS[1],
-];
+    Messages => cluster::VIEWS[1],
+}
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

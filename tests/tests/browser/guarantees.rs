@@ -11,6 +11,8 @@ fn a_cache_violates_linearizability_and_can_be_upgraded_with_session_tokens() {
     reader.wait_for_verdict("not linearizable");
     reader.choose_from_menu("Cache 1, caches for 500 ms", "Upgrade with session tokens");
     reader.seek(4.0);
+    reader.choose_from_menu("Insert a service in front of the cache", "Insert a gateway");
+    reader.wait_for("the gateway", "return location.search.includes('chain=gateway')");
     reader.assert_no_errors("behind a cache");
 }
 
@@ -28,11 +30,11 @@ fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
     };
     let (from, to) = (reader.centre_of("Add a cache in front of"), reader.centre_of("Store 1"));
     reader.drag(&[from, (from.0, to.1), to]);
-    wait_for_chain("cache,causal", "Store 2");
+    wait_for_chain("cache,causal", "Cache 1");
     reader.choose_from_menu("Remove a service", "Remove cache 1");
     wait_for_chain("causal", "Store 1");
     reader.choose_from_menu("Add a shard beside a service", "Add a shard beside store 1");
-    wait_for_chain("router:2:3,causal,causal", "Store 3");
+    wait_for_chain("router:2:3,causal,causal", "Store 2");
     reader.assert_no_errors("with two shards");
     reader.press_named("Open the counterexample: scope is below the upper bound");
     reader.wait_for("the counterexample", "return location.search.includes('ev=')");

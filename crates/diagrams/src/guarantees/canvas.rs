@@ -4,13 +4,13 @@
 //! call's context: the session token, the idempotency key and the client's identity. Every replica
 //! runs all services, so a card lists one value per replica.
 
+use super::boxes::draw_lines;
 use super::chain::{AVAILABILITY_SPEC, ServiceKind};
 use super::compose::{Composition, Graph};
 use super::edit::TOOLS;
 use super::lattice::Axis;
 use super::target::{Call, ChainTarget};
 use crate::kit::cluster::{Run, text::assignment};
-use crate::kit::parts::label::labelled_box;
 use crate::kit::parts::text;
 use machine::{NodeId, Ratio};
 use protocols::store::client::{Key, Process, Value};
@@ -51,8 +51,10 @@ pub fn draw_capsule(scene: &mut Scene, at: Point, token: Token, is_active: bool)
 pub struct Contents {
     /// A description such as `x = 7`. It is empty if there is nothing to show.
     pub text: String,
-    /// True if the text describes an expired cache entry.
-    pub is_expired: bool,
+    /// A shorter description, or an empty text.
+    pub brief: &'static str,
+    /// The key and the value that the service would return.
+    pub held: Option<(Key, Value)>,
 }
 
 /// The data from which the graph of services is drawn.
@@ -65,7 +67,7 @@ pub struct Canvas<'a> {
 impl Canvas<'_> {
     /// Draws the editor. Returns the rectangles of the tools, followed by those of the services.
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> Vec<Rect> {
-        scene.heading(area, "Calls, from the clients to the stores");
+        scene.heading(area, "Calls, from the clients (right) to the stores (left)");
         let mut rects = Vec::new();
         let tool_width = ((area.w - 12.0) / TOOLS.len() as f32).min(TOOL_WIDTH_MAX);
         for (index, (_, text, verb)) in TOOLS.iter().enumerate() {
@@ -88,7 +90,7 @@ impl Canvas<'_> {
         }
         let graph_height = area.h - (HEADING_HEIGHT + TOOLBAR_HEIGHT);
         let graph_area =
-            Rect::new(area.x + 2.0, area.y + HEADING_HEIGHT, area.w - 10.0, graph_height);
+            Rect::new(area.x + 8.0, area.y + HEADING_HEIGHT, area.w - 10.0, graph_height);
         self.lay_out(graph_area, &mut rects);
         let cards = &rects[TOOLS.len()..];
         self.draw_call(None, 0, cards, scene);
@@ -103,7 +105,8 @@ impl Canvas<'_> {
     }
 
     /// Appends a rectangle for each service, in the column of its longest path from the clients.
-    /// Columns that do not fit wrap into further rows, which alternate in direction.
+    /// The clients are on the right, as in the main picture. Columns that do not fit wrap into
+    /// further rows, which alternate in direction.
     fn lay_out(&self, area: Rect, rects: &mut Vec<Rect>) {
         let services = &self.graph.services.graph;
         // Each service has a `depth`, and a `rank` among the `count` services of that depth. Each
@@ -131,9 +134,9 @@ impl Canvas<'_> {
         let card_height = (lane_height - gap).clamp(LINE_HEIGHT, LINE_HEIGHT * 5.5);
         for index in 0..services.len() {
             let (row, column) = (depth[index] / columns_per_row, depth[index] % columns_per_row);
-            let column = if row % 2 == 0 { column } else { columns - 1 - column };
+            let column = if row % 2 == 1 { column } else { columns - 1 - column };
             let lane = lanes[row] as f32 * (rank[index] as f32 + 0.5) / count[depth[index]] as f32;
-            let x = area.x + column_width * (column as f32 + 0.5) + COLUMN_GAP / 2.0;
+            let x = area.x + column_width * (column as f32 + 0.5) - COLUMN_GAP / 2.0;
             let middle = Point::new(x, area.y + lane_height * (lanes_above(row) + lane));
             rects.push(Rect::around(middle, card_width / 2.0, card_height / 2.0));
         }
@@ -157,7 +160,7 @@ impl Canvas<'_> {
 
     fn draw_call(&self, caller: Option<u8>, callee: u8, cards: &[Rect], scene: &mut Scene) {
         let to = cards[usize::from(callee)];
-        let clients = Rect::new(to.x - COLUMN_GAP + 2.0, to.y, 0.0, to.h);
+        let clients = Rect::new(to.right() + COLUMN_GAP - 2.0, to.y, 0.0, to.h);
         let from = caller.map_or(clients, |caller| cards[usize::from(caller)]);
         // An arrow joins the sides of cards in different columns, and points down within a column.
         let side = |rect: Rect, other: Rect| {
@@ -197,35 +200,44 @@ impl Canvas<'_> {
         scene.add_hit(Hit::new(target, label, Rect::around(middle, 12.0, 12.0)).symbol(symbol));
     }
 
-    /// Returns a service's settings as short phrases, the most important first.
-    pub fn settings(&self, index: u8) -> Vec<String> {
+    /// Returns three wordings of a service's settings: all of them, the most important one, and
+    /// its shortest form.
+    pub fn setting_wordings(&self, index: u8) -> [String; 3] {
         let (kind, vector) = self.graph.standalone[usize::from(index)];
         let service = self.graph.service(index);
+        let both = |long: &str, short: &str| [long.to_owned(), short.to_owned()];
         let mut phrases = Vec::new();
         match service.role {
             Role::Cache(lifetime) => {
-                phrases.push(format!("caches for {}", scene::number::duration(lifetime.as_us())));
+                let lifetime = scene::number::duration(lifetime.as_us());
+                phrases.push([format!("caches for {lifetime}"), lifetime]);
             }
             Role::Store(_) if kind == ServiceKind::Bounded => {
-                phrases.push(format!("lags up to {}", Axis::Recency.text(vector[Axis::Recency])));
+                let lag = Axis::Recency.text(vector[Axis::Recency]);
+                phrases.push([format!("lags up to {lag}"), format!("lags {lag}")]);
             }
-            Role::Store(_) => phrases.push(kind.keyword().to_owned()),
-            Role::Router => phrases.push("routes by key".to_owned()),
-            Role::Gateway if service.calls.len() > 1 => phrases.push("first success".to_owned()),
+            Role::Store(_) => phrases.push(both(kind.keyword(), kind.keyword())),
+            Role::Router => phrases.push(both("routes by key", "by key")),
+            Role::Gateway if service.calls.len() > 1 => {
+                phrases.push(both("first success", "fans out"))
+            }
             Role::Gateway => {}
         }
-        for (flag, phrase) in [
-            (Flag::Token, "tokens"),
-            (Flag::Fallback, "fallback"),
-            (Flag::Rekey, "new key per retry"),
-            (Flag::Anonymous, "drops the identity"),
+        for (flag, long, short) in [
+            (Flag::Token, "tokens", "tokens"),
+            (Flag::Fallback, "fallback", "fallback"),
+            (Flag::Rekey, "new key per retry", "new keys"),
+            (Flag::Anonymous, "drops the identity", "no identity"),
         ] {
-            phrases.extend(service.has(flag).then(|| phrase.to_owned()));
+            phrases.extend(service.has(flag).then(|| both(long, short)));
         }
         if service.up < Ratio::ONE {
-            phrases.push(format!("{} available", AVAILABILITY_SPEC.text(service.up.into())));
+            let share = AVAILABILITY_SPEC.text(service.up.into());
+            phrases.push([format!("{share} available"), share]);
         }
-        phrases
+        let all = phrases.iter().map(|[long, _]| long.as_str()).collect::<Vec<_>>().join(", ");
+        let [first, short] = phrases.into_iter().next().unwrap_or_default();
+        [all, first, short]
     }
 
     /// Returns the first key for which a service reaches a store that the clients also reach.
@@ -250,26 +262,23 @@ impl Canvas<'_> {
 
     /// Describes the value that a store or cache holds at one replica, and any crashed replicas.
     pub fn contents_at(&self, index: u8, replica: NodeId) -> Contents {
-        let role = self.graph.service(index).role;
+        let (role, key) = (self.graph.service(index).role, self.key(index));
         let Some(state) = self.replicas().nth(replica.index()).flatten() else {
-            return Contents { text: "crashed".to_owned(), is_expired: false };
+            return Contents { text: "crashed".to_owned(), ..Contents::default() };
         };
         let crashed = self.replicas().filter(Option::is_none).count();
-        let text = match (role, self.value(index, state)) {
-            (Role::Store(_), _) if crashed > 0 => {
-                format!("{crashed} replica{} down", if crashed == 1 { "" } else { "s" })
-            }
-            (_, Some(value)) => assignment(self.key(index), value),
-            (Role::Cache(_), None) => match state.expired(index, self.key(index)) {
-                Some(value) => {
-                    let text = format!("{}, now expired", assignment(self.key(index), value));
-                    return Contents { text, is_expired: true };
-                }
-                None => "empty".to_owned(),
+        let value = self.value(index, state);
+        let (text, brief) = match (role, value) {
+            (Role::Store(_), _) if crashed == 1 => ("1 replica down".to_owned(), "degraded"),
+            (Role::Store(_), _) if crashed > 1 => (format!("{crashed} replicas down"), "degraded"),
+            (_, Some(value)) => (assignment(key, value), ""),
+            (Role::Cache(_), None) => match state.expired(index, key) {
+                Some(value) => (format!("{}, now expired", assignment(key, value)), "expired"),
+                None => ("empty".to_owned(), ""),
             },
-            _ => String::new(),
+            _ => (String::new(), ""),
         };
-        Contents { text, is_expired: false }
+        Contents { text, brief, held: value.map(|value| (key, value)) }
     }
 
     /// Lists the value of a service's first key at each replica that has one: `x = 1 at A, 4 at B`.
@@ -288,16 +297,16 @@ impl Canvas<'_> {
 
     /// Returns the hit region of a service.
     pub fn service_hit(&self, index: u8, rect: Rect) -> Hit {
-        let phrases =
-            [vec![text::capitalize(&self.graph.name(index))], self.settings(index)].concat();
-        Hit::new(ChainTarget::Service(index), phrases.join(", "), rect).symbol("part")
+        let (name, [all, ..]) =
+            (text::capitalize(&self.graph.name(index)), self.setting_wordings(index));
+        let label = if all.is_empty() { name } else { format!("{name}, {all}") };
+        Hit::new(ChainTarget::Service(index), label, rect).symbol("part")
     }
 
     /// Draws as much as fits of a service's name, settings and values.
     fn draw_card(&self, index: u8, card: Rect, scene: &mut Scene) {
-        let (name, settings) = (text::capitalize(&self.graph.name(index)), self.settings(index));
-        let (all, first) = (settings.join(", "), settings.first().map_or("", |first| first));
-        let amount = first.trim_start_matches("caches for ").trim_end_matches(" available");
+        let (name, settings) =
+            (text::capitalize(&self.graph.name(index)), self.setting_wordings(index));
         let style = TextStyle::new(match card.w {
             ..90.0 => 12.0,
             ..190.0 => 13.0,
@@ -305,11 +314,12 @@ impl Canvas<'_> {
         });
         // Each line lists its wordings, longest first.
         let lines: [(&[&str], TextStyle); 3] = [
-            (&[&name, &format!("{}", index + 1)], style.bold()),
-            (&[&all, first, amount], style),
+            (&[&name], style.bold()),
+            (&settings.each_ref().map(String::as_str), style),
             (&[&self.values(index)], style.muted()),
         ];
-        labelled_box(scene, card, CARD, &lines);
+        scene.rect(card, 6.0_f32.min(card.w / 2.0), CARD);
+        draw_lines(scene, card, &lines);
         scene.add_hit(self.service_hit(index, card));
     }
 }

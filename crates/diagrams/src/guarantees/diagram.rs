@@ -272,6 +272,12 @@ impl ClusterDiagram for Guarantees {
         let items = match target.decode() {
             None if target.is_empty() => Some(graph.figure_menu()),
             Some(ChainTarget::Service(index)) => graph.service_menu(index),
+            Some(ChainTarget::Insert(index)) => graph.insert_menu(index),
+            Some(ChainTarget::Remove(index)) => {
+                graph.chain.apply(Tool::Remove, index).map(|action| {
+                    vec![MenuItem::direct(action, format!("Remove {}", graph.noun(index)))]
+                })
+            }
             Some(ChainTarget::Tool(tool)) => graph.tool_menu(tool),
             Some(ChainTarget::Badge(axis)) => self.counterexample(params, axis),
             _ => None,

@@ -5,23 +5,28 @@
 //! the value of the weakest service, and the *composed* value is that of the whole chain. Where the
 //! second is lower, a red *badge* opens an example that shows why.
 
+use super::boxes::draw_button;
 use super::canvas::{self, Canvas};
 use super::compose::Composition;
-use super::diagram::{Guarantees, request_counts};
+use super::diagram::Guarantees;
 use super::lanes::Lanes;
-use super::lattice::{Axis, within};
+use super::lattice::Axis;
 use super::target::ChainTarget;
-use super::trips;
+use super::{ViewId, result, trips};
+use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use crate::kit::parts::text::capitalize;
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
-use machine::Time;
+use scene::layout::Span::Share;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("part", "service", |scene| scene.rect(BOX, 4.0, canvas::CARD)),
+    symbol("edit", "button: + inserts a service, − removes one", |scene| {
+        draw_button(scene, MIDDLE, true)
+    }),
     symbol("tool", "tool: drag it onto a service", |scene| scene.rect(BOX, 7.0, canvas::TOOL)),
     symbol(
         "capsule",
@@ -47,19 +52,8 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 const BOX: Rect =
     Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 
-// The indices of the views. The shared views start at `CLUSTER_VIEW`.
-const LANES_VIEW: usize = 0;
-const EDITOR_VIEW: usize = 1;
-const TABLE_VIEW: usize = 2;
-const CLUSTER_VIEW: usize = 3;
-const HISTORY_VIEW: usize = 5;
-
-/// The width below which a view uses its layout for phones.
-pub const NARROW_WIDTH: f32 = 560.0;
 /// The width that the table needs when all views are drawn together.
 const TABLE_WIDTH: f32 = 300.0;
-/// The left edge of each column, as a share of the table's width.
-const COLUMN_STARTS: [f32; 4] = [0.0, 0.29, 0.575, 0.85];
 const HEADER_HEIGHT: f32 = 36.0;
 const BOTTOM_MARGIN: f32 = 8.0;
 
@@ -141,26 +135,27 @@ pub fn draw(
 ) -> Vec<Rect> {
     let DrawContext { params, run, monitor } = context;
     let (graph, composed) = diagram.computed(params);
-    let mut rects = Vec::new();
     let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let now = run.playhead().now();
-    let mut draw_view = |view: usize, area: Rect| match view {
-        LANES_VIEW => {
-            let report = &monitor.report(run, now);
-            let names = Guarantees::config(params).names();
-            let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
-            let trip = trips::shown(params, &trips, now);
-            Lanes { diagram, canvas: Canvas { graph, composed, run }, report, names, trip }
-                .draw(scene);
+    let canvas = Canvas { graph, composed, run };
+    if let Some(view) = ViewId::of(frame) {
+        match view {
+            ViewId::Lanes => {
+                let report = &monitor.report(run, now);
+                let names = Guarantees::config(params).names();
+                let trips = trips::followed(params, graph, &Narrator::new(run, report), report);
+                let trip = trips::shown(params, &trips, now);
+                Lanes { diagram, canvas, report, names, trip }.draw(scene);
+            }
+            ViewId::Editor => return canvas.draw(bounds, scene),
+            ViewId::Table => {
+                draw_table(diagram, &composed[0], &monitor.report(run, now), bounds, scene)
+            }
+            ViewId::Cluster => monitor.draw_view(run, (CLUSTER, bounds, frame.zoom), scene),
+            ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), scene),
         }
-        EDITOR_VIEW => rects = Canvas { graph, composed, run }.draw(area, scene),
-        TABLE_VIEW => draw_table(diagram, &composed[0], &monitor.report(run, now), area, scene),
-        _ => monitor.draw_view(run, (view - CLUSTER_VIEW, area, frame.zoom), scene),
-    };
-    if let Some(only) = frame.view {
-        draw_view(only, bounds);
-        return rects;
+        return Vec::new();
     }
     // Without a requested view, four views share the frame in two columns.
     let editor_width = (bounds.w * 0.6).min(bounds.w - TABLE_WIDTH).max(bounds.w / 2.0);
@@ -168,47 +163,16 @@ pub fn draw(
     let (left, right) = bounds.split_left(editor_width.round());
     let (editor, history) = left.split_top(editor_height.round());
     let (table, cluster) = right.split_top(table_height.round());
-    for (index, area) in [
-        (EDITOR_VIEW, editor),
-        (TABLE_VIEW, table),
-        (CLUSTER_VIEW, cluster),
-        (HISTORY_VIEW, history),
-    ] {
-        draw_view(index, area);
-    }
+    let rects = canvas.draw(editor, scene);
+    draw_table(diagram, &composed[0], &monitor.report(run, now), table, scene);
+    monitor.draw_view(run, (CLUSTER, cluster, frame.zoom), scene);
+    monitor.draw_view(run, (HISTORY, history, frame.zoom), scene);
     let hairline = Style::stroke(Token::Line, 1.25);
     for area in [history, cluster] {
         scene.line(Point::new(area.x, area.y), Point::new(area.right(), area.y), hairline);
     }
     scene.line(Point::new(cluster.x, 0.0), Point::new(cluster.x, bounds.h), hairline);
     rects
-}
-
-/// Returns a table cell for the run: a measured value, or whether the upper bound was kept.
-fn measured_cell(
-    diagram: &Guarantees,
-    composition: &Composition,
-    report: &ClusterReport<'_>,
-    axis: Axis,
-) -> String {
-    let word = match axis {
-        Axis::Recency => {
-            let reads =
-                report.operations().iter().filter(|operation| operation.answered_by(report.now));
-            let ages = reads.filter_map(|operation| Some(operation.stale?.lag));
-            return axis.text(within(ages.fold(Time::ZERO, Time::max)));
-        }
-        Axis::Availability => match request_counts(report) {
-            (_, 0) => "–",
-            // Parts per million, rounded down to a hundredth of a percent.
-            (answered, ended) => return axis.text((answered * 10_000 / ended * 100) as u32),
-        },
-        _ if composition.upper_bound[axis] == 0 || diagram.findings.is_none() => "–",
-        _ if diagram.bound_violation(axis, report.now).is_some() => "violated",
-        _ if !report.has_answered_read() => "–",
-        _ => "kept",
-    };
-    word.to_owned()
 }
 
 fn draw_table(
@@ -218,43 +182,35 @@ fn draw_table(
     area: Rect,
     scene: &mut Scene,
 ) {
-    let area = area.inset(if area.w < NARROW_WIDTH { 6.0 } else { 16.0 }, 0.0);
-    let columns = COLUMN_STARTS.map(|share| area.x + area.w * share);
-    let plain = TextStyle::new(match area.w {
-        ..340.0 => 11.0,
-        ..NARROW_WIDTH => 12.0,
-        _ => 15.0,
-    });
+    let area = area.inset(if area.is_narrow() { 6.0 } else { 16.0 }, 0.0);
+    let cells = |row: Rect| row.columns([Share(1.0), Share(1.0), Share(1.15), Share(1.1)], 2.0);
+    let plain = TextStyle::new(if area.is_narrow() { 11.0 } else { 15.0 });
     let headers = ["Guarantee", "Weakest service", "Whole chain", "This run"];
-    for (x, header) in columns.iter().zip(headers) {
-        scene.text(Point::new(*x, area.y + 26.0), header, plain.muted());
+    for (cell, header) in cells(Rect { h: HEADER_HEIGHT, ..area }).into_iter().zip(headers) {
+        scene.fit_text(cell, &[header], plain.muted());
     }
     let height = ((area.h - (HEADER_HEIGHT + BOTTOM_MARGIN)) / Axis::ALL.len() as f32).max(1.0);
     for (index, &axis) in Axis::ALL.iter().enumerate() {
         let row = Rect::new(area.x, area.y + HEADER_HEIGHT + height * index as f32, area.w, height);
         let rule = Style::stroke(Token::Line, 1.0);
         scene.line(Point::new(row.x, row.y), Point::new(row.right(), row.y), rule);
-        let [name_at, bound_at, composed_at, measured_at] =
-            columns.map(|x| Point::new(x, row.center().y));
+        let [name, bound, composed, run] = cells(row);
         let violation = diagram.bound_violation(axis, report.now);
-        let measured = measured_cell(diagram, composition, report, axis);
-        let (symbol, description) =
-            draw_glyph(scene, composed_at.offset(-10.0, 0.0), composition, axis);
+        let measured = result::measure(diagram, composition, report, axis);
+        let (glyph, value) = composed.split_left(14.0);
+        let (symbol, description) = draw_glyph(scene, glyph.center(), composition, axis);
         let label = format!(
             "{description}; this run: {}",
-            violation.map_or(&measured, |violation| &violation.why)
+            violation.map_or(&measured.text, |violation| &violation.why)
         );
         scene.add_hit(Hit::pointer_only(ChainTarget::Row(index as u8), label, row).symbol(symbol));
-        scene.text_middle(name_at, capitalize(axis.label()), plain.bold());
-        scene.text_middle(bound_at, axis.text(composition.upper_bound[axis]), plain);
-        scene.text_middle(composed_at, axis.text(composition.vector[axis]), plain);
-        scene.text_middle(
-            measured_at,
-            measured,
-            if violation.is_some() { plain.bold() } else { plain },
-        );
+        scene.fit_text(name, &[&capitalize(axis.label())], plain.bold());
+        scene.fit_text(bound, &[&axis.text(composition.upper_bound[axis])], plain);
+        scene.fit_text(value, &[&axis.text(composition.vector[axis])], plain);
+        let style = if measured.violated { plain.bold().token(Token::Red) } else { plain };
+        scene.fit_text(run, &[&measured.text, &measured.brief], style);
         if composition.examples[index].is_some() {
-            let at = measured_at.offset(-area.w * 0.05, 0.0);
+            let at = Point::new(composed.right() - 9.0, row.center().y);
             draw_badge(scene, at);
             let label =
                 format!("Open the counterexample: {} is below the upper bound", axis.label());

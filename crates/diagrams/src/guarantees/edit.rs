@@ -140,9 +140,11 @@ impl Graph {
         if kind.is_store() { "store" } else { kind.keyword() }
     }
 
-    /// Returns a service's kind and number: `cache 1`.
+    /// Returns a service's kind, and its number among the services of that kind, counted from the
+    /// clients: `cache 1`.
     pub(super) fn name(&self, index: u8) -> String {
-        format!("{} {}", self.kind_name(index), index + 1)
+        let kind = self.kind_name(index);
+        format!("{kind} {}", (0..=index).filter(|other| self.kind_name(*other) == kind).count())
     }
 
     /// Returns a service's name, without the number if no other service has its kind.
@@ -170,6 +172,17 @@ impl Graph {
         });
         let add = add.map(|add| MenuItem::in_menu(add, "Add a cache").with_id(ActionId::AddCache));
         add.into_iter().chain(remove).collect()
+    }
+
+    /// Returns the actions that insert a service between a service and its callers.
+    pub(super) fn insert_menu(&self, index: u8) -> Option<Vec<MenuItem>> {
+        let item = |(tool, label): (Tool, &str)| {
+            Some(MenuItem::in_menu(self.chain.apply(tool, index)?, label))
+        };
+        [(Tool::Cache, "Insert a cache"), (Tool::Gateway, "Insert a gateway")]
+            .into_iter()
+            .map(item)
+            .collect()
     }
 
     /// Returns a menu item for each service that a tool can be applied to.

@@ -19,8 +19,8 @@ use scene::number;
 pub struct Measurement {
     /// A short phrase, such as `160 ms stale`.
     pub text: String,
-    /// The same phrase in two lines. Only the count of answered requests has this form.
-    pub two_lines: Option<[String; 2]>,
+    /// A shorter wording.
+    pub brief: String,
     /// True if the clients got less than the stores offer.
     pub violated: bool,
 }
@@ -59,27 +59,21 @@ pub fn measure(
     let (text, violated) = match (axis, staleness(report)) {
         (Axis::Availability, _) if answered < ended => {
             let text = format!("{} of {ended} requests failed", ended - answered);
+            let brief = format!("{} of {ended} failed", ended - answered);
             // The services' availability does not cover these faults.
-            let two_lines = (report.has_crash_or_pause() || report.was_partitioned()).then(|| {
-                [
-                    format!("{} of {ended} failed in", ended - answered),
-                    "a run with faults".to_owned(),
-                ]
-            });
-            return Measurement { text, two_lines, violated: true };
+            let has_faults = report.has_crash_or_pause() || report.was_partitioned();
+            let text = if has_faults { format!("{brief}, with faults") } else { text };
+            return Measurement { text, brief, violated: true };
         }
         (Axis::Availability, _) if ended > 0 => {
-            let lines = [format!("{answered} of {ended} requests"), "answered".to_owned()];
-            return Measurement { text: lines.join(" "), two_lines: Some(lines), violated: false };
+            let (text, brief) =
+                (format!("{answered} of {ended} answered"), "no failure".to_owned());
+            return Measurement { text, brief, violated: false };
         }
         (Axis::Recency, Some(age)) => {
             let text = format!("{} stale", number::duration(age));
-            let recency = within(Time::us(age));
-            return Measurement {
-                text,
-                two_lines: None,
-                violated: recency < composition.offered[axis],
-            };
+            let violated = within(Time::us(age)) < composition.offered[axis];
+            return Measurement { brief: text.clone(), text, violated };
         }
         _ if offers_linearizability
             && linearizability_violation
@@ -96,7 +90,7 @@ pub fn measure(
         _ if diagram.findings.is_none() => ("being checked", false),
         _ => ("no violation", false),
     };
-    Measurement { text: text.to_owned(), two_lines: None, violated }
+    Measurement { text: text.to_owned(), brief: text.to_owned(), violated }
 }
 
 /// Returns the main result: the most serious loss that the run has shown. `is_over` is true at the

@@ -2,7 +2,7 @@
 //! each guarantee at each stage.
 
 use super::compose::{Composition, Graph};
-use super::lattice::{Axis, CAUSAL, FRESH, GLOBAL, RANGE, Vector};
+use super::lattice::{Axis, CAUSAL, FRESH, GLOBAL, LINEARIZABLE, RANGE, Vector};
 use protocols::store::services::SERVICES_MAX;
 
 /// The services at one distance from the stores.
@@ -99,6 +99,7 @@ impl Stage {
             (Axis::Scope, GLOBAL, _) => "covers all keys together",
             (Axis::Scope, RANGE, _) => "covers the keys of one store",
             (Axis::Scope, ..) => "covers a transaction's keys",
+            (Axis::Order, LINEARIZABLE, _) => "linearizable, like a single copy",
             (Axis::Order, CAUSAL, _) => "causal: no effect is seen before its cause",
             (Axis::Order, 0, _) => "no order is guaranteed",
             (Axis::Visibility, 0, _) => "reads can mix snapshots",

@@ -11,6 +11,10 @@ targets! {
         Tool(u8) = "tool",
         /// A service, by its index in the chain.
         Service(u8) = "part",
+        /// The button that inserts a service in front of the service with this index.
+        Insert(u8) = "insert",
+        /// The button that removes the service with this index.
+        Remove(u8) = "remove",
         /// The context that a call carries.
         Context(Call) = "capsule",
         /// The path of the latest request through the services.

@@ -75,7 +75,13 @@ impl<'a> Trip<'a> {
             Outcome::Written => None,
             Outcome::Refused | Outcome::Unknown => find_emitter(Note::Failed, Source::Error),
         };
-        let store = || (path(graph, request).last().unwrap_or_default(), Source::Store);
+        // Of several stores, any may have answered first, so the reply is their caller's.
+        let key = request.op.key();
+        let has_one_store = graph.reachable_stores(0, key, 0).is_power_of_two();
+        let fans_out =
+            |service: &u8| !has_one_store && graph.service(*service).callees(key).len() > 1;
+        let last = || path(graph, request).find(fans_out).or(path(graph, request).last());
+        let store = || (last().unwrap_or_default(), Source::Store);
         let (service, source) = found.unwrap_or_else(store);
         Some(Self { request, service, source, answered, ended })
     }

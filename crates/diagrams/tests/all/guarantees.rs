@@ -249,8 +249,9 @@ fn main_picture(figure: &mut dyn Figure, (width, height): (f32, f32)) -> Vec<Str
 
 #[test]
 fn a_lane_names_each_change_of_its_guarantee() {
+    const LINEARIZABLE: &str = "Linearizable, like a single copy";
     for (example, axis, expected) in [
-        ("chain", "Order", &["Linearizable", "Lost: no order is guaranteed"][..]),
+        ("chain", "Order", &[LINEARIZABLE, "Lost: no order is guaranteed"][..]),
         ("chain", "Scope", &["Covers all keys together", "Lost: no order across keys"]),
         ("chain", "Visibility", &["Not offered: the store has no transactions"]),
         ("chain", "Idempotence", &["A retried request takes effect once"]),
@@ -260,7 +261,7 @@ fn a_lane_names_each_change_of_its_guarantee() {
             "Visibility",
             &["Serializable transactions", "Lost: does not span stores"],
         ),
-        ("local", "Order", &["Linearizable"]),
+        ("local", "Order", &[LINEARIZABLE]),
     ] {
         let mut labels = main_picture(run(example_query(example)).as_mut(), (902.0, 460.0));
         labels.retain(|label| label.starts_with(axis));
@@ -269,19 +270,65 @@ fn a_lane_names_each_change_of_its_guarantee() {
     }
 }
 
+/// Returns the texts of a view from top to bottom.
+fn texts(figure: &mut dyn Figure, view: usize, size: (f32, f32)) -> Vec<String> {
+    let items = crate::first_screen::draw(figure, view, size).items;
+    let text =
+        |item| if let Item::Text { at, text, .. } = item { Some((at.y, text)) } else { None };
+    let mut texts: Vec<_> = items.into_iter().filter_map(text).collect();
+    texts.sort_by(|a, b| a.0.total_cmp(&b.0));
+    texts.into_iter().map(|(_, text)| text).collect()
+}
+
 #[test]
-fn a_phone_shows_every_guarantee_and_marks_the_untested_ones() {
-    // `chain` has one key, and `local` has two. Neither store has transactions.
-    for (example, untested, result) in [("chain", 2, "2 of 7"), ("local", 1, "6 of 7")] {
+fn a_phone_shows_every_guarantee_and_first_those_that_change() {
+    for (example, first, result) in [
+        ("chain", &["order", "recency", "scope", "availability"][..], "2 of 7"),
+        ("parallel", &["availability"], "2 of 7"),
+        ("local", &["order", "recency", "scope", "idempotence"], "6 of 7"),
+    ] {
         let mut figure = run(example_query(example));
-        let texts = crate::first_screen::draw(figure.as_mut(), 0, (360.0, 330.0)).items;
-        let count = |wanted: &str| {
-            let is_wanted = |item: &&Item| matches!(item, Item::Text { text, .. } if text.eq_ignore_ascii_case(wanted));
-            texts.iter().filter(is_wanted).count()
+        let axis_of = |text: &String| {
+            Axis::ALL.map(Axis::label).into_iter().find(|it| text.to_lowercase().starts_with(it))
         };
-        assert_eq!(Axis::ALL.map(|axis| count(axis.label())), [1; 7], "{example}");
-        assert_eq!(count("this run: not tested"), untested, "{example}");
+        let shown: Vec<_> =
+            texts(figure.as_mut(), 0, (360.0, 330.0)).iter().filter_map(axis_of).collect();
+        assert!(shown.len() == 7 && shown.starts_with(first), "{example}: {shown:?}");
         assert_eq!(figure.report().headline.title, format!("{result} guarantees survive"));
+    }
+}
+
+#[test]
+fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
+    // `chain` has one key, and `local` has two. Neither store has transactions.
+    for (example, untested, violations) in [("chain", 2, 1), ("local", 1, 0)] {
+        let mut figure = run(example_query(example));
+        let [lanes, table] = [0, 2].map(|view| texts(figure.as_mut(), view, (902.0, 460.0)));
+        let count = |texts: &[String], wanted| texts.iter().filter(|text| *text == wanted).count();
+        assert_eq!(count(&table, "not tested"), untested, "{example}");
+        assert_eq!([&lanes, &table].map(|it| count(it, "not linearizable")), [violations; 2]);
+    }
+}
+
+#[test]
+fn buttons_in_the_main_picture_insert_and_remove_services() {
+    let mut figure = run(example_query("chain"));
+    for (button, label, chain) in [
+        ("insert:0", "Insert a cache", "cache,gateway:99.9%,cache,store"),
+        ("remove:2", "Remove cache 2", "cache,gateway:99.9%,store"),
+        ("insert:2", "Insert a gateway", "cache,gateway:99.9%,gateway,store"),
+    ] {
+        for view in [0, 1] {
+            let hits = crate::first_screen::draw(figure.as_mut(), view, (902.0, 460.0)).hits;
+            let hit = |target: &str| hits.iter().find(|hit| hit.target.as_str() == target);
+            // The editor has the same direction as the main picture.
+            let [first, second] = ["part:0", "part:1"].map(|it| hit(it).expect(it).rect.x);
+            assert!(second < first, "view {view}");
+            assert_eq!(hit(button).is_some_and(|hit| hit.focusable), view == 0, "{button}");
+        }
+        let item = figure.menu(&Target::parse(button)).into_iter().find(|item| item.label == label);
+        figure.apply_action(&item.expect(label).action).expect(label);
+        assert_eq!(figure.param_value("chain").as_deref(), Some(chain));
     }
 }
 

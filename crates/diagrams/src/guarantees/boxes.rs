@@ -1,0 +1,240 @@
+//! The top of the main picture: a box for each service and one for the clients, the buttons that
+//! add and remove services, and the *trip* of one request to the service that answers it and back.
+
+use super::canvas::Contents;
+use super::edit::Tool;
+use super::lanes::{Lanes, Layout, TRACK_HEIGHT};
+use super::stages::Stage;
+use super::target::ChainTarget;
+use crate::kit::cluster::{ClientOperation, text as cluster_text};
+use crate::kit::parts::replica::Look;
+use crate::kit::parts::text::capitalize;
+use crate::kit::parts::traveller::{progress, traveller};
+use figure::RunTarget;
+use machine::NodeId;
+use protocols::store::client::{Key, Op, Outcome, Value};
+use protocols::store::services::SERVICES_MAX;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+
+/// The vertical gap between the boxes of parallel services.
+const BOX_GAP: f32 = 4.0;
+/// The length of a reply's arrow above which its label names the answering service.
+const SOURCE_LABEL_WIDTH: f32 = 230.0;
+const BUTTON_RADIUS: f32 = 8.0;
+
+/// Draws a round button with a plus or a minus sign.
+pub fn draw_button(scene: &mut Scene, at: Point, is_plus: bool) {
+    scene.circle(at, BUTTON_RADIUS, Style::stroke(Token::Muted, 1.25).filled(Token::Surface));
+    let sign = Style::stroke(Token::Ink, 1.5);
+    scene.line(at.offset(-4.0, 0.0), at.offset(4.0, 0.0), sign);
+    if is_plus {
+        scene.line(at.offset(0.0, -4.0), at.offset(0.0, 4.0), sign);
+    }
+}
+
+/// Draws lines of text in a box. A low box omits the last lines, which its tooltip still has.
+pub fn draw_lines(scene: &mut Scene, rect: Rect, lines: &[(&[&str], TextStyle)]) {
+    let lines = lines.iter().filter(|(texts, _)| texts.iter().any(|text| !text.is_empty()));
+    let height = lines.clone().map(|(_, style)| style.font.line_height()).fold(1.0, f32::max);
+    let count = lines.clone().count().min((rect.h / height) as usize);
+    let block = rect.centered((rect.w - 2.0).max(0.0), height * count as f32);
+    for (index, (texts, style)) in lines.take(count).enumerate() {
+        scene.fit_text(block.row(index, count, 0.0), texts, style.middle());
+    }
+}
+
+impl Lanes<'_> {
+    /// Returns the request that the clients' box describes: the followed one, or else the latest.
+    fn request(&self) -> Option<&ClientOperation> {
+        let latest = || {
+            self.report.operations().iter().rfind(|operation| operation.invoked <= self.report.now)
+        };
+        self.trip.map(|trip| trip.request).or_else(latest)
+    }
+
+    /// Returns the replica whose values the boxes show: the one that received the latest read.
+    fn replica(&self) -> NodeId {
+        let until = self.trip.map_or(self.report.now, |trip| trip.request.invoked);
+        let mut latest = self.report.operations().iter().rev();
+        let read = latest
+            .find(|operation| operation.invoked <= until && matches!(operation.op, Op::Read(_)));
+        read.map_or(NodeId(0), |read| self.report.home(read.id.client))
+    }
+
+    /// Draws the followed request on its way to the service that answers it, and then the reply.
+    pub(super) fn draw_trip(&self, layout: &Layout, scene: &mut Scene) {
+        let Some(trip) = self.trip else { return };
+        let has_service = |stage: &Stage| {
+            stage.services.contains(&trip.service) || stage.merged.contains(&trip.service)
+        };
+        let column = layout.column(layout.stages.iter().position(has_service).unwrap_or_default());
+        let now = self.report.now;
+        let y = layout.boxes.bottom() + TRACK_HEIGHT / 2.0 + 2.0;
+        let [start, turn] = [layout.clients, column].map(|rect| Point::new(rect.center().x, y));
+        let box_edge = |at: Point| Point::new(at.x, layout.boxes.bottom());
+        let (label, token) = trip.label(now);
+        let line = Style::stroke(token, 2.0);
+        let (at, text) = if now < trip.answered {
+            let at = start.lerp(turn, progress(trip.request.invoked, trip.answered, now));
+            scene.path().polyline([box_edge(start), start, at]).draw(line);
+            (at, label.clone())
+        } else if now < trip.ended {
+            let at = turn.lerp(start, progress(trip.answered, trip.ended, now));
+            scene.path().polyline([box_edge(turn), turn, at]).draw(line);
+            (at, label.clone())
+        } else {
+            scene.path().polyline([box_edge(turn), turn, start, box_edge(start)]).draw(line);
+            scene.arrow_head(start, box_edge(start), 6.0, Style::fill(token));
+            let has_room = start.x - turn.x > SOURCE_LABEL_WIDTH && trip.request.answered_by(now);
+            let source = self.canvas.graph.noun(trip.service);
+            (
+                turn.lerp(start, 0.5),
+                if has_room { format!("{label}, from {source}") } else { label.clone() },
+            )
+        };
+        traveller(scene, at, &[&text, &label], token, now < trip.answered);
+        let hit_area = Rect::new(turn.x - 4.0, y - 12.0, start.x - turn.x + 8.0, 24.0);
+        scene.add_hit(Hit::pointer_only(
+            ChainTarget::Trip,
+            format!("Latest request: {text}"),
+            hit_area,
+        ));
+    }
+
+    /// Draws a box for each service, and an arrow for each path of an answer.
+    pub(super) fn draw_services(&self, layout: &Layout, scene: &mut Scene) {
+        let mut boxes = [layout.boxes; SERVICES_MAX];
+        for (index, stage) in layout.stages.iter().enumerate() {
+            for (rank, service) in stage.services.iter().enumerate() {
+                let rect = layout.column(index).row(rank, stage.services.len(), BOX_GAP);
+                stage.merged.iter().chain([service]).for_each(|it| boxes[usize::from(*it)] = rect);
+            }
+        }
+        // Merged services share a box, so the test below leaves out the arrows between them.
+        let mut arrow = |from: Rect, to: Rect| {
+            if from.right() < to.x {
+                let start = Point::new(from.right(), from.center().y);
+                // A call that skips a stage passes under the boxes between.
+                let skips = to.x - from.right() > layout.column(0).w + layout.gap;
+                let tip = Point::new(to.x, if skips { to.bottom() - 6.0 } else { start.y });
+                let tip = to.inset(0.0, (to.h / 2.0).min(6.0)).nearest(tip);
+                let bends = [start.x + layout.gap / 2.0, to.x - layout.gap * 0.8];
+                let bends = bends.map(|x| Point::new(x, layout.boxes.bottom() + 8.0));
+                let points =
+                    if skips { vec![start, bends[0], bends[1], tip] } else { vec![start, tip] };
+                let (before, size) = (points[points.len() - 2], (layout.gap / 3.5).min(7.0));
+                scene.path().polyline(points).draw(Style::stroke(Token::Ink, 1.5));
+                scene.arrow_head(before, tip, size, Style::fill(Token::Ink));
+            }
+        };
+        // Service 0 answers the clients.
+        arrow(boxes[0], layout.clients);
+        for (service, to) in self.canvas.graph.services.graph.iter().zip(boxes) {
+            service.calls.iter().for_each(|callee| arrow(boxes[usize::from(*callee)], to));
+        }
+        for stage in &layout.stages {
+            for &service in &stage.services {
+                let rect = boxes[usize::from(service)];
+                self.draw_service(layout, (service, stage.merged.len()), rect, scene);
+                if !scene.print {
+                    self.draw_buttons(service, rect, layout.gap, scene);
+                }
+            }
+        }
+    }
+
+    /// Draws a minus on a service's corner and a plus on its arrow, if these edits are possible.
+    fn draw_buttons(&self, service: u8, rect: Rect, gap: f32, scene: &mut Scene) {
+        let graph = self.canvas.graph;
+        let mut button = |target, label: String, at| {
+            draw_button(scene, at, target == ChainTarget::Insert(service));
+            let rect = Rect::around(at, BUTTON_RADIUS + 1.0, BUTTON_RADIUS + 1.0);
+            scene.add_hit(Hit::new(target, label, rect).symbol("edit"));
+        };
+        let noun = graph.noun(service);
+        if graph.chain.apply(Tool::Remove, service).is_some() {
+            let corner = Point::new(rect.right() + 1.0, rect.y);
+            button(ChainTarget::Remove(service), format!("Take {noun} out of the chain"), corner);
+        }
+        if graph.standalone.len() < SERVICES_MAX {
+            let on_arrow = Point::new(rect.right() + gap / 2.0 - 3.0, rect.center().y);
+            let label = format!("Insert a service in front of {noun}");
+            button(ChainTarget::Insert(service), label, on_arrow);
+        }
+    }
+
+    /// Returns true if this is the value of the last write to its key that has not been refused.
+    fn is_newest(&self, (key, value): (Key, Value)) -> bool {
+        let now = self.report.now;
+        let last = self.report.operations().iter().rfind(|it| {
+            matches!(it.op, Op::Write(written, _) if written == key)
+                && it.invoked <= now
+                && it.ended_by(now) != Some(Outcome::Refused)
+        });
+        last.is_some_and(|write| write.op == Op::Write(key, value))
+    }
+
+    /// Draws the box of a service, which also represents `merged` other services.
+    fn draw_service(
+        &self,
+        layout: &Layout,
+        (service, merged): (u8, usize),
+        rect: Rect,
+        scene: &mut Scene,
+    ) {
+        let graph = self.canvas.graph;
+        let kind = graph.kind_name(service);
+        let mut title = capitalize(&graph.short_name(service));
+        let mut settings = self.canvas.setting_wordings(service);
+        let mut contents = self.canvas.contents_at(service, self.replica());
+        if merged > 0 {
+            title = format!("{} {kind}s", merged + 1);
+            (settings, contents) = (["in series"; 3].map(str::to_owned), Contents::default());
+        }
+        let (body, ink) =
+            Look::of(false, contents.held.is_some_and(|it| self.is_newest(it))).styles();
+        let style = layout.text.token(ink);
+        let mut lines: [(&[&str], TextStyle); 3] = [
+            (&[&title, &capitalize(kind)], style.bold()),
+            (&settings.each_ref().map(String::as_str), style),
+            (&[&contents.text, contents.brief], style),
+        ];
+        // A value matters more than a setting.
+        if rect.h < 3.0 * style.font.line_height() {
+            lines.swap(1, 2);
+        }
+        scene.rect(rect, 6.0_f32.min(rect.h / 2.0).min(rect.w / 2.0), body);
+        draw_lines(scene, rect, &lines);
+        scene.add_hit(self.canvas.service_hit(service, rect));
+    }
+
+    /// Draws the box of the client that has made the latest request.
+    pub(super) fn draw_clients(&self, layout: &Layout, scene: &mut Scene) {
+        let (latest, now) = (self.request(), self.report.now);
+        let client = latest.map_or(NodeId(self.names.servers), |operation| operation.id.client);
+        let name = cluster_text::client(self.names, client);
+        let (verb, result) = match latest.map(|operation| (operation.op, operation.ended_by(now))) {
+            None => ("idle", None),
+            Some((Op::Read(key), Some(Outcome::Read(value, _)))) => ("read", Some((key, value))),
+            Some((Op::Write(key, value), Some(Outcome::Written))) => ("wrote", Some((key, value))),
+            Some((_, None)) => ("waiting", None),
+            Some((_, Some(Outcome::Refused))) => ("refused", None),
+            _ => ("timed out", None),
+        };
+        let is_stale = result.is_some() && latest.is_some_and(|it| it.stale.is_some());
+        let verb = if is_stale { "stale read" } else { verb };
+        let (token, width) = if is_stale { (Token::Red, 2.5) } else { (Token::Ink, 1.5) };
+        let value = result.map(|(key, value)| cluster_text::assignment(key, value));
+        let short = result.map(|(_, value)| cluster_text::value_or(value, "empty"));
+        let style = layout.text.token(token);
+        let lines: [(&[&str], TextStyle); 3] = [
+            (&[&name], style.bold()),
+            (&[verb], style),
+            (&[&value.unwrap_or_default(), &short.unwrap_or_default()], style),
+        ];
+        scene.rect(layout.clients, 6.0, Style::stroke(token, width).filled(Token::Surface));
+        draw_lines(scene, layout.clients, &lines);
+        let target = self.names.name(client);
+        scene.add_hit(Hit::new(RunTarget::Process(&target), name, layout.clients));
+    }
+}
