@@ -10,8 +10,10 @@
 //! - `params` declares the parameters.
 //! - `system` builds the quorums and computes their overlap, resilience, availability and load.
 //! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
-//! - `staleness` estimates how soon a read sees a write when quorums need not overlap.
-//! - `selection` picks the two quorums to show, and `overlap` draws the main picture.
+//! - `staleness` estimates how soon a read sees a write when quorums need not overlap, and
+//!   `staleness_chart` draws that estimate.
+//! - `selection` picks the two quorums to show, `region` draws one, and `overlap` draws the main
+//!   picture.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
 mod diagram;
@@ -21,14 +23,17 @@ mod measure;
 mod narration;
 mod overlap;
 mod params;
+mod region;
 mod selection;
 mod staleness;
+mod staleness_chart;
 mod system;
 mod target;
 
 pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::views::views;
 use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 
 /// The diagram's entry.
@@ -64,14 +69,14 @@ const CHARTS: &[Chart] = &[Chart {
     ],
 }];
 
-const VIEWS: &[View] = &[
-    View::new("overlap", "Quorums"),
-    cluster::VIEWS[0],
-    cluster::VIEWS[1],
-    View::new("staleness", "Staleness").with_tab()
+views! {
+    Overlap => View::new("overlap", "Quorums"),
+    Cluster => cluster::VIEWS[0],
+    Messages => cluster::VIEWS[1],
+    Staleness => View::new("staleness", "Staleness").with_tab()
         .about("Without overlapping quorums, a read can miss a recent write. The risk falls as the write reaches more replicas.")
         .timeless(),
-];
+}
 
 static FULL_LEGEND: [LegendSymbol; LEGEND.len() + draw::SYMBOLS.len()] =
     concat_legends(LEGEND, draw::SYMBOLS);

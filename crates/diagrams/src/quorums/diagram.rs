@@ -3,15 +3,13 @@
 //! The register is that of Attiya, Bar-Noy and Dolev (ABD). Some results come from its run. Others,
 //! such as the overlap and the load, follow from the quorums alone: see [`QuorumAnalysis`].
 
-use super::ENTRY;
-use super::draw::{Picture, STALENESS_VIEW};
 use super::inversions::{self, InversionSearch};
 use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
-use super::{narration, overlap};
+use super::{ENTRY, ViewId, draw, narration, overlap};
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
 };
 use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
@@ -29,9 +27,6 @@ use sim::Intervention;
 
 /// The verdict that no read can miss a completed write.
 pub const OVERLAP: Claim = ("meet", "read and write quorums overlap");
-
-/// The index of the view with the main picture.
-const OVERLAP_VIEW: usize = 0;
 
 /// The quorums diagram.
 #[derive(Default)]
@@ -113,17 +108,22 @@ impl ClusterDiagram for Register {
         self.search.work(params, events)
     }
 
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        if frame.view == Some(OVERLAP_VIEW) {
-            scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
-            self.row = Some(overlap::draw(&context, scene));
-        } else {
-            self.row = None;
-            if matches!(frame.view, Some(STALENESS_VIEW) | None) {
-                // The chart must not show the trials of the previous settings.
-                self.staleness.work(&context.params.values);
-            }
-            Picture { context, staleness: &self.staleness }.draw(frame, scene);
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let (bounds, view) = (scene.bounds(), ViewId::of(frame));
+        scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+        if matches!(view, Some(ViewId::Staleness) | None) {
+            // The chart must not show the trials of the previous settings.
+            self.staleness.work(&context.params.values);
+        }
+        self.row = None;
+        let mut shared =
+            |view| context.monitor.draw_view(context.run, (view, bounds, frame.zoom), scene);
+        match view {
+            Some(ViewId::Overlap) => self.row = Some(overlap::draw(&context, scene)),
+            Some(ViewId::Cluster) => shared(shared_view::CLUSTER),
+            Some(ViewId::Messages) => shared(shared_view::MESSAGES),
+            Some(ViewId::Staleness) => self.staleness.draw(&context.params.values, bounds, scene),
+            None => draw::all_views(&mut context, &self.staleness, frame.zoom, scene),
         }
     }
 

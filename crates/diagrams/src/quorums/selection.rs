@@ -17,10 +17,25 @@ pub struct ShownQuorum<'a> {
     pub operation: Option<&'a ClientOperation>,
 }
 
+/// Returns the read quorum and the write quorum of recent requests, or examples if there is no
+/// recent write.
+pub fn shown<'a>(
+    context: &DrawContext<'_, Register>,
+    operations: &'a [ClientOperation],
+) -> [Option<ShownQuorum<'a>>; 2] {
+    match used(context, operations) {
+        [read, None] => {
+            let [example_read, example_write] = example(context);
+            [read.or(example_read), example_write]
+        }
+        used => used,
+    }
+}
+
 /// Returns the quorum of the latest read, and the quorum of the last write that finished before
 /// that read began. Without such a pair, it returns only the quorum of the latest write, or else
 /// only that of the latest read.
-pub fn used<'a>(
+fn used<'a>(
     context: &DrawContext<'_, Register>,
     operations: &'a [ClientOperation],
 ) -> [Option<ShownQuorum<'a>>; 2] {
@@ -44,7 +59,7 @@ pub fn used<'a>(
 }
 
 /// Returns a read quorum and a write quorum with the smallest possible overlap.
-pub fn example(context: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
+fn example(context: &DrawContext<'_, Register>) -> [Option<ShownQuorum<'static>>; 2] {
     let settings = &context.params.values;
     let first = |count: u64| NodeSet::first(count as usize);
     let pair = if settings.system == QuorumKind::Counts {

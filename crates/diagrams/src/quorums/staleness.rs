@@ -4,22 +4,16 @@
 //! it is acknowledged. A closed form covers a *frozen* write, which stays on its W replicas.
 
 use super::params::{DelayProfile, QuorumKind, Settings};
-use super::target::{FrozenSample, QuorumTarget};
+use super::staleness_chart::StalenessChart;
 use check::analysis::pbs::{DelaySampler, LatencyFit, QuorumSizes, Trials};
-use check::analysis::statistics::wilson_interval;
 use figure::Metric;
-use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
-use scene::{Rect, Scene, Shape, Token};
+use scene::{Rect, Scene, TextStyle};
 use sim::Rng;
 
 /// The number of Monte Carlo trials for a curve.
 const TRIALS: usize = 20_000;
-/// The number of segments in a curve.
-const SEGMENTS: u32 = 24;
 /// The share of fresh reads at which a write counts as visible.
 const VISIBLE_SHARE: f64 = 0.999;
-/// The smallest height at which the chart shows its note.
-const NOTE_HEIGHT_MIN: f32 = 260.0;
 
 /// The quorum sizes, the delay profile and the seed of some trials.
 type TrialKey = (QuorumSizes, DelayProfile, u64);
@@ -54,23 +48,6 @@ fn run_trials((sizes, delay_profile, seed): TrialKey) -> Trials {
     let mut rng = Rng::new(seed);
     let draw = &mut |legs: &mut [_]| delays.draw(legs, &mut || rng.bits() as u32);
     Trials::run(sizes, TRIALS, draw)
-}
-
-/// Returns point `index` of the curve of fresh reads, whose time axis ends at `end` milliseconds.
-fn freshness_sample(trials: &Trials, end: f64, index: u32) -> Sample {
-    let elapsed = end * f64::from(index) / f64::from(SEGMENTS);
-    let fresh = trials.fresh_probability(elapsed);
-    let (low, high) = wilson_interval((fresh * TRIALS as f64) as usize, TRIALS);
-    Sample {
-        band: Some((100.0 * low, 100.0 * high)),
-        label: format!(
-            "{} % of reads {} ms after a write see it",
-            format_short(100.0 * fresh),
-            format_short(elapsed)
-        ),
-        target: QuorumTarget::Freshness(index).into(),
-        ..Sample::at(elapsed, 100.0 * fresh)
-    }
 }
 
 impl Staleness {
@@ -114,65 +91,16 @@ impl Staleness {
         ]
     }
 
-    /// Draws the share of fresh reads over the time since the write.
+    /// Draws the share of stale reads over the time since the write.
     pub fn draw(&self, settings: &Settings, area: Rect, scene: &mut Scene) {
-        scene.heading(area, "Reads that see a write (%)");
         let Some(((sizes, delay_profile, _), trials)) =
             trial_key(settings).zip(self.trials.as_ref())
         else {
-            let style = scene::TextStyle::new(13.0).muted();
             let text = "This chart needs quorums of any R and any W replicas.";
-            return scene.text(scene::Point::new(area.x + 16.0, area.y + 52.0), text, style);
+            scene.fit_text(area.inset(16.0, 0.0), &[text], TextStyle::new(14.0).muted().middle());
+            return;
         };
         let baseline = self.baseline.as_ref().unwrap_or(trials);
-        let end = baseline.t_visibility(VISIBLE_SHARE).max(1.0);
-        let QuorumSizes { n, r, w } = sizes;
-        let sample = |index| freshness_sample(trials, end, index);
-        let frozen_fresh_percent = 100.0 * (1.0 - sizes.stale_probability(1));
-        let frozen_sample = |index: u32, elapsed: f64| Sample {
-            label: format!(
-                "{} % of reads would see a write that never spreads",
-                format_short(frozen_fresh_percent)
-            ),
-            target: QuorumTarget::FrozenFreshness(FrozenSample(index)).into(),
-            ..Sample::at(elapsed, frozen_fresh_percent)
-        };
-        let baseline_sample = |index: u32| {
-            let elapsed = end * f64::from(index) / f64::from(SEGMENTS);
-            Sample::at(elapsed, 100.0 * baseline.fresh_probability(elapsed))
-        };
-        let mut series = vec![Series {
-            name: format!("R = {r}, W = {w}"),
-            trace: SeriesStyle::Curve,
-            shape: Shape::Circle,
-            token: Token::Blue,
-            samples: (0..=SEGMENTS).map(sample).collect(),
-        }];
-        if (r, w) != (1, 1) {
-            series.push(Series {
-                name: "R = 1, W = 1".to_owned(),
-                trace: SeriesStyle::Curve,
-                shape: Shape::Square,
-                token: Token::Orange,
-                samples: (0..=SEGMENTS).map(baseline_sample).collect(),
-            });
-        }
-        // Overlapping quorums never miss a write, even a frozen one, so they need no such line.
-        if r + w <= n {
-            series.push(Series {
-                name: "if only W replicas had the write".to_owned(),
-                trace: SeriesStyle::Expected,
-                shape: Shape::Diamond,
-                token: Token::Gray,
-                samples: vec![frozen_sample(0, 0.0), frozen_sample(1, end)],
-            });
-        }
-        let x = Axis::linear("time since the write was acknowledged (ms)", (0.0, end), 6);
-        let y = Axis::linear("", (0.0, 100.0), 4);
-        let note = format!("{n} replicas; measured delays: {}", delay_profile.label());
-        let note = if area.h < NOTE_HEIGHT_MIN { "" } else { &note };
-        // The chart reserves room for a title, so it can overlap the heading.
-        let rect = Rect::new(area.x + 14.0, area.y + 14.0, area.w - 28.0, area.h - 20.0);
-        LineChart { x: &x, y: &y, note, series: &series, rules: &[] }.draw(scene, rect);
+        StalenessChart { sizes, delay_profile, trials, baseline }.draw(area, scene);
     }
 }

@@ -9,9 +9,9 @@ targets! {
     pub enum QuorumTarget<'a> {
         /// A caption about the quorums, by the id of its legend symbol.
         Caption(&'a str) = "q",
-        /// A sample of the share of fresh reads, by index.
+        /// A sample of the share of stale reads, by index.
         Freshness(u32) = "t",
-        /// A sample of the same share for a write that never spreads.
+        /// The same share for a write that never spreads.
         FrozenFreshness(FrozenSample) = "t",
     }
 }

@@ -217,6 +217,6 @@ fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
 
 #[test]
 fn a_caption_before_the_first_crash_names_that_crash() {
-    let text = caption(after_change("quorums", "crash", "60").as_ref());
-    assert!(text.ends_with("The first crash comes after this answer: B is still up."), "{text}");
+    let text = caption(after_change("quorums", "crash", "33").as_ref());
+    assert!(text.ends_with("The first crash comes after this answer: D is still up."), "{text}");
 }

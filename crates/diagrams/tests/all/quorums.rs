@@ -209,3 +209,37 @@ fn a_read_without_an_earlier_write_shows_its_own_quorum() {
     let quorum = scene.hits.iter().find(|hit| hit.symbol == "read-quorum").expect("a quorum");
     assert!(quorum.label.starts_with("Read quorum"), "{}", quorum.label);
 }
+
+fn main_picture(figure: &mut dyn Figure) -> Scene {
+    let mut scene = Scene::default();
+    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    scene
+}
+
+#[test]
+fn each_quorum_of_the_opening_is_one_region_around_exactly_its_members() {
+    let mut figure = measured(example_query("overlap"));
+    for ms in (0..=1_600).step_by(50) {
+        figure.seek(machine::Time::ms(ms));
+        let scene = main_picture(figure.as_mut());
+        for quorum in scene.hits.iter().filter(|hit| hit.symbol.ends_with("-quorum")) {
+            let replicas = scene.hits.iter().filter(|hit| hit.symbol == "replica");
+            assert_eq!(replicas.filter(|hit| quorum.rect.covers(hit.rect)).count(), 3, "{ms} ms");
+        }
+    }
+}
+
+#[test]
+fn all_replicas_show_their_named_values_in_one_form() {
+    let mut figure = measured(&format!("{}&names=x:P,1:9,2:1.200 Euro", example_query("miss")));
+    let scene = main_picture(figure.as_mut());
+    let is_in_replica =
+        |at| scene.hits.iter().any(|hit| hit.symbol == "replica" && hit.rect.contains(at));
+    let texts = scene.items.iter().filter_map(|item| match item {
+        scene::Item::Text { at, text, font, .. } if is_in_replica(*at) && !font.bold => {
+            Some(&**text)
+        }
+        _ => None,
+    });
+    assert_eq!(texts.collect::<Vec<_>>(), ["1.200 Euro", "1.200 Euro", "9", "9", "9"]);
+}

@@ -226,8 +226,8 @@ fn an_example_quorum_is_not_labelled_as_an_operation() {
         run_at(&link, ms).draw(frame, &mut scene);
         scene.hits.into_iter().find(|hit| hit.symbol == "write-quorum").expect("a quorum").label
     };
-    assert_eq!(label(10), "A possible write quorum: W = 2 replicas");
-    assert_eq!(label(450), "Client 1's write quorum: the first W = 2 to confirm x = 1");
+    assert_eq!(label(10), "A possible write quorum: W = 2");
+    assert_eq!(label(450), "Write quorum of x = 1");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The box of a store's client, with its name and its latest operation.
 
 use super::label::labelled_box;
+use super::replica::fills_page;
 use crate::kit::cluster::{ClientOperation, SHOWN_KEY, newest_value, text};
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome, Value};
@@ -74,7 +75,8 @@ impl ClientBox {
     /// Draws the box with the first of `names` that fits. A low box has one line, and a box among
     /// many has only the name.
     pub fn draw(&self, scene: &mut Scene, rect: Rect, names: [&str; 2]) {
-        let is_large = rect.w >= LARGE_FONT_SIZE.0 && rect.h >= LARGE_FONT_SIZE.1;
+        let is_large =
+            fills_page(scene) && rect.w >= LARGE_FONT_SIZE.0 && rect.h >= LARGE_FONT_SIZE.1;
         let style = TextStyle::new(if is_large { 15.0 } else { 13.0 });
         let width = match self.token {
             Token::Muted => 0.75,

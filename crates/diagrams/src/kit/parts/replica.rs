@@ -51,10 +51,14 @@ impl Look {
     }
 }
 
+/// Returns true if a picture is as large as on a diagram's own page.
+pub fn fills_page(scene: &Scene) -> bool {
+    scene.width >= PAGE_SIZE_MIN.0 && scene.height >= PAGE_SIZE_MIN.1
+}
+
 /// Returns the radius of a replica. It is smaller than usual only if `radius_max` leaves no room.
 pub fn radius(scene: &Scene, radius_max: f32) -> f32 {
-    let fills_page = scene.width >= PAGE_SIZE_MIN.0 && scene.height >= PAGE_SIZE_MIN.1;
-    let wide_radius = if fills_page { PAGE_RADIUS } else { RADIUS };
+    let wide_radius = if fills_page(scene) { PAGE_RADIUS } else { RADIUS };
     radius_max.min(if scene.is_narrow() { NARROW_RADIUS } else { wide_radius })
 }
 
