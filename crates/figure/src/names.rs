@@ -38,7 +38,7 @@ const AFTER_ARTICLE: &str = "\
     newer,partition,partitioned replica,paused replica,possible,problem,process,quorum,read,real,\
     recent,register,replica,request,response,restart,round trip,router,run,server,shared limit,\
     short,single run,slow network,store,stored write,strong,superseded,suspicion,token,tombstone,\
-    vote,weak,write";
+    failover,later,renewal,vote,weak,write";
 
 /// The names, as pairs of an id and its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -90,10 +90,12 @@ fn draw_store(
     let report = monitor.report(run, run.now());
     let has_failure = report.availability().status == VerdictStatus::Violated;
     let [result, short] = match (report.violates_linearizability(), has_failure) {
-        (false, false) => ["no wrong answer and no failed request so far", "no failure so far"],
-        (false, true) => ["gives no wrong answer, but fails to answer", "fails to answer"],
-        (true, false) => ["always answers, but gives a wrong answer", "gives a wrong answer"],
-        (true, true) => ["fails to answer, and also gives a wrong answer", "fails in both ways"],
+        (false, false) => ["no old value and no failed request so far", "no failure so far"],
+        (false, true) => ["no read gets an old value, but a request fails", "a request fails"],
+        (true, false) => {
+            ["no request fails, but a read gets an old value", "a read gets an old value"]
+        }
+        (true, true) => ["a request fails, and a read gets an old value", "both kinds of failure"],
     };
     let titles =
         [format!("{name}: {result}"), format!("{name}: {short}"), format!("{short_name}: {short}")];

@@ -3,7 +3,7 @@
 use crate::helpers::{finish, open};
 use figure::{Action, Figure, Frame};
 use machine::Time;
-use scene::{Item, Point, Scene, Style, Token};
+use scene::{Item, Point, Rect, Scene, Style, Token};
 
 fn open_at(link: &str, at: Time) -> Box<dyn Figure> {
     let mut figure = open(link);
@@ -36,7 +36,7 @@ fn the_opening_is_labelled_at_every_size() {
     for size in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
         let scene = draw(opening().as_mut(), "cluster", size);
         for fragment in
-            ["Majority", "Minority", "partition", "x = 2", "stale read", "the read began"]
+            ["Majority", "Minority", "partition", "x = 2", "stale read", "210 ms later", "lost"]
         {
             assert!(shows(&scene, fragment), "{fragment} at {size:?}");
         }
@@ -48,14 +48,15 @@ fn the_violation_stays_in_view() {
     let scene = draw(open_at("cap", Time::s(4)).as_mut(), "cluster", (902.0, 460.0));
     let bars = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("o:"));
     assert!(bars.filter(|hit| hit.symbol == "witness").count() >= 2);
-    assert!(shows(&scene, "the read began"));
+    assert!(shows(&scene, "ms later"));
 }
 
 #[test]
 fn the_comparison_follows_interventions() {
     let mut cap = opening();
     let scene = draw(cap.as_mut(), "compare", (902.0, 460.0));
-    assert!(shows(&scene, "(CP): not available") && shows(&scene, "(AP): not linearizable"));
+    assert!(shows(&scene, "(CP): no read gets an old value, but a request fails"));
+    assert!(shows(&scene, "(AP): no request fails, but a read gets an old value"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
     finish(cap.as_mut());
@@ -119,17 +120,52 @@ fn processes_and_the_axis_keep_their_positions_through_a_partition() {
 #[test]
 fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
     let scene = draw(consistent_example(Time::ms(1_010)).as_mut(), "cluster", PAGE);
-    for fragment in
-        ["append x = 2", "x = 2 needs 3 copies", "1 confirmed", "election timer", "lost"]
-    {
+    for fragment in ["append x = 2", "x = 2 needs 3 copies", "1 confirmed"] {
         assert!(shows(&scene, fragment), "{fragment}");
     }
     assert!(!shows(&scene, "stored"), "the replies to heartbeats have no label");
-    let hits_of = |symbol: &'static str| scene.hits.iter().filter(move |hit| hit.symbol == symbol);
-    assert_eq!(hits_of("log").count(), 5);
-    let boundary = hits_of("cut").find(|hit| hit.rect.h > 200.0).expect("the boundary").rect;
-    let on_boundary: Vec<bool> = hits_of("lost").map(|hit| boundary.covers(hit.rect)).collect();
-    assert_eq!(on_boundary, [true; 4]);
+    for mut cap in [opening(), consistent_example(Time::ms(1_420))] {
+        let scene = draw(cap.as_mut(), "cluster", PAGE);
+        let boundary = hits(&scene, "cut").into_iter().find(|rect| rect.h > 200.0).expect("a line");
+        let [lost] = hits(&scene, "lost")[..] else { panic!("one mark stands for all losses") };
+        assert!(lost.overlaps(boundary) && lost.right() < boundary.center().x);
+        assert!(shows(&scene, "message lost"));
+        assert_eq!((hits(&scene, "newest").len(), hits(&scene, "behind").len()), (3, 2));
+    }
+}
+
+fn hits(scene: &Scene, symbol: &str) -> Vec<Rect> {
+    scene.hits.iter().filter(|hit| hit.symbol == symbol).map(|hit| hit.rect).collect()
+}
+
+#[test]
+fn protocol_state_appears_only_when_it_matters() {
+    let scene = draw(consistent_example(Time::ms(1_420)).as_mut(), "cluster", PAGE);
+    assert!(shows(&scene, "read refused") && shows(&scene, "leader"));
+    assert!(!shows(&scene, "term") && !shows(&scene, "vote"));
+    assert_eq!([hits(&scene, "log"), hits(&scene, "timer")], [[], []]);
+
+    let mut cap = open_at("cap?mode=cp&pace=manual&part=none&lat=40ms&ev=xB@1", Time::ZERO);
+    let scenes = (1_050..1_500).step_by(25).map(|ms| {
+        cap.seek(Time::ms(ms));
+        draw(cap.as_mut(), "cluster", PAGE)
+    });
+    let scenes: Vec<Scene> = scenes.collect();
+    for fragment in ["timer", "candidate, term 2", "needs 3 votes"] {
+        assert!(scenes.iter().any(|scene| shows(scene, fragment)), "{fragment}");
+    }
+}
+
+#[test]
+fn a_client_is_marked_with_its_lost_writes() {
+    let mut cap = open_at("cap?merge=lww&clients=2&copies=5&homes=ends", Time::ms(3_500));
+    let lost = crate::helpers::metric_text(&cap.report(), "lost");
+    assert!(shows(
+        &draw(cap.as_mut(), "cluster", PAGE),
+        &format!("{lost} acknowledged writes lost")
+    ));
+    cap.seek(Time::ms(900));
+    assert_eq!(hits(&draw(cap.as_mut(), "cluster", PAGE), "lost-writes"), []);
 }
 
 #[test]
@@ -148,6 +184,8 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
         // One box is in the key.
         boxes.count() - 1
     };
+    let cluster = draw(open_at(link, Time::ms(1_900)).as_mut(), "cluster", (902.0, 700.0));
+    assert!(!hits(&cluster, "log").is_empty(), "logs that diverge are in the main picture too");
     let during = draw(open_at(link, Time::ms(1_900)).as_mut(), "logs", PAGE);
     assert!(
         shows(&during, "x = 2") && shows(&during, "cut off") && !shows(&during, "truncated at")

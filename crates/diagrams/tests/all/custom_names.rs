@@ -152,7 +152,7 @@ fn every_written_value_in_the_examples_can_be_named_and_no_mark_is_left() {
 fn shortened_names_stay_distinct() {
     for (names, size, expected) in [
         ("A:europe-west1,B:europe-west4,C:europe-north1", DESKTOP, ["west1", "west4", "north1"]),
-        ("A:eu-west-1,B:eu-west-2,C:us-east-1", PHONE, ["west-1", "west-2", "us-east-1"]),
+        ("A:eu-west-1,B:eu-west-2,C:us-east-1", PHONE, ["west-1", "west-2", "us"]),
         ("A:WarehouseNumber1,B:WarehouseNumber2,C:Wien", PHONE, ["Wa1", "Wa2", "Wien"]),
     ] {
         let mut figure = run(&format!("{RAFT}&names={names}"));

@@ -30,7 +30,7 @@ fn a_slower_network_stretches_the_stale_read() {
         assert_eq!(figure.report().explanation, None, "{latency}");
         let steps = figure.interventions();
         let codes: Vec<_> = steps.iter().map(|step| step.code.as_str()).collect();
-        assert_eq!(codes, ["ic1-1", "pCD", "ic1-1", "ic2-0", "h"]);
+        assert_eq!(codes, ["ic1-1", "pDE", "ic1-1", "ic2-0", "h"]);
         // The partition waits for the first write, and the playhead stays before the heal.
         let written = figure.history().into_iter().find(|it| it.kind == HistoryEventKind::Ok);
         assert!(written.expect("a write").at < steps[1].at, "{latency}");
@@ -90,7 +90,7 @@ fn a_readers_intervention_becomes_a_step_of_the_script() {
     figure.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
     let steps = moved(figure, &[("lat", "140ms")]).interventions();
     let codes: Vec<_> = steps.iter().map(|step| step.code.as_str()).collect();
-    assert_eq!(codes, ["ic1-1", "pCD", "ic1-1", "ic2-0", "xA", "h"]);
+    assert_eq!(codes, ["ic1-1", "pDE", "ic1-1", "ic2-0", "xA", "h"]);
 }
 
 #[test]

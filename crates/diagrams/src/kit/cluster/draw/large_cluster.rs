@@ -19,10 +19,13 @@ use machine::{NodeId, NodeSet};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The height of the row under the zones, which holds the label of the partition.
-const FOOTER_HEIGHT: f32 = 20.0;
+const FOOTER_HEIGHT: f32 = 24.0;
 
 /// The largest number of replicas for which every working link is drawn.
 const LINKED_MAX: usize = 9;
+
+/// The largest number of replicas among which a failed link has a label.
+const LABELLED_LINKS_MAX: usize = 3;
 
 /// The largest number of failed links that are drawn in a larger cluster.
 const FAILED_MAX: usize = 60;
@@ -57,10 +60,9 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -
     clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
     let losses = view.losses();
     let flights = view.flights(&losses);
-    view.draw_loss_paths(scene, &losses);
     view.draw_trails(scene, &flights);
-    view.draw_replicas(scene);
     view.draw_losses(scene, &losses);
+    view.draw_replicas(scene);
     view.draw_flights(scene, &flights);
     Layout { positions: view.layout.positions, radius: view.layout.radius, footer }
 }
@@ -119,7 +121,9 @@ impl LargeCluster<'_> {
             } else {
                 format!("{name}: {side_voters} of {} {noun}", voters.len())
             };
-            if let Some(bounds) = self.draw_title(scene, *rect, [&title, name])
+            let brief = format!("{name}: {side_voters} of {}", voters.len());
+            let brief = if zones.len() == 1 { name } else { &brief };
+            if let Some(bounds) = self.draw_title(scene, *rect, [&title, brief, name])
                 && let Some(index) = index
             {
                 let label = format!("{title}. Requests: {}.", sides[index].details[0]);
@@ -130,7 +134,7 @@ impl LargeCluster<'_> {
     }
 
     /// Writes a zone's title in its outer corner. A compact picture omits a title without room.
-    fn draw_title(&self, scene: &mut Scene, zone: Rect, texts: [&str; 2]) -> Option<Rect> {
+    fn draw_title(&self, scene: &mut Scene, zone: Rect, texts: [&str; 3]) -> Option<Rect> {
         let (room, style) = (zone.inset(10.0, 0.0), TextStyle::new(13.0).muted());
         let (x, style) =
             if zone.x > self.area.x { (room.right(), style.end()) } else { (room.x, style) };
@@ -161,7 +165,7 @@ impl LargeCluster<'_> {
         } else {
             ("one-way partition", "Messages cross the partition in one direction only.")
         };
-        let at = Point::new(x, gap.bottom() + FOOTER_HEIGHT / 2.0 + 1.0);
+        let at = Point::new(x, gap.bottom() + FOOTER_HEIGHT / 2.0 - 1.0);
         let style = TextStyle::new(14.0).bold().middle().token(Token::Red);
         // The label of one boundary also explains its neighbour.
         let text = try_fit(scene, self.area, at, &[name], style);
@@ -210,7 +214,11 @@ impl LargeCluster<'_> {
             }
             (true, true) if is_within_zone || focusable => {
                 scene.line(from, to, Style::stroke(Token::Red, 1.25).dashed());
-                symbols::lost_at(from.lerp(to, 0.5), scene);
+                let cross = from.lerp(to, 0.5);
+                symbols::lost_at(cross, scene);
+                if self.input.snapshot.servers <= LABELLED_LINKS_MAX {
+                    self.label_loss(scene, (from, cross), ["failed link", "failed"]);
+                }
                 "cut"
             }
             (true, true) => {

@@ -25,7 +25,10 @@ const LOSSES_MAX: usize = 12;
 const BOUNDARY_GAP: f32 = 14.0;
 const CLEARANCE: f32 = 5.0;
 
-const LABEL: TextStyle = TextStyle::new(13.0).bold().middle().token(Token::Red);
+/// Half the width of the label of a short value.
+const VALUE_REACH: f32 = 23.0;
+
+const LABEL: TextStyle = TextStyle::new(13.0).bold().token(Token::Red);
 
 /// A lost message.
 pub struct Loss {
@@ -37,9 +40,14 @@ pub struct Loss {
     path: (Point, Point),
 }
 
+/// Returns the centre of a label that is beside the cross at `end`, on the side of `start`.
+fn content_position(start: Point, end: Point, half_width: f32) -> Point {
+    end.offset((half_width + 9.0).copysign(start.x - end.x), 0.0)
+}
+
 impl LargeCluster<'_> {
     /// Returns the point at which a boundary stops a message, if one does. The way there passes
-    /// through no replica, if possible.
+    /// through no replica and leaves room for a value, if possible.
     pub fn end_at_boundary(&self, (from, to): (NodeId, NodeId)) -> Option<Point> {
         let (snapshot, start) = (self.input.snapshot, self.position(from));
         let boundary = self.boundary_between(start, self.position(to));
@@ -48,14 +56,20 @@ impl LargeCluster<'_> {
         let (_, group) = self.layout.groups.iter().find(|(_, group)| group.contains(from))?;
         let heights = || group.iter().map(|id| self.position(id).y);
         let (top, bottom) = (heights().fold(start.y, f32::min), heights().fold(start.y, f32::max));
-        let reach = self.layout.radius + CLEARANCE;
         let is_clear = |end: &Point| {
             let mut others = snapshot.all_servers().without(from).iter();
+            let reach = self.layout.radius + CLEARANCE;
             others.all(|id| self.position(id).distance_to_line(start, *end) > reach)
-                && start.distance(*end) > reach
         };
-        let ends = [f32::midpoint(top, bottom), start.y, bottom, top].map(|y| Point::new(x, y));
-        Some(ends.into_iter().find(is_clear).unwrap_or(ends[1]))
+        let has_room = |end: &Point| {
+            let content =
+                Rect::around(content_position(start, *end, VALUE_REACH), VALUE_REACH, 10.0);
+            group.iter().all(|id| content.distance(self.position(id)) > self.layout.radius)
+        };
+        let middle = f32::midpoint(top, bottom);
+        let ends = [start.y, middle, bottom, top].map(|y| Point::new(x, y));
+        let best = ends.into_iter().filter(is_clear).find(has_room);
+        best.or_else(|| ends.into_iter().find(is_clear)).or(Some(ends[0]))
     }
 
     /// Returns the newest value, if a boundary has stopped a message that carried it, and the
@@ -91,9 +105,10 @@ impl LargeCluster<'_> {
         let blocked = lost.clone().find_map(|it| Some(place(it, Some(self.blocked_value(it)?))));
         let mut losses = Vec::from_iter(blocked);
         for message in lost.take_while(|it| it.ended + window / 3 >= snapshot.at) {
-            // The picture already shows why a message on a failed link is lost.
+            // A failed link has a cross of its own, and a boundary needs only a brief one.
             let is_expected = snapshot.blocked_links.is_blocked(message.ends.0, message.ends.1)
                 && (message.ended + window / 14 < snapshot.at
+                    || self.end_at_boundary(message.ends).is_none()
                     || self.is_routine(message.kind, message.ends, message.sent));
             if losses.len() < LOSSES_MAX && !is_expected {
                 let loss = place(message, None);
@@ -105,53 +120,51 @@ impl LargeCluster<'_> {
         losses
     }
 
-    /// Draws the paths that the lost messages have covered.
-    pub fn draw_loss_paths(&self, scene: &mut Scene, losses: &[Loss]) {
-        for Loss { path: (start, end), value, .. } in losses {
-            let token = if value.is_some() { Token::Blue } else { Token::Muted };
-            scene.line(*start, *end, Style::stroke(token, 1.5).dashed());
-        }
-    }
-
-    /// Draws a cross for each loss, and labels the first one that has room.
+    /// Draws the lost messages, and labels the first one that has room.
     pub fn draw_losses(&self, scene: &mut Scene, losses: &[Loss]) {
         let mut is_labelled = false;
         for loss in losses {
-            let (start, at) = loss.path;
-            let mut bounds = Rect::around(at, HIT_REACH, HIT_REACH);
-            if !self.has_room(scene, bounds.inset(2.0, 0.0), None) {
-                continue;
-            }
-            scene.circle(at, 7.5, Style::fill(Token::Surface));
-            scene.mark(at, Shape::Cross, 5.0, Style::stroke(Token::Red, 2.5));
-            let backward = (start.x - at.x).signum();
-            let content = loss.value.and_then(|value| self.draw_value(scene, value, at, backward));
-            bounds = content.map_or(bounds, |content| content.union(bounds));
-            // The label goes on the sender's side, and on the side of the cross that the path leaves free.
-            let x = content.map_or(at.x + 14.0 * backward, |content| content.center().x);
-            let dy = if start.y < at.y - 1.0 { 20.0 } else { -20.0 };
-            let positions = [dy, -dy].map(|dy| Point::new(x, at.y + dy));
-            let has_room = |at: &Point| self.has_room(scene, extent(*at, "lost", LABEL), None);
-            if !is_labelled && let Some(at) = positions.into_iter().find(has_room) {
-                is_labelled = try_fit(scene, self.area, at, &["lost"], LABEL).is_some();
-            }
+            let (start, end) = loss.path;
+            let content = loss.value.and_then(|value| {
+                let text = text::assignment(SHOWN_KEY, value);
+                let half_width = metrics::text_width(&text, LABEL.font) / 2.0 + 8.0;
+                let at = content_position(start, end, half_width);
+                let has_room = self.has_room(scene, Rect::around(at, half_width, 10.0), None);
+                has_room.then_some((text, at))
+            });
+            let token = if loss.value.is_some() { Token::Blue } else { Token::Muted };
+            let tip = content.as_ref().map_or(end, |(_, at)| *at);
+            scene.line(start, tip, Style::stroke(token, 1.5).dashed());
+            let content = content.and_then(|(text, at)| pill(scene, at, &text, token, true));
+            scene.circle(end, 7.0, Style::fill(Token::Surface));
+            scene.mark(end, Shape::Cross, 5.0, Style::stroke(Token::Red, 2.5));
+            is_labelled =
+                is_labelled || self.label_loss(scene, (start, end), ["message lost", "lost"]);
+            let cross = Rect::around(end, HIT_REACH, HIT_REACH);
+            let bounds = content.map_or(cross, |content| content.union(cross));
             let hit = Hit::pointer_only(RunTarget::Message(loss.id), "message lost", bounds);
             scene.add_hit(hit.symbol(LOST));
         }
     }
 
-    /// Draws the value that a lost message carried beside its cross, in the direction `backward`.
-    fn draw_value(
+    /// Labels the cross at the end of a path, away from that path and from the vertical links.
+    /// Returns false if there is no room.
+    pub fn label_loss(
         &self,
         scene: &mut Scene,
-        value: Value,
-        cross: Point,
-        backward: f32,
-    ) -> Option<Rect> {
-        let text = text::assignment(SHOWN_KEY, value);
-        let half_width = metrics::text_width(&text, LABEL.font) / 2.0 + 8.0;
-        let at = cross.offset(backward * (half_width + 9.0), 0.0);
-        let has_room = self.has_room(scene, Rect::around(at, half_width - 3.0, 10.0), None);
-        has_room.then(|| pill(scene, at, &text, Token::Blue, true)).flatten()
+        (start, end): (Point, Point),
+        texts: [&str; 2],
+    ) -> bool {
+        let (dx, style) = if start.x < end.x { (4.0, LABEL.end()) } else { (-4.0, LABEL) };
+        let at = end.offset(dx, if start.y < end.y - 1.0 { 20.0 } else { -20.0 });
+        let has_room = |text: &&str| {
+            let rect = extent(at, text, style);
+            let is_across = |it: &&Point| (rect.x - 4.0..rect.right() + 4.0).contains(&it.x);
+            let across = || self.layout.positions.iter().filter(is_across);
+            let is_on_link = across().any(|it| it.y < at.y) && across().any(|it| it.y > at.y);
+            self.has_room(scene, rect, None) && !is_on_link
+        };
+        let text = texts.into_iter().find(has_room);
+        text.and_then(|text| try_fit(scene, self.area, at, &[text], style)).is_some()
     }
 }

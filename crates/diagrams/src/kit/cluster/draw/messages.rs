@@ -89,7 +89,7 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Places the messages in flight. If they get labels, the oldest comes first.
+    /// Places the messages in flight. If they get labels, those that will arrive come first.
     pub fn flights(&self, losses: &[Loss]) -> Vec<Flight> {
         let snapshot = self.input.snapshot;
         let to_flight = |message: &InFlightView| {
@@ -124,7 +124,9 @@ impl LargeCluster<'_> {
         if flights.iter().filter(|flight| flight.is_labelled).count() > LABELLED_MAX {
             flights.iter_mut().for_each(|flight| flight.is_labelled = false);
         } else {
-            machine::sort_by_key(&mut flights, |flight| flight.message.id);
+            machine::sort_by_key(&mut flights, |flight| {
+                (flight.message.will_be_lost, flight.message.id)
+            });
         }
         flights
     }

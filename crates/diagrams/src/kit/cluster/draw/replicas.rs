@@ -26,15 +26,13 @@ const CAPTION_WIDTH: f32 = 24.0;
 /// The share of the longest election timeout below which a timer is about to expire.
 const EXPIRING: f32 = 0.25;
 
-/// The share of that timeout below which a follower's visible timer gets a note.
-const TIMER_NOTE_SHARE: f32 = 0.5;
-
 /// The vertical directions from a replica, as factors of an offset.
 const ABOVE: f32 = -1.0;
 const BELOW: f32 = 1.0;
 
-/// The smallest radius of a replica that has tags and notes.
+/// The smallest radius of a replica that has tags and notes, and the same in a compact layout.
 const ANNOTATED_MIN: f32 = 13.0;
+const COMPACT_ANNOTATED_MIN: f32 = 19.0;
 
 /// The smallest radius at which a replica's tag shows its term.
 const TERM_RADIUS_MIN: f32 = 22.0;
@@ -59,14 +57,20 @@ impl LargeCluster<'_> {
     pub fn draw_replicas(&self, scene: &mut Scene) {
         let all = self.input.snapshot.all_servers();
         let circle = |id| (self.position(id), self.layout.radius);
-        if self.layout.radius < ANNOTATED_MIN {
+        let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
+        if self.layout.radius < radius_min {
             return all
                 .iter()
                 .for_each(|id| server::draw_server(self.input, scene, circle(id), id));
         }
         all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
-        let with_timer: Vec<NodeId> = running().filter(|id| self.draw_timer(scene, *id)).collect();
+        // Only the timer that expires first starts an election.
+        let timers = running().filter_map(|id| Some((id, self.relevant_timer(id)?)));
+        let timer = timers.min_by_key(|(_, remaining)| (remaining * 1e3) as u32);
+        if let Some((id, remaining)) = timer {
+            self.draw_timer(scene, id, remaining);
+        }
         all.iter().for_each(|id| self.draw_role(scene, id));
         for id in all.iter() {
             let shows_log = self.layout.has_logs && self.draw_log(scene, id);
@@ -75,13 +79,9 @@ impl LargeCluster<'_> {
             }
         }
         running().for_each(|id| self.draw_quorum(scene, id));
-        let note = ["election timer", "is running out"];
-        let is_timing_out = |node: &ProcessView| {
-            node.election_timer.is_some_and(|remaining| remaining < TIMER_NOTE_SHARE)
-        };
-        let mut followers = with_timer.iter().filter(|id| is_timing_out(self.node(**id)));
-        // Only the first follower that has room gets the note.
-        followers.any(|id| self.draw_note(scene, *id, note, Token::Orange));
+        if let Some((id, _)) = timer {
+            self.draw_note(scene, id, ["election", "timer"], Token::Orange);
+        }
     }
 
     /// Returns the state of a process.
@@ -104,9 +104,9 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Draws a replica's election timer if it is about to expire, or if no leader can reset it.
-    /// The timer of a follower that could not win the election is left out. Returns true if it was drawn.
-    fn draw_timer(&self, scene: &mut Scene, id: NodeId) -> bool {
+    /// Returns the rest of the election timer of a follower that could win an election, if the
+    /// timer is about to expire or no leader can reset it.
+    fn relevant_timer(&self, id: NodeId) -> Option<f32> {
         let snapshot = self.input.snapshot;
         let can_reset = |other: NodeId| {
             let node = self.node(other);
@@ -118,15 +118,15 @@ impl LargeCluster<'_> {
                 && (*remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset))
                 && elections::can_win(snapshot, id)
         };
-        let Some(remaining) = self.node(id).election_timer.filter(is_relevant) else {
-            return false;
-        };
+        self.node(id).election_timer.filter(is_relevant)
+    }
+
+    fn draw_timer(&self, scene: &mut Scene, id: NodeId, remaining: f32) {
         let (at, reach) = (self.position(id), self.layout.radius + TIMER_GAP);
         countdown(scene, at, reach, remaining);
         let label = "Election timer: the replica starts an election unless a leader resets it.";
         let top = Rect::around(at.offset(0.0, -reach), 4.0, 3.0);
         scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timer"));
-        true
     }
 
     /// Tags a replica that is down or has a special role.
@@ -250,8 +250,7 @@ impl LargeCluster<'_> {
     }
 
     /// Writes two lines beside a replica, within its zone and as far from its links as possible.
-    /// Returns false if there is no room.
-    fn draw_note(&self, scene: &mut Scene, id: NodeId, lines: [&str; 2], token: Token) -> bool {
+    fn draw_note(&self, scene: &mut Scene, id: NodeId, lines: [&str; 2], token: Token) {
         let style = SMALL.token(token).middle();
         let [first, second] = lines.map(|line| metrics::text_width(line, style.bold().font) / 2.0);
         let (at, half_width) = (self.position(id), first.max(second));
@@ -267,7 +266,7 @@ impl LargeCluster<'_> {
             offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, NOTE_LINE_HEIGHT));
         let mut zones = self.layout.zones.iter();
         let Some((zone, members)) = zones.find(|(_, members)| members.contains(id)) else {
-            return false;
+            return;
         };
         let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
@@ -283,12 +282,11 @@ impl LargeCluster<'_> {
         };
         let free =
             candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
-        let Some(rect) = free.min_by_key(crossings) else { return false };
+        let Some(rect) = free.min_by_key(crossings) else { return };
         scene.text_middle(rect.center().offset(0.0, -NOTE_LINE_HEIGHT / 2.0), lines[0], style);
         let is_timer_note = token == Token::Orange;
         let emphasis = if is_timer_note { style } else { style.bold() };
         scene.text_middle(rect.center().offset(0.0, NOTE_LINE_HEIGHT / 2.0), lines[1], emphasis);
-        true
     }
 
     /// Draws a tag on a replica's rim, preferably in `direction`, which is [`ABOVE`] or [`BELOW`].

@@ -8,11 +8,14 @@ use crate::kit::cluster::text_alternative::label_suffix;
 use crate::kit::parts::replica::{Look, Replica};
 use crate::kit::target::ClusterTarget;
 use machine::NodeId;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 /// The distances from a replica's rim to the rings that mark its role and its selection.
 const ROLE_GAP: f32 = 4.0;
 const SELECTION_GAP: f32 = 8.0;
+
+/// The distance from the centre of a replica to the lower edge of its value.
+const VALUE_DEPTH: f32 = 14.0;
 
 /// Half the size of the smallest hit area.
 const HIT_REACH_MIN: f32 = 9.0;
@@ -32,7 +35,11 @@ pub fn draw_body(input: &ViewInput<'_>, scene: &mut Scene, (at, radius): (Point,
     } else {
         [text::assignment(SHOWN_KEY, value), text::value(value)]
     };
-    let details: &[&str] = if node.server.has_value { &[&long, &short] } else { &[] };
+    // The lower edge of the value's line is well below the middle, where the circle is narrower.
+    let half_width = metrics::text_width(&long, TextStyle::new(13.0).font) / 2.0;
+    let is_too_wide = half_width * half_width + VALUE_DEPTH * VALUE_DEPTH > radius * radius;
+    let details = [&*long, &*short];
+    let details = if node.server.has_value { &details[usize::from(is_too_wide)..] } else { &[] };
     let look = look(input, node);
     let rect = Replica { name: &input.names.name(id), details, look }.draw(scene, at, radius);
     if input.selected.contains(id) {

@@ -36,7 +36,7 @@ const BOX_HEIGHT_MAX: f32 = 28.0;
 const BOX_PADDING: f32 = 8.0;
 
 /// The height and the smallest width of a slim bar.
-const SLIM_SIZE: f32 = 8.0;
+const SLIM_SIZE: f32 = 10.0;
 
 /// The smallest height of a lane with labels above its line. Lower lanes have no line, and their
 /// labels are beside the bars.
@@ -44,7 +44,7 @@ const TALL_LANE: f32 = 28.0;
 
 /// The distance from a bar to a label beside it, and from a lane's line to a label above it.
 const LABEL_GAP: f32 = 5.0;
-const LABEL_RISE: f32 = 13.0;
+const LABEL_RISE: f32 = 14.0;
 
 /// The largest number of operations that are drawn.
 const BARS_MAX: usize = 300;
@@ -62,6 +62,8 @@ struct Strip<'a> {
     input: &'a ViewInput<'a>,
     area: Rect,
     lanes: Lanes,
+    /// True if the run has more operations than the strip can show at once.
+    is_full: bool,
     /// The visible operations, in the order of their invocation.
     bars: Vec<Bar>,
     /// The bars and the arrow, which no label may cover.
@@ -114,30 +116,34 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
     let [_, rect, _] = right.rows([Fixed(top_height), Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
     let (from, to) = window(input, capacity);
     let lanes = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
-    let mut strip = Strip { input, area, lanes, bars: Vec::new(), obstacles: Vec::new() };
+    let mut strip = Strip { input, area, lanes, is_full, bars: Vec::new(), obstacles: Vec::new() };
     let band = strip.draw_partitions(scene);
     strip.draw_lanes(scene);
     if (from..=to).contains(&snapshot.at) {
         playhead(scene, &lanes, snapshot.at);
+        let top = rect.y - MARGIN_HEIGHT;
+        strip.obstacles.push(Rect::new(strip.x(snapshot.at), top, 1.0, rect.bottom() - top));
     }
     let violation = input.analysis.violation_at(snapshot.at);
     let pair = violation.and_then(|violation| violation.ordered_pair(input.analysis.operations()));
     strip.bars = strip.place_bars(violation.map_or(&[], |violation| &violation.ops), pair);
-    strip.obstacles = strip.bars.iter().map(|bar| bar.rect).collect();
+    strip.obstacles.extend(strip.bars.iter().map(|bar| bar.rect));
     let arrow = pair.and_then(|pair| Some((pair, strip.draw_arrow(scene, pair)?)));
-    // The witness gets its labels first, then the arrow, and then the other operations.
-    let (witness, others): (Vec<&Bar>, Vec<&Bar>) =
-        strip.bars.iter().partition(|bar| bar.is_witness);
-    witness.into_iter().for_each(|bar| strip.draw_bar(scene, bar));
+    strip.bars.iter().for_each(|bar| strip.draw_body(scene, bar));
+    // The ends of the arrow get their labels first, then the arrow, and then the other operations.
+    let is_joined =
+        |bar: &&Bar| pair.is_some_and(|pair| <[usize; 2]>::from(pair).contains(&bar.index));
+    let (joined, others): (Vec<&Bar>, Vec<&Bar>) = strip.bars.iter().partition(is_joined);
+    joined.into_iter().for_each(|bar| strip.label_bar(scene, bar, true));
     if let Some((pair, corners)) = arrow {
         strip.annotate_arrow(scene, pair, corners);
     }
-    others.into_iter().for_each(|bar| strip.draw_bar(scene, bar));
+    others.into_iter().for_each(|bar| strip.label_bar(scene, bar, false));
     if let Some(band) = band {
         let above_last_lane = lanes.y(count.saturating_sub(1)) - LABEL_RISE + 3.0;
         let y = if is_full { area.y + NOTE_HEIGHT / 2.0 } else { above_last_lane };
         let position = (Point::new(band.x + LABEL_GAP, y), SMALL.muted());
-        strip.draw_label(scene, &["during the partition", "partition"], &[position]);
+        strip.draw_label(scene, &["during the partition"], &[position], &strip.obstacles);
     }
     strip
 }
@@ -196,6 +202,14 @@ impl Strip<'_> {
         let visible =
             begun.iter().enumerate().filter(|(_, op)| op.ended.is_none_or(|at| at > from));
         let box_height = (self.lanes.height() * BOX_HEIGHT_SHARE).min(BOX_HEIGHT_MAX);
+        // A few operations all have the same form, and their labels are complete.
+        let has_long_box = |op: &ClientOperation| {
+            let [label, ..] = plain_labels(op, Time::MAX);
+            let width = self.x(op.ended.unwrap_or(op.invoked)) - self.x(op.invoked);
+            !op.answered_by(Time::MAX)
+                || metrics::text_width(&label, SMALL.font) + BOX_PADDING <= width
+        };
+        let has_boxes = self.is_full || operations.iter().all(has_long_box);
         let place = |(count, (index, op)): (usize, (usize, &ClientOperation))| {
             let is_witness = witness.contains(&(index as u32));
             if count >= BARS_MAX && !is_witness {
@@ -205,14 +219,15 @@ impl Strip<'_> {
             let token =
                 if is_violating { Token::Red } else { operation_token(op, self.input.newest, now) };
             let [long, ..] = text::operation_labels(op, now);
-            let [plain, short, _] =
-                text::operation_labels(&ClientOperation { stale: None, ..op.clone() }, now);
+            let [plain, short, _] = plain_labels(op, now);
             let labels = [long, plain, short];
             let left = self.x(op.invoked);
             let width = self.x(op.ended.map_or(now, |at| at.min(now))) - left;
             let font = label_style(token).font;
             let fits = |text: &String| metrics::text_width(text, font) + BOX_PADDING <= width;
-            let inner_label = labels.iter().position(fits).filter(|_| box_height > font.size);
+            let wordings = &labels[..if self.is_full { 3 } else { 2 }];
+            let inner_label =
+                wordings.iter().position(fits).filter(|_| has_boxes && box_height > font.size);
             let height = if inner_label.is_some() { box_height } else { SLIM_SIZE.min(box_height) };
             let y = self.lanes.y(op.id.client.index() - self.input.snapshot.servers);
             let rect = Rect::new(left, y - height / 2.0, width.max(height.min(SLIM_SIZE)), height);
@@ -248,7 +263,8 @@ impl Strip<'_> {
             let end = changes.get(index + 1).map_or(now, |next| next.at.min(now));
             let (left, right) = (self.x(change.at), self.x(end));
             if left < right {
-                let band = Rect { x: left, w: right - left, ..self.lanes.rect };
+                let Rect { y, h, .. } = self.lanes.rect;
+                let band = Rect::new(left, y - MARGIN_HEIGHT, right - left, h + MARGIN_HEIGHT);
                 scene.rect(band, 0.0, Style::fill(Token::Red).alpha(18));
                 let label = "The network is partitioned during this period.";
                 scene.add_hit(
@@ -272,7 +288,7 @@ impl Strip<'_> {
         // The arrow may follow the lane if no bar is in its way.
         let way =
             Rect::new(first.right() + 1.0, first.center().y, second.right() - first.right(), 1.0);
-        let follows_lane = self.obstacles.iter().all(|bar| !bar.overlaps(way));
+        let follows_lane = self.bars.iter().all(|bar| !bar.rect.overlaps(way));
         let corners @ [_, turn, bend, tip] = order_line(scene, first, second, follows_lane);
         scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
         let dot = |at| Rect::around(at, 1.0, 1.0);
@@ -294,16 +310,18 @@ impl Strip<'_> {
             Time::ZERO => "just after".to_owned(),
             gap => format!("{} later", number::duration(gap.as_us())),
         };
-        let ([_, turn, bend, tip], style) = (corners, SMALL.token(Token::Red));
+        let ([_, turn, bend, _], style) = (corners, SMALL.token(Token::Red));
         let above = |at: Point| at.offset(0.0, 3.0 - LABEL_RISE);
         let positions = [
             (above(turn.lerp(bend, 0.5)), style.middle()),
             (above(bend), style.middle()),
             (above(bend), style),
-            (bend.lerp(tip, 0.5).offset(LABEL_GAP + 2.0, 0.0), style),
+            (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.middle()),
             (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.end()),
         ];
-        let bounds = self.draw_label(scene, &[&text], &positions);
+        // Among many operations, only the row above the lanes is free.
+        let positions = &positions[if self.is_full { 3 } else { 0 }..];
+        let bounds = self.draw_label(scene, &[&text], positions, &self.obstacles);
         let label =
             format!("One operation finished, and the one that contradicts it began {text}.");
         let bounds = bounds.unwrap_or(Rect::around(bend, 3.0, 3.0));
@@ -312,21 +330,27 @@ impl Strip<'_> {
         );
     }
 
-    /// Draws the longest of `texts` that has room at one of `positions`, and returns its rectangle.
+    /// Draws the longest of `texts` that covers no obstacle at one of `positions`, and returns its
+    /// rectangle.
     fn draw_label(
         &self,
         scene: &mut Scene,
         texts: &[&str],
         positions: &[(Point, TextStyle)],
+        obstacles: &[Rect],
     ) -> Option<Rect> {
         let mut choices =
             texts.iter().flat_map(|text| positions.iter().map(move |it| (*text, *it)));
-        choices.find_map(|(text, (at, style))| {
-            let rect = extent(at, text, style);
-            let is_clear = self.obstacles.iter().all(|obstacle| !obstacle.overlaps(rect))
-                && is_free(scene, rect.inset(-LABEL_GAP, 0.0));
-            is_clear.then(|| try_fit(scene, self.area, at, &[text], style)).flatten()
-        })
+        let (text, (at, style)) = choices.find(|(text, (at, style))| {
+            let rect = extent(*at, text, *style);
+            self.area.covers(rect)
+                && obstacles.iter().all(|obstacle| !obstacle.overlaps(rect.inset(-2.0, 0.0)))
+                && is_free(scene, rect.inset(-LABEL_GAP, -1.0))
+        })?;
+        if obstacles.is_empty() {
+            scene.rect(extent(at, text, style).inset(-3.0, -1.0), 3.0, Style::fill(Token::Surface));
+        }
+        try_fit(scene, self.area, at, &[text], style)
     }
 
     /// Marks the time at which each visible operation may have taken effect.
@@ -344,45 +368,68 @@ impl Strip<'_> {
         }
     }
 
-    fn draw_bar(&self, scene: &mut Scene, bar: &Bar) {
-        let op = &self.input.analysis.operations()[bar.index];
-        let (outcome, rect, token) = (op.ended_by(self.input.snapshot.at), bar.rect, bar.token);
-        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(token));
+    /// Draws a bar, with its label if it is a box.
+    fn draw_body(&self, scene: &mut Scene, bar: &Bar) {
+        let Bar { rect, token, .. } = *bar;
+        let outcome = self.input.analysis.operations()[bar.index].ended_by(self.input.snapshot.at);
         let color = if token == Token::Ink { Token::Gray } else { token };
-        let label = if let Some(wording) = bar.inner_label {
-            let outline = Style::stroke(color, if token == Token::Red { 2.5 } else { 1.5 });
-            let (body, style) = match outcome {
-                None => (outline.dashed().filled(Token::Surface), style),
-                Some(Outcome::Written) if token == Token::Blue => {
-                    (outline.filled(token), style.token(Token::Surface))
-                }
-                Some(_) => (outline.filled(Token::Surface), style),
-            };
-            scene.rect(rect, 5.0, body);
-            scene.fit_text(rect, &texts[wording..], style.middle());
-            None
-        } else {
+        let Some(wording) = bar.inner_label else {
             let alpha = if outcome.is_some() && token != Token::Ink { 255 } else { 140 };
-            scene.rect(rect, rect.h / 2.0, Style::fill(color).alpha(alpha));
+            return scene.rect(rect, rect.h / 2.0, Style::fill(color).alpha(alpha));
+        };
+        let outline = Style::stroke(color, if token == Token::Red { 2.5 } else { 1.5 });
+        let style = label_style(token).middle();
+        let (body, style) = match outcome {
+            None => (outline.dashed().filled(Token::Surface), style),
+            Some(Outcome::Written) if token == Token::Blue => {
+                (outline.filled(token), style.token(Token::Surface))
+            }
+            Some(_) => (outline.filled(Token::Surface), style),
+        };
+        scene.rect(rect, 5.0, body);
+        scene.fit_text(rect, &[&bar.labels[wording]], style);
+    }
+
+    /// Labels a slim bar, and adds the hit region of any bar. A required label may cover other bars.
+    fn label_bar(&self, scene: &mut Scene, bar: &Bar, is_required: bool) {
+        let (texts, style) = (bar.labels.each_ref().map(String::as_str), label_style(bar.token));
+        let (rect, mut label) = (bar.rect, None);
+        if bar.inner_label.is_none() {
             let y = rect.center().y - if self.is_tall() { LABEL_RISE } else { 0.0 };
             let positions = [
-                (Point::new(rect.center().x, y), style.middle()),
-                (Point::new(rect.x - LABEL_GAP, y), style.end()),
-                (Point::new(rect.right() + LABEL_GAP, y), style),
+                (rect.center().x, style.middle()),
+                (rect.x, style),
+                (rect.right() - 3.0, style.end()),
+                (rect.x - LABEL_GAP, style.end()),
+                (rect.right() + LABEL_GAP, style),
             ];
-            let label = self.draw_label(scene, &texts, &positions);
-            if label.is_none() && bar.is_witness {
-                scene.report_dropped(&texts);
+            let positions = positions.map(|(x, style)| (Point::new(x, y), style));
+            label = self.draw_label(scene, &texts, &positions, &self.obstacles);
+            if label.is_none() && is_required {
+                label = self.draw_label(scene, &texts[1..], &positions[3..], &[]);
+                if label.is_none() {
+                    scene.report_dropped(&texts);
+                }
             }
-            label
-        };
+        }
+        let op = &self.input.analysis.operations()[bar.index];
+        let symbol = bar_symbol(op.op, op.ended_by(self.input.snapshot.at), bar.is_witness);
         let bounds = label.map_or(rect, |label| label.union(rect));
         let hit = Hit::pointer_only(RunTarget::Operation(bar.index), texts[0], bounds);
-        scene.add_hit(hit.symbol(bar_symbol(op.op, outcome, bar.is_witness)));
+        scene.add_hit(hit.symbol(symbol));
     }
+}
+
+/// Returns the labels of an operation without the word "stale".
+fn plain_labels(op: &ClientOperation, now: Time) -> [String; 3] {
+    text::operation_labels(&ClientOperation { stale: None, ..op.clone() }, now)
 }
 
 /// Returns the style of the label of an operation with this colour.
 fn label_style(token: Token) -> TextStyle {
-    if token == Token::Red { SMALL.bold() } else { SMALL }.token(token)
+    match token {
+        Token::Red => SMALL.bold().token(token),
+        Token::Ink => SMALL.muted(),
+        _ => SMALL.token(token),
+    }
 }

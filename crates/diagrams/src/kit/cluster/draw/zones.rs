@@ -148,7 +148,9 @@ impl ZoneLayout {
             let margin = if has_logs { LOG_HEIGHT - 4.0 } else { 0.0 };
             let (_, mut room) = rect.split_top(if is_compact { 0.0 } else { TITLE_HEIGHT });
             let is_wide = rect.w > WIDE_ASPECT * rect.h;
-            if is_wide && count > 1.0 && !area.is_narrow() {
+            let clients =
+                snapshot.nodes[snapshot.servers..].iter().filter(|it| group.contains(it.home));
+            if is_wide && count > 1.0 && !area.is_narrow() && clients.count() <= 1 {
                 let width = LOSS_WIDTH.min(rect.w * 0.1);
                 room.w -= width;
                 room.x += if zones.is_empty() { 0.0 } else { width };
@@ -232,7 +234,8 @@ impl Ring {
     /// Arranges one group, with a free `margin` above and below its replicas.
     ///
     /// The ring is turned so that the first client's home replica faces that client, which is at
-    /// the bottom of a narrow column and at the outer edge of a wide one.
+    /// the outer edge of a wide column. In a narrow column it is at the bottom, or at the top if
+    /// that puts the replicas in reading order.
     fn new(
         input: &ViewInput<'_>,
         (column, margin): (Rect, f32),
@@ -255,8 +258,10 @@ impl Ring {
         let downward = FRAC_PI_2;
         // The angle of the first home replica, clockwise from the right. Four replicas form an
         // upright square, and two are side by side only if there is no room to stack them.
+        let is_top_down = !is_wide && is_leftmost && group.len() == 3 && first_home_index == 0;
         let facing = match (is_wide, group.len()) {
             (_, 2) if inner.h < stacked_pair_height => outward,
+            _ if is_top_down => -downward,
             (false, 4) => downward + FRAC_PI_4,
             (true, 4) => outward + FRAC_PI_4,
             (false, _) | (true, 2) => downward,
@@ -264,7 +269,7 @@ impl Ring {
         };
         let member = |(index, node): (usize, NodeId)| {
             let turn = (index as f32 - first_home_index as f32) / group.len() as f32;
-            let (sin, cos) = scene::sin_cos(facing + TAU * turn);
+            let (sin, cos) = scene::sin_cos(facing + TAU * if is_top_down { -turn } else { turn });
             (node, Point::new(cos, sin))
         };
         let members: Vec<(NodeId, Point)> = group.iter().enumerate().map(member).collect();
