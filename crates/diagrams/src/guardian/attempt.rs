@@ -164,13 +164,13 @@ impl AttemptView<'_> {
             _ if is_unfounded => ["Acts anyway", "Action: taken anyway"],
             _ => ["Authorized", "Action: authorized"],
         };
-        let tip = Point::new(rect.x - 2.0, from.y);
+        let tip = Point::new(rect.x - 1.0, from.y);
         if is_taken == Some(true) {
             let (fill, outline) =
                 if is_unfounded { (Token::Yellow, Token::Ink) } else { (Token::Cyan, Token::Cyan) };
             draw_tinted(scene, rect, fill, outline);
             scene.line(from, tip, Style::stroke(Token::Ink, 1.5));
-            scene.arrow_head(from, tip, 7.0, Style::fill(Token::Ink));
+            scene.arrow_head(from, tip, 5.0, Style::fill(Token::Ink));
         } else {
             let (stop, style) = (tip.offset(-4.0, 0.0), Style::stroke(Token::Ink, 1.5));
             scene.rect(rect, 4.0, DASHED);

@@ -186,7 +186,7 @@ impl Attempts {
     pub fn of(params: &Params, run: &Run<Store>) -> Self {
         let (setup, guard) = (run.setup(), params.guard);
         let collector: Box<dyn Collector> = match guard {
-            Guard::Fencing => Box::new(tokens::Tokens::new(params.on)),
+            Guard::Fencing => Box::new(tokens::Tokens::new(params)),
             Guard::WriteBack | Guard::Masking => Box::new(quorums::Reads::new(params)),
             Guard::Pbft => Box::new(quorums::Votes::new(params, byzantine(params))),
             Guard::CommitWait => Box::new(lazy::Waits(setup.clocks.clone())),
@@ -290,9 +290,17 @@ impl Attempts {
 
     /// Ends the attempt to answer a request.
     fn answer(&mut self, id: OpId, outcome: Outcome) {
-        let now = self.now;
+        let (now, is_taken) = (self.now, matches!(outcome, Outcome::Written | Outcome::Read(..)));
+        let is_answer = |it: &Attempt| it.request == Some(id) && matches!(it.act, Act::Answer(_));
+        let is_repeat = self.recent().any(|it| is_answer(it) && it.is_taken(now) == Some(true));
         let Some(attempt) = self.serving(id) else { return };
-        attempt.end = Some((now, matches!(outcome, Outcome::Written | Outcome::Read(..))));
+        attempt.end = Some((now, is_taken));
+        if is_taken && is_repeat && attempt.lacks_evidence(now) {
+            // A retry gets the earlier answer, which rests on the earlier evidence.
+            let index = self.list.iter().rposition(is_answer).expect("the attempt was just found");
+            self.list.remove(index);
+            return;
+        }
         if let Outcome::Read(value, _) = outcome {
             attempt.result = value;
         }

@@ -38,6 +38,8 @@ const LABELLED_GAP: f32 = 24.0;
 const ASSIGNMENT_RADIUS: f32 = 21.0;
 /// The largest width of a client's box.
 const CLIENT_WIDTH: f32 = 180.0;
+/// The same on a phone, where two clients leave room for the note that invites a click.
+const NARROW_CLIENT_WIDTH: f32 = 128.0;
 
 /// Returns true if a request had been refused or had timed out by `now`.
 pub fn has_failed(operation: &ClientOperation, now: Time) -> bool {
@@ -71,7 +73,8 @@ impl ClusterView<'_> {
         let count = snapshot.servers;
         let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.38).max(1.0));
         let row = ReplicaRow { area: circles, count, radius, tags_stale: false };
-        let mut clients = row.place_clients(monitor, client_ids, strip, CLIENT_WIDTH);
+        let width_max = if scene.is_narrow() { NARROW_CLIENT_WIDTH } else { CLIENT_WIDTH };
+        let mut clients = row.place_clients(monitor, client_ids, strip, width_max);
         // An idle client is only there to be clicked.
         clients.retain_mut(|(id, rect)| {
             let is_idle = latest_operation(self.report.operations(), *id, snapshot.at).is_none();
@@ -183,7 +186,7 @@ impl ClusterView<'_> {
         let is_wrong_leader = violation::wrong_leader(self.verdict, self.report) == Some(id);
         let is_dissenter = self.verdict.status == VerdictStatus::Violated
             && attempt.is_some_and(|it| (it.act, it.actor) == (Act::Decide, id));
-        let lacking = || ["lacked an entry", "lacked entry"].map(str::to_owned);
+        let lacking = || ["lacked an entry", "incomplete"].map(str::to_owned);
         let [fact, brief] = self.fact(id).or(is_wrong_leader.then(lacking)).unwrap_or_default();
         let with_role = |fact: &str| match (role, fact) {
             ("", only) | (only, "") => only.to_owned(),
@@ -202,7 +205,7 @@ impl ClusterView<'_> {
         let (server, column) =
             (&monitor.snapshot().nodes[id.index()].server, row.column(id.index()));
         let room = Rect { y: column.center().y - row.radius - TAG_HEIGHT, h: TAG_HEIGHT, ..column };
-        let (tag, symbol) = self.draw_tag(id, room.inset(-1.5, 0.0), scene);
+        let (tag, symbol) = self.draw_tag(id, room.inset(0.5, 0.0), scene);
         let value =
             if server.has_value { assignment(SHOWN_KEY, server.value) } else { String::new() };
         let [word, short] = ["empty", "–"].map(|initial| text::value_or(server.value, initial));
@@ -278,19 +281,20 @@ impl ClusterView<'_> {
             let labels = operation.map_or_else(idle, |it| self.request_labels(it));
             let labels = labels.each_ref().map(String::as_str);
             let is_wrong = operation.is_some_and(|it| self.is_victim(it));
-            let (token, width, style) = match operation {
-                None => (Token::Muted, 0.75, TEXT),
-                _ if is_wrong => (Token::Red, 2.5, TEXT.bold()),
-                _ => (Token::Ink, 1.0, TEXT),
+            let (token, width) = match operation {
+                None => (Token::Muted, 0.75),
+                _ if is_wrong => (Token::Red, 2.5),
+                _ => (Token::Ink, 1.0),
             };
             scene.rect(rect, 5.0, Style::stroke(token, width).filled(Token::Surface));
-            let (inner, style) = (rect.inset(2.0, 1.0), style.token(token));
+            let (inner, style) = (rect.inset(1.0, 1.0), TEXT.token(token));
             let number = (id.index() + 1 - self.report.servers()).to_string();
             if operation.is_none() {
                 scene.fit_text(inner, &[&name, &number], style);
             } else if inner.h < 30.0 {
                 let named = labels.map(|label| format!("{name}: {label}"));
-                let wordings = [&named[0], &named[1], labels[1], labels[2], &number];
+                let stale_named = if is_wrong { &named[2] } else { "" };
+                let wordings = [&named[0], &named[1], stale_named, labels[1], labels[2], &number];
                 scene.fit_text(inner, &wordings, style);
             } else {
                 let is_scripted = params.clients.pace == Pace::Manual && latest.len() > 1;

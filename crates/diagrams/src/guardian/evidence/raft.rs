@@ -86,7 +86,12 @@ impl Replies {
             (Guard::Majority | Guard::Flush, Op::Write(..)) if attempts.serving(id).is_none() => {
                 attempts.serve(node, (id, op), self.majority(node));
             }
-            (Guard::ReadIndex, Op::Read(_)) => {
+            // A retry changes nothing, unless it reaches a new leader.
+            (Guard::ReadIndex, Op::Read(_))
+                if attempts
+                    .serving(id)
+                    .is_none_or(|it| server.leads && it.topic.0 < server.term) =>
+            {
                 let attempt = attempts.serve(node, (id, op), self.majority(node));
                 if server.leads {
                     // Only a round that begins after the read confirms the leader.

@@ -1,20 +1,25 @@
 //! The evidence under a lease: the holder's fencing token, and the storage's check of it.
 
 use super::{Attempts, Collector, Event, Piece, Worth};
+use crate::guardian::params::Params;
 use machine::NodeId;
 use protocols::store::any::OneOfFive::Second;
 use protocols::store::lock::{Epoch, HolderAction, Note, PeerMessage};
+
+const CHECKED: &str = "Checked: no token is newer";
 
 /// Collects the token of each request.
 pub struct Tokens {
     is_checked: bool,
     /// The highest token that has reached the storage.
     highest: Epoch,
+    /// The token that each replica has last sent to the storage.
+    sent: Vec<Epoch>,
 }
 
 impl Tokens {
-    pub fn new(is_checked: bool) -> Self {
-        Self { is_checked, highest: 0 }
+    pub fn new(params: &Params) -> Self {
+        Self { is_checked: params.on, highest: 0, sent: vec![0; params.replicas as usize] }
     }
 }
 
@@ -30,7 +35,12 @@ impl Collector for Tokens {
                 return attempts.answer(id, outcome);
             }
             Event::Sent(&Second(PeerMessage::Act(token, id, _))) => {
+                self.sent[node.index()] = token;
                 (id, token, Worth::Invalid, "Not checked yet".to_owned())
+            }
+            // The storage reports no event for a repeated write.
+            Event::Received(_, &Second(PeerMessage::Done(id, _))) if self.is_checked => {
+                (id, self.sent[node.index()], Worth::Valid, CHECKED.to_owned())
             }
             Event::Noted(&Second(Note::Fenced(token, id))) => {
                 (id, token, Worth::Invalid, format!("Rejected: token {highest} is newer"))
@@ -39,7 +49,7 @@ impl Collector for Tokens {
                 self.highest = if is_local { highest } else { highest.max(epoch) };
                 let (HolderAction::Read(id) | HolderAction::Write(id)) = act else { return };
                 let (worth, note) = match (self.is_checked, epoch < highest) {
-                    (true, _) => (Worth::Valid, "Checked: no token is newer".to_owned()),
+                    (true, _) => (Worth::Valid, CHECKED.to_owned()),
                     (_, true) => (Worth::Invalid, format!("Unchecked: token {highest} is newer")),
                     _ => (Worth::Invalid, "Nobody checks the token".to_owned()),
                 };
