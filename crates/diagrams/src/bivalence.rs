@@ -10,7 +10,7 @@
 //!   and clocks to it.
 //! - `game` defines the deliveries that a scheduler can choose from. `detector_game` does the same
 //!   for Chandra and Toueg's protocol, where false suspicions are moves too.
-//! - `state_graph` holds the graph and the valency of each configuration. `layers` lays it out.
+//! - `state_graph` holds the graph and the valency of each configuration. `layers` orders it.
 //! - `play` builds a run from the choices of the user, an adversary or a random scheduler.
 //!   `execution` repeats each delivery on the real state machines. `schedule` adds the playhead.
 //! - `probability` computes and measures how likely a run is to stay undecided. Sweeps skip this.
@@ -55,7 +55,16 @@ pub use play::TURNS_MAX;
 pub use replay::replay;
 
 use crate::kit::entry::base_entry;
+use crate::kit::views::views;
 use figure::{Clock, Entry, Gesture, View, page_text};
+
+views! {
+    Path => View::new("path", "Tree"),
+    Branches => View::new("schedule", "All branches").about("Each row shows every message that could arrive next, and the state that it leads to. Diamonds can still decide 0 or 1."),
+    Processes => View::new("processes", "Processes").about("In each round, the processes exchange their preferred values and look for a majority. The scheduler picks which message arrives next."),
+    Proof => View::new("why", "Proof steps").about("The proof needs three facts: some start is bivalent, deliveries to different processes commute, and a delay keeps both values possible."),
+    Graph => View::new("graph", "State graph").with_tab().about("The arrows are this run, among all reachable states. The states are finite in number, so a run that never leaves the bivalent band must loop."),
+}
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
@@ -69,13 +78,7 @@ pub static ENTRY: Entry = Entry {
     clock: Clock::Steps("delivery"),
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
-    views: &[
-        View::new("path", "Tree"),
-        View::new("schedule", "All branches").about("Each row shows every message that could arrive next, and the state that it leads to. Diamonds can still decide 0 or 1."),
-        View::new("processes", "Processes").about("In each round, the processes exchange their preferred values and look for a majority. The scheduler picks which message arrives next."),
-        View::new("why", "Proof steps").about("The proof needs three facts: some start is bivalent, deliveries to different processes commute, and a delay keeps both values possible."),
-        View::new("graph", "State graph").with_tab().about("Each mark is a reachable state: purple can still decide either value, green only 0, and orange only 1. The line is this run."),
-    ],
+    views: VIEWS,
     claims: &[("decided", "a process has decided"), ("validity", "validity")],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],

@@ -116,7 +116,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
-    let reader = Reader::on_desktop("bivalence/?t=12&view=all");
+    let reader = Reader::without_motion("bivalence/?t=12&view=all");
     reader.wait_for_targets();
     reader.wait_for_text(".time", "delivery 12");
     let point_in_picture = |x_fraction: f64, y_fraction: f64| {

@@ -146,7 +146,7 @@ impl Diagram for Bivalence {
     }
 
     /// Applies a view command: `at:3`, `why:12`, `lens:diamond`, `levels:more`, `zoom:in`,
-    /// `pan:12,-3` or `siblings`.
+    /// `pan:12` or `siblings`.
     fn change_view(&mut self, run: &mut Schedule, code: &str) -> Result<(), String> {
         let (command, argument) = code.split_once(':').unwrap_or((code, ""));
         let view = &mut self.view;
@@ -224,7 +224,8 @@ impl Diagram for Bivalence {
         let picture = Picture {
             snapshot: &self.snapshot,
             curves: played.curves.as_ref(),
-            has_rounds: at.params.has_rounds(),
+            params: at.params,
+            run: &played.run,
             state_graph: &at.run.state_graph,
             layers: &played.layers,
             tab: self.view.tab.unwrap_or(default_tab),

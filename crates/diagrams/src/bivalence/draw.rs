@@ -1,5 +1,6 @@
 //! Draws the views: the path, all branches, the processes, the proof steps and the state graph.
 
+mod bands;
 mod explanation;
 pub mod glyph;
 mod graph;
@@ -9,10 +10,14 @@ mod processes;
 mod tree;
 mod viewport;
 
+use super::ViewId;
 use super::layers::GraphLayers;
+use super::params::Params;
+use super::play::Run;
 use super::probability::UndecidedCurves;
-use super::snapshot::Snapshot;
+use super::snapshot::{ConfigStatus, Snapshot};
 use super::state_graph::StateGraph;
+pub use path::EXIT;
 pub use processes::draw_message_mark;
 pub use tree::{PENDING, taken_style};
 pub use viewport::{Camera, DragRegions};
@@ -23,12 +28,6 @@ use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 /// The number of recent configurations that the tree shows at first.
 pub const LEVELS: u32 = 5;
 
-/// Indices into the views of the diagram's `Entry`. The remaining view is the tree of all branches.
-const PATH_VIEW: usize = 0;
-const PROCESSES_VIEW: usize = 2;
-const EXPLANATION_VIEW: usize = 3;
-const GRAPH_VIEW: usize = 4;
-
 /// The left margin of a view's heading and captions.
 const MARGIN: f32 = 16.0;
 
@@ -38,11 +37,13 @@ pub struct Picture<'a> {
     pub snapshot: &'a Snapshot,
     /// The probability that a run is still undecided, once it has been computed.
     pub curves: Option<&'a UndecidedCurves>,
-    /// True if the protocol has rounds. Without rounds, no probabilities are computed.
-    pub has_rounds: bool,
+    /// The parameters.
+    pub params: &'a Params,
+    /// The whole run.
+    pub run: &'a Run,
     /// The protocol's state graph.
     pub state_graph: &'a StateGraph,
-    /// The layout of the states that are reachable from the run's initial state.
+    /// The order of the states that are reachable from the run's initial state.
     pub layers: &'a GraphLayers,
     /// The explanation tab to show.
     pub tab: ExplanationTab,
@@ -89,19 +90,24 @@ impl Picture<'_> {
         let canvas = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(canvas, 0.0, Style::fill(Token::Surface));
         let mut drag_regions = DragRegions::default();
-        match frame.view {
-            Some(PATH_VIEW) => path::draw(self, canvas, scene),
-            Some(PROCESSES_VIEW) => processes::draw(self, canvas, scene),
-            Some(EXPLANATION_VIEW) => explanation::draw(self, canvas, scene),
-            Some(GRAPH_VIEW) => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
-            Some(_) => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
+        match ViewId::of(frame) {
+            Some(ViewId::Path) => path::draw(self, canvas, scene),
+            Some(ViewId::Branches) => drag_regions.tree = Some(tree::draw(self, canvas, scene)),
+            Some(ViewId::Processes) => processes::draw(self, canvas, scene),
+            Some(ViewId::Proof) => explanation::draw(self, canvas, scene),
+            Some(ViewId::Graph) => drag_regions.graph = Some(graph::draw(self, canvas, scene)),
             None => drag_regions = self.draw_side_by_side(canvas, scene),
         }
         drag_regions
     }
 
+    /// Returns the status of the run's configuration after `step` deliveries.
+    fn status(&self, step: u32) -> ConfigStatus {
+        self.state_graph.status(self.run.state(step))
+    }
+
     fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> DragRegions {
-        let (tree_share, middle_share, processes_share) = (0.47, 0.32, 0.53);
+        let (tree_share, middle_share, processes_share) = (0.42, 0.36, 0.53);
         let (left, rest) = canvas.split_left((canvas.w * tree_share).round());
         let (middle, right) = rest.split_left((canvas.w * middle_share).round());
         let (top, bottom) = middle.split_top((canvas.h * processes_share).round());

@@ -43,8 +43,8 @@ pub const LEGEND: &[LegendSymbol] = &[
     symbol("drawn", "delivery chosen at random", |scene| {
         horizontal_line(scene, draw::taken_style(Chooser::Random));
     }),
-    symbol("avoided", "shortest branch that would have settled the outcome", |scene| {
-        horizontal_line(scene, Style::stroke(Token::Gray, 1.5));
+    symbol("avoided", "another order of messages, which would settle the outcome", |scene| {
+        horizontal_line(scene, draw::EXIT);
     }),
     symbol("ready", "message that can arrive now", |scene| {
         draw::draw_message_mark(scene, MIDDLE, true);

@@ -1,11 +1,12 @@
 //! The `bivalence` diagram, in which a reader schedules the messages.
 
+use crate::first_screen::{SIZES, draw, main_texts};
 use crate::helpers::{intervene, metric_text, status};
 use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};
 use machine::Time;
 use params::Link;
-use scene::{Scene, Target};
+use scene::{Glide, Item, Scene, Target};
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
 fn deliveries(figure: &mut dyn Figure) -> Vec<String> {
@@ -229,17 +230,64 @@ fn every_protocol_draws_in_every_view_at_every_step() {
 fn the_main_picture_shows_both_univalent_successors_of_each_bivalent_configuration() {
     let mut figure = computed("bivalence");
     figure.seek(Time::s(12));
-    let mut scene = Scene::default();
-    figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
-    let count = |symbol: &str, suffix: &str| {
-        scene.hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()
-    };
-    assert_eq!(count("taken", ""), 4);
-    assert_eq!(count("avoided", "only 0 possible"), 4);
-    assert_eq!(count("avoided", "only 1 possible"), 4);
+    for (size, expected) in SIZES.into_iter().zip([5, 5, 3]) {
+        let hits = draw(figure.as_mut(), 0, size).hits;
+        let count = |symbol: &str, suffix: &str| {
+            hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()
+        };
+        let exits = ["only 0 possible", "only 1 possible"].map(|label| count("avoided", label));
+        assert_eq!((count("taken", ""), exits), (expected, [expected; 2]), "{size:?}");
+    }
     assert_eq!(figure.menu(&Target::default()).len(), 2);
     let menu = figure.menu(&Target::parse("at:12"));
     assert!(menu.iter().any(|item| item.action == intervene("d1")), "{menu:?}");
+}
+
+#[test]
+fn the_bands_keep_their_size_while_the_run_leaves_the_bivalent_one() {
+    let mut figure = computed("bivalence?player=chance");
+    let mut bands = Vec::new();
+    for step in 0..=15 {
+        figure.seek(Time::s(step));
+        let mut items = draw(figure.as_mut(), 0, SIZES[2]).items;
+        items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.w > 200.0));
+        bands.push(items);
+    }
+    bands.dedup();
+    assert_eq!(bands.iter().map(Vec::len).collect::<Vec<_>>(), [4], "the ground and three bands");
+}
+
+#[test]
+fn a_glide_starts_at_the_previous_step_and_only_the_player_sets_it() {
+    let mut figure = computed("bivalence");
+    let mut x = |at: Time, steps: f32| {
+        let mut scene = Scene { glide: Glide { steps, change: 0.0 }, ..Scene::default() };
+        figure.seek(at);
+        figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        assert_eq!(scene.validate(), Ok(()));
+        scene.hits.iter().find(|hit| hit.target.as_str() == "at:9").expect("a state").rect.x as i32
+    };
+    let [before, after] = [10, 11].map(|step| x(Time::s(step), 0.0));
+    assert_eq!([x(Time::s(11), 1.0), x(Time::s(10), -1.0)], [before, after]);
+    assert!((after + 1..before).contains(&x(Time::s(11), 0.5)));
+    assert_eq!(x(Time::ms(10_500), 0.0), before, "a link's moment shows a whole step");
+}
+
+#[test]
+fn the_picture_names_the_scheduler_that_has_taken_over() {
+    let mut figure = computed("bivalence?t=12");
+    figure.apply_action(&intervene("c")).expect("a random order");
+    let texts = main_texts(figure.as_mut()).join(" ");
+    assert!(texts.contains("random order") && !texts.contains("adversary"), "{texts}");
+}
+
+#[test]
+fn the_state_graph_calls_a_loop_endless_only_once_the_adversary_has_closed_it() {
+    for (link, is_endless) in [("t=11", false), ("t=12", true), ("coin=common&t=24", false)] {
+        let items = draw(computed(&format!("bivalence?{link}")).as_mut(), 4, SIZES[0]).items;
+        let is_note = |item| matches!(item, Item::Text { text, .. } if text.contains("forever"));
+        assert_eq!(items.into_iter().any(is_note), is_endless, "{link}");
+    }
 }
 
 #[test]

@@ -9,7 +9,8 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
 /// The alpha of a symbol that is not faded.
 pub const OPAQUE: u8 = 255;
 
-/// The width of the ring that marks a decision.
+/// The style and the width of the ring that marks a decision.
+pub const DECIDED: Style = Style::stroke(Token::Ink, 2.0).filled(Token::Surface);
 const RING_WIDTH: f32 = 4.5;
 
 /// The smallest symbol that has room for its label.
@@ -45,8 +46,7 @@ pub fn draw(scene: &mut Scene, at: Point, status: ConfigStatus, (size, alpha): (
     );
     scene.add_hit(hit.symbol(symbol));
     if status.decided != 0 {
-        let ring = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25).alpha(alpha);
-        scene.circle(at, size + RING_WIDTH, ring);
+        scene.circle(at, size + RING_WIDTH, DECIDED.alpha(alpha));
     }
     if status.decided == BOTH_DECIDED {
         scene.mark(at, Shape::Cross, size, Style::stroke(Token::Red, 2.5));

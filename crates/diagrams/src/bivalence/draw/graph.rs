@@ -1,201 +1,281 @@
-//! The graph view: all configurations reachable from the run's initial state. Each *layer* is a
-//! centred row of the states at one distance from the initial state, which is at the top. Edges are
-//! drawn first, then a mark for each state, and then the run's path in red.
+//! The state graph: one dot for each reachable configuration, in the band of its valency.
+//!
+//! The configurations that the run visits form its *track*, from left to right in the order of
+//! their first visits. If the run ends by circling through some of them, they form a *ring*. All
+//! other dots are spread around the track, further right the more deliveries they need.
 
+use super::bands::{BANDS, Bands, band_of};
 use super::viewport::Viewport;
-use super::{MARGIN, Picture, glyph, heading};
+use super::{Picture, glyph, taken_style};
+use crate::bivalence::play::Chooser;
 use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
+use crate::kit::parts::label::try_fit;
 use explore::valency::Valency;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
+use scene::layout::Span::{Fixed, Share};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number, sin_cos};
 
-/// The edge limit at zoom 1. Above it, only edges between bivalent states are drawn.
-const EDGES_MAX: f32 = 900.0;
+/// The number of edges up to which the unzoomed graph draws all of them.
+const EDGES_MAX: f32 = 120.0;
+/// The fractional part of the golden ratio. Its multiples spread the dots evenly.
+const GOLDEN: f64 = 0.618_033_988_749_895;
+/// The opacity of the configurations that the run does not visit.
+const UNVISITED: u8 = 130;
+const SMALL: TextStyle = TextStyle::new(13.0);
 
-/// The text style and line height of the caption below the graph.
-const CAPTION: TextStyle = TextStyle::new(13.0).muted();
-const LINE_HEIGHT: f32 = 16.0;
-
-/// The space beside and above the graph.
-const SIDE_MARGIN: f32 = 12.0;
-const HEADING_HEIGHT: f32 = 40.0;
-/// The largest distance between two states of a layer, at zoom 1.
-const STATE_PITCH_MAX: f32 = 12.0;
+/// The positions of all configurations.
+struct Layout<'a> {
+    picture: &'a Picture<'a>,
+    bands: &'a Bands,
+    view: Viewport,
+    /// The states that the run visits, in the order of their first visits.
+    track: Vec<u32>,
+    /// The index in `track` at which the ring begins, or else the length of `track`.
+    ring_start: usize,
+    /// The ring's horizontal radius as a share of the graph's width, or 0 without a ring.
+    ring_radius: f32,
+}
 
 /// Draws the visible part of the graph into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
-    heading(scene, area, "Configurations");
-    let layers = &picture.layers.layers;
-    let caption = caption(picture, area.w - 2.0 * SIDE_MARGIN);
-    let (caption_padding, caption_lines) = (14.0, caption.len().max(3));
-    let caption_height = caption_padding + LINE_HEIGHT * caption_lines as f32;
-    let body = Rect::new(
-        area.x + SIDE_MARGIN,
-        area.y + HEADING_HEIGHT,
-        area.w - 2.0 * SIDE_MARGIN,
-        area.h - HEADING_HEIGHT - caption_height,
-    );
-    // The position of a state, in fractions of the graph's width and height.
-    let relative_position = |state: u32| {
-        let (layer, index) = picture.layers.position(state)?;
-        let count = layers[layer as usize].len() as f32;
-        let pitch = (1.0 / count).min(STATE_PITCH_MAX / body.w);
-        let y = (layer as f32 + 0.5) / layers.len() as f32;
-        Some(Point::new(0.5 + pitch * (index as f32 + 0.5 - count / 2.0), y))
-    };
-    let current = picture.snapshot.levels.last().and_then(|level| relative_position(level.state));
-    let view = picture.camera.view(body, current.unwrap_or(Point::new(0.5, 0.5)));
-    let position = |state| Some(view.at(relative_position(state)?));
-    let label = "All reachable configurations, starting at the top. The red line is this run.";
-    scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, view.visible()));
-    scene.clip(view.visible(), |scene| draw_graph(picture, scene, view, &position));
+    let [header, body] = area.inset(4.0, 2.0).rows([Fixed(34.0), Share(1.0)], 3.0);
+    let bands = Bands::draw(picture, scene, body, area.w);
+    let margin = if area.is_narrow() { 12.0 } else { 22.0 };
+    let view = picture.camera.view(bands.field.inset(margin, 0.0), 0.5);
+    let mut layout = Layout::new(picture, &bands, view);
+    let current = layout.unzoomed(picture.run.state(picture.snapshot.step));
+    layout.view = picture.camera.view(view.body, current.x);
+    let label = "All reachable configurations. The arrows are this run.";
+    scene.add_hit(Hit::pointer_only(BivalenceTarget::Graph, label, body));
+    scene.clip(bands.field, |scene| {
+        layout.draw_edges(scene);
+        layout.draw_dots(scene);
+        layout.draw_run(scene);
+    });
+    draw_one_way_arrows(picture, scene, &bands);
+    let count = number::integer(picture.layers.states() as i64);
+    let title = format!("Each dot is a state that the three processes can reach: {count} in all");
+    let (short, style) = (format!("One dot per state: {count}"), TextStyle::new(bands.text_size));
+    scene.fit_text(header.inset(56.0, 0.0), &[&title, &short], style.bold().middle());
     if !scene.print {
-        draw_zoom(picture, scene, area);
+        draw_zoom(picture, scene, header);
     }
-    let mut at = Point::new(area.x + MARGIN, body.bottom() + LINE_HEIGHT);
-    for text in caption {
-        scene.text_middle(at, text, CAPTION);
-        at = at.offset(0.0, LINE_HEIGHT);
-    }
-    view
+    layout.view
 }
 
-fn draw_graph(
-    picture: &Picture<'_>,
-    scene: &mut Scene,
-    view: Viewport,
-    position: &impl Fn(u32) -> Option<Point>,
-) {
-    let layers = &picture.layers.layers;
-    let visible = view.visible();
-    draw_edges(picture, scene, view, position);
-    let widest = layers.iter().map(Vec::len).max().unwrap_or(1) as f32;
-    let (size_min, size_max) = (1.3, (3.0 + view.zoom).min(6.0));
-    let fitting_size = view.body.w * view.zoom / widest * 0.5;
-    let size = fitting_size.max(size_min).min(size_max);
-    // Draw one colour at a time, so that equal marks can be painted in one batch.
-    let order =
-        [Valency::Zero, Valency::One, Valency::Undecidable, Valency::Unknown, Valency::Bivalent];
-    for valency in order {
-        // At zoom 1, only one state of each valency has a hit region.
-        let mut has_hit = false;
-        for state in
-            layers.iter().flatten().filter(|state| picture.state_graph.valency(**state) == valency)
-        {
-            if let Some(at) = position(*state).filter(|at| visible.contains(*at)) {
-                if view.zoom > 1.0 || !has_hit {
-                    has_hit = true;
-                    let rect = Rect::around(at, size + 3.0, size + 3.0);
-                    let hit = Hit::pointer_only(
-                        BivalenceTarget::State(*state),
-                        text::possible_decisions(valency),
-                        rect,
-                    );
-                    scene.add_hit(
-                        hit.symbol(glyph::symbol_id(ConfigStatus { valency, decided: 0 })),
-                    );
-                }
-                glyph::dot(
-                    scene,
-                    at,
-                    valency,
-                    if valency == Valency::Bivalent { size * 1.2 } else { size },
-                );
-            }
+/// Shows that a run can leave the bivalent band, but never return to it.
+fn draw_one_way_arrows(picture: &Picture<'_>, scene: &mut Scene, bands: &Bands) {
+    let label = bands.labels[band_of(Valency::Bivalent)];
+    let x = label.x + if label.w < 100.0 { 12.0 } else { 20.0 };
+    for (valency, y, side) in [(Valency::Zero, label.y, -1.0), (Valency::One, label.bottom(), 1.0)]
+    {
+        if picture.layers.count(valency).min(picture.layers.count(Valency::Bivalent)) > 0 {
+            let (from, tip) = (Point::new(x, y - side * 28.0), Point::new(x, y + side * 4.0));
+            scene.line(from, tip.toward(from, 6.0), Style::stroke(Token::Gray, 2.5));
+            scene.arrow_head(from, tip, 5.5, Style::fill(Token::Gray));
+            let middle = from.y + side * 11.0;
+            let room = Rect::new(x + 9.0, middle - 16.0, label.right() - x - 9.0, 32.0);
+            scene.fit_text(room, &["no way back"], SMALL.muted());
         }
     }
-    draw_path(picture, scene, position);
 }
 
-/// Draws the zoom buttons.
+/// Draws the zoom buttons at the right end of `area`.
 fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    let (half_button, button_pitch) = (10.0, 26.0);
-    let mut at = Point::new(area.right() - 20.0, area.y + 21.0);
+    let mut at = Point::new(area.right() - 14.0, area.center().y);
     for (direction, symbol, label) in
         [("in", "+", "Zoom in on the graph"), ("out", "−", "Zoom out of the graph")]
     {
         if direction == "in" || picture.camera.zoom > 1 {
-            let button = Rect::around(at, half_button, half_button);
+            let button = Rect::around(at, 12.0, 12.0);
             scene.rect(button, 5.0, Style::stroke(Token::Line, 1.0));
-            scene.text_middle(at, symbol, TextStyle::new(13.0).middle());
+            scene.text_middle(at, symbol, SMALL.middle());
             scene.add_hit(Hit::new(BivalenceTarget::Zoom(direction), label, button));
-            at = at.offset(-button_pitch, 0.0);
+            at = at.offset(-28.0, 0.0);
         }
     }
 }
 
-fn draw_edges(
-    picture: &Picture<'_>,
-    scene: &mut Scene,
-    view: Viewport,
-    position: &impl Fn(u32) -> Option<Point>,
-) {
-    let graph = picture.state_graph.search().graph();
-    let draws_all = picture.layers.edges as f32 <= EDGES_MAX * view.zoom * view.zoom;
-    let bivalent = |state: u32| picture.state_graph.valency(state) == Valency::Bivalent;
-    for (layer, states) in picture.layers.layers.iter().enumerate() {
-        for (state, edge) in
-            states.iter().flat_map(|state| graph.actions(*state).map(move |edge| (*state, edge)))
-        {
-            let both_bivalent = bivalent(state) && bivalent(edge.to);
-            if !draws_all && !both_bivalent {
-                continue;
+impl<'a> Layout<'a> {
+    fn new(picture: &'a Picture<'a>, bands: &'a Bands, view: Viewport) -> Self {
+        let (mut track, mut first_return) = (Vec::new(), None);
+        for state in (0..=picture.run.len()).map(|step| picture.run.state(step)) {
+            match track.iter().position(|visited| *visited == state) {
+                Some(index) => _ = first_return.get_or_insert((index, track.len())),
+                None => track.push(state),
             }
-            let (Some(from), Some(to)) = (position(state), position(edge.to)) else { continue };
-            if !view.visible().contains(from) && !view.visible().contains(to) {
-                continue;
+        }
+        let ends_bivalent = picture.status(picture.run.len()).valency == Valency::Bivalent;
+        let ring = first_return.filter(|(_, visited)| *visited == track.len() && ends_bivalent);
+        let ring_start = ring.map_or(track.len(), |(index, _)| index);
+        let ring_radius = match ring_start {
+            _ if ring_start == track.len() => 0.0,
+            0 => 0.5,
+            _ => 0.27,
+        };
+        Self { picture, bands, view, track, ring_start, ring_radius }
+    }
+
+    /// Returns the vertical radius of the ring.
+    fn ring_height(&self) -> f32 {
+        self.bands.of(Valency::Bivalent).h * 0.29
+    }
+
+    /// Returns the position of a state, with `x` as a share of the graph's width.
+    fn unzoomed(&self, state: u32) -> Point {
+        let valency = self.picture.state_graph.valency(state);
+        let (band, ring_x) = (self.bands.of(valency), 1.0 - self.ring_radius);
+        let (x, dy) = match self.track.iter().position(|visited| *visited == state) {
+            Some(index) if index >= self.ring_start => {
+                let turn = (index - self.ring_start) as f32 / self.ring_length() as f32;
+                let (sin, cos) = sin_cos(turn * std::f32::consts::TAU);
+                (ring_x - cos * self.ring_radius, -sin * self.ring_height())
             }
-            let is_back_edge = picture
-                .layers
-                .position(edge.to)
-                .is_some_and(|(to_layer, _)| to_layer as usize <= layer);
-            let style = if both_bivalent {
-                Style::stroke(Token::Purple, 1.0).alpha(70)
-            } else {
-                Style::stroke(Token::Line, 0.75).alpha(110)
-            };
-            if is_back_edge {
-                // An edge to the same or an earlier layer is curved.
-                let bend = if from.x + to.x > 2.0 * scene.width { -16.0 } else { 16.0 };
-                let path = scene.path().move_to(from);
-                path.cubic_to(from.offset(bend, -6.0), to.offset(bend, 6.0), to).draw(style);
-            } else {
-                scene.line(from, to, style);
+            Some(index) => {
+                let last = self.ring_start.min(self.track.len() - 1).max(1);
+                ((ring_x - self.ring_radius) * index as f32 / last as f32, 0.0)
+            }
+            None => {
+                let rank = self.picture.layers.rank(state);
+                let x = (rank as f32 + 0.5) / self.picture.layers.count(valency) as f32;
+                let side = (f64::from(rank) * GOLDEN).fract() as f32 * 2.0 - 1.0;
+                // The dots keep clear of the track.
+                let is_visited = [0, self.picture.run.len()]
+                    .iter()
+                    .any(|step| self.picture.status(*step).valency == valency);
+                let mut clear = if is_visited { band.h * 0.17 } else { 0.0 };
+                if valency == Valency::Bivalent && self.ring_length() > 0 {
+                    let from_ring = (x - ring_x) / (self.ring_radius + 0.06);
+                    let share = (1.0 - from_ring * from_ring).max(0.0).sqrt();
+                    clear = clear.max(share * (self.ring_height() + band.h * 0.07));
+                }
+                (x, side.signum() * clear + side * (band.h / 2.0 - 7.0 - clear))
+            }
+        };
+        Point::new(x, band.center().y + dy)
+    }
+
+    fn ring_length(&self) -> usize {
+        self.track.len() - self.ring_start
+    }
+
+    fn position(&self, state: u32) -> Point {
+        let at = self.unzoomed(state);
+        Point::new(self.view.x(at.x), at.y)
+    }
+
+    /// Draws every possible delivery, if the zoom leaves room for them.
+    fn draw_edges(&self, scene: &mut Scene) {
+        let Picture { layers, state_graph, .. } = self.picture;
+        if layers.edges as f32 > EDGES_MAX * self.view.zoom * self.view.zoom {
+            return;
+        }
+        for &state in layers.layers.iter().flatten() {
+            let from = self.position(state);
+            if self.bands.field.contains(from) {
+                for edge in state_graph.search().graph().actions(state) {
+                    scene.line(from, self.position(edge.to), Style::stroke(Token::Line, 0.75));
+                }
             }
         }
     }
-}
 
-/// Draws the recent path of the run, and marks the current state.
-fn draw_path(picture: &Picture<'_>, scene: &mut Scene, position: &impl Fn(u32) -> Option<Point>) {
-    let states: Vec<u32> = picture.snapshot.levels.iter().map(|level| level.state).collect();
-    for pair in states.windows(2) {
-        if let (Some(from), Some(to)) = (position(pair[0]), position(pair[1])) {
-            scene.line(from, to, Style::stroke(Token::Red, 1.75));
+    fn draw_dots(&self, scene: &mut Scene) {
+        let Picture { layers, state_graph, .. } = self.picture;
+        let most = BANDS.iter().map(|band| layers.count(band.0)).max().unwrap_or(1) as f32;
+        let room = self.view.body.w * self.view.zoom * self.bands.of(Valency::Zero).h / most;
+        let size = (room.sqrt() * 0.26).clamp(0.8, 5.0);
+        // Draw one colour at a time, so that equal marks can be painted in one batch.
+        for (valency, ..) in BANDS {
+            let (shape, token, _) = glyph::of(valency);
+            // At zoom 1, only one state of each valency has a hit region.
+            let mut has_hit = false;
+            for &state in layers.layers.iter().flatten() {
+                let at = (state_graph.valency(state) == valency).then(|| self.position(state));
+                let Some(at) = at.filter(|at| self.bands.field.contains(*at)) else { continue };
+                scene.mark(at, shape, size, Style::fill(token).alpha(UNVISITED));
+                if self.view.zoom > 1.0 || !std::mem::replace(&mut has_hit, true) {
+                    let (target, label) =
+                        (BivalenceTarget::State(state), text::possible_decisions(valency));
+                    let hit = Hit::pointer_only(target, label, Rect::around(at, 5.0, 5.0));
+                    let symbol = glyph::symbol_id(ConfigStatus { valency, decided: 0 });
+                    scene.add_hit(hit.symbol(symbol));
+                }
+            }
         }
     }
-    if let Some(at) = states.last().and_then(|state| position(*state)) {
-        scene.circle(at, 6.5, Style::stroke(Token::Ink, 2.0).filled(Token::Surface));
-        glyph::dot(scene, at, picture.state_graph.valency(states[states.len() - 1]), 3.6);
-    }
-}
 
-/// Returns the lines of the caption, each at most `room` wide.
-fn caption(picture: &Picture<'_>, room: f32) -> Vec<String> {
-    let layers = picture.layers;
-    let reached = layers.layers.iter().flatten();
-    let bivalent =
-        reached.filter(|state| picture.state_graph.valency(**state) == Valency::Bivalent).count();
-    let counts = [layers.states() as i64, bivalent as i64, layers.back_edges.into()];
-    let [total, bivalent, back_edges] = counts.map(number::integer);
-    let mut lines = vec![format!("{total} configurations, {bivalent} bivalent")];
-    if metrics::text_width(&lines[0], CAPTION.font) > room {
-        lines = vec![format!("{total} configurations,"), format!("{bivalent} of them bivalent")];
+    /// Draws the run up to the playhead, and marks the current state.
+    fn draw_run(&self, scene: &mut Scene) {
+        let (run, now) = (self.picture.run, self.picture.snapshot.step);
+        let width = self.view.body.w * self.view.zoom;
+        let size = (width / self.track.len() as f32 * 0.2).clamp(2.0, 10.0);
+        let mut taken = Vec::new();
+        for (step, turn) in (0..now).zip(&run.turns) {
+            let edge = (run.state(step), turn.to);
+            if !taken.contains(&edge) {
+                taken.push(edge);
+                self.draw_delivery(scene, edge, turn.by, size);
+            }
+        }
+        for &state in &self.track[..self.track.len().min(taken.len() + 1)] {
+            glyph::dot(scene, self.position(state), self.picture.state_graph.valency(state), size);
+        }
+        let lag = scene.glide.steps;
+        let previous = now.saturating_add_signed(-lag.signum() as i32).min(run.len());
+        let at = self.position(run.state(now)).lerp(self.position(run.state(previous)), lag.abs());
+        scene.circle(at, size * 1.2 + 3.0, Style::stroke(Token::Ink, 1.75));
+        if self.picture.camera.zoom == 1 {
+            let distance = size * 1.2 + 11.0;
+            let start = self.position(run.start);
+            scene.text_middle(start.offset(-10.0, -distance), "start", SMALL.bold());
+            let (side, x) = (if at.y < start.y - 1.0 { -1.0 } else { 1.0 }, at.x - 4.0);
+            let x = x.max(start.x + 4.0).min(self.bands.field.right() - 18.0);
+            try_fit(
+                scene,
+                self.bands.field,
+                Point::new(x, at.y + side * distance),
+                &["now"],
+                SMALL.bold().middle(),
+            );
+            if self.ring_length() > 0 && taken.len() == self.track.len() {
+                self.name_ring(scene, run.turns[now as usize - 1].by, size);
+            }
+        }
     }
-    lines.push(format!("{back_edges} edges to earlier rows"));
-    if picture.snapshot.fair_cycle_length.is_some() && !picture.state_graph.has_clocks() {
-        lines.push("a run can loop forever".to_owned());
+
+    /// Draws the arrow of a delivery. It bends around the states that it skips on a straight track.
+    fn draw_delivery(&self, scene: &mut Scene, edge: (u32, u32), chooser: Chooser, size: f32) {
+        let (from, to) = (self.position(edge.0), self.position(edge.1));
+        let is_next = self.track.windows(2).any(|pair| (pair[0], pair[1]) == edge);
+        let rise =
+            if is_next || self.ring_length() > 0 { 0.0 } else { (to.x - from.x).abs() * 0.2 };
+        let bend = from.lerp(to, 0.5).offset(0.0, -rise.min(self.ring_height()));
+        let (style, tip) = (taken_style(chooser), to.toward(bend, size * 1.3));
+        scene.path().move_to(from).cubic_to(bend, bend, tip.toward(bend, size * 0.7)).draw(style);
+        let head = Style::fill(style.stroke.unwrap_or(Token::Red));
+        scene.arrow_head(bend, tip, 2.0 + size * 0.4, head);
     }
-    lines.iter().map(|line| metrics::ellipsize(line, CAPTION.font, room)).collect()
+
+    /// Explains the ring, which the run has closed. `size` is that of the configurations on it.
+    fn name_ring(&self, scene: &mut Scene, chooser: Chooser, size: f32) {
+        let is_endless = chooser == Chooser::Adversary && !self.picture.params.has_coin_or_oracle();
+        let wordings: &[&str] = if is_endless {
+            &[
+                "The adversary can repeat this loop forever, so nobody decides",
+                "Adversary's endless loop",
+                "Endless loop",
+            ]
+        } else {
+            &["The run has returned to an earlier state", "The run repeats"]
+        };
+        let y = self.bands.of(Valency::Bivalent).center().y;
+        let middle = Point::new(self.view.x(1.0 - self.ring_radius), y);
+        let half_width = self.ring_radius * self.view.body.w * 0.74 - size;
+        let room = Rect::around(middle, half_width, self.ring_height() * 0.55);
+        let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
+        let style = TextStyle::new(self.bands.text_size).bold().middle().token(token);
+        scene.fit_text(room, wordings, style);
+    }
 }

@@ -1,54 +1,30 @@
 //! The main picture: the run's path through the configuration tree, from left to right.
 //!
-//! Each valency has a horizontal *band*. Each recent configuration of the run (a [`Level`]) has a
-//! column, and lies in the band of its valency. Thick arrows are the run's deliveries. Thin *exits*
-//! show the shortest ways out of the bivalent band, which the run avoided. A last column holds the
-//! *pending* deliveries, which can happen next.
+//! Each recent configuration of the run lies in the band of its valency. The current one is always
+//! in the last column, and earlier ones leave to the left. Thick arrows are the run's deliveries.
+//! Thin *exits* lead out of the bivalent band, as other orders of messages would. The *pending*
+//! deliveries, which can happen next, are listed right of the bands.
 
-use super::{LEVELS, PENDING, Picture, glyph, taken_style};
+use super::bands::{Bands, TINT, band_of};
+use super::{PENDING, Picture, glyph, taken_style};
 use crate::bivalence::game::{self, Delivery, event, suspected};
+use crate::bivalence::params::Protocol;
 use crate::bivalence::play::Chooser;
-use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, Level, decided_value};
+use crate::bivalence::snapshot::{
+    BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED,
+};
 use crate::bivalence::target::{BivalenceTarget, Deliverable};
 use crate::bivalence::text;
-use crate::kit::parts::label::first_fit;
 use explore::valency::Valency;
+use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics, tokens};
 
-/// The valency, name and plain meaning of each band, from the top down.
-const BANDS: [(Valency, &str, &str); 4] = [
-    (Valency::Zero, "0-valent", "only 0 can be decided"),
-    (Valency::Bivalent, "Bivalent", "0 and 1 are both still possible"),
-    (Valency::One, "1-valent", "only 1 can be decided"),
-    (Valency::Undecidable, "Blocked", "no decision is possible"),
-];
-
-/// The width below which the view uses its compact layout.
-const NARROW_WIDTH: f32 = 560.0;
-
-/// The size from which the view has room for larger symbols and longer notes.
-const LARGE_WIDTH: f32 = 780.0;
-const LARGE_HEIGHT: f32 = 400.0;
-
 /// The style of a branch that the run did not take.
-const BRANCH: Style = Style::stroke(Token::Gray, 1.5);
+pub const EXIT: Style = Style::stroke(Token::Gray, 1.5);
 
-/// The space around the bands. A note is above them, and the axis is below them.
-const SIDE_MARGIN: f32 = 6.0;
-const TOP_MARGIN: f32 = 32.0;
-const VERTICAL_MARGINS: f32 = 62.0;
-/// The largest distance between two configurations on the path.
-const PITCH_MAX: f32 = 280.0;
-/// The spacing below which a dotted line replaces the configurations along a branch.
-const DOT_SPACING_MIN: f32 = 7.0;
-/// The largest row height of a pending delivery, and the smallest that has room for a label.
-const PENDING_ROW_MAX: f32 = 38.0;
-const LABELLED_ROW_MIN: f32 = 14.0;
-
-/// Returns the index of a valency's band. An unknown valency goes into the last band.
-fn band_of(valency: Valency) -> usize {
-    BANDS.iter().position(|(band_valency, ..)| *band_valency == valency).unwrap_or(BANDS.len() - 1)
-}
+const SMALL: TextStyle = TextStyle::new(13.0);
+/// The largest row height of a pending delivery.
+const PENDING_ROW_MAX: f32 = 32.0;
 
 /// Names a delivery without symbols: `p2 to p1`.
 fn message_name(&Delivery { to, from, .. }: &Delivery) -> String {
@@ -58,331 +34,276 @@ fn message_name(&Delivery { to, from, .. }: &Delivery) -> String {
     }
 }
 
+/// Names the decisions in a configuration, if it has any.
+fn decision(status: ConfigStatus) -> Option<&'static str> {
+    match status.decided {
+        ZERO_DECIDED => Some("0 is decided"),
+        ONE_DECIDED => Some("1 is decided"),
+        BOTH_DECIDED => Some("0 and 1 are decided"),
+        _ => None,
+    }
+}
+
 struct PathView<'a> {
     picture: &'a Picture<'a>,
-    /// The configurations that fit, ending with the current one.
-    levels: &'a [Level],
-    bands: [Rect; 4],
-    /// The horizontal position of the first configuration, and the distance to the next.
-    left: f32,
+    bands: Bands,
+    /// The horizontal position of the current configuration, and the distance between two.
+    now_x: f32,
     pitch: f32,
     /// The radius of a configuration on the path.
     radius: f32,
-    text_size: f32,
-    narrow: bool,
 }
 
 /// Draws the main picture into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let recent = &picture.snapshot.levels;
-    let Some(current) = recent.last() else { return };
-    let narrow = area.w < NARROW_WIDTH;
-    let large = area.w >= LARGE_WIDTH && area.h >= LARGE_HEIGHT;
-    let body = Rect::new(
-        area.x + SIDE_MARGIN,
-        area.y + TOP_MARGIN,
-        area.w - 2.0 * SIDE_MARGIN,
-        (area.h - VERTICAL_MARGINS).max(8.0),
-    );
-    let band_labels_width = if narrow { 122.0 } else { 196.0 };
-    let left = body.x + band_labels_width;
-    let has_suspicions =
-        current.branches.iter().any(|branch| suspected(branch.delivery.from).is_some());
-    let pending_labels_width = if has_suspicions { 112.0 } else { 76.0 };
-    let right = body.right() - pending_labels_width;
-    let pitch_min = if large {
-        120.0
-    } else if narrow {
-        78.0
-    } else {
-        100.0
+    let Some(current) = picture.snapshot.levels.last() else { return };
+    let (pitch_min, radius, gap) = match area.w {
+        _ if area.is_narrow() => (60.0, 16.0, 12.0),
+        ..800.0 => (92.0, 24.0, 22.0),
+        _ => (116.0, 31.0, 30.0),
     };
-    let columns_max = ((right - left) / pitch_min).max(1.0) as usize;
-    // The columns keep their places while the first deliveries fill them.
-    let columns = columns_max.min(recent.len().max(LEVELS as usize));
-    let levels = &recent[recent.len().saturating_sub(columns_max)..];
-    let view = PathView {
-        picture,
-        levels,
-        bands: layout_bands(body, levels),
-        left,
-        pitch: ((right - left) / columns as f32).clamp(1.0, PITCH_MAX),
-        radius: if large { 31.0 } else { 24.0 },
-        text_size: if large { 15.0 } else { 13.0 },
-        narrow,
+    let longest_name = match picture.params.protocol {
+        Protocol::ChandraToueg => "p2 suspects p1",
+        _ if picture.state_graph.tosses_coins() => "coin to p2",
+        _ => "p2 to p1",
     };
-    view.draw_bands(scene);
+    let name_width = metrics::text_width(longest_name, SMALL.font);
+    let pending_width = name_width + if area.is_narrow() { 25.0 } else { 44.0 };
+    let header_height = if area.is_narrow() { 36.0 } else { 44.0 };
+    let [header, body, axis] =
+        area.inset(4.0, 2.0).rows([Fixed(header_height), Share(1.0), Fixed(20.0)], 3.0);
+    let [body, pending] = body.columns([Share(1.0), Fixed(pending_width)], gap);
+    let bands = Bands::draw(picture, scene, body, area.w);
+    let (now_x, first_x) = (body.right() - radius * 1.5, bands.field.x + radius * 2.0);
+    let earlier = ((now_x - first_x) / pitch_min).max(1.0).floor();
+    let view = PathView { picture, bands, now_x, pitch: (now_x - first_x) / earlier, radius };
     // Pending deliveries come first among the hits, so that the number keys reach them.
-    view.draw_pending(scene, current);
-    for column in 0..levels.len() {
-        view.draw_step(scene, column);
-    }
-    for column in 0..levels.len() {
-        view.draw_configuration(scene, column);
-    }
-    view.draw_notes(scene, area);
-    if large {
-        view.draw_explanations(scene, current);
-    }
+    view.draw_pending(scene, pending, &current.branches);
+    let columns = view.columns(earlier as u32, scene.glide.steps);
+    scene.clip(Rect { h: axis.bottom() - body.y, ..view.bands.field }, |scene| {
+        view.draw_path(scene, &columns, axis);
+    });
+    draw_header(picture, scene, header);
+    let axis_title = Rect { x: axis.x + 6.0, w: first_x - axis.x - 16.0, ..axis };
+    scene.fit_text(axis_title, &["Messages delivered", "Deliveries"], SMALL.muted());
 }
 
-/// Divides the body's height among the bands, by weight. The current configuration's band gets
-/// extra weight, and every band weighs at least 1 for each pending delivery that leads into it. The
-/// band of blocked configurations has no height unless it is needed.
-fn layout_bands(body: Rect, levels: &[Level]) -> [Rect; 4] {
-    let mut pending_counts = [0.0_f32; 4];
-    let (min_weight, bivalent_weight, current_weight) = (3.0, 4.0, 7.0);
-    let mut weights = [min_weight, bivalent_weight, min_weight, 0.0];
-    if let Some(current) = levels.last() {
-        weights[band_of(current.status.valency)] = current_weight;
-        for branch in &current.branches {
-            pending_counts[band_of(branch.status.valency)] += 1.0;
-        }
-    }
-    for (weight, count) in weights.iter_mut().zip(pending_counts).filter(|(_, count)| *count > 0.0)
-    {
-        *weight = count.max(*weight).max(min_weight);
-    }
-    let unit = body.h / weights.iter().sum::<f32>();
-    let mut y = body.y;
-    weights.map(|weight| {
-        y += weight * unit;
-        Rect::new(body.x, y - weight * unit, body.w, weight * unit)
-    })
+/// Names the task of the processes, and the scheduler that is in control at the playhead.
+fn draw_header(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
+    let Picture { run, snapshot, .. } = picture;
+    let turn = run.turns.get(snapshot.step as usize).or(run.turns.last());
+    let chooser = turn.filter(|_| !picture.is_users_turn).map_or(Chooser::User, |turn| turn.by);
+    let (first, current) = (picture.status(0), picture.status(snapshot.step));
+    let wordings: &[&str] = match chooser {
+        Chooser::Adversary if first.valency != Valency::Bivalent => &[
+            "The outcome is fixed from the start, so the adversary cannot keep it open",
+            "The outcome is fixed from the start",
+        ],
+        Chooser::Adversary if current.valency == Valency::Bivalent && current.decided == 0 => &[
+            "An adversary picks the order of their messages, and so keeps them undecided",
+            "An adversary's message order keeps them undecided",
+            "An adversary keeps them undecided",
+        ],
+        Chooser::Adversary => &["The adversary could not keep the outcome open"],
+        Chooser::Random => &["Their messages arrive in random order"],
+        Chooser::User | Chooser::Shortcut => &["The order of their messages is chosen manually"],
+    };
+    let size = if area.is_narrow() { 13.0 } else { (area.w / 45.0).min(17.0) };
+    let token = if chooser == Chooser::Random { Token::Ink } else { Token::Red };
+    let task = [
+        "Processes p1, p2 and p3 must agree on 0 or 1. Each shape is a state of all three.",
+        "Processes p1, p2 and p3 must agree on 0 or 1",
+    ];
+    scene.fit_text(area.row(0, 2, 0.0), &task, TextStyle::new(size.min(14.0)).middle());
+    let style = TextStyle::new(size).bold().middle().token(token);
+    scene.fit_text(area.row(1, 2, 0.0), wordings, style);
 }
 
 impl PathView<'_> {
-    fn x(&self, column: usize) -> f32 {
-        self.left + self.pitch * column as f32
-    }
-
-    fn point(&self, column: usize) -> Point {
-        let band = self.bands[band_of(self.levels[column].status.valency)];
-        Point::new(self.x(column), band.center().y)
-    }
-
-    fn draw_bands(&self, scene: &mut Scene) {
-        let visible_height_min = 4.0;
-        for (band, (valency, name, meaning)) in self.bands.iter().zip(BANDS) {
-            if band.h < visible_height_min {
-                continue;
+    /// Returns the step and the position of each configuration to draw, oldest first. The picture
+    /// has room for `earlier` configurations before the current one, and is `lag` steps behind.
+    fn columns(&self, earlier: u32, lag: f32) -> Vec<(u32, Point)> {
+        let (now, trail) = (self.picture.snapshot.step, &self.picture.snapshot.trail);
+        let column = |step: u32, age: f32| {
+            let band = self.bands.of(trail[step as usize]);
+            (step, Point::new(self.now_x - self.pitch * age, band.center().y))
+        };
+        let moving = |step| column(step, (now - step) as f32 - lag);
+        let first = now.saturating_sub(earlier);
+        // The configuration in which the outcome was last open stays in the first column.
+        match trail.iter().rposition(|valency| *valency == Valency::Bivalent) {
+            Some(last_open) if (last_open as u32) < first => {
+                let kept = column(last_open as u32, earlier as f32);
+                std::iter::once(kept).chain((first + 1..=now).map(moving)).collect()
             }
-            let (_, colour, _) = glyph::of(valency);
-            scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(colour).alpha(28));
-            let style = TextStyle::new(self.text_size);
-            let line_height = self.text_size + 2.0;
-            let label_width = if self.narrow { 80.0 } else { 118.0 };
-            let lines = metrics::wrap(meaning, style.font, label_width);
-            let padding = if self.narrow { 6.0 } else { 14.0 };
-            let x = band.x + padding;
-            let mut at = Point::new(x, band.center().y - line_height * lines.len() as f32 / 2.0);
-            scene.text_middle(at, name, TextStyle::new(self.text_size * 1.15).bold());
-            for text in lines {
-                at.y += line_height;
-                scene.text_middle(at.offset(0.0, 1.0), text, style);
-            }
+            _ => (first.saturating_sub(1)..=now).map(moving).collect(),
         }
     }
 
-    /// Draws the delivery that the run took from a configuration, and the branches that it avoided.
-    fn draw_step(&self, scene: &mut Scene, column: usize) {
-        let level = &self.levels[column];
-        let Some(next) = self.levels.get(column + 1) else { return };
-        if next.status.valency == Valency::Bivalent {
-            self.draw_exit(scene, column, Valency::Zero);
-            self.draw_exit(scene, column, Valency::One);
+    /// Returns the radius of a configuration. A diamond is larger, because its label is longer.
+    fn radius_of(&self, valency: Valency) -> f32 {
+        if valency == Valency::Bivalent { self.radius } else { (self.radius * 0.68).max(13.0) }
+    }
+
+    fn draw_path(&self, scene: &mut Scene, columns: &[(u32, Point)], axis: Rect) {
+        let (now, field) = (self.picture.snapshot.step, self.bands.field);
+        let first_hit = scene.hits.len();
+        for pair in columns.windows(2) {
+            self.draw_delivery(scene, pair[0], pair[1]);
         }
-        let chooser = level.taken.map_or(Chooser::Random, |(_, chooser)| chooser);
-        let (from, to) = (self.point(column), self.point(column + 1));
-        let tip = to.toward(from, self.radius * 1.25);
-        let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
-        scene.line(from, tip.toward(from, 6.0), Style::stroke(token, 4.0));
-        scene.arrow_head(from, tip, 7.0, Style::fill(token));
-        let (is_horizontal, label_rise) = ((from.y - to.y).abs() < 1.0, 19.0);
-        if let Some((index, _)) = level.taken.filter(|_| is_horizontal) {
-            let (delivery, at) =
-                (&level.branches[index].delivery, from.lerp(to, 0.5).offset(0.0, -label_rise));
-            let half_gap = self.pitch / 2.0 - self.radius * 0.6;
-            let room = Rect::around(at, half_gap, 10.0);
-            let style = TextStyle::new(13.0).middle().token(token);
-            first_fit(scene, room, at, &[&message_name(delivery)], style);
+        for &(step, at) in columns.iter().filter(|(_, at)| at.x > field.x - self.radius) {
+            let status = self.picture.status(step);
+            if status.valency == Valency::Bivalent && status.decided == 0 {
+                self.draw_exit(scene, (step, at), Valency::Zero);
+                self.draw_exit(scene, (step, at), Valency::One);
+            }
+            let radius = self.radius_of(status.valency);
+            draw_node(scene, at, status, radius);
+            let label = format!("After {}: {}", text::deliveries(step), text::status(status));
+            let reach = radius * glyph::DIAMOND_SCALE;
+            let target = BivalenceTarget::Configuration(step);
+            scene.add_hit(Hit::new(target, label, Rect::around(at, reach, reach)));
+            let style = if step == now { SMALL.bold() } else { SMALL.muted() };
+            scene.text_middle(Point::new(at.x, axis.center().y), step.to_string(), style.middle());
+            self.draw_notes(scene, (step, at), status);
         }
-        let label = format!("Delivery {}", next.step);
+        // An object that glides out of the field can no longer be pointed at.
+        let mut hits = scene.hits.split_off(first_hit);
+        hits.retain(|hit| field.contains(hit.rect.center()));
+        scene.hits.append(&mut hits);
+    }
+
+    /// Names the start of the run, and a decision after which the run continues.
+    fn draw_notes(&self, scene: &mut Scene, (step, at): (u32, Point), status: ConfigStatus) {
+        let (band, style) = (self.bands.of(status.valency), TextStyle::new(self.bands.text_size));
+        let left = Rect { w: at.x - self.radius * 1.5 - band.x, ..band };
+        if step == 0 && left.w > self.pitch * 0.9 {
+            let inputs = text::inputs(self.picture.run.inputs);
+            let start = format!("The processes start with the values {inputs}");
+            let room = left.centered(left.w, style.font.line_height() * 3.0);
+            scene.fit_text(room, &[&start, "Start"], style.end());
+        }
+        let continues = |level: &Level| level.step == step && !level.branches.is_empty();
+        if let Some(label) = decision(status)
+            && self.picture.snapshot.levels.last().is_some_and(continues)
+        {
+            let y = match status.valency {
+                Valency::Zero if band.h < self.radius * 5.0 => band.bottom() + 11.0,
+                Valency::One if band.h < self.radius * 5.0 => band.y - 11.0,
+                _ => at.y + self.radius * glyph::DIAMOND_SCALE + 12.0,
+            };
+            scene.text_middle(Point::new(at.x + self.radius * 1.3, y), label, style.bold().end());
+        }
+    }
+
+    /// Draws the arrow between two configurations. It is dotted if it skips deliveries.
+    fn draw_delivery(&self, scene: &mut Scene, (before, from): (u32, Point), next: (u32, Point)) {
+        let (step, to) = next;
+        let turn = &self.picture.run.turns[step as usize - 1];
+        let radius = self.radius_of(self.picture.status(step).valency);
+        let (line, tip) = (taken_style(turn.by), to.toward(from, radius * 1.25));
+        let (token, width) = (line.stroke.unwrap_or(Token::Red), 2.0 + self.radius / 12.0);
+        let line = if step > before + 1 { line.dotted() } else { Style { width, ..line } };
+        scene.line(from, tip.toward(from, width * 2.0), line);
+        scene.arrow_head(from, tip, width * 1.7, Style::fill(token));
+        let is_level = (from.y - to.y).abs() < 1.0;
+        if is_level && step == before + 1 && from.x > self.bands.field.x {
+            let bottom = from.y - radius * if scene.is_narrow() { 1.0 } else { 0.75 };
+            let room = Rect::new(from.x, bottom - 16.0, self.pitch, 16.0);
+            let short = suspected(turn.delivery.from).map_or("", |_| "suspicion");
+            scene.fit_text(
+                room,
+                &[&message_name(&turn.delivery), short],
+                SMALL.middle().token(token),
+            );
+        }
+        let label = format!("Delivery {step}");
         let hit =
-            Hit::pointer_only(BivalenceTarget::Turn(next.step), label, Rect::around(tip, 4.0, 4.0));
-        let symbol = if chooser == Chooser::Random { "drawn" } else { "taken" };
-        scene.add_hit(hit.along(from, tip).symbol(symbol));
+            Hit::pointer_only(BivalenceTarget::Turn(step), label, Rect::around(tip, 4.0, 4.0));
+        let symbol = if turn.by == Chooser::Random { "drawn" } else { "taken" };
+        scene.add_hit(hit.along(self.bands.field.nearest(from), tip).symbol(symbol));
     }
 
     /// Draws the shortest branch from a bivalent configuration to one with the given valency.
-    fn draw_exit(&self, scene: &mut Scene, column: usize, valency: Valency) {
-        let Some((length, state)) =
-            self.picture.state_graph.nearest(self.levels[column].state, valency)
-        else {
-            return;
-        };
-        let (from, band) = (self.point(column), self.bands[band_of(valency)]);
-        let to = Point::new(from.x + self.pitch * 0.55, band.center().y);
-        let radius = self.radius * 0.62;
-        let tip = to.toward(from, radius + 3.0);
-        // The configurations on the way are still bivalent, so their dots must fit between the
-        // start of the branch and the point where it crosses into the other band.
-        let border_y = if valency == Valency::Zero { band.bottom() } else { band.y };
-        let start = from.toward(to, self.radius);
-        let crossing = from.lerp(to, (border_y - from.y) / (to.y - from.y));
-        let spacing = start.distance(crossing) / length as f32;
-        scene.line(from, tip, if spacing < DOT_SPACING_MIN { BRANCH.dotted() } else { BRANCH });
+    fn draw_exit(&self, scene: &mut Scene, (step, from): (u32, Point), valency: Valency) {
+        let Picture { state_graph, run, .. } = self.picture;
+        let Some((length, state)) = state_graph.nearest(run.state(step), valency) else { return };
+        let to = Point::new(from.x, self.bands.of(valency).center().y);
+        let radius = self.radius_of(valency);
+        let tip = to.toward(from, radius * glyph::DIAMOND_SCALE);
+        scene.line(from, tip.toward(from, 4.0), EXIT);
         scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
-        for step in (1..length).filter(|_| spacing >= DOT_SPACING_MIN) {
-            let at = start.lerp(crossing, step as f32 / length as f32);
-            glyph::dot(scene, at, Valency::Bivalent, (spacing * 0.36).min(7.0));
-        }
         let label =
             format!("After {}: {}", text::deliveries(length), text::possible_decisions(valency));
         let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
         scene.add_hit(hit.along(from, tip).symbol("avoided"));
-        draw_node(scene, to, self.picture.state_graph.status(state), radius);
-    }
-
-    fn draw_configuration(&self, scene: &mut Scene, column: usize) {
-        let (level, at) = (&self.levels[column], self.point(column));
-        // A dotted stub represents the earlier deliveries that do not fit.
-        if column == 0 && level.step > 0 && !self.narrow {
-            let end = at.offset(-self.radius, 0.0);
-            let stub_length = 24.0;
-            scene.line(
-                end.offset(-stub_length, 0.0),
-                end,
-                Style::stroke(Token::Gray, 3.0).dotted(),
-            );
-        }
-        draw_node(scene, at, level.status, self.radius);
-        let label =
-            format!("After {}: {}", text::deliveries(level.step), text::status(level.status));
-        let rect = Rect::around(at, self.radius, self.radius);
-        scene.add_hit(Hit::new(BivalenceTarget::Configuration(level.step), label, rect));
-        if level.status.decided != 0 && column + 1 == self.levels.len() {
-            let label = match level.status.decided {
-                BOTH_DECIDED => "0 and 1 decided".to_owned(),
-                decided => format!("decided {}", decided_value(decided)),
+        draw_node(scene, to, state_graph.status(state), radius);
+        if step == self.picture.snapshot.step {
+            let band = self.bands.of(Valency::Bivalent).inset(0.0, 4.0);
+            let (y, wordings) = match valency {
+                Valency::Zero => (band.y, ["some orders lead to 0", "could go to 0"]),
+                _ => (band.bottom() - 32.0, ["other orders lead to 1", "could go to 1"]),
             };
-            let style = TextStyle::new(self.text_size).bold().middle();
-            let below = at.offset(0.0, self.radius + 18.0);
-            scene.text_middle(below, label, style);
+            let width = if scene.is_narrow() { 48.0 } else { 82.0 };
+            let room = Rect::new(self.now_x - width - 6.0, y, width, 32.0);
+            let wordings = &wordings[usize::from(scene.is_narrow())..];
+            scene.fit_text(room, wordings, SMALL.muted().end());
         }
     }
 
-    /// Draws the deliveries that can happen next, each in the band that it leads to.
-    fn draw_pending(&self, scene: &mut Scene, current: &Level) {
-        let (from, x) = (self.point(self.levels.len() - 1), self.x(self.levels.len()));
-        for (index, branch) in current.branches.iter().enumerate() {
-            let band = band_of(branch.status.valency);
-            // The deliveries that lead into one band are stacked around its middle.
-            let in_band_before = |end: usize| {
-                current.branches[..end]
-                    .iter()
-                    .filter(|branch| band_of(branch.status.valency) == band)
-                    .count()
-            };
-            let (rect, total) = (self.bands[band], in_band_before(current.branches.len()) as f32);
-            let row_height = ((rect.h - 6.0) / total).clamp(1.0, PENDING_ROW_MAX);
-            let y =
-                rect.center().y + row_height * (in_band_before(index) as f32 - (total - 1.0) / 2.0);
-            let (to, radius) = (Point::new(x, y), (row_height * 0.36).min(11.0));
-            scene.line(from, to, PENDING);
-            draw_node(scene, to, branch.status, radius);
-            let name = event(branch.delivery.to, branch.delivery.from);
-            let (short, style) = (message_name(&branch.delivery), TextStyle::new(13.0));
-            let (label_gap, hit_padding, hit_left) = (8.0, 26.0, x - 16.0);
-            let width = radius + hit_padding + metrics::text_width(&short, style.font);
-            if row_height >= LABELLED_ROW_MIN {
-                scene.text_middle(to.offset(radius + label_gap, 0.0), short, style);
+    /// Returns the top of each pending delivery's row, as near as possible to the band that it
+    /// leads to.
+    fn pending_rows(&self, area: Rect, branches: &[Branch], height: f32) -> Vec<f32> {
+        let mut order: Vec<usize> = (0..branches.len()).collect();
+        let valency = |index: usize| branches[index].status.valency;
+        machine::sort_by_key(&mut order, |index| band_of(valency(*index)));
+        let (mut rows, mut free, mut remaining) = (vec![0.0; order.len()], area.y, order.len());
+        for group in order.chunk_by(|a, b| valency(*a) == valency(*b)) {
+            let middle = self.bands.of(valency(group[0])).center().y;
+            let top = middle - height * group.len() as f32 / 2.0;
+            free = top.min(area.bottom() - height * remaining as f32).max(free);
+            for index in group {
+                rows[*index] = free;
+                free += height;
             }
-            let target =
-                BivalenceTarget::Pending(Deliverable(branch.delivery.to, branch.delivery.from));
-            let label = format!("{name}: {}", text::effect(branch));
-            let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
-            scene.add_hit(line.along(from, to).symbol("pending"));
-            scene.add_hit(Hit::new(
-                target,
-                label,
-                Rect::new(hit_left, y - row_height / 2.0, width, row_height),
-            ));
+            remaining -= group.len();
         }
+        rows
     }
 
-    /// Explains the branches, in the outer bands if their right ends are empty.
-    fn draw_explanations(&self, scene: &mut Scene, current: &Level) {
-        if current.status.valency != Valency::Bivalent || self.levels.len() < 2 {
+    /// Draws the deliveries that can happen next, each with the valency that it leads to.
+    fn draw_pending(&self, scene: &mut Scene, area: Rect, branches: &[Branch]) {
+        let status = self.picture.status(self.picture.snapshot.step);
+        let band = self.bands.of(status.valency);
+        let from = Point::new(self.now_x + self.radius, band.center().y);
+        if branches.is_empty() {
+            let room = Rect { y: band.y, h: band.h, ..area };
+            scene.fit_text(room, &[decision(status).unwrap_or("All wait forever")], SMALL.bold());
             return;
         }
-        let notes = [
-            (
-                band_of(Valency::Zero),
-                ["\u{201c}p2 to p1\u{201d} is a message", "from process p2 to p1"],
-            ),
-            (band_of(Valency::One), ["Thin branches are message", "orders that were not taken"]),
-        ];
-        let (line_offsets, padding) = ([-9.0, 9.0], 14.0);
-        for (band, lines) in notes {
-            if current.branches.iter().all(|branch| band_of(branch.status.valency) != band) {
-                let rect = self.bands[band];
-                for (line, dy) in lines.into_iter().zip(line_offsets) {
-                    let at = Point::new(rect.right() - padding, rect.center().y + dy);
-                    scene.text_middle(at, line, TextStyle::new(14.0).end());
-                }
-            }
-        }
-    }
-
-    /// Draws the line that explains the path above the bands, and the axis below them.
-    fn draw_notes(&self, scene: &mut Scene, area: Rect) {
-        let Some(current) = self.levels.last() else { return };
-        let chooser =
-            self.levels.iter().rev().find_map(|level| level.taken).map(|(_, chooser)| chooser);
-        let is_still_bivalent =
-            current.status.valency == Valency::Bivalent && current.status.decided == 0;
-        let began_bivalent = self.picture.snapshot.trail.first() == Some(&Valency::Bivalent);
-        let note = match chooser {
-            Some(Chooser::Adversary) if !began_bivalent && area.w < LARGE_WIDTH => {
-                "These inputs were never bivalent"
-            }
-            Some(Chooser::Adversary) if !began_bivalent => {
-                "These inputs were never bivalent, so the adversary had no two outcomes to keep open"
-            }
-            Some(Chooser::Adversary) if is_still_bivalent && area.w < LARGE_WIDTH => {
-                "The adversary keeps both outcomes possible"
-            }
-            Some(Chooser::Adversary) if is_still_bivalent => {
-                "An adversary chooses which message arrives next, and keeps both outcomes open"
-            }
-            Some(Chooser::Adversary) => "The adversary could not keep the outcome open",
-            Some(Chooser::Random) => "Messages arrive in random order",
-            Some(Chooser::User | Chooser::Shortcut) => {
-                "Messages arrive in the order that you chose"
-            }
-            None => "Each shape is a state of the whole system",
-        };
-        let token = chooser
-            .filter(|chooser| *chooser != Chooser::Random)
-            .map_or(Token::Ink, |_| Token::Red);
-        let style = TextStyle::new(self.text_size + 1.0).bold().middle().token(token);
-        scene.text_middle(Point::new(area.center().x, area.y + 16.0), note, style);
-        let (y, style) = (area.bottom() - 15.0, TextStyle::new(self.text_size.min(14.0)));
-        let title = if self.narrow { "Deliveries" } else { "Messages delivered" };
-        scene.text_middle(Point::new(area.x + 12.0, y), title, style.muted());
-        for (column, level) in self.levels.iter().enumerate() {
-            let (label, style) = match level.step {
-                step if step == current.step => (format!("{step} (now)"), style.bold()),
-                step => (step.to_string(), style),
-            };
-            scene.text_middle(Point::new(self.x(column), y), label, style.middle());
-        }
-        if !current.branches.is_empty() {
-            let label = if self.picture.is_users_turn { "your choice" } else { "next message" };
-            let below_labels_x = self.x(self.levels.len()) + 26.0;
-            let at = Point::new(below_labels_x, y);
-            scene.text_middle(at, label, style.muted().middle());
+        let (title, area) = area.split_top(22.0);
+        let height = (area.h / branches.len() as f32).min(PENDING_ROW_MAX).min(area.w * 0.34);
+        let rows = self.pending_rows(area, branches, height);
+        let y = rows.iter().fold(area.bottom(), |top, y| top.min(*y)) - title.h;
+        scene.fit_text(
+            Rect { y, h: 16.0, ..title },
+            &["Next message", "Next"],
+            SMALL.bold().middle(),
+        );
+        for (branch, y) in branches.iter().zip(rows) {
+            let row = Rect { y, h: height, ..area };
+            let (to, card) = (Point::new(row.x, row.center().y), row.inset(0.0, 1.5));
+            scene.line(from, to, PENDING);
+            scene.rect(card, 6.0, Style::fill(glyph::of(branch.status.valency).1).alpha(TINT));
+            let (mark, name) = card.split_left(if scene.is_narrow() { 20.0 } else { 32.0 });
+            draw_node(scene, mark.center(), branch.status, mark.w * 0.26);
+            scene.fit_text(name, &[&message_name(&branch.delivery)], SMALL);
+            let (receiver, sender) = branch.pair();
+            let target = BivalenceTarget::Pending(Deliverable(receiver, sender));
+            let label = format!("{}: {}", event(receiver, sender), text::effect(branch));
+            let line = Hit::pointer_only(target, &*label, Rect::around(to, 4.0, 4.0));
+            scene.add_hit(line.along(from, to).symbol("pending"));
+            scene.add_hit(Hit::new(target, label, row));
         }
     }
 }
@@ -391,25 +312,18 @@ impl PathView<'_> {
 fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
     let (shape, token, label) = glyph::of(status.valency);
     if status.decided != 0 {
-        scene.circle(at, radius * 1.2, Style::fill(Token::Yellow).outlined(Token::Ink, 1.25));
+        scene.circle(at, radius * glyph::DIAMOND_SCALE, glyph::DECIDED);
     }
     let is_diamond = shape == Shape::Diamond;
-    scene.mark(
-        at,
-        shape,
-        if is_diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE },
-        Style::fill(token),
-    );
-    // A diamond needs more room, because its label is longer.
-    let fits_label = if is_diamond { radius >= 20.0 } else { radius >= 10.0 };
-    if fits_label {
-        let fits_large_text = if is_diamond { radius > 30.0 } else { radius >= 18.0 };
-        let style = TextStyle::new(if fits_large_text { 15.0 } else { 13.0 });
-        let label = if is_diamond { "0 or 1" } else { label };
-        scene.text_middle(at, label, style.bold().middle().token(tokens::text_on(token)));
+    let size = if is_diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE };
+    scene.mark(at, shape, size, Style::fill(token));
+    if radius >= 13.0 {
+        let label = if is_diamond && radius >= 24.0 { "0 or 1" } else { label };
+        let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
+        scene.text_middle(at, label, style.token(tokens::text_on(token)));
     }
-    let symbol = glyph::symbol_id(status);
-    let rect = Rect::around(at, radius, radius);
+    let (symbol, reach) = (glyph::symbol_id(status), radius * glyph::DIAMOND_SCALE);
+    let rect = Rect::around(at, reach, reach);
     let hit = Hit::pointer_only(BivalenceTarget::Valency(symbol), text::status(status), rect);
     scene.add_hit(hit.symbol(symbol));
 }

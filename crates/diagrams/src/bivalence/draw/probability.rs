@@ -16,7 +16,7 @@ const CAPTION_HEIGHT: f32 = 42.0;
 pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let Some(curves) = picture.curves else {
         heading(scene, area, "Probability of no decision");
-        let lines = if picture.has_rounds {
+        let lines = if picture.params.has_rounds() {
             ["Computing the probabilities.", ""]
         } else {
             ["This protocol has no rounds,", "so there is nothing to plot."]

@@ -1,22 +1,19 @@
-//! Dragging and zooming. The schedule tree scrolls by rows, and the graph pans when it is zoomed
-//! in.
+//! Dragging and zooming. The schedule tree scrolls by rows, and the graph pans sideways when it is
+//! zoomed in.
 
 use scene::{Point, Rect};
 
 /// The largest zoom factor.
 const ZOOM_MAX: u8 = 16;
 
-/// The distance by which a mark may extend beyond the graph's rectangle.
-const OVERHANG: f32 = 8.0;
-
 /// The zoom and centre that the user has chosen for the graph view.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Camera {
     /// The zoom factor. At 1, the whole graph fits the view.
     pub zoom: u8,
-    /// The centre of the view, in fractions of the graph's width and height. With `None`, the view
-    /// follows the current configuration.
-    pub middle: Option<Point>,
+    /// The centre of the view, as a share of the graph's width. With `None`, the view follows the
+    /// current configuration.
+    pub middle: Option<f32>,
 }
 
 impl Default for Camera {
@@ -35,13 +32,11 @@ impl Camera {
 
     /// Returns the viewport for `body`. `current` is the position of the current configuration.
     #[must_use]
-    pub fn view(self, body: Rect, current: Point) -> Viewport {
+    pub fn view(self, body: Rect, current: f32) -> Viewport {
         let zoom = f32::from(self.zoom);
-        let half_extent = 0.5 / zoom;
         // Keep the view within the graph.
-        let clamp = |at: f32| at.max(half_extent).min(1.0 - half_extent);
-        let middle = self.middle.unwrap_or(current);
-        Viewport { body, zoom, middle: Point::new(clamp(middle.x), clamp(middle.y)) }
+        let middle = self.middle.unwrap_or(current).max(0.5 / zoom).min(1.0 - 0.5 / zoom);
+        Viewport { body, zoom, middle }
     }
 }
 
@@ -52,22 +47,14 @@ pub struct Viewport {
     pub body: Rect,
     /// The zoom factor.
     pub zoom: f32,
-    middle: Point,
+    middle: f32,
 }
 
 impl Viewport {
-    /// Returns the rectangle in which marks are visible.
+    /// Converts a share of the graph's width to a position on the canvas.
     #[must_use]
-    pub fn visible(&self) -> Rect {
-        self.body.inset(-OVERHANG, -OVERHANG)
-    }
-
-    /// Converts graph coordinates to canvas coordinates.
-    #[must_use]
-    pub fn at(&self, position: Point) -> Point {
-        let (body, zoom) = (self.body, self.zoom);
-        let from_middle = Point::new(position.x - self.middle.x, position.y - self.middle.y);
-        body.center().offset(from_middle.x * zoom * body.w, from_middle.y * zoom * body.h)
+    pub fn x(&self, share: f32) -> f32 {
+        self.body.center().x + (share - self.middle) * self.zoom * self.body.w
     }
 }
 
@@ -101,23 +88,14 @@ impl DragRegions {
             return (rows != 0).then(|| format!("at:{target_step}"));
         }
         let pans_graph = self.graph.is_some_and(|view| view.zoom > 1.0 && view.body.contains(from));
-        if !pans_graph {
-            return None;
-        }
-        let x = moved(to.x, previous.x, from.x, 1.0);
-        let y = moved(to.y, previous.y, from.y, 1.0);
-        Some(format!("pan:{x},{y}"))
+        pans_graph.then(|| format!("pan:{}", moved(to.x, previous.x, from.x, 1.0)))
     }
 
-    /// Pans the camera by a pixel offset such as `12,-3`.
+    /// Pans the camera by a number of pixels, such as `-12`.
     #[must_use]
     pub fn panned(&self, camera: Camera, by: &str) -> Camera {
-        let offset = by.split_once(',').and_then(|(x, y)| Some((x.parse().ok()?, y.parse().ok()?)));
-        let (Some(view), Some((x, y))) = (self.graph, offset) else { return camera };
-        let (x, y): (i32, i32) = (x, y);
-        let graph_size = Point::new(view.body.w * view.zoom, view.body.h * view.zoom);
-        let middle = view.middle.offset(-x as f32 / graph_size.x, -y as f32 / graph_size.y);
-        Camera { middle: Some(middle), ..camera }
+        let (Some(view), Ok(x)) = (self.graph, by.parse::<i32>()) else { return camera };
+        Camera { middle: Some(view.middle - x as f32 / (view.body.w * view.zoom)), ..camera }
     }
 }
 
@@ -126,7 +104,7 @@ mod tests {
     use super::*;
 
     const BODY: Rect = Rect::new(100.0, 50.0, 200.0, 400.0);
-    const CURRENT: Point = Point { x: 0.5, y: 0.25 };
+    const CURRENT: f32 = 0.25;
 
     fn drag_regions(camera: Camera) -> DragRegions {
         let tree = Some((Rect::new(0.0, 0.0, 90.0, 500.0), 40.0));
@@ -137,8 +115,7 @@ mod tests {
     fn unzoomed_graph_fills_the_view_and_cannot_pan() {
         let whole = Camera::default();
         let view = whole.view(BODY, CURRENT);
-        assert_eq!(view.at(Point::new(0.0, 0.0)), Point::new(100.0, 50.0));
-        assert_eq!(view.at(Point::new(1.0, 1.0)), Point::new(300.0, 450.0));
+        assert_eq!([0.0, 1.0].map(|share| view.x(share) as i32), [100, 300]);
         let trail = [BODY.center(), BODY.center().offset(30.0, 0.0)];
         assert_eq!(drag_regions(whole).dragged(5, &trail), None);
     }
@@ -146,21 +123,19 @@ mod tests {
     #[test]
     fn zoom_centres_on_the_current_state_within_the_graph() {
         let zoomed = Camera::default().zoomed(true);
-        assert_eq!(zoomed.view(BODY, CURRENT).at(CURRENT), BODY.center());
-        let first = zoomed.view(BODY, Point::new(0.5, 0.0));
-        assert_eq!(first.at(Point::new(0.5, 0.0)), Point::new(200.0, 50.0));
+        assert_eq!(zoomed.view(BODY, CURRENT).x(CURRENT) as i32, 200);
+        assert_eq!(zoomed.view(BODY, 0.0).x(0.0) as i32, 100);
     }
 
     #[test]
     fn dragging_pans_a_zoomed_graph() {
         let zoomed = Camera::default().zoomed(true).zoomed(true);
         let trail = [BODY.center(), BODY.center().offset(12.0, 24.0)];
-        assert_eq!(drag_regions(zoomed).dragged(5, &trail).as_deref(), Some("pan:12,24"));
+        assert_eq!(drag_regions(zoomed).dragged(5, &trail).as_deref(), Some("pan:12"));
         // A touch captures the graph before it moves.
-        assert_eq!(drag_regions(zoomed).dragged(5, &[trail[0]; 2]).as_deref(), Some("pan:0,0"));
-        let moved = drag_regions(zoomed).panned(zoomed, "12,24");
-        let shown = moved.view(BODY, CURRENT).at(CURRENT);
-        assert!(shown.distance(BODY.center().offset(12.0, 24.0)) < 0.01, "{shown:?}");
+        assert_eq!(drag_regions(zoomed).dragged(5, &[trail[0]; 2]).as_deref(), Some("pan:0"));
+        let moved = drag_regions(zoomed).panned(zoomed, "12");
+        assert_eq!(moved.view(BODY, CURRENT).x(CURRENT).round() as i32, 212);
         // Zooming out fully resets the centre.
         assert_eq!(moved.zoomed(false).zoomed(false), Camera::default());
     }
@@ -182,11 +157,11 @@ mod tests {
             [(whole, Point::new(10.0, 100.0)), (whole.zoomed(true), BODY.center())]
         {
             let drag_regions = drag_regions(camera);
-            let at = |part: u8| from.offset(0.0, f32::from(part) * 0.7);
+            let at = |part: u8| from.offset(f32::from(part) * 0.7, f32::from(part) * 0.7);
             let moves = (1..=200)
                 .filter_map(|part| drag_regions.dragged(99, &[from, at(part - 1), at(part)]));
             let distance: i32 = moves
-                .map(|code| match code.strip_prefix("pan:0,") {
+                .map(|code| match code.strip_prefix("pan:") {
                     Some(by) => by.parse().expect("pixels"),
                     None => {
                         40 * (99
@@ -201,7 +176,7 @@ mod tests {
     #[test]
     fn invalid_offsets_do_not_pan() {
         let zoomed = Camera::default().zoomed(true);
-        for by in ["", "1", "a,b", "1,99999999999"] {
+        for by in ["", "a", "1,2", "99999999999"] {
             assert_eq!(drag_regions(zoomed).panned(zoomed, by), zoomed);
         }
     }

@@ -1,0 +1,73 @@
+//! The background that the main picture and the state graph share: one horizontal *band* for each
+//! valency. A band has its label at the left, and its *field* holds the configurations.
+
+use super::{Picture, glyph};
+use crate::bivalence::text;
+use explore::valency::Valency;
+use scene::layout::Span::Share;
+use scene::{Rect, Scene, Style, TextStyle};
+
+/// The valency, name and plain meaning of each band, from the top down.
+pub const BANDS: [(Valency, &str, &str); 4] = [
+    (Valency::Zero, "0-valent", "only 0 can be decided"),
+    (Valency::Bivalent, "Bivalent", "0 and 1 are both still possible"),
+    (Valency::One, "1-valent", "only 1 can be decided"),
+    (Valency::Undecidable, "Blocked", "no decision is possible"),
+];
+
+/// The opacity of a band's colour.
+pub const TINT: u8 = 28;
+
+/// Returns the index of a valency's band. An unknown valency goes into the last band.
+pub fn band_of(valency: Valency) -> usize {
+    BANDS.iter().position(|band| band.0 == valency).unwrap_or(BANDS.len() - 1)
+}
+
+/// The positions of the bands. They depend on the initial configuration, but never on the playhead.
+pub struct Bands {
+    /// The label of each band. A band without any reachable configuration may have no height.
+    pub labels: [Rect; 4],
+    /// The fields of all bands together.
+    pub field: Rect,
+    /// The size of ordinary text.
+    pub text_size: f32,
+}
+
+impl Bands {
+    /// Draws the bands into `area`, which is part of a view that is `width` pixels wide.
+    pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect, width: f32) -> Self {
+        let (label_width, padding, text_size) = match width {
+            _ if (Rect { w: width, ..area }).is_narrow() => (78.0, 6.0, 13.0),
+            ..800.0 => (112.0, 10.0, 13.0),
+            _ => (140.0, 14.0, 15.0),
+        };
+        let share = |valency| match valency {
+            _ if valency == picture.status(0).valency => Share(2.3),
+            Valency::Undecidable if picture.layers.count(valency) == 0 => Share(0.0),
+            _ => Share(1.0),
+        };
+        let rows = area.rows(BANDS.map(|band| share(band.0)), 0.0);
+        for (band, (valency, name, meaning)) in rows.into_iter().zip(BANDS) {
+            if band.h <= 0.0 {
+                continue;
+            }
+            scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(TINT));
+            let wordings = [meaning, text::short(valency)];
+            let room = Rect { x: band.x + padding, w: label_width - padding * 1.6, ..band };
+            let (title, style) = (TextStyle::new(text_size).bold(), TextStyle::new(text_size));
+            let title_height = title.font.line_height();
+            let heights = wordings.map(|it| title_height + style.font.wrapped_height(it, room.w));
+            let height = if heights[0] <= room.h - 2.0 { heights[0] } else { heights[1] };
+            let (above, below) = room.centered(room.w, height).split_top(title_height);
+            scene.fit_text(above, &[name], title);
+            scene.fit_text(below, &wordings, style);
+        }
+        let labels = rows.map(|band| band.split_left(label_width).0);
+        Self { labels, field: area.split_left(label_width).1, text_size }
+    }
+
+    /// Returns the field of a valency's band.
+    pub fn of(&self, valency: Valency) -> Rect {
+        Rect { x: self.field.x, w: self.field.w, ..self.labels[band_of(valency)] }
+    }
+}
