@@ -9,7 +9,8 @@
 //!
 //! - `map` lists the nodes, the edges, and the rows of the reference that mention each node.
 //! - `route` determines which nodes apply, and the route from a limit to its implementations.
-//! - `path` selects the nodes of the main picture, and `summary` has their short texts.
+//! - `path` reports on the chosen limit. `overview` selects the nodes of the main picture, and
+//!   `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
 //! - `draw` draws the map and lists the legend symbols. `target` names its clickable parts.
 //!
@@ -36,6 +37,7 @@ pub mod map;
 mod narration;
 mod navigation;
 mod normalize;
+mod overview;
 mod params;
 mod path;
 mod pbft_log;
@@ -50,7 +52,13 @@ mod workbench;
 
 use crate::kit::agreement;
 use crate::kit::entry::base_entry;
+use crate::kit::views::views;
 use figure::{Clock, Entry, LegendSymbol, View, concat_legends, page_text};
+
+views! {
+    Overview => View::new("path", "Overview"),
+    FullMap => View::new("map", "Full map").with_tab().about("The assumptions switch the solid boxes on and the dashed boxes off. Select a box to see how it connects a limit with a protocol.").timeless(),
+}
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
 pub static ENTRY: Entry = Entry {
@@ -62,14 +70,14 @@ pub static ENTRY: Entry = Entry {
     hint: "Change an assumption, or select a box, a process or a message.",
     controls: &[
         "from", "views", "bound", "order", "attack", "rounds", "type", "join", "pay", "meet",
-        "quorum", "async", "loss", "crash", "lie", "det", "requests", "deep", "bad", "early", "veto", "n",
-        "f", "drop", "down",
+        "quorum", "async", "loss", "crash", "lie", "det", "requests", "deep", "bad", "early",
+        "veto", "n", "f", "drop", "down",
     ],
     choices: 12,
     clock: Clock::Steps("step"),
     claims: diagram::CLAIMS,
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
-    views: &[View::new("path", "Overview"), View::new("map", "Full map").with_tab().about("Read from left to right: a limit, its design patterns, their protocols. Your assumptions rule out the dashed boxes.").timeless()],
+    views: VIEWS,
     legend: &FULL_LEGEND,
     ..base_entry::<diagram::Layers>("layers", 14)
 };

@@ -55,7 +55,7 @@ fn a_search_selects_a_map_item_that_links_to_its_table_row() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_phone_lists_the_map_by_layer() {
     let reader = Reader::new(Screen::PHONE, Theme::Light, "layers/?at=flp&view=map");
-    reader.press_named("Implementations");
+    reader.press_named("Protocols:");
     reader.press_named("Raft:");
     wait_for_selection(&reader, "raft");
     reader.assert_no_errors("with the card of a map item");

@@ -5,12 +5,11 @@
 //! A node *applies* if the user makes the assumptions that it needs. The *workbench* simulates one
 //! protocol. The parameter `show` selects one of the two.
 
-use super::ENTRY;
 use super::attacks::AttackTrials;
 use super::draw::MapView;
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
-use super::narration::{map_explanation, map_reason, route_cues};
+use super::narration::{change_explanation, map_explanation, map_reason, route_cues};
 use super::navigation::{Navigation, search_results};
 use super::normalize::normalize;
 use super::params::Subject;
@@ -20,6 +19,7 @@ use super::run::Run;
 use super::setup::STEP;
 use super::target::LayersTarget;
 use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
+use super::{ENTRY, ViewId};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
@@ -51,13 +51,11 @@ pub const CLAIMS: &[Claim] = &[
     ("agreement", "agreement"),
 ];
 
-// The indices of the views.
-const OVERVIEW: usize = 0;
-const FULL_MAP: usize = 1;
-
 /// The diagram's state apart from the run: the user's navigation and the attack trials.
 pub struct Layers {
     navigation: Navigation,
+    /// The settings before the last change, and after it.
+    settings: [Settings; 2],
     /// Background simulations of attacks, if the workbench shows a longest chain under attack.
     attacks: Option<AttackTrials>,
 }
@@ -101,7 +99,8 @@ impl Diagram for Layers {
     }
 
     fn new(params: &Settings) -> Self {
-        let mut diagram = Self { navigation: Navigation::default(), attacks: None };
+        let settings = [params.clone(), params.clone()];
+        let mut diagram = Self { navigation: Navigation::default(), settings, attacks: None };
         diagram.on_new_run(params);
         diagram
     }
@@ -109,6 +108,13 @@ impl Diagram for Layers {
     fn on_new_run(&mut self, params: &Settings) {
         self.navigation.observe(params);
         self.attacks = AttackTrials::new(&params.values);
+    }
+
+    fn sync_to_playhead(&mut self, params: &Settings, _: &mut Run) {
+        let [earlier, latest] = &mut self.settings;
+        if latest != params {
+            *earlier = std::mem::replace(latest, params.clone());
+        }
     }
 
     fn normalize(params: &mut Settings) -> Vec<Warning> {
@@ -213,14 +219,17 @@ impl Diagram for Layers {
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-        match current_view(at) {
-            CurrentView::Map(map) if frame.view == Some(OVERVIEW) => map.draw_path(bounds, scene),
-            CurrentView::Map(map) => map.draw(bounds, self.navigation.tab, scene),
-            CurrentView::Workbench(_) if frame.view == Some(FULL_MAP) => {
-                let (params, route) = (at.params, &Route::new(at.params));
-                MapView { params, route, now: Time::ZERO }.draw(bounds, self.navigation.tab, scene);
+        match (current_view(at), ViewId::of(frame)) {
+            (CurrentView::Map(map), Some(ViewId::Overview)) => {
+                map.draw_overview(&self.settings[0], scene);
             }
-            CurrentView::Workbench(workbench) => workbench.draw(bounds, scene),
+            (CurrentView::Map(map), _) => map.draw_full_map(self.navigation.tab, scene),
+            (CurrentView::Workbench(_), Some(ViewId::FullMap)) => {
+                let (params, route) = (at.params, &Route::new(at.params));
+                MapView { params, route, now: Time::ZERO }
+                    .draw_full_map(self.navigation.tab, scene);
+            }
+            (CurrentView::Workbench(workbench), _) => workbench.draw(bounds, scene),
         }
     }
 
@@ -231,10 +240,13 @@ impl Diagram for Layers {
         }
     }
 
-    /// A selected node has a caption of its own.
+    /// A selected node has a caption of its own, until an assumption changes.
     fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        let shows_path = at.params.values.show == Subject::Map && at.params.texts.node().is_none();
-        shows_path.then(|| map_explanation(at.params))
+        if at.params.values.show != Subject::Map {
+            return None;
+        }
+        let of_limit = || at.params.texts.node().is_none().then(|| map_explanation(at.params));
+        change_explanation(&self.settings[0], at.params).or_else(of_limit)
     }
 
     fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {

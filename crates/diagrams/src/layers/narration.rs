@@ -4,10 +4,11 @@
 //! The *workbench* simulates one protocol. A *cue* is one timed sentence.
 
 use super::focus::Settings;
-use super::map::{EDGES, Layer, MapNode};
-use super::params::Subject;
+use super::map::{Assumption, EDGES, Layer, MapNode, NODES};
+use super::overview::{Overview, SWITCHES};
+use super::params::{Subject, assumption_label};
 use super::path::Path;
-use super::route::{NARRATION_LEAD, Route, applies, assumptions, missing};
+use super::route::{Route, applies, assumptions, missing};
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use super::workbench::Workbench;
@@ -21,7 +22,6 @@ const ESSENTIAL: usize = 6;
 /// Returns a cue for each node of a route.
 pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
     let cues = route.nodes.iter().enumerate().map(|(step, node)| {
-        let until = Time::s(step as u64);
         let before = &route.nodes[..step];
         let text = match route.parent(step) {
             _ if node.layer == Layer::Limit && !applies(params, node) => cause(params, node),
@@ -41,9 +41,7 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
         } else {
             ""
         };
-        let cue = Cue::new(until.saturating_sub(NARRATION_LEAD), text).named(name);
-        // The first node's step is at time zero, so its cue lasts until the second cue begins.
-        let cue = cue.until(until.max(Time::s(1) - NARRATION_LEAD));
+        let cue = Cue::new(Time::s(step as u64), text).named(name).until(Time::s(step as u64 + 1));
         if step < ESSENTIAL { cue } else { cue.optional() }
     });
     cues.collect()
@@ -86,6 +84,64 @@ pub fn map_reason(params: &Settings) -> Reason {
     Reason::new(format!("{premise} {consequence}"), targets)
 }
 
+/// Lists the names of up to three nodes, and counts any others.
+fn names(nodes: &[&MapNode]) -> String {
+    let name = |node: &&MapNode| match node.layer {
+        Layer::Implementation => node.name.to_owned(),
+        _ => format!("“{}”", node.name),
+    };
+    let mut names: Vec<_> = nodes.iter().take(3).map(name).collect();
+    let last =
+        if nodes.len() > 3 { Some(format!("{} more", nodes.len() - 3)) } else { names.pop() };
+    let last = last.unwrap_or_default();
+    if names.is_empty() { last } else { format!("{} and {last}", names.join(", ")) }
+}
+
+/// Explains which nodes a change of the assumptions has switched on and off. It names those of the
+/// main picture, unless none of them has changed. Returns `None` if the assumptions are the same.
+pub fn change_explanation(before: &Settings, after: &Settings) -> Option<Explanation> {
+    let is_changed = |it: &Assumption| before.values.assumes(*it) != after.values.assumes(*it);
+    let switches = SWITCHES.iter().map(|switch| switch.assumption);
+    let bound = |params: &Settings| (params.values.majority, params.values.faulty);
+    let premise = match switches
+        .chain([Assumption::Signatures, Assumption::Clocks])
+        .find(is_changed)
+    {
+        Some(it) => format!("You now assume {}.", assumption_label(it, after.values.assumes(it))),
+        None if bound(before) != bound(after) => "You have changed the bound on faults.".to_owned(),
+        None => return None,
+    };
+    let has_switched = |node: &&MapNode| applies(before, node) != applies(after, node);
+    let shown = Overview::new(after, Path::new(after).limit, usize::MAX).columns.concat();
+    let mut switched: Vec<_> = shown.into_iter().filter(has_switched).collect();
+    let mut sentences = vec![premise];
+    if switched.is_empty() {
+        switched = NODES.iter().filter(has_switched).collect();
+        let note =
+            if switched.is_empty() { "Nothing changes." } else { "Only the full map changes." };
+        sentences.push(note.to_owned());
+    }
+    for (is_limit, is_on) in [(true, true), (true, false), (false, false), (false, true)] {
+        let mut nodes = switched.clone();
+        nodes.retain(|it| (it.layer == Layer::Limit, applies(after, it)) == (is_limit, is_on));
+        // Protocols are better known than their patterns.
+        if nodes.iter().any(|node| node.layer == Layer::Implementation) {
+            nodes.retain(|node| node.layer == Layer::Implementation);
+        }
+        let names = names(&nodes);
+        sentences.push(match (is_limit, is_on, nodes.len()) {
+            (_, _, 0) => continue,
+            (true, true, 1) => format!("The limit {names} now applies."),
+            (true, true, _) => format!("The limits {names} now apply."),
+            (true, false, 1) => format!("The limit {names} no longer applies."),
+            (true, false, _) => format!("The limits {names} no longer apply."),
+            (false, true, _) => format!("You can now use {names}."),
+            (false, false, _) => format!("You can no longer rely on {names}."),
+        });
+    }
+    Some(Explanation { cause: sentences.join(" "), cure: None })
+}
+
 /// Explains the effect of the assumptions on the chosen limit and on its protocols.
 pub fn map_explanation(params: &Settings) -> Explanation {
     let path = Path::new(params);
@@ -100,9 +156,7 @@ pub fn map_explanation(params: &Settings) -> Explanation {
             protocol = title(node),
             unmet = missing(params, node).join(" and "),
         ),
-        (None, None) => format!(
-            "The limit “{limit}” applies, and all its protocols can be used. Your assumptions also decide which other limits follow."
-        ),
+        (None, None) => format!("The limit “{limit}” applies, and all its protocols can be used."),
     };
     Explanation { cause, cure: None }
 }

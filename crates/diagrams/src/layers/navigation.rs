@@ -5,7 +5,8 @@
 
 use super::focus::Settings;
 use super::map::{Layer, MapNode, map_node};
-use super::params::{RouteStart, Subject};
+use super::overview::SWITCHES;
+use super::params::{RouteStart, Subject, assumption_label};
 use super::path::Path;
 use super::route::{applies, selects_weaker_problem};
 use super::target::LayersTarget;
@@ -99,6 +100,13 @@ impl Navigation {
             LayersTarget::More(_) => {
                 return Some(Path::new(params).implementations.into_iter().map(go_to).collect());
             }
+            LayersTarget::Assumption(label) => {
+                let names = |it| [true, false].map(|holds| assumption_label(it, holds));
+                let switch = SWITCHES.iter().find(|it| names(it.assumption).contains(&label))?;
+                let value = if params.values.assumes(switch.assumption) { "off" } else { "on" };
+                let action = Action::Set(format!("{}={value}", switch.key));
+                return Some(vec![MenuItem::direct(action, "Change this assumption")]);
+            }
             LayersTarget::Layer(index) => Action::ChangeView(index.to_string()),
             LayersTarget::Choice(id, index) => {
                 choices(params, map_node(id)?).into_iter().nth(index)?.action
@@ -117,7 +125,7 @@ impl Navigation {
                     _ => select(id),
                 }
             }
-            _ => return None,
+            LayersTarget::Edge(_) => return None,
         };
         Some(vec![MenuItem::direct(action, "Select this item")])
     }

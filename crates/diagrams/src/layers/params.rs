@@ -207,8 +207,8 @@ params! {
     pub struct Params {
         /// The subject of the picture: the map, or a running protocol.
         "show" show: Choice(Subject) = Subject::Map, label "subject";
-        /// The limit at the top of the picture. The path leads from it to design patterns and their
-        /// implementations.
+        /// The limit on which the result reports. The path leads from it to design patterns and
+        /// their implementations.
         "from" from: Choice(RouteStart) = RouteStart::Flp, label "limit", when ("show", "map");
         /// Messages and steps may take any time. Off: their delays have a known bound.
         "async" asynchrony: Switch = true,

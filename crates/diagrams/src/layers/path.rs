@@ -1,5 +1,4 @@
-//! The part of the map that the main picture shows: one limit, its design patterns, and their
-//! implementations.
+//! The chosen limit and the implementations to which it leads, on which the result reports.
 
 use super::focus::Settings;
 use super::map::{Edge, MapNode, NODES};
@@ -14,9 +13,7 @@ const TITLE_MAX: usize = 28;
 pub struct Path {
     /// The limit.
     pub limit: &'static MapNode,
-    /// The edges from the limit to its design patterns.
-    pub patterns: Vec<&'static Edge>,
-    /// The implementations of those patterns.
+    /// The implementations of its design patterns.
     pub implementations: Vec<&'static MapNode>,
 }
 
@@ -35,59 +32,15 @@ impl Path {
             .chain(NODES)
             .find(|limit| selected.is_none_or(|node| reaches(limit, node)))
             .unwrap_or(&NODES[0]);
-        let patterns: Vec<_> = limit.edges().collect();
         let mut implementations: Vec<&MapNode> = Vec::new();
-        for pattern in patterns.iter().map(|edge| edge.to()) {
+        for pattern in limit.edges().map(Edge::to) {
             for node in pattern.edges().map(Edge::to) {
                 if implementations.iter().all(|other| other.id != node.id) {
                     implementations.push(node);
                 }
             }
         }
-        Self { limit, patterns, implementations }
-    }
-
-    /// Returns the implementations to draw under each pattern: one each, and then more until there
-    /// are `capacity` in all. The selected node comes first, then those that work.
-    pub fn columns(&self, params: &Settings, capacity: usize) -> Vec<Vec<&'static MapNode>> {
-        let selected = params.texts.node().map(|node| node.id);
-        let count = self.patterns.len();
-        let selected_pattern = self.patterns.iter().position(|edge| Some(edge.to().id) == selected);
-        let mut columns: Vec<Vec<&MapNode>> = vec![Vec::new(); count];
-        let mut taken = Vec::new();
-        for turn in 0..count * capacity {
-            // The patterns take turns. After the first round, a selected pattern gets every turn.
-            let index = selected_pattern.filter(|_| turn >= count).unwrap_or(turn % count);
-            let nodes = self.patterns[index].to().edges().map(Edge::to);
-            let best = nodes
-                .filter(|node| !taken.contains(&node.id))
-                .min_by_key(|node| (Some(node.id) != selected, !applies(params, node)));
-            if let Some(node) = best.filter(|_| taken.len() < capacity.max(count)) {
-                taken.push(node.id);
-                columns[index].push(node);
-            }
-        }
-        columns
-    }
-
-    /// Returns the wordings of a note on the other limits that follow from the assumptions, from
-    /// the longest to the shortest. Limits that need no assumption are left out.
-    pub fn other_limits(&self, params: &Settings) -> Vec<String> {
-        let is_other = |node: &&MapNode| node.layer == self.limit.layer && node.id != self.limit.id;
-        let follows = |node: &&MapNode| !node.needs[0].is_empty() && applies(params, node);
-        let names: Vec<_> =
-            NODES.iter().filter(is_other).filter(follows).map(|node| node.name).collect();
-        let list = names.join(", ");
-        match names.len() {
-            0 => vec!["Your assumptions add no other limit".into(), "No limit added".into()],
-            1 => vec![format!("Your assumptions add this limit: {list}"), "1 limit added".into()],
-            count => vec![
-                format!("Your assumptions add these limits: {list}"),
-                format!("Limits added: {list}"),
-                format!("Your assumptions add {count} other limits"),
-                format!("{count} limits added"),
-            ],
-        }
+        Self { limit, implementations }
     }
 
     /// Reports whether the limit applies, and how many of its implementations work.
@@ -109,7 +62,9 @@ impl Path {
             "Your assumptions lack one of its conditions, so you need none of its design patterns."
                 .to_owned()
         } else {
-            format!("{share} {total} example protocols {work} under your assumptions.")
+            format!(
+                "{share} {total} example protocols {work} for this limit under your assumptions."
+            )
         };
         let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
         Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }

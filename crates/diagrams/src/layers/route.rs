@@ -6,7 +6,7 @@
 //! through its nodes, one per second.
 
 use super::focus::Settings;
-use super::map::{Edge, MapNode, map_node};
+use super::map::{Assumption, Edge, MapNode, Relation, map_node};
 use super::params::assumption_label;
 use figure::LogLine;
 use figure::run::Run;
@@ -19,6 +19,8 @@ use sim::{Input, NodeNames};
 pub struct Requirement {
     /// The name of the assumption.
     pub label: &'static str,
+    /// The name without jargon, for the pictures.
+    pub plain: &'static str,
     /// True if the user makes the assumption.
     pub is_met: bool,
 }
@@ -28,6 +30,12 @@ pub struct Requirement {
 pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     let evaluate = |&(assumption, expected): &(_, bool)| Requirement {
         label: assumption_label(assumption, expected),
+        plain: match (assumption, expected) {
+            (Assumption::Asynchrony, true) => "unbounded delays",
+            (Assumption::Byzantine, true) => "lying nodes",
+            (Assumption::FaultyBelow(_), _) => "fewer faults",
+            _ => assumption_label(assumption, expected),
+        },
         is_met: params.values.assumes(assumption) == expected,
     };
     let nearest = node
@@ -39,7 +47,8 @@ pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     // No parameter represents the problem itself. The user weakens it by selecting a weaker
     // problem.
     if node.id == "flp" && selects_weaker_problem(params) {
-        requirements.insert(0, Requirement { label: "exact consensus", is_met: false });
+        let label = "exact consensus";
+        requirements.insert(0, Requirement { label, plain: label, is_met: false });
     }
     requirements
 }
@@ -63,8 +72,14 @@ pub fn applies(params: &Settings, node: &MapNode) -> bool {
     missing(params, node).is_empty()
 }
 
-/// The time by which the narration of a node begins before the node's own step.
-pub const NARRATION_LEAD: Time = Time::ms(800);
+impl Edge {
+    /// Returns true if the edge's design is usable and has a reason. A pattern that escapes a limit
+    /// is the reason why that limit does not apply, so it needs no other.
+    pub(super) fn is_live(&self, params: &Settings) -> bool {
+        applies(params, self.to())
+            && (self.relation == Relation::Escapes || applies(params, self.from()))
+    }
+}
 
 /// A route through the map, with a playhead that advances one node per step.
 pub struct Route {
@@ -98,7 +113,7 @@ impl Route {
 
     /// Returns the index of the node that is narrated at `now`.
     pub fn step_at(&self, now: Time) -> usize {
-        (((now + NARRATION_LEAD).as_us() / Time::s(1).as_us()) as usize).min(self.nodes.len() - 1)
+        ((now.as_us() / Time::s(1).as_us()) as usize).min(self.nodes.len() - 1)
     }
 
     /// Returns a log line for each node reached after `from`, up to and including `to`.

@@ -1,4 +1,4 @@
-//! The short texts that explain each node in the main picture.
+//! The short texts that explain each node in the pictures and the narration.
 
 use super::map::{MapNode, NODES};
 
@@ -55,15 +55,37 @@ pub fn summary(node: &MapNode) -> &'static str {
     SUMMARIES.iter().find(|(id, _)| *id == node.id).map_or(node.statement, |(_, text)| text)
 }
 
-/// Returns a well-known use of an implementation, or an empty text.
-pub fn known_use(node: &MapNode) -> &'static str {
+/// Returns the meaning of a node in the few plain words that fit into its box.
+pub fn gist(node: &MapNode) -> &'static str {
     match node.id {
-        "raft" => "Used in etcd and Consul",
-        "paxos" => "Used in Google's Spanner",
-        "dynamo" => "Built for Amazon's cart",
-        "chain" => "Used in Bitcoin",
-        "gossip" => "Used in Cassandra",
-        "data" => "Used in Riak",
+        "flp" => "Consensus may never finish",
+        "f-rounds" => "Each fault can cost a round",
+        "messages" => "Lies cost extra messages",
+        "liars" => "Under a third of nodes may lie",
+        "silence" => "No timeout can tell which",
+        "waiting" => "Reads or writes must wait",
+        "light" => "Distance costs time",
+        "generals" => "No sure agreement in time",
+        "cap" => "A partition forces a choice",
+        "pacelc" => "Consistency costs latency",
+        "calm" => "Some tasks must coordinate",
+        "refuse" => "Refuse requests",
+        "answer" => "Return stale data",
+        "raft" => "Used in etcd",
+        "paxos" => "Used in Spanner",
+        "dynamo" => "Built at Amazon",
+        _ => summary(node),
+    }
+}
+
+/// Returns a shorter title for a small box, or an empty text.
+pub fn short_title(node: &MapNode) -> &'static str {
+    match node.id {
+        "close" => "Approx. agreement",
+        "broadcast" => "Broadcast",
+        "escrow" => "Escrow",
+        "refuse" => "Stay consistent",
+        "answer" => "Stay available",
         _ => "",
     }
 }

@@ -10,7 +10,7 @@ targets! {
         Layer(usize) = "layer",
         /// A node of the map, by id.
         Node(&'a str) = "place",
-        /// The implementations that do not fit the main picture, by the id of their limit.
+        /// All implementations of a limit, by its id.
         More(&'a str) = "more",
         /// An edge of the map, by index.
         Edge(usize) = "edge",

@@ -6,7 +6,7 @@ use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use figure::{Action, Frame};
 use machine::Time;
 use params::Link;
-use scene::{Scene, Target};
+use scene::{Glide, Item, Scene, Target};
 
 struct Page(Box<dyn Figure>);
 
@@ -258,7 +258,7 @@ fn a_search_offers_nodes_and_choosing_another_limit_clears_the_selection() {
 }
 
 #[test]
-fn the_main_picture_shows_only_the_path_of_the_selected_node() {
+fn the_main_picture_shows_the_selected_node_and_keeps_its_boxes_under_other_assumptions() {
     let shown = |query: &str, (width, height)| {
         let mut scene = Scene::default();
         page(query).0.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
@@ -267,7 +267,13 @@ fn the_main_picture_shows_only_the_path_of_the_selected_node() {
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
     for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
-        assert_eq!(shown("from=cap", size), ["cap", "refuse", "answer", "raft", "paxos", "dynamo"]);
+        for assumptions in ["", "async=off", "async=off&lie=on", "det=off&loss=off"] {
+            assert_eq!(
+                shown(&format!("from=cap&{assumptions}"), size).join(" "),
+                "flp silence cap liars coins timeouts refuse answer outvote \
+                 ben-or raft paxos dynamo pbft"
+            );
+        }
         for node in NODES {
             for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
                 let ids = shown(&format!("at={}{assumptions}", node.id), size);
@@ -275,6 +281,47 @@ fn the_main_picture_shows_only_the_path_of_the_selected_node() {
             }
         }
     }
+}
+
+#[test]
+fn a_switch_in_the_picture_changes_its_assumption_and_the_caption_explains_the_change() {
+    for (target, expected) in [
+        (
+            "needs:Byzantine nodes",
+            "You now assume Byzantine nodes. The limit “Byzantine bound” now applies. \
+             You can no longer rely on Raft, Paxos and Dynamo. You can now use PBFT.",
+        ),
+        (
+            "needs:asynchrony",
+            "You now assume asynchrony. The limit “FLP” now applies. \
+             You can no longer rely on Raft and Paxos.",
+        ),
+        (
+            "needs:crashes",
+            "You now assume no crashes. The limit “slow or crashed” no longer applies. You can now use PBFT.",
+        ),
+        ("needs:determinism", "You now assume randomness. You can now use “random choices”."),
+    ] {
+        let mut page = page("async=off&from=cap");
+        page.tap(target);
+        assert_eq!(page.0.report().explanation.expect(target).cause, expected);
+    }
+}
+
+#[test]
+fn a_change_fades_from_the_boxes_of_the_earlier_assumptions() {
+    let boxes = |page: &mut Page, change: f32| {
+        let mut scene = Scene { glide: Glide { steps: 0.0, change }, ..Scene::default() };
+        page.0.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
+        scene.items.retain(|item| matches!(item, Item::Rect { .. }));
+        scene.items
+    };
+    let mut changed = page("async=off&from=cap");
+    let before = boxes(&mut changed, 0.0);
+    changed.tap("needs:Byzantine nodes");
+    let [start, middle, end] = [1.0, 0.4, 0.0].map(|change| boxes(&mut changed, change));
+    assert!(start == before && middle != start && middle != end);
+    assert_eq!(end, boxes(&mut page("async=off&from=cap&lie=on"), 0.0));
 }
 
 #[test]

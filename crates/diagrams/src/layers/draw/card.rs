@@ -1,20 +1,26 @@
 //! The card for the selected node or chosen limit: its assumptions, statement, source and links.
 
-use super::{MapView, ROW_HEIGHT, button, chip, chip_width};
+use super::{MapView, ROW_HEIGHT, SMALL, button};
 use crate::layers::map::Relation;
 use crate::layers::route::{applies, assumptions};
+use crate::layers::summary::title;
 use crate::layers::target::LayersTarget;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, Scene, TextStyle};
 
 /// A layout that places boxes from left to right and wraps them into rows.
-struct FlowLayout {
+pub struct FlowLayout {
     area: Rect,
     /// The box that was placed last.
-    last: Rect,
+    pub last: Rect,
 }
 
 impl FlowLayout {
+    /// Starts at the top left corner of `area`.
+    pub fn new(area: Rect) -> Self {
+        Self { area, last: Rect { h: 0.0, ..area } }
+    }
+
     /// Returns the next box, or `None` if the area is full.
     fn next(&mut self, w: f32, h: f32) -> Option<Rect> {
         let (area, last) = (self.area, self.last);
@@ -27,7 +33,8 @@ impl FlowLayout {
         (self.last.bottom() <= area.bottom()).then_some(self.last)
     }
 
-    fn text(&mut self, scene: &mut Scene, text: String, (w, h): (f32, f32), style: TextStyle) {
+    /// Writes one line of text into the next box.
+    pub fn text(&mut self, scene: &mut Scene, text: String, (w, h): (f32, f32), style: TextStyle) {
         if let Some(cell) = self.next(w, h) {
             scene.text_middle(Point::new(cell.x, cell.center().y), text, style);
         }
@@ -38,18 +45,18 @@ impl MapView<'_> {
     /// Draws the card of the current node. If it is shown `alone`, its edges become buttons.
     pub(super) fn draw_card(&self, scene: &mut Scene, area: Rect, alone: bool) {
         let (node, area) = (self.route.nodes[0], area.inset(3.0, 0.0));
-        let mut flow = FlowLayout { area, last: Rect { h: 0.0, ..area } };
+        let mut flow = FlowLayout::new(area);
         let plain = TextStyle::new(13.0);
-        let suffix = if applies(self.params, node) { "" } else { ": does not apply" };
-        let title = format!("{}, {}{suffix}", node.name, node.kind);
+        let needs: Vec<_> = assumptions(self.params, node).iter().map(|need| need.label).collect();
+        let (name, needs) = (title(node), needs.join(", "));
+        let title = match (needs.is_empty(), applies(self.params, node)) {
+            (true, _) => format!("{name}: needs no assumption"),
+            (false, true) => format!("{name}: needs {needs}"),
+            (false, false) => format!("{name}: switched off, needs {needs}"),
+        };
         for line in wrap(&title, plain.bold().font, area.w) {
             let width = text_width(&line, plain.bold().font) + 6.0;
-            flow.text(scene, line, (width, ROW_HEIGHT), plain.bold());
-        }
-        for assumption in assumptions(self.params, node) {
-            if let Some(cell) = flow.next(chip_width(assumption.label), ROW_HEIGHT) {
-                chip(scene, Point::new(cell.x, cell.center().y), assumption);
-            }
+            flow.text(scene, line, (width, 18.0), plain.bold());
         }
         for line in wrap(&format!("{} ({})", node.statement, node.source), plain.font, area.w) {
             flow.text(scene, line, (area.w, 17.0), plain);
@@ -60,8 +67,8 @@ impl MapView<'_> {
         // Leaves a gap above the buttons.
         flow.last.h += 4.0;
         let mut add_button = |target, label: &str| {
-            if let Some(cell) =
-                flow.next(chip_width(label) + 8.0, if alone { 30.0 } else { ROW_HEIGHT })
+            if let Some(cell) = flow
+                .next(text_width(label, SMALL.font) + 18.0, if alone { 30.0 } else { ROW_HEIGHT })
             {
                 button(scene, cell, target, label);
             }
