@@ -15,9 +15,12 @@ import { isStandalone } from "../site/addresses.js";
  */
 export function setParameter(figure, id, value, isExplained = false) {
   const [now, events] = [figure.moment, figure.call("events")];
-  const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && now >= figure.call("end");
+  const wasAtEnd = now >= figure.call("end");
+  const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && wasAtEnd;
   const issue = isExplained ? figure.call("adjust", id, value)?.warning : figure.call("set", id, value);
   figure.rerun(now);
+  if (figure.entry.clock) figure.loop.glide.beginChange();
+  if (isExplained && staysForExplanation(figure, wasAtEnd)) return issue;
   // A reader who has seen the end of one run sees the next run from its beginning.
   // With reduced motion, nothing would play from there, so a control leaves the playhead in place.
   if (sawEnd && !(isExplained && figure.still) && figure.call("events") !== events) {
@@ -25,6 +28,19 @@ export function setParameter(figure, id, value, isExplained = false) {
     autoplay(figure);
   }
   return issue;
+}
+
+/**
+ * Returns true if the caption explains the last change to a run that counts steps. That run must not start
+ * to play, because its narration would replace the explanation.
+ * @param {Figure} figure
+ * @param {boolean} wasAtEnd true if the playhead was at the end of the previous run, and so goes to the new end
+ */
+function staysForExplanation(figure, wasAtEnd) {
+  figure.loop.catchUp();
+  if (!figure.report.explanation) return false;
+  if (wasAtEnd) figure.playback.continueAt(figure.call("end"));
+  return true;
 }
 
 /**
@@ -77,6 +93,7 @@ export function perform(figure, { kind, code }) {
     const [id, query] = code.split("?");
     return void open(new URL(`${id}/${query ? `?${query}` : ""}`, figure.base), figure.page ? "_self" : "_blank");
   }
+  const wasAtEnd = figure.moment >= figure.call("end");
   const [before, shownTime, issue] = [figure.plain, figure.moment, figure.call("act", kind, code)];
   if (issue) figure.notes?.edits.refuse(issue.message);
   // A change of settings can take effect and still have a warning.
@@ -90,6 +107,10 @@ export function perform(figure, { kind, code }) {
   figure.notes?.edits.made(before, Boolean(issue));
   if (issue) figure.status(issue.message);
   else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
+  if (figure.entry.clock && kind === "set") {
+    figure.loop.glide.beginChange();
+    if (staysForExplanation(figure, wasAtEnd)) return;
+  }
   if (figure.stage.isTimeless) return;
   // A run that counts steps plays the steps that the action has added. With reduced motion, it skips to their end.
   // A task may need several actions at one step.

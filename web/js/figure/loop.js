@@ -1,6 +1,7 @@
 // A figure's frames: each computes ahead, moves the playhead and paints what changed. With nothing to do, it sleeps.
 
 import { clamp } from "./dom.js";
+import { Glide } from "./glide.js";
 import { later } from "./modules.js";
 import { dark } from "./theme.js";
 
@@ -33,6 +34,7 @@ export class Loop {
   #visible = true;
   /** @type {"idle" | "running" | "unavailable"} the workers that compute auxiliary runs */
   #workers = "idle";
+  glide = new Glide();
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -53,6 +55,7 @@ export class Loop {
   setVisible(visible) {
     this.#visible = visible;
     this.#seekUnseen();
+    this.#advanceGlide(Infinity);
     if (visible) this.repaint();
     else this.#figure.stage.rest(dark(this.#figure.themed));
   }
@@ -130,12 +133,13 @@ export class Loop {
     // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
     if ((this.#cut = !this.#cut && performance.now() - begun > 16)) return this.wake();
     this.#advance(elapsed);
+    this.#advanceGlide(elapsed);
     // A seek past the end of a run that counts steps waits for auxiliary work, while the result is already shown.
     if (this.#dirty && (!playback.isSeeking || figure.entry.clock)) this.paint();
     if (!figure.player) return;
     figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
-    if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty) return this.wake();
+    if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty || this.glide.isMoving) return this.wake();
     this.#last = 0;
   }
 
@@ -187,6 +191,15 @@ export class Loop {
     figure.dispatchEvent(new Event("move"));
   }
 
+  /** @param {number} elapsed the real time since the last frame, in milliseconds */
+  #advanceGlide(elapsed) {
+    const [figure, { glide }] = [this.#figure, this];
+    if (!figure.entry?.clock) return;
+    if (!glide.advance(Math.floor(figure.call("now") / 1e6), figure.still ? Infinity : elapsed)) return;
+    figure.call("glide", glide.steps, glide.change);
+    this.#dirty = true;
+  }
+
   /** Paints the picture now. */
   paint() {
     this.#dirty = false;
@@ -201,6 +214,7 @@ export class Loop {
   /** Shows the wanted moment now, and not in the next frame. */
   catchUp() {
     this.#advance(0);
+    this.#advanceGlide(0);
     this.paint();
     this.#report(performance.now());
   }
