@@ -72,7 +72,7 @@ impl ClusterView<'_> {
         let [_, circles, gap, strip] = area.rows(spans, 0.0);
         let count = snapshot.servers;
         let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.38).max(1.0));
-        let row = ReplicaRow { area: circles, count, radius, tags_stale: false };
+        let row = ReplicaRow { area: circles, count, radius };
         let width_max = if scene.is_narrow() { NARROW_CLIENT_WIDTH } else { CLIENT_WIDTH };
         let mut clients = row.place_clients(monitor, client_ids, strip, width_max);
         // An idle client is only there to be clicked.
@@ -86,7 +86,7 @@ impl ClusterView<'_> {
         let first_hit = scene.hits.len();
         let failed_links = row.draw_partitions(monitor, scene);
         let partition = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
-        let traffic = RowTraffic { monitor, row, clients: &clients, lane, listener: None };
+        let traffic = RowTraffic { monitor, row, clients: &clients, lane };
         traffic.draw_client_links(scene);
         let failed_links: Vec<_> =
             failed_links.iter().map(|link| draw_failed_link(&row, *link, lane, scene)).collect();

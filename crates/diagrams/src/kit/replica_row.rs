@@ -6,8 +6,8 @@
 
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
-    ClientOperation, ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY,
-    newest_value, process_name,
+    ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY, newest_value,
+    process_name,
 };
 use crate::kit::parts::client::ClientBox;
 use crate::kit::parts::label::{is_free, labelled_box};
@@ -15,11 +15,8 @@ use crate::kit::parts::replica::{Look, Replica};
 use crate::kit::parts::symbols::jagged_line;
 use crate::kit::target::ClusterTarget;
 use figure::RunTarget;
-use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Op, Value};
+use machine::{NodeId, NodeSet};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
-
-pub use crate::kit::parts::client::{latest_operation, result_labels};
 
 /// The layout of a row of replicas. Each replica is in the middle of its own column.
 #[derive(Clone, Copy)]
@@ -30,8 +27,6 @@ pub struct ReplicaRow {
     pub count: usize,
     /// The radius of a replica.
     pub radius: f32,
-    /// True if a replica with a stale value gets a tag.
-    pub tags_stale: bool,
 }
 
 impl ReplicaRow {
@@ -67,8 +62,6 @@ impl ReplicaRow {
         for id in snapshot.all_servers().iter() {
             let (server, column) = (&snapshot.nodes[id.index()].server, self.column(id.index()));
             let crashed = run.playhead().state(id).is_none();
-            let stale =
-                server.has_value && is_stale(report.operations(), server.value, snapshot.at);
             let (tag, tag_token, symbol) = match server.role {
                 _ if crashed => ("crashed", Token::Ink, "crashed"),
                 _ if run.playhead().paused(id) => ("paused", Token::Ink, "paused"),
@@ -77,7 +70,6 @@ impl ReplicaRow {
                     (server.special_role, Token::Ink, "replica")
                 }
                 Role::Leader => ("leader", Token::Ink, "leader"),
-                _ if stale && self.tags_stale => ("stale", Token::Red, "replica"),
                 _ => ("", Token::Ink, "replica"),
             };
             // A replica without a register shows its state instead, such as "decided 1".
@@ -98,9 +90,7 @@ impl ReplicaRow {
             };
             let rect = Replica { name: &name, details, look }.draw(scene, column.center(), radius);
             self.draw_tag(scene, column, tag, tag_token);
-            // The suffix reports a stale value.
-            let role = if tag_token == Token::Red && !byzantine.contains(id) { "" } else { tag };
-            let details = [role, if server.has_value { &value } else { state }];
+            let details = [tag, if server.has_value { &value } else { state }];
             let details = details.iter().filter(|text| !text.is_empty());
             let label = details.fold(format!("Replica {name}"), |all, text| all + ", " + text);
             let label = label + &monitor.label_suffix(run, id);
@@ -184,18 +174,4 @@ pub fn draw_client<S: ObservableStore>(
 pub fn failed_link_labels(links: &[[NodeId; 2]]) -> [String; 2] {
     let names: Vec<_> = links.iter().map(|[a, b]| format!("{a}–{b}")).collect();
     [names.join(", "), links.len().to_string()].map(|links| format!("Failed links: {links}"))
-}
-
-/// Returns true if the latest acknowledged write of x began after the write of `value` had ended.
-fn is_stale(operations: &[ClientOperation], value: Value, now: Time) -> bool {
-    let begun = &operations[..operations.partition_point(|operation| operation.invoked <= now)];
-    let latest = begun.iter().rfind(|operation| {
-        matches!(operation.op, Op::Write(SHOWN_KEY, _)) && operation.answered_by(now)
-    });
-    latest.is_some_and(|latest| {
-        let value_write =
-            || begun.iter().rfind(|operation| operation.op == Op::Write(SHOWN_KEY, value));
-        value == NEVER_WRITTEN
-            || value_write().is_some_and(|value_write| value_write.answered_by(latest.invoked))
-    })
 }

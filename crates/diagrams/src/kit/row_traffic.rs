@@ -26,9 +26,6 @@ pub struct RowTraffic<'a> {
     pub clients: &'a [(NodeId, Rect)],
     /// The vertical position of the arcs' flat part, above or below the row.
     pub lane: f32,
-    /// The replica whose incoming heartbeats are drawn. If it is set, votes and requests for votes
-    /// are hidden.
-    pub listener: Option<NodeId>,
 }
 
 /// The path of a message.
@@ -101,12 +98,7 @@ impl RowTraffic<'_> {
     }
 
     fn is_shown(&self, kind: MessageKind, ends: (NodeId, NodeId), sent: Time) -> bool {
-        let (_, receiver) = ends;
-        match (kind, self.listener) {
-            (MessageKind::Heartbeat, Some(listener)) => receiver == listener,
-            (MessageKind::Query | MessageKind::Vote, Some(_)) => false,
-            _ => !self.monitor.snapshot().is_routine(kind, ends, sent),
-        }
+        !self.monitor.snapshot().is_routine(kind, ends, sent)
     }
 
     /// Draws the line from each client to its replica, with a gap wherever it meets text.
@@ -161,10 +153,8 @@ impl RowTraffic<'_> {
             scene.circle(route.point(share), 3.5, Style::fill(token));
             flights.push(Flight { id: message.id, kind: message.kind, route, share });
         }
-        // Only the first flights get labels, so heartbeats go last.
-        machine::sort_by_key(&mut flights, |flight| {
-            (flight.kind == MessageKind::Heartbeat, flight.id)
-        });
+        // Only the first flights get labels.
+        machine::sort_by_key(&mut flights, |flight| flight.id);
         flights
     }
 

@@ -57,8 +57,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     let (gap, line) = (Share(1.0), Fixed(NOTE_HEIGHT));
     let [top, _, write_band, middle, read_band, _, bottom, _, footer] =
         content.rows([client, gap, band, replicas, band, gap, client, Share(0.7), line], 0.0);
-    let row =
-        ReplicaRow { area: middle.centered(width, middle.h), count, radius, tags_stale: false };
+    let row = ReplicaRow { area: middle.centered(width, middle.h), count, radius };
     let client_rows = [bottom, top];
     let clients = [BELOW, ABOVE].map(|half| {
         row.place_clients(
@@ -90,8 +89,7 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     [read, write].into_iter().flatten().for_each(|quorum| picture.explain_request(scene, quorum));
     let clients = picture.clients.concat();
     let lane = middle.center().y - radius - MESSAGE_LANE_GAP;
-    let traffic =
-        RowTraffic { monitor: context.monitor, row, clients: &clients, lane, listener: None };
+    let traffic = RowTraffic { monitor: context.monitor, row, clients: &clients, lane };
     let flights = traffic.draw_paths(scene);
     let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
     row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
@@ -148,8 +146,11 @@ impl Overlap<'_> {
         });
         // A link leaves a gap for a label that has no other room. In a row of many replicas, the
         // overlap of the regions has to do without a label.
-        let rooms =
-            [widest_between(below, &lines[BELOW]), widest_between(above, &lines[ABOVE]), below];
+        let rooms = [
+            widest_between(below, &lines[BELOW]),
+            widest_between(above, &lines[ABOVE]),
+            below.inset(3.0, 0.0),
+        ];
         let (texts, style) = (["in both quorums", "in both"], TextStyle::new(13.0).bold().middle());
         let label =
             rooms.into_iter().find_map(|room| try_fit(scene, room, room.center(), &texts, style));

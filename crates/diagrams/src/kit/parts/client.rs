@@ -39,9 +39,8 @@ pub fn operation_token(operation: &ClientOperation, newest: Option<Value>, now: 
     }
 }
 
-/// Returns the labels of an operation, longest first, and their colour, which is red if the
-/// operation has failed or was stale.
-pub fn result_labels(operation: &ClientOperation, now: Time) -> ([String; 3], Token) {
+/// Returns the labels of an operation, longest first.
+fn activity(operation: &ClientOperation, now: Time) -> [String; 3] {
     let mut labels = text::operation_labels(operation, now);
     if let Op::Write(key, value) = operation.op {
         let assignment = text::assignment(key, value);
@@ -51,7 +50,7 @@ pub fn result_labels(operation: &ClientOperation, now: Time) -> ([String; 3], To
             Some(_) => {}
         }
     }
-    (labels, operation_token(operation, None, now))
+    labels
 }
 
 /// The box of one client.
@@ -69,7 +68,7 @@ impl ClientBox {
             return Self { activity: ["idle", "", ""].map(str::to_owned), token: Token::Muted };
         };
         let token = operation_token(latest, newest_value(operations, now), now);
-        Self { activity: result_labels(latest, now).0, token }
+        Self { activity: activity(latest, now), token }
     }
 
     /// Draws the box with the first of `names` that fits. A low box has one line, and a box among

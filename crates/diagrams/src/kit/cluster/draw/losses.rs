@@ -66,10 +66,12 @@ impl LargeCluster<'_> {
                 Rect::around(content_position(start, *end, VALUE_REACH), VALUE_REACH, 10.0);
             group.iter().all(|id| content.distance(self.position(id)) > self.layout.radius)
         };
-        let middle = f32::midpoint(top, bottom);
-        let ends = [start.y, middle, bottom, top].map(|y| Point::new(x, y));
-        let best = ends.into_iter().filter(is_clear).find(has_room);
-        best.or_else(|| ends.into_iter().find(is_clear)).or(Some(ends[0]))
+        let flaws = |end: &Point| {
+            let length = start.distance(*end) - self.layout.radius;
+            (!is_clear(end) || length < BOUNDARY_GAP, !has_room(end), length < 3.5 * VALUE_REACH)
+        };
+        let heights = [start.y, f32::midpoint(top, bottom), bottom, top];
+        heights.map(|y| Point::new(x, y)).into_iter().min_by_key(flaws)
     }
 
     /// Returns the newest value, if a boundary has stopped a message that carried it, and the

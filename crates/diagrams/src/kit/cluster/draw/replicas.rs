@@ -57,13 +57,18 @@ impl LargeCluster<'_> {
     pub fn draw_replicas(&self, scene: &mut Scene) {
         let all = self.input.snapshot.all_servers();
         let circle = |id| (self.position(id), self.layout.radius);
+        all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
         let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
         if self.layout.radius < radius_min {
-            return all
-                .iter()
-                .for_each(|id| server::draw_server(self.input, scene, circle(id), id));
+            // A script is about its requests, so its small replicas do without their roles.
+            let is_marked = |id: &NodeId| {
+                !self.input.is_scripted || self.node(*id).status != ProcessStatus::Running
+            };
+            for id in all.iter().filter(is_marked) {
+                server::draw_state_mark(scene, circle(id), self.node(id));
+            }
+            return;
         }
-        all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
         let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
         // Only the timer that expires first starts an election.
         let timers = running().filter_map(|id| Some((id, self.relevant_timer(id)?)));
