@@ -198,7 +198,11 @@ impl Scale {
         scene.rect(
             Rect { w: filled, ..rect },
             0.0,
-            Style::fill(token).alpha(if is_fast_enough && thickness > GAP { 130 } else { 255 }),
+            Style::fill(token).alpha(if is_fast_enough && thickness.min(width) > GAP {
+                130
+            } else {
+                255
+            }),
         );
         let line = self.target.map(|it| (it, TARGET)).or(light.map(|it| (it, LIGHT)));
         let line_x = line.map(|(time, style)| {

@@ -14,7 +14,9 @@ pub fn of(strategy: Strategy, settings: &Settings) -> [String; 4] {
         Strategy::Read(level) => match level {
             L::Eventual => ["", "Local read: may be stale", "No guarantee"],
             L::MonotonicReads => ["", "Local read: never goes back in time", "Never goes back"],
-            L::ReadYourWrites => ["", "Local read: sees its client's writes", "Sees own writes"],
+            L::ReadYourWrites => {
+                ["Read own writes", "Local read: sees its client's writes", "Sees own writes"]
+            }
             L::Prefix => ["", "Local read: sees writes in their order", "Sees writes in order"],
             L::Causal => ["", "Local read: no effect before its cause", "Causes come first"],
             L::Sequential => ["", "Local read: one order for all clients", "One order for all"],

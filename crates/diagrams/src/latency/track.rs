@@ -155,7 +155,7 @@ impl Track<'_> {
         if !regions.contains(&own_region) {
             regions.push(own_region);
         }
-        let radius = if area.h < 180.0 { 12.0 } else { replica::radius(scene, 22.0) };
+        let radius = if area.h < 180.0 { 12.0 } else { replica::radius(scene, 24.0) };
         // The margin on the right is for the client, and the one below is for a name.
         let inner = Rect { w: area.w - 2.0 * radius - 16.0, h: area.h - 32.0, ..area };
         let inner = inner.inset(radius + 6.0, radius);

@@ -78,7 +78,7 @@ impl Canvas<'_> {
             self.label(wordings, Token::Red, &anchors, toward);
         }
         // Later labels stay out of the region, which these rectangles nearly cover.
-        for share in [0.2, 0.5, 0.8] {
+        for share in [0.25, 0.5, 0.75] {
             let corner = edge[0].lerp(edge[1], share);
             self.plot.occupied.push(Rect::new(
                 inside.x,

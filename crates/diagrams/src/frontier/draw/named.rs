@@ -53,15 +53,20 @@ impl Canvas<'_> {
         if let Some((at, better)) = user.zip(better) {
             self.draw_better(at, better);
         }
-        if let Some(at) = previous {
-            self.scene.mark(at, Shape::Diamond, 8.0, PREVIOUS);
-            self.label(&["Previous design", "Before"], Token::Blue, &[at], Point::new(8.0, 14.0));
-        }
+        machine::sort_by_key(&mut groups, |it| ((it.at.y / 40.0) as u32, it.at.x as u32));
+        // A line from the left part of the plot to the margin would cross other labels.
+        let margin_start = self.plot.point(0.3, 0.0).x;
+        let (in_margin, in_plot): (Vec<&Group>, Vec<&Group>) =
+            groups.iter().partition(|group| margin.w > 0.0 && group.at.x > margin_start);
         if margin.w > 0.0 {
-            machine::sort_by_key(&mut groups, |it| ((it.at.y / 40.0) as u32, it.at.x as u32));
-            self.name_in_margin(&groups, margin);
-        } else {
-            groups.iter().for_each(|group| self.name_in_plot(group));
+            self.name_in_margin(&in_margin, margin);
+        }
+        for group in in_plot {
+            self.name_in_plot(group);
+        }
+        if let Some(at) = previous {
+            self.label(&["Previous design", "Before"], Token::Blue, &[at], Point::new(0.0, 14.0));
+            self.scene.mark(at, Shape::Diamond, 11.0, PREVIOUS);
         }
         for group in &groups {
             match group.user.is_empty() {
@@ -90,9 +95,12 @@ impl Canvas<'_> {
             });
             groups.push(Group { at, user: lines, products: Vec::new() });
         }
+        // The green dots leave the main picture no room for the models.
+        let has_room = self.chart.is_detailed || !self.shows_all;
         let has_only_times = self.axes.iter().all(|axis| axis.is_time());
         for (product, design) in designs.products() {
-            if self.is_visible(design) && (has_only_times || !product.models_only_times) {
+            if has_room && self.is_visible(design) && (has_only_times || !product.models_only_times)
+            {
                 let name = format!("A design like {} ({})", product.name, product.source);
                 let at = self.add_design(design, &name, "named");
                 match groups.iter_mut().find(|group| group.at.distance(at) <= GROUP_RADIUS) {
@@ -151,20 +159,28 @@ impl Canvas<'_> {
         let narrow = self.scene.is_narrow();
         let products = group.products.iter().map(|Product { name, source, .. }| match narrow {
             true => format!("like {name}"),
-            false => format!("like {name} ({source})"),
+            false => format!("like {name}\n({source})"),
         });
         let lines: Vec<String> = group.user.iter().take(1).cloned().chain(products).collect();
         let token = if group.user.is_empty() { Token::Ink } else { Token::Blue };
         let toward = match self.axes.iter().any(|axis| axis.is_time()) {
             true if group.user.is_empty() => Point::new(0.0, 16.0),
             true => Point::new(-16.0, -6.0),
-            false => Point::new(12.0, if group.user.is_empty() { -12.0 } else { 12.0 }),
+            false if group.user.is_empty() => Point::new(12.0, -12.0),
+            false => Point::new(14.0, 10.0),
         };
-        self.label(&[&lines.join("\n"), &lines[0]], token, &[group.at], toward);
+        let first_name = group.user.first().map_or_else(|| group.products[0].name, String::as_str);
+        let shortest = first_name.replace(' ', "\n");
+        self.label(
+            &[&lines.join("\n"), &lines[0], first_name, &shortest],
+            token,
+            &[group.at],
+            toward,
+        );
     }
 
     /// Names the groups from top to bottom, and joins each to its mark.
-    fn name_in_margin(&mut self, groups: &[Group], margin: Rect) {
+    fn name_in_margin(&mut self, groups: &[&Group], margin: Rect) {
         let mut line = Rect::new(margin.x - 6.0, margin.y + 8.0, margin.w + 2.0, LINE_HEIGHT);
         if self.shows_all {
             self.scene.circle(Point::new(line.x + 4.0, line.center().y), 4.0, NOT_LINEARIZABLE);

@@ -124,7 +124,14 @@ impl<'a> Pins<'a> {
             let is_highest = self.servers.iter().all(|other| other.y >= at.y);
             let toward = Point::new(0.0, if is_highest { -reach } else { reach });
             let mut draw = |room: &mut Plot, text: &str| {
-                room.draw_label(scene, (text, Token::Ink), &[*at], toward).is_some()
+                let rect = room.draw_label(scene, (text, Token::Ink), &[*at], toward);
+                // A name that is far from its replica gets a pointer.
+                if let Some(end) =
+                    rect.map(|it| it.nearest(*at)).filter(|it| it.distance(*at) > 1.5 * reach)
+                {
+                    scene.line(at.toward(end, self.radius), end, Style::stroke(Token::Muted, 1.0));
+                }
+                rect.is_some()
             };
             if ![&full, &name, region].into_iter().any(|text| draw(&mut room, text)) {
                 // On a crowded map, a name may cross a link or need a pointer, rather than being left out.
