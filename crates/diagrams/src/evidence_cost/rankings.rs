@@ -114,7 +114,7 @@ pub fn draw_systems(params: &Params, costs: &Costs, area: Rect, scene: &mut Scen
         (
             right,
             text.token(Token::Red),
-            ["Lifetime", "a long one is trusted long after a failure", "until it expires"],
+            ["Lifetime", "a long lifetime hides a failure for longer", "until it expires"],
         ),
     ] {
         scene.fit_text(room.row(0, 2, 0.0), &[title], style.bold());

@@ -20,6 +20,8 @@ const LONGEST: f64 = 30.0;
 const SEGMENTS: u32 = 192;
 /// The distance from the draggable point within which a drag can start, in pixels.
 const GRAB_RADIUS: f32 = 18.0;
+/// The room for the dollar signs on the y axis.
+const CURRENCY_WIDTH: f32 = 8.0;
 /// The plot width above which the curves get their long labels.
 const WIDE_PLOT: f32 = 480.0;
 /// The factor by which rounding may put a lifetime outside the measured range.
@@ -57,13 +59,16 @@ impl DragHandle {
 
 /// Draws the picture, and returns its draggable point.
 pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let mut chart = Chart::new(params, costs, area);
+    let (_, plot_area) = area.split_left(CURRENCY_WIDTH);
+    let mut chart = Chart::new(params, costs, plot_area);
     chart.draw_axes(scene);
     chart.draw_prices(scene);
     let curves = chart.draw_curves(scene);
     let at = chart.draw_points(scene);
     chart.label_curves(scene, &curves);
-    chart.label_unusable(scene);
+    if costs.selected(params).usable {
+        chart.label_unusable(scene);
+    }
     let [one_second_x, ten_seconds_x] = [1.0, 10.0].map(|lifetime| chart.point(lifetime, 0.0).x);
     DragHandle { at, one_second_x, decade_width: ten_seconds_x - one_second_x }
 }
@@ -135,18 +140,19 @@ impl<'a> Chart<'a> {
 
     fn draw_axes(&self, scene: &mut Scene) {
         let x_title = format!("Lifetime of {} (log scale)", self.params.kind.noun());
-        let (scale, y_title) = match self.cost_max {
-            ..1e4 => (1.0, "Cost per year"),
-            ..1e7 => (1e3, "Thousands per year"),
-            _ => (1e6, "Millions per year"),
+        let (scale, suffix) = match self.cost_max {
+            ..1e4 => (1.0, ""),
+            ..1e6 => (1e3, "k"),
+            _ => (1e6, "M"),
         };
-        self.plot.draw_axes(scene, &x_title, y_title);
+        self.plot.draw_axes(scene, &x_title, "Cost per year");
         for lifetime in costs::STANDARD_LIFETIMES.map(Time::as_s_f64) {
             let label = format!("{} s", scene::chart::format_short(lifetime));
             self.plot.draw_tick(scene, true, self.share(lifetime), label);
         }
         for share in [0.0, 0.25, 0.5, 0.75, 1.0] {
-            let label = format!("${}", scene::chart::format_short(share * self.cost_max / scale));
+            let amount = scene::chart::format_short(share * self.cost_max / scale);
+            let label = format!("${amount}{suffix}");
             self.plot.draw_tick(scene, false, share, label);
         }
     }

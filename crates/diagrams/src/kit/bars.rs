@@ -34,7 +34,7 @@ pub fn corner_radius(rect: Rect) -> f32 {
 /// Returns a light fill, on which ink text is legible in both themes.
 pub fn tint(token: Token) -> Style {
     Style::fill(token).alpha(match token {
-        Token::Yellow => 80,
+        Token::Yellow => 56,
         Token::Green => 48,
         _ => 26,
     })

@@ -243,8 +243,8 @@ impl<'a> Picture<'a> {
             (unanswered, "timed out"),
         ];
         let occurred = outcomes.into_iter().filter(|(count, _)| *count > 0);
-        let mut summary =
-            Vec::from_iter(occurred.map(|(count, word)| format!("{count} {word}"))).join(", ");
+        let parts: Vec<_> = occurred.map(|(count, word)| format!("{count} {word}")).collect();
+        let mut summary = parts.join(", ");
         if summary.is_empty() {
             summary.push_str("no requests");
         }

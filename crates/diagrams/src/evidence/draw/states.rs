@@ -34,12 +34,12 @@ fn meaning(state: State, checks: Validator) -> (Option<Token>, &'static [&'stati
         State::Active | State::Renewed => {
             (Token::Green, &["The holder may act.", "It may be used."])
         }
-        State::Expiring => (Token::Yellow, &["A renewal is overdue.", "Renewal is late."]),
+        State::Expiring => (Token::Yellow, &["Its renewal is overdue.", "Renewal is late."]),
         State::Expired => {
             (Token::Red, &["The holder must not act.", "It must not be used.", "It is invalid."])
         }
         State::Revoked => (Token::Gray, &["The holder gave it up early.", "It ended early."]),
-        State::Superseded => (Token::Red, &["A later term has begun.", "Its term is over."]),
+        State::Superseded => (Token::Red, &["Another term has begun.", "Its term is over."]),
     };
     (Some(token), wordings)
 }

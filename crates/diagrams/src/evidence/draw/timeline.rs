@@ -225,7 +225,7 @@ impl Timeline<'_> {
                 (*node, format!("{node}'s clock {change}"), "clock fault")
             }
             Intervention::CutLink(a, b) if *a.max(b) == service => {
-                (*a.min(b), format!("{} cannot renew", a.min(b)), "link fails")
+                (*a.min(b), "cannot renew".to_owned(), "link fails")
             }
             Intervention::CutLink(a, b) | Intervention::CutOneWay(a, b) => {
                 (*a, format!("{a} cannot reach {b}"), "link fails")
@@ -241,22 +241,24 @@ impl Timeline<'_> {
         let token = if input.at > self.picture.now { Token::Muted } else { Token::Red };
         let (pin, head) =
             self.draw_pin(scene, foot, self.outward(foot.y, self.outer_height / 2.0), token);
-        let hit = Hit::pointer_only(EvidenceTarget::Fault(index), &*long, pin);
-        self.notes
-            .add(Note::new(head, [long, short.to_owned()], self.text.token(token)).with_hit(hit));
+        scene.add_hit(Hit::pointer_only(EvidenceTarget::Fault(index), &*long, pin));
+        self.notes.add(Note::new(head, [long, short.to_owned()], self.text.token(token)));
     }
 
-    /// Draws a pin that reaches `length` beyond the bar at `foot`, downwards if that is positive.
+    /// Draws a pin that reaches `length` beyond the bar at `middle`, downwards if that is positive.
     /// Returns the area of the pin and that of its head.
     fn draw_pin(
         &mut self,
         scene: &mut Scene,
-        foot: Point,
+        middle: Point,
         length: f32,
         token: Token,
     ) -> (Rect, Rect) {
-        let foot = foot.offset(0.0, (self.first_row.h / 2.0).copysign(length));
+        let foot = middle.offset(0.0, (self.first_row.h / 2.0).copysign(length));
         let head = Rect::around(foot.offset(0.0, length), 4.0, 4.0);
+        // Without a bar, the pin starts on the line of the lane.
+        let has_bar = scene.hits.iter().any(|hit| hit.rect.contains(middle));
+        let foot = if has_bar { foot } else { middle };
         scene.line(foot, head.center(), Style::stroke(token, 1.5));
         scene.circle(head.center(), 4.0, Style::fill(token));
         let pin = head.union(Rect::around(foot, 1.0, 0.0));

@@ -9,6 +9,7 @@ use super::{COLOURS, Picture};
 use crate::kit::bars;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
+use crate::kit::parts::label::is_free;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
 use crate::kit::target::ClusterTarget;
@@ -182,7 +183,11 @@ impl StateMachine<'_> {
                 );
             }
             let look = Look::of(!period.is_up(), Some(value) == newest);
-            let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+            // On its way to another box, a replica omits the texts that would cover others.
+            let is_clear = |lines: f32| is_free(scene, Rect::around(at, 0.8 * radius, 9.0 * lines));
+            let details = if is_clear(2.0) { details } else { &[] };
+            let shown_name = if is_clear(0.7) { &*name } else { "" };
+            let rect = Replica { name: shown_name, details, look }.draw(scene, at, radius);
             let label = format!("Replica {name}, {state}{}", monitor.label_suffix(run, id));
             scene.add_hit(Hit::new(RunTarget::Process(&name), label, rect).symbol(symbol));
         }
@@ -213,7 +218,7 @@ impl StateMachine<'_> {
                 // Each label has the room up to the middle of degraded mode.
                 let (left, right) =
                     normal.union(recovery).split_left(degraded.center().x - normal.x);
-                self.draw_detour(scene, (tail, tip), -10.0, [left, right][index], &triggers);
+                self.draw_detour(scene, (tail, tip, -10.0), [left, right][index], &triggers);
             } else {
                 let rect = draw_transition(scene, (from, to), shift, &triggers, self.text);
                 add_trigger_hit(scene, rect, triggers[0]);
@@ -221,7 +226,7 @@ impl StateMachine<'_> {
         }
         let (y, depth) = if is_narrow { (normal.bottom(), 19.0) } else { (normal.y, -13.0) };
         let [tail, tip] = [source, normal].map(|rect| Point::new(rect.center().x, y));
-        self.draw_detour(scene, (tail, tip), depth, normal.union(source), &[back]);
+        self.draw_detour(scene, (tail, tip, depth), normal.union(source), &[back]);
     }
 
     /// Draws an arrow whose middle part runs `depth` below its ends, or above them if `depth` is
@@ -229,8 +234,7 @@ impl StateMachine<'_> {
     fn draw_detour(
         &self,
         scene: &mut Scene,
-        (tail, tip): (Point, Point),
-        depth: f32,
+        (tail, tip, depth): (Point, Point, f32),
         column: Rect,
         triggers: &[&str],
     ) {

@@ -73,7 +73,7 @@ pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: 
         own.map(|period| (period.start, period.majority))
     };
     let mut rows = Vec::new();
-    for group in Vec::from_iter(all.iter()).chunk_by(|a, b| history(*a).eq(history(*b))) {
+    for group in all.iter().collect::<Vec<_>>().chunk_by(|a, b| history(*a).eq(history(*b))) {
         rows.extend((!rows.is_empty()).then_some(Row::Gap));
         rows.push(Row::Network(group.iter().copied().collect()));
         for &server in group {

@@ -179,11 +179,11 @@ impl Timeline<'_> {
             };
             let (gap, evidence) =
                 (self.draw_arrow(scene, from, Token::Ink), &ledger.evidence[action.evidence]);
-            let (holder, value, token) = (evidence.holder, value(operation), text::epoch(evidence));
+            let (value, token) = (value(operation), text::epoch(evidence));
             let wordings = if self.picture.context.params.checks == Validator::Storage {
-                [format!("{holder} writes {value}\nwith {token}"), token]
+                [format!("writes {value}\nwith {token}"), token]
             } else {
-                [format!("{holder} writes {value}"), "writes".to_owned()]
+                [format!("writes {value}"), "writes".to_owned()]
             };
             let label = text::describe_action(ledger, action);
             let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, gap).symbol("acted");

@@ -26,7 +26,7 @@ impl Timeline<'_> {
     }
 
     /// Labels a bar with a bold title above its details, or else with the details alone.
-    fn label(&self, scene: &mut Scene, bar: Rect, titles: &[&str], details: &[&str], ink: Token) {
+    fn label(&self, scene: &mut Scene, bar: Rect, [titles, details]: [&[&str]; 2], ink: Token) {
         let (lines, style) = (bar.centered(bar.w, 2.0 * self.text.font.line_height()), self.text);
         let has_title = bars::label(scene, lines.row(0, 2, 0.0), titles, style.bold().token(ink));
         bars::label(scene, if has_title { lines.row(1, 2, 0.0) } else { bar }, details, style);
@@ -53,7 +53,7 @@ impl Timeline<'_> {
                     0 => format!("granted, but {holder} cannot rely on it"),
                     _ => format!("{holder} no longer relies on it"),
                 };
-                self.label(scene, bar, &[&name], &[&note, "unused"], Token::Ink);
+                self.label(scene, bar, [&[&name], &[&note, "unused"]], Token::Ink);
                 continue;
             }
             let renewals = ledger.renewals.iter().filter(|(_, it)| *it == lease).count();
@@ -73,7 +73,7 @@ impl Timeline<'_> {
                 _ => [format!("{holder} is the leader"), "leader".to_owned()],
             };
             let details = [&*detail, &name, &evidence.epoch.to_string()];
-            self.label(scene, bar, &[&titles[0], &titles[1]], &details, Token::Ink);
+            self.label(scene, bar, [&[&titles[0], &titles[1]], &details], Token::Ink);
         }
         let is_used = parts.iter().any(|(_, is_relied_on)| *is_relied_on);
         let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), text::name(evidence), whole);
@@ -136,7 +136,7 @@ impl Timeline<'_> {
             let name = text::state_name(state);
             let title = if state == State::Expired { "lease expired" } else { "term is over" };
             let unaware = format!("but {} is unaware", evidence.holder);
-            self.label(scene, bar, &[title, name], &[&unaware, "unaware"], Token::Red);
+            self.label(scene, bar, [&[title, name], &[&unaware, "unaware"]], Token::Red);
             let label = format!("{}, {name}", text::name(evidence));
             let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), label, bar);
             scene.add_hit(hit.symbol(text::state_symbol(state)));
