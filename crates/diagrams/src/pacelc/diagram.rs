@@ -37,7 +37,7 @@ use scene::{Scene, Target};
 use sim::Input;
 
 /// The table's share of the height when all views are shown together.
-const TABLE_SHARE: f32 = 0.56;
+const TABLE_SHARE: f32 = 0.63;
 
 /// The PACELC diagram.
 #[derive(Default)]

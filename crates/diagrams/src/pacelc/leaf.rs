@@ -143,7 +143,7 @@ impl Card {
             if leaf.partitioned { Quantity::Failed } else { Quantity::Latency(slowest) },
             if allows_stale && tally.stale > 0 { Quantity::StaleDueToEl } else { Quantity::Stale },
         ];
-        let results = quantities.map(|it| format!("{} {}", it.text(tally), it.names()[0]));
+        let results = quantities.map(|it| format!("{} {}", it.text(tally), it.names(tally)[0]));
         let caveat = if allows_stale { PC_EL_CAVEAT } else { "" };
         let label = format!("{}: {}. {origin}.{caveat}", leaf.title, results.join(", "));
         scene.add_hit(Hit::new(PacelcTarget::Leaf(leaf.id), label, area).symbol("leaf"));

@@ -1,6 +1,6 @@
 //! A *meter*: one measurement on a leaf's card, as a number above a bar or a row of marks.
 
-use super::requests::Tally;
+use super::requests::{SAMPLE_MIN, Tally};
 use super::target::PacelcTarget;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
@@ -31,8 +31,11 @@ pub enum Quantity {
 
 impl Quantity {
     /// Returns the wordings of the name that follows the number.
-    pub fn names(self) -> [&'static str; 2] {
+    pub fn names(self, tally: Tally) -> [&'static str; 2] {
         match self {
+            // The number of a small sample is a count, such as "1 of 3".
+            Self::Failed if tally.requests < SAMPLE_MIN => ["requests fail", "fail"],
+            Self::Stale if tally.reads < SAMPLE_MIN => ["reads are stale", "stale"],
             Self::Failed => ["of requests fail", "fail"],
             Self::Latency(_) => ["per read (median)", "per read"],
             Self::Stale => ["of reads are stale", "stale reads"],
@@ -59,6 +62,7 @@ impl Quantity {
             }
             Self::Stale | Self::StaleDueToEl => (tally.stale, tally.reads),
         };
+        let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
         let share = part as f32 / whole.max(1) as f32;
         let token = match self {
             _ if outdated || part == 0 => Token::Muted,
@@ -80,10 +84,10 @@ impl Quantity {
         // The name shares the baseline of the larger number.
         let name = TextStyle::new(13.0);
         let y = right.center().y - 8.0 + style.font.baseline_offset() - name.font.baseline_offset();
-        let names = self.names();
+        let names = self.names(tally);
         let is_short = area.w < LONG_NAME_WIDTH && self != Self::Failed;
         scene.fit_text(Rect { y, h: 16.0, ..right }, &names[usize::from(is_short)..], name);
-        if whole == 0 || area.h < ROW_ROOM_MIN {
+        if is_empty || area.h < ROW_ROOM_MIN {
             return;
         }
         if let Self::Latency(_) = self {

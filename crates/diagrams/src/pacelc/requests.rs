@@ -169,7 +169,7 @@ impl Tally {
 }
 
 /// The least number of requests from which a percentage is derived.
-const SAMPLE_MIN: usize = 10;
+pub const SAMPLE_MIN: usize = 10;
 
 /// Formats a share as a percentage, or as a count such as `1 of 3` if the sample is small.
 fn share(part: usize, whole: usize) -> Option<String> {

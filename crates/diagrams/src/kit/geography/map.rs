@@ -70,6 +70,8 @@ fn to_map(location: Coordinates) -> Point {
 impl Projection {
     /// Returns the largest projection that shows all `locations` within `area`.
     pub fn of(locations: &[Coordinates], area: Rect) -> Self {
+        // An empty area would give a scale of zero, and no position would be a number.
+        let area = Rect { w: area.w.max(1.0), h: area.h.max(1.0), ..area };
         let points: Vec<Point> = locations.iter().map(|location| to_map(*location)).collect();
         // The centre and the extent of the visible region along one axis.
         let range = |coordinate: fn(&Point) -> f32| {
