@@ -69,7 +69,11 @@ impl AttemptView<'_> {
         }
         let (end, remark) = match self.attempt {
             Ok(attempt) => self.draw_evidence(attempt, slots, scene),
-            Err(reason) => (slots.right(), [reason, "None"].map(str::to_owned)),
+            Err(reason) => {
+                let slot = slots.centered(slots.h, slots.h);
+                draw_slot(scene, slot, None);
+                (slot.right(), [reason, "None"].map(str::to_owned))
+            }
         };
         let style = if is_narrow { TEXT } else { TEXT.middle() };
         let used = scene.fit_text_top(
@@ -146,13 +150,14 @@ impl AttemptView<'_> {
         let remark = match worst {
             Some(piece) => piece.note.clone(),
             None if pieces.is_empty() && !attempt.lack.is_empty() => attempt.lack.clone(),
+            None if count == 0 => tally.clone(),
             None if count < needed => format!("Only {count} of {needed} required {unit}"),
             None => format!("Enough: {count} {unit}"),
         };
         (row.right(), [remark, tally])
     }
 
-    /// Draws the action, and the arrow that leads to it from the point `from`. Returns its description.
+    /// Draws the action, and an arrow to it that starts at `from`. Returns its description.
     fn draw_action(&self, rect: Rect, from: Point, scene: &mut Scene) -> String {
         let attempt = self.attempt.ok();
         let is_taken = attempt.and_then(|attempt| attempt.is_taken(self.now));
@@ -216,8 +221,8 @@ fn describe(attempt: &Attempt, is_taken: bool) -> String {
         (Act::Decide, false) => format!("{actor} does not decide"),
         (Act::Store(..), true) => format!("{actor} stores {data}"),
         (Act::Store(..), false) => format!("{data} not stored"),
-        (Act::Change(Some(change)), true) => format!("{actor} starts to {change}"),
-        (Act::Change(Some(change)), false) => format!("{actor} refuses to {change}"),
+        (Act::Change(Some(change)), true) => format!("{actor} will {change}"),
+        (Act::Change(Some(change)), false) => format!("{actor} cannot {change}"),
         (Act::Change(None), true) => format!("{actor} may start a change"),
         (Act::Change(None), false) => format!("{actor} may not start one"),
     }

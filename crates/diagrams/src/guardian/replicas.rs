@@ -153,7 +153,7 @@ impl ClusterView<'_> {
             (Guard::Membership, First(state)) => {
                 let mut everyone = monitor.snapshot().all_servers().iter();
                 let removed = everyone.find(|other| !state.members().is_voter(*other))?;
-                [format!("excludes {removed}"), format!("no {removed}")]
+                [format!("excludes {removed}"), format!("drops {removed}")]
             }
             (guard, First(state)) if guard == Guard::Vote || violation::is_split(self.verdict) => {
                 same(format!("term {}", state.term()))
@@ -306,7 +306,9 @@ impl ClusterView<'_> {
                     &[&ordered.unwrap_or_default(), &name, &number],
                     style.bold(),
                 );
-                scene.fit_text(lower, &labels, style);
+                let is_read = operation.is_some_and(|it| matches!(it.op, Op::Read(_)));
+                let verb = if is_read { "read" } else { "write" };
+                scene.fit_text(lower, &[&labels[..], &[verb]].concat(), style);
             }
             let (short, home) = (process_name(run, id), self.report.home(id));
             let label = format!("Client {short}, connected to {home}, {}", labels[0]);

@@ -6,7 +6,7 @@
 use super::chain;
 use super::diagram::invariant_verdict;
 use super::params::Guard;
-use crate::kit::cluster::{ClientOperation, ClusterReport};
+use crate::kit::cluster::ClusterReport;
 use figure::{Explanation, MarkKind, Verdict, VerdictStatus};
 use machine::{NodeId, Time};
 use protocols::store::client::Outcome;
@@ -50,8 +50,8 @@ pub fn violated_invariant(guard: Guard, report: &ClusterReport<'_>) -> Option<Wo
 
 /// Describes a violation, such as "two leaders in a term".
 pub fn describe<'a>(verdict: &'a Verdict, report: &ClusterReport<'_>) -> &'a str {
-    let is_forged = |it: &ClientOperation| matches!(it.ended_by(report.now), Some(Outcome::Read(value, _)) if value == FORGED.value);
-    let has_read_forgery = report.operations().iter().any(is_forged);
+    let mut outcomes = report.operations().iter().filter_map(|it| it.ended_by(report.now));
+    let has_read_forgery = outcomes.any(|it| it == Outcome::Read(FORGED.value, 1));
     match verdict.id {
         "linearizable" if has_read_forgery => "a client read a forged value",
         "linearizable" if report.has_stale_read() => "a client read a stale value",

@@ -180,7 +180,7 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
         ("commit-wait", "not reached 182 | taken anyway", "has passed 182 | authorized"),
         ("tombstones", "No record of the deletion | taken anyway", "is older | blocked"),
-        ("membership", "taken anyway. C starts to remove A", "blocked. C refuses"),
+        ("membership", "taken anyway. C will remove A", "blocked. C cannot"),
     ] {
         let example = lessons::of(ENTRY.id).examples.iter().find(|it| it.id == id).expect(id);
         let mut figure = run(&example.link);
