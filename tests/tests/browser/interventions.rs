@@ -99,7 +99,7 @@ fn a_change_in_the_picture_is_undone() {
     let wait_for_chain = |chain| {
         reader.wait_for(chain, &format!("return location.search.includes('chain={chain}&t=1')"))
     };
-    reader.choose_from_menu("Cache 2, caches for 500 ms", "Remove cache 2");
+    reader.choose_from_menu("Cache 1, caches for 500 ms", "Remove cache 1");
     wait_for_chain("gateway,store");
     reader.press_named("Undo");
     wait_for_chain("gateway,cache,store");

@@ -36,6 +36,7 @@ fn in_diagrams(name: &str) -> Option<String> {
         "bivalence-steps" => count(diagrams::bivalence::TURNS_MAX),
         "hol-length" => seconds(diagrams::hol::END),
         "guardian-events" => count(diagrams::guardian::EVENTS_MAX),
+        "guardian-evidence" => count(diagrams::guardian::EVIDENCE_EVENTS_MAX),
         "quorums-replicas" => count(diagrams::quorums::REPLICAS_MAX),
         "services" => count(services::SERVICES_MAX),
         "stores" => count(services::STORES_MAX),

@@ -29,7 +29,7 @@ fn controls(scene: &Scene) -> Vec<String> {
     let buttons = scene.hits.iter().filter(|hit| {
         let kinds = ["switch", "layer:", "choice:", "lens:", "zoom:"];
         kinds.iter().any(|kind| hit.target.as_str().starts_with(kind))
-            || ["tool", "spot", "region"].contains(&hit.symbol)
+            || ["tool", "edit", "spot", "region"].contains(&hit.symbol)
     });
     let instructions = texts(scene).filter(|text| {
         let text = text.to_lowercase();
