@@ -93,7 +93,7 @@ impl MapView<'_> {
             scene.fit_text(title_room(column), wordings, style.middle());
             for (row, node) in nodes.iter().enumerate() {
                 let cell = column.row(row, nodes.len(), 0.0).inset(0.0, size * 0.25);
-                let height = size * if node.layer == Layer::Limit { 5.0 } else { 4.2 };
+                let height = if node.layer == Layer::Limit { 76.0 } else { 66.0 };
                 boxes.push((*node, cell.centered(cell.w, height)));
             }
         }
