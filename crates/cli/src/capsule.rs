@@ -1,8 +1,10 @@
 //! `bivalent capsule`: validates context capsules, in which a service reports its mode to a caller.
 //!
 //! A service's capsule holds the capsule of its callee under `calls`, and the chain ends with a
-//! replica's capsule. That replica's *evidence* is `heard`, the members that it has heard from.
+//! replica's capsule or with a [claim]. A replica's *evidence* is `heard`, the members that it has
+//! heard from.
 
+mod claim;
 mod schema;
 
 use crate::ExitStatus;
@@ -10,6 +12,7 @@ use crate::input_file::read_input;
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::io::Write;
+use time::OffsetDateTime;
 
 /// Validate context capsules and check that their evidence supports their mode
 #[derive(clap::Args)]
@@ -17,6 +20,11 @@ use std::io::Write;
 pub struct Args {
     /// A file with one or more capsules, each a JSON object; - reads standard input
     file: String,
+
+    /// Check that no evidence has expired by this time, such as 2025-10-01T12:00:00Z. Without this
+    /// option, expiry is not checked
+    #[arg(long, value_name = "TIME", value_parser = claim::parse_time)]
+    at: Option<OffsetDateTime>,
 }
 
 const NOTES: &str = "\
@@ -25,27 +33,33 @@ match the schema in static/context-capsule.schema.json, which the site also publ
 that claims target mode (normal operation) must have heard from a majority of the members. In every
 mode, the list \"heard\" must include the replica itself and must not be longer than \"members\".
 
+A capsule may instead name an \"invariant\" and its \"evidence\". The evidence must have at least
+\"quorum_size\" distinct signatures, and the same epoch as the \"boundary\". If it gives the number of
+\"members\", target mode needs a majority of them. A check is skipped if its fields are absent, and
+the signatures themselves are not verified.
+
 The exit status is 1 if any capsule fails these checks.
 
 Examples:
   bivalent capsule answer.json
+  bivalent capsule answer.json --at 2025-10-01T11:59:00Z
   echo '{\"replica\": \"D\", \"mode\": \"target\", \"since\": 2, \"heard\": [\"D\", \"E\"], \"members\": 5}' |
     bivalent capsule -";
 
 /// Checks every capsule in the input file.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let text = read_input(&args.file, &args.file)?;
-    check(&text, out).with_context(|| args.file.clone())
+    check(&text, args.at, out).with_context(|| args.file.clone())
 }
 
-fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
+fn check(text: &str, now: Option<OffsetDateTime>, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut count, mut status) = (0, ExitStatus::Holds);
     for capsule in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
         count += 1;
         let capsule = capsule.with_context(|| format!("capsule {count} is not valid JSON"))?;
         let mut problems = schema::violations(&capsule, "");
         if problems.is_empty() {
-            problems.extend(evidence_problem(&capsule));
+            problems = evidence_problems(&capsule, now);
         }
         for problem in &problems {
             writeln!(out, "✗ capsule {count}: {problem}")?;
@@ -62,13 +76,18 @@ fn check(text: &str, out: &mut dyn Write) -> Result<ExitStatus> {
     Ok(status)
 }
 
-/// Returns a message if the replica's evidence is impossible, or does not support target mode. The
-/// capsule must match the schema.
-fn evidence_problem(capsule: &Value) -> Option<String> {
-    // Only the replica at the end of the chain has evidence.
-    if let Some(calls) = capsule.get("calls") {
-        return evidence_problem(calls);
+/// Returns the problems of a capsule's evidence. The capsule must match the schema.
+fn evidence_problems(capsule: &Value, now: Option<OffsetDateTime>) -> Vec<String> {
+    match capsule.get("calls") {
+        // Only the end of the chain has evidence.
+        Some(calls) => evidence_problems(calls, now),
+        None if capsule.get("invariant").is_some() => claim::problems(capsule, now),
+        None => Vec::from_iter(replica_problem(capsule)),
     }
+}
+
+/// Returns a message if a replica's evidence is impossible, or does not support target mode.
+fn replica_problem(capsule: &Value) -> Option<String> {
     let heard_names = capsule["heard"].as_array()?;
     let heard = heard_names.len() as u64;
     // In JSON Schema, 5.0 and 1e2 are integers.
@@ -95,7 +114,7 @@ mod tests {
 
     fn check_text(text: &str) -> (ExitStatus, String) {
         let mut out = Vec::new();
-        let status = check(text, &mut out).expect("it is JSON");
+        let status = check(text, None, &mut out).expect("it is JSON");
         (status, String::from_utf8(out).expect("text"))
     }
 
@@ -172,6 +191,6 @@ mod tests {
         assert_eq!(check_text(&format!("{replica},\"members\":5.0}}")).0, ExitStatus::Violated);
         let nested = format!(r#"{{"service":"D.1","mode":"open","since":1,"calls":{replica}}}}}"#);
         assert!(check_text(&nested).1.contains("in /calls"));
-        assert!(check("{", &mut Vec::new()).is_err());
+        assert!(check("{", None, &mut Vec::new()).is_err());
     }
 }

@@ -2,6 +2,7 @@
 
 mod bad_input;
 mod call;
+mod capsule;
 mod closed_pipe;
 mod compare;
 mod completions;
