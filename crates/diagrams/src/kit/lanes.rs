@@ -33,8 +33,6 @@ impl MessageStyle {
     }
 }
 
-/// The style of a lane while its process is down or paused.
-pub const ABSENCE: Style = Style::stroke(Token::Gray, 1.5).dotted();
 /// The style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
 

@@ -31,8 +31,8 @@ const DETOUR_HEIGHT: f32 = 26.0;
 const SLOT_RADII: f32 = 2.4;
 /// The smallest radius that has room for a value.
 const VALUE_RADIUS_MIN: f32 = 22.0;
-/// The number of replicas for which even an unused box is wide enough.
-const SLOTS_MIN: f32 = 3.0;
+/// The smallest width of a box, as a share of the widest.
+const WIDTH_SHARE_MIN: f32 = 0.6;
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
@@ -51,7 +51,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let [_, row, _, notes] =
         area.rows([Fixed(DETOUR_HEIGHT + above), Share(1.0), Fixed(below), Fixed(34.0)], 0.0);
     let capacities = capacities(picture);
-    let boxes = row.columns(capacities.map(|count| Share((count as f32).max(SLOTS_MIN))), gap);
+    let narrowest = WIDTH_SHARE_MIN * capacities[NORMAL] as f32;
+    let boxes = row.columns(capacities.map(|count| Share((count as f32).max(narrowest))), gap);
     let machine = StateMachine { picture, current: periods::current(&picture.report), boxes, text };
     machine.draw_transitions(scene, is_narrow);
     let rooms = [NORMAL, DEGRADED, RECOVERY].map(|mode| machine.draw_mode(scene, mode));
@@ -102,7 +103,8 @@ impl StateMachine<'_> {
     fn promises(&self, mode: usize) -> &'static [&'static str] {
         match (mode, self.picture.params.policy) {
             (NORMAL, Policy::Cp) => &[
-                "answers if it can reach a majority",
+                "answers only if it reaches a majority",
+                "answers only with a majority",
                 "answers with a majority",
                 "needs a majority",
             ],
@@ -202,14 +204,15 @@ impl StateMachine<'_> {
             (format!("hears no majority for {wait}"), format!("no majority for {wait}"));
         let mut arrows =
             vec![((normal, degraded), -1.0, vec![&*timeout, &short_timeout, "timeout"])];
-        let stable = format!("hears a majority for {}", duration_text(params.hold));
+        let hold = format!("hears a majority for {}", duration_text(params.hold));
+        let stable = [&*hold];
         let regained = ["hears a majority again", "majority again", "majority"];
         let (source, back) = if params.hold == Time::ZERO {
-            (degraded, regained[0])
+            (degraded, &regained[..])
         } else {
             arrows.push(((degraded, recovery), -1.0, regained.into()));
             arrows.extend((!is_narrow).then(|| ((recovery, degraded), 14.0, vec!["loses it"])));
-            (recovery, &*stable)
+            (recovery, &stable[..])
         };
         for (index, ((from, to), shift, triggers)) in arrows.into_iter().enumerate() {
             if is_narrow {
@@ -226,7 +229,8 @@ impl StateMachine<'_> {
         }
         let (y, depth) = if is_narrow { (normal.bottom(), 19.0) } else { (normal.y, -13.0) };
         let [tail, tip] = [source, normal].map(|rect| Point::new(rect.center().x, y));
-        self.draw_detour(scene, (tail, tip, depth), normal.union(source), &[back]);
+        let between_ends = Rect { x: tip.x, w: tail.x - tip.x, ..normal }.inset(8.0, 0.0);
+        self.draw_detour(scene, (tail, tip, depth), between_ends, back);
     }
 
     /// Draws an arrow whose middle part runs `depth` below its ends, or above them if `depth` is

@@ -154,6 +154,7 @@ fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene)
     draw_queue(last, params, queue, scene);
 
     let wordings = match (last.is_failing(), last.conditions.is_reachable(), params.retries > 0) {
+        _ if last.conditions.load == 0 => ["no new requests are sent", "no new requests"],
         (false, ..) => ["answers arrive in time", "answers in time"],
         (true, false, true) => {
             ["no answers arrive, so the clients retry", "no answers: clients retry"]
@@ -165,7 +166,8 @@ fn draw_system(run: &LoadRun, samples: &[Sample], area: Rect, scene: &mut Scene)
         }
         (true, true, false) => ["answers come too late", "too late"],
     };
-    let style = if last.is_failing() { text.bold().token(Token::Red) } else { text };
+    let is_failing = last.is_failing() && last.conditions.load > 0;
+    let style = if is_failing { text.bold().token(Token::Red) } else { text };
     let [tail, tip] = [server, clients].map(|rect| Point::new(rect.center().x, y + 24.0));
     let [a, b] = [tail, tip].map(|end| Point::new(end.x, way_back.bottom()));
     draw_arrow(scene, &[tail, a, b, tip], style.token);
@@ -314,17 +316,19 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Names the retries and their effect, if no request has succeeded since an outage ended.
+    /// Names the retries and their effect, if requests still fail after an outage.
     fn label_storm(&self, text: TextStyle, scene: &mut Scene) -> Option<Rect> {
         let last = &self.samples[self.samples.len() - 1];
         let ended =
             last.outage_end.filter(|_| last.conditions.is_reachable() && last.is_failing())?;
+        (last.conditions.load > 0).then_some(())?;
         let first = self.samples.iter().find(|sample| sample.at >= ended + Time::s(2))?;
         let seconds = (last.at - first.at).max(sample::INTERVAL).as_s_f64();
         let [sent, new, succeeded] = [Total::Sent, Total::Requests, Total::Succeeded]
             .map(|total| self.y((last.total(total) - first.total(total)) as f64 / seconds));
+        let capacity = self.y(per_second(last.conditions.capacity));
         let span = bars::span(&self.lanes, self.lanes.rect, first.at, last.at)?;
-        let [retries, failures] = [(sent, new), (new, succeeded)]
+        let [retries, failures] = [(sent, new.min(capacity)), (new.max(capacity), succeeded)]
             .map(|(y, bottom)| Rect { y, h: (bottom - y).max(0.0), ..span }.inset(0.0, 6.0));
         let style = text.bold().token(Token::Red).middle();
         let is_cause =
