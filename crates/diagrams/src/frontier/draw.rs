@@ -60,8 +60,6 @@ const MARGIN_WIDTH: f32 = 200.0;
 const CELL: f32 = 10.0;
 /// The distance up to which two designs on the frontier share a mark.
 const MARK_SPACING: f32 = 6.0;
-/// The distances of a label, as multiples of the preferred one. All wordings try the near pair first.
-const LABEL_DISTANCES: [[f32; 2]; 2] = [[1.0, 2.0], [3.5, 5.5]];
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -192,14 +190,12 @@ impl Canvas<'_> {
     fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
         let dots = self.plot.occupied.len()..self.plot.occupied.len() + self.dots.len();
         self.plot.occupied.extend_from_slice(&self.dots);
-        let mut is_drawn = LABEL_DISTANCES.iter().any(|factors| {
-            wordings.iter().any(|text| self.try_label((text, token), anchors, toward, factors))
-        });
+        let mut is_drawn =
+            wordings.iter().any(|text| self.try_label((text, token), anchors, toward));
         self.plot.occupied.drain(dots);
         if let (false, Some(text)) = (is_drawn, wordings.last()) {
             self.plot.has_backdrops = true;
-            is_drawn =
-                self.try_label((text, token), anchors, toward, LABEL_DISTANCES.as_flattened());
+            is_drawn = self.try_label((text, token), anchors, toward);
             self.plot.has_backdrops = false;
         }
         if !is_drawn {
@@ -207,14 +203,8 @@ impl Canvas<'_> {
         }
     }
 
-    fn try_label(
-        &mut self,
-        text: (&str, Token),
-        anchors: &[Point],
-        toward: Point,
-        factors: &[f32],
-    ) -> bool {
-        for factor in factors {
+    fn try_label(&mut self, text: (&str, Token), anchors: &[Point], toward: Point) -> bool {
+        for factor in [1.0, 2.0, 3.5, 5.5] {
             let toward = Point::new(toward.x * factor, toward.y * factor);
             for at in anchors {
                 let (items, occupied) = (self.scene.items.len(), self.plot.occupied.len());

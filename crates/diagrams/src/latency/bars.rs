@@ -1,7 +1,7 @@
 //! Draws latencies as rows of bars, and the latency target as a line across them.
 //!
-//! Both the main picture and the tab "All levels" use these rows. A *strategy* is one way of reading
-//! or writing, and its *track* is the room for its bar.
+//! Both the main picture and the tab "All levels" use these rows. A *strategy* is one way of
+//! reading or writing, and its *track* is the room for its bar.
 
 use super::costs::{Costs, Strategy};
 use super::names;
@@ -34,6 +34,7 @@ pub const FOOTER_HEIGHT: f32 = 28.0;
 /// The style of the line at the time that light needs to reach the leader and return.
 pub const LIGHT: Style = Style::stroke(Token::Ink, 1.5).dashed();
 const TARGET: Style = Style::stroke(Token::Ink, 2.0);
+const CHECK: Style = Style::stroke(Token::Green, 2.25);
 /// The distance between a bar or a line, and the value after it.
 const GAP: f32 = 6.0;
 
@@ -119,7 +120,8 @@ impl Row {
         let mut style = self.text;
         if strategy.is_used_by(&params.values) {
             scene.rect(self.cell.inset(-4.0, 0.0), 4.0, Style::fill(Token::Gray).alpha(30));
-            style = style.bold();
+            // A name beside its value has no room for bold type.
+            style = if self.value.is_some() { style } else { style.bold() };
         }
         let [name, short_name, note, short_note] = names::of(strategy, &params.values);
         let mut fit = |room, [long, short]: [&str; 2], is_brief, style| {
@@ -179,13 +181,12 @@ impl Scale {
             }
             None => (cell, (cell.h * 0.8).min(17.0)),
         };
-        let target = LatencyTarget::Strategy(strategy.id());
         let start = Point::new(self.area.x, track.center().y);
         if bar.source == Source::Failed {
             let room = Rect::new(start.x, cell.y, cell.right() - start.x, cell.h);
             scene.fit_text(room, &["Most reads fail"], text.bold().token(Token::Red));
             let label = format!("{}: most reads failed in this run", strategy.label());
-            return scene.add_hit(Hit::new(target, label, cell));
+            return scene.add_hit(Hit::new(LatencyTarget::Strategy(strategy.id()), label, cell));
         }
         let is_fast_enough = self.target.is_some_and(|target| bar.latency <= target);
         let token = if is_fast_enough { Token::Green } else { Token::Gray };
@@ -211,18 +212,7 @@ impl Scale {
             x
         });
         let duration = number::duration(bar.latency.as_us());
-        let (symbol, source) = match bar.source {
-            Source::Formula => ("predicted", "predicted from the round-trip times"),
-            Source::Auxiliary => ("measured", "measured in a run without faults"),
-            Source::Shown | Source::Failed => ("measured", "measured in this run"),
-        };
-        let verdict = match self.target {
-            None => "",
-            Some(_) if is_fast_enough => ", meets the target",
-            Some(_) => ", misses the target",
-        };
-        let label = format!("{}: {duration}, {source}{verdict}. {note}", strategy.label());
-        scene.add_hit(Hit::new(target, label, cell).symbol(symbol));
+        scene.add_hit(self.hit(bar, &note, cell));
         let value = if bar.source == Source::Formula { format!("~{duration}") } else { duration };
         if let Some(room) = row.value {
             scene.fit_text(room, &[&value], text.bold().end());
@@ -238,12 +228,27 @@ impl Scale {
             Some(line_x) => line_x + GAP,
             None => x,
         };
-        let at = Point::new(x, start.y);
-        scene.text_middle(at, value, text.bold());
+        scene.text_middle(Point { x, ..start }, value, text.bold());
         if is_fast_enough {
-            let check = Point::new(start.x - 11.0, start.y);
-            scene.mark(check, Shape::Check, 4.5, Style::stroke(Token::Green, 2.25));
+            scene.mark(start.offset(-11.0, 0.0), Shape::Check, 4.5, CHECK);
         }
+    }
+
+    /// Returns the hit region of a bar's row.
+    fn hit(&self, bar: &Bar, note: &str, cell: Rect) -> Hit {
+        let duration = number::duration(bar.latency.as_us());
+        let (symbol, source) = match bar.source {
+            Source::Formula => ("predicted", "predicted from the round-trip times"),
+            Source::Auxiliary => ("measured", "measured in a run without faults"),
+            Source::Shown | Source::Failed => ("measured", "measured in this run"),
+        };
+        let verdict = match self.target {
+            None => "",
+            Some(target) if bar.latency <= target => ", meets the target",
+            Some(_) => ", misses the target",
+        };
+        let label = format!("{}: {duration}, {source}{verdict}. {note}", bar.strategy.label());
+        Hit::new(LatencyTarget::Strategy(bar.strategy.id()), label, cell).symbol(symbol)
     }
 
     /// Labels the target's line below the last row, and the two sides of the line if there is room.

@@ -72,6 +72,7 @@ fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
 fn sequential_consistency(query: &str) -> check::Status {
     let params = params(query);
     let run = sample::history(&Latency::config(&params), Vec::new(), u64::MAX).expect("a history");
+    assert!(run.ops().len() > 30, "{query}: {} operations", run.ops().len());
     let mut history = History::default();
     // The order between clients does not matter, so the operations can follow each other.
     for (at, op) in (0..).step_by(2).map(Time::us).zip(run.ops()) {
@@ -96,8 +97,10 @@ fn sequential_consistency(query: &str) -> check::Status {
 fn the_sequential_level_is_sequentially_consistent_and_the_eventual_level_is_not() {
     let mut eventual_violations = 0;
     for seed in 0..3 {
-        for faults in ["jitter=30%", "part=minority&at=2s&for=2s", "crash=20&loss=2%"] {
-            let query = format!("seed={seed}&{faults}&keys=2&move=on&rate=20&len=6s");
+        // A replica that loses messages lags behind, which a client notices when it moves there.
+        for faults in ["loss=10%&jitter=50%", "part=minority&at=2s&for=2s", "crash=20&loss=2%"] {
+            let traffic = "net=continent&keys=2&move=on&rate=30&reads=70%&timeout=100ms&len=6s";
+            let query = format!("seed={seed}&{faults}&{traffic}");
             let sequential = sequential_consistency(&format!("level=sequential&{query}"));
             assert_eq!(sequential, check::Status::Holds, "{query}");
             let eventual = sequential_consistency(&format!("level=eventual&{query}"));

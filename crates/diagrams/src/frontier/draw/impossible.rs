@@ -11,6 +11,8 @@ use scene::{Point, Rect, Style, Token};
 /// The room that a label needs inside a region.
 const LABEL_WIDTH: f32 = 120.0;
 const LABEL_HEIGHT: f32 = 60.0;
+/// The plot width above which the bound on latency has its long explanation.
+const WIDE_PLOT: f32 = 400.0;
 
 /// A region, in pixels.
 #[derive(Clone, Copy)]
@@ -62,7 +64,7 @@ impl Canvas<'_> {
         let long = format!("{title}\na message between the farthest users takes {bound} ms");
         let short = format!("{title}\nread + write under {bound} ms");
         let wordings: &[&str] = if label.is_empty() {
-            &[&long, &short, title, "Impossible"]
+            &[if self.plot.rect.w > WIDE_PLOT { &long } else { &short }, title, "Impossible"]
         } else {
             &[label, "Impossible"]
         };

@@ -1,5 +1,5 @@
-//! Marks and names single designs: the user's, its predecessor, a better one, and the models of real
-//! systems.
+//! Marks and names single designs: the user's, its predecessor, a better one, and the models of
+//! real systems.
 //!
 //! The models use the user's regions, so several often have the same result. They then form a
 //! *group* with one mark. A wide chart names the groups in its margin, where they cover no dot.
@@ -16,9 +16,8 @@ use scene::{Point, Rect, Shape, Style, TextStyle, Token};
 const GROUP_RADIUS: f32 = 12.0;
 /// The distance between two designs above which an arrow fits between them.
 const ARROW_LENGTH_MIN: f32 = 30.0;
-/// The plot widths from which a better design has all of its advice, and its latencies.
-const WIDE_PLOT: f32 = 580.0;
-const MEDIUM_PLOT: f32 = 400.0;
+/// The plot widths from which a better design has each of its three longest labels.
+const PLOT_WIDTHS: [f32; 3] = [580.0, 400.0, 320.0];
 const TEXT: TextStyle = TextStyle::new(13.0);
 const LINE_HEIGHT: f32 = 17.0;
 const GROUP_GAP: f32 = 14.0;
@@ -53,7 +52,8 @@ impl Canvas<'_> {
         if let Some((at, better)) = user.zip(better) {
             self.draw_better(at, better);
         }
-        machine::sort_by_key(&mut groups, |it| ((it.at.y / 40.0) as u32, it.at.x as u32));
+        // Of two groups at one height, the right one comes later, so that their lines do not cross.
+        machine::sort_by_key(&mut groups, |it| (it.at.y + 0.15 * it.at.x) as u32);
         // A line from the left part of the plot to the margin would cross other labels.
         let margin_start = self.plot.point(0.3, 0.0).x;
         let (in_margin, in_plot): (Vec<&Group>, Vec<&Group>) =
@@ -61,11 +61,11 @@ impl Canvas<'_> {
         if margin.w > 0.0 {
             self.name_in_margin(&in_margin, margin);
         }
-        for group in in_plot {
-            self.name_in_plot(group);
+        for (index, group) in in_plot.into_iter().rev().enumerate() {
+            self.name_in_plot(group, index == 0);
         }
         if let Some(at) = previous {
-            self.label(&["Previous design", "Before"], Token::Blue, &[at], Point::new(0.0, 14.0));
+            self.label(&["Previous design", "Before"], Token::Blue, &[at], Point::new(-14.0, -8.0));
             self.scene.mark(at, Shape::Diamond, 11.0, PREVIOUS);
         }
         for group in &groups {
@@ -149,13 +149,12 @@ impl Canvas<'_> {
         let brief = format!("A better design\n{latencies}{last_step}");
         let step = format!("A better design\n{last_step}");
         let wordings = [&full, &brief, &step, "A better design", "Better"];
-        let skipped =
-            [WIDE_PLOT, MEDIUM_PLOT].iter().filter(|width| self.plot.rect.w < **width).count();
+        let skipped = PLOT_WIDTHS.iter().filter(|width| self.plot.rect.w < **width).count();
         self.label(&wordings[skipped..], Token::Ink, &[to], Point::new(-14.0, 0.0));
         self.scene.circle(to, 6.5, UNBEATEN);
     }
 
-    fn name_in_plot(&mut self, group: &Group) {
+    fn name_in_plot(&mut self, group: &Group, is_lowest: bool) {
         let narrow = self.scene.is_narrow();
         let products = group.products.iter().map(|Product { name, source, .. }| match narrow {
             true => format!("like {name}"),
@@ -166,8 +165,8 @@ impl Canvas<'_> {
         let toward = match self.axes.iter().any(|axis| axis.is_time()) {
             true if group.user.is_empty() => Point::new(0.0, 16.0),
             true => Point::new(-16.0, -6.0),
-            false if group.user.is_empty() => Point::new(12.0, -12.0),
-            false => Point::new(14.0, 10.0),
+            false if is_lowest => Point::new(16.0, 6.0),
+            false => Point::new(12.0, -12.0),
         };
         let first_name = group.user.first().map_or_else(|| group.products[0].name, String::as_str);
         let shortest = first_name.replace(' ', "\n");
@@ -187,10 +186,15 @@ impl Canvas<'_> {
             self.scene.fit_text(line.split_left(14.0).1, &["Reads can be stale"], TEXT);
             line.y += LINE_HEIGHT + GROUP_GAP;
         }
+        // Lines to the lowest part of the margin would cross the label of the impossible region.
+        let bottom = self.plot.point(0.0, 0.12).y;
         let mut remaining: f32 = groups.iter().map(|group| group.height()).sum();
         for group in groups {
             // A group starts above its mark, but must leave room for the groups after it.
-            line.y = (group.at.y - 3.0 * LINE_HEIGHT).min(margin.bottom() - remaining).max(line.y);
+            line.y = (group.at.y - 3.0 * LINE_HEIGHT)
+                .max(self.plot.rect.y)
+                .min(bottom - remaining)
+                .max(line.y);
             remaining -= group.height();
             // The line leads to the first name.
             let first_name =
