@@ -50,7 +50,7 @@ pub fn of(strategy: Strategy, settings: &Settings) -> [String; 4] {
             ],
         },
         Strategy::Write(AckPolicy::Majority) => ["", "Survives a failover", ""],
-        Strategy::Write(AckPolicy::Leader) => ["", "A failover can lose it", ""],
+        Strategy::Write(AckPolicy::Leader) => ["", "Can be lost in a failover", ""],
         Strategy::WriteRegister => ["Quorum write", "Two round trips", ""],
         Strategy::WriteEPaxos => ["", "One round trip", ""],
         Strategy::Transaction { writes: false } => ["Read transaction", "Reads two keys", ""],
