@@ -58,7 +58,7 @@ pub use record::HISTORY_MAX;
 pub use record::{Outage, Record, RecordWriter};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
-pub use snapshot::{EndedMessage, InFlightView, leaders};
+pub use snapshot::{EndedMessage, leaders};
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
 pub use store::{Cluster, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY, server};
