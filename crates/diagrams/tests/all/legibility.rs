@@ -8,6 +8,9 @@ use scene::metrics::with_wider_text;
 use scene::{Item, Scene, Unfitted};
 use std::collections::BTreeSet;
 
+/// The size of a picture that is embedded in a 360-pixel column. It is higher than a phone page's.
+const NARROW_EMBED: (f32, f32) = (358.0, 420.0);
+
 /// The factor by which a translation may widen every text.
 const TRANSLATED_WIDTH: f32 = 1.3;
 
@@ -29,8 +32,8 @@ fn tabs(entry: &Entry) -> impl Iterator<Item = usize> {
 /// Returns a view at each size and in print, each with a name for messages.
 fn scenes(figure: &mut dyn Figure, view: usize) -> Vec<(String, Scene)> {
     let id = figure.entry().views[view].id;
-    let mut scenes: Vec<_> =
-        SIZES.map(|size| (format!("{id} at {size:?}"), draw(figure, view, size))).into();
+    let drawn = |size| (format!("{id} at {size:?}"), draw(figure, view, size));
+    let mut scenes: Vec<_> = SIZES.into_iter().chain([NARROW_EMBED]).map(drawn).collect();
     let options = PrintOptions { view: Some(view), ..PrintOptions::default() };
     scenes.push((format!("{id} in print"), print_scene(figure, &options)));
     scenes
