@@ -67,5 +67,5 @@ pub static ENTRY: Entry = Entry {
 
 views! {
     Triangle => View::new("triangle", "Triangle"),
-    Messages => View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. Each process's line shows its value at the start of a round, and its decision in blue."),
+    Messages => View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. A decision is blue. A round that repeats is drawn once, with the four messages that matter; zoom out to see all messages."),
 }

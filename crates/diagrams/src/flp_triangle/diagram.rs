@@ -178,9 +178,12 @@ impl Diagram for Triangle {
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        let window = run::window(at.params, (at.run, frame.zoom));
-        let picture =
-            Picture { params: at.params, run: at.run, window, dragged_knob: self.dragged_knob };
+        let picture = Picture {
+            params: at.params,
+            run: at.run,
+            zoom: frame.zoom,
+            dragged_knob: self.dragged_knob,
+        };
         if let Some(layout) = picture.draw(frame, into) {
             self.layout = layout;
         }

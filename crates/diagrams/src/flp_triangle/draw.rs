@@ -4,13 +4,14 @@ mod corners;
 pub mod glyph;
 mod messages;
 mod processes;
+mod round;
 mod triangle;
 
 use super::claim::Witness;
 use super::params::{Params, Timing};
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
-use super::run::Run;
+use super::run::{self, Run};
 use super::{ViewId, text};
 use crate::kit::agreement::{Lanes, ObservableConsensus as _, Record};
 use crate::kit::lanes::{self, MessageStyle};
@@ -43,8 +44,8 @@ pub struct Picture<'a> {
     pub params: &'a Params,
     /// The run and its playhead.
     pub run: &'a Run,
-    /// The length of time that the space-time diagram shows.
-    pub window: Time,
+    /// The length of time that the space-time diagram shows, relative to its default.
+    pub zoom: f32,
     /// The position of the knob while it is being dragged.
     pub dragged_knob: Option<Point>,
 }
@@ -99,15 +100,20 @@ impl Picture<'_> {
         (Witness::of(self.params).has_adversary() && is_up).then_some(victim)
     }
 
-    /// Draws the full space-time diagram.
+    /// Returns true if the adversary runs Ben-Or's protocol. The triangle then shows only the
+    /// messages to its victims.
+    fn follows_victims(&self) -> bool {
+        matches!(Witness::of(self.params), Witness::Impossible | Witness::Undecided)
+    }
+
+    /// Draws the space-time diagram. Unless the reader zooms, a round that repeats is drawn once.
     fn draw_run(&self, area: Rect, scene: &mut Scene) {
         let (params, witness, report) = (self.params, Witness::of(self.params), self.report());
-        let title = match report.repeats() {
-            true if area.is_narrow() => "No decision: each round repeats the last".to_owned(),
-            true => "No process ever decides: each round starts with the same votes".to_owned(),
-            false => report.annotation(),
-        };
-        let window = if area.is_narrow() { self.window * 7 / 8 } else { self.window };
+        let is_plain = params.processes as usize == round::PROCESSES && report.is_undisturbed();
+        if self.follows_victims() && is_plain && (self.zoom - 1.0).abs() < 1e-4 {
+            return round::draw(self, area, scene);
+        }
+        let (title, window) = (report.annotation(), run::window(params, (self.run, self.zoom)));
         let (window_start, _) = lanes::span(self.now(), window);
         // All messages of Ben-Or's protocol would be a thicket, so the picture follows one process.
         let followed =
@@ -116,8 +122,8 @@ impl Picture<'_> {
             let ((_, receiver), label) = (message.ends, Protocol::message_label(msg));
             let label = match (message.style == LATE, area.is_narrow()) {
                 _ if message.sent < window_start => String::new(),
-                (true, true) => "held back".to_owned(),
-                (true, false) => format!("{label}, held back"),
+                (true, true) => "delayed".to_owned(),
+                (true, false) => format!("{label}, delayed"),
                 (false, _) => label,
             };
             followed(msg).is_none_or(|node| node == receiver).then_some(label)

@@ -200,7 +200,7 @@ impl ReportInput<'_> {
     }
 
     /// Returns true if only the adversary affects the run, now or later.
-    fn is_undisturbed(&self) -> bool {
+    pub fn is_undisturbed(&self) -> bool {
         let faultless = u64::from(self.params.loss) == 0 && self.params.extra_crashes == 0;
         self.witness().has_adversary() && self.run.inputs().is_empty() && faultless
     }

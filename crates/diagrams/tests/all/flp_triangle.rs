@@ -371,11 +371,22 @@ fn the_corners_give_the_verdicts_of_the_run() {
             "async=off",
             ["no two decisions differ", "every survivor decided", "Asynchrony: given up"],
         ),
-        ("crash=off", ["no two decisions differ", "every process decided", "without crashes"]),
+        ("crash=off", ["no two decisions differ", "every process decided", "no process crashes"]),
         ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
     ] {
         let texts = main_texts(run(&format!("flp-triangle?{query}")).as_mut());
         assert!(findings.iter().all(|it| texts.contains(&(*it).to_owned())), "{query}: {texts:?}");
+    }
+}
+
+#[test]
+fn the_repeating_round_is_drawn_once_with_its_four_messages() {
+    let mut figure = run("flp-triangle");
+    for (ms, size) in [50, 617].into_iter().flat_map(|ms| SIZES.map(|it| (ms, it))) {
+        figure.seek(Time::ms(ms));
+        let hits = draw(figure.as_mut(), 1, size).hits;
+        let count = |symbol| hits.iter().filter(|hit| hit.symbol == symbol).count();
+        assert_eq!(["late", "message", "value"].map(count), [2, 2, 6], "{ms} ms, {size:?}");
     }
 }
 

@@ -35,7 +35,13 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         let [title, line] = rect.inset(3.0, rect.h * 0.1).rows([Share(1.1), Share(1.0)], 0.0);
         let name = corner.label();
         let given_up = [&*format!("{name}: given up"), &format!("No {}", name.to_lowercase())];
-        let names: &[&str] = if corner.holds(picture.params) { &[name] } else { &given_up };
+        let kept = match status {
+            Holds => format!("{name} holds"),
+            Violated => format!("{name} fails"),
+            Unknown if corner == Assumption::Asynchrony => format!("{name} assumed"),
+            Unknown => name.to_owned(),
+        };
+        let names: &[&str] = if corner.holds(picture.params) { &[&kept, name] } else { &given_up };
         scene.fit_text(title, names, TextStyle::new(text.font.size + 2.0).bold().middle());
         let (_, room) = line.split_left(if mark.is_some() { MARK_WIDTH } else { 0.0 });
         let drawn = scene.fit_text(room, &[&long, short], text.middle().token(token));
@@ -96,7 +102,7 @@ fn asynchrony(picture: &Picture<'_>) -> Finding {
     let params = picture.params;
     let is_synchronous = params.timing == Timing::Always;
     if params.asynchrony {
-        (Unknown, "any message can be late".to_owned(), "no limit on delays")
+        (Unknown, "any message can be late".to_owned(), "no delay limit")
     } else if is_synchronous || picture.now() >= params.gst {
         (
             Unknown,

@@ -1,7 +1,7 @@
 //! The messages between the processes inside the triangle.
 //!
 //! Only a few messages have a label: those to the adversary's victim, or else one of each
-//! broadcast. The others are faint dots. The adversary stops a message at a barrier.
+//! broadcast. The others are faint dots, or omitted. The adversary stops a message at a barrier.
 
 use super::processes::Ring;
 use super::{LATE, MESSAGE, Picture};
@@ -17,7 +17,7 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 use sim::InFlightMessage;
 
 /// The share of a link at which a message is held back, and at which it is lost.
-const HELD_SHARE: f32 = 0.5;
+const HELD_SHARE: f32 = 0.3;
 const LOST_SHARE: f32 = 0.5;
 /// Half the height of a label, which is also the radius of its round ends.
 const LABEL_RADIUS: f32 = 10.5;
@@ -37,7 +37,7 @@ impl Ring {
 
 /// Draws the links, and marks the messages that were lost during the last half latency.
 pub fn draw_links(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
-    for (index, &from) in ring.centres.iter().enumerate() {
+    for (index, &from) in ring.centres.iter().enumerate().filter(|_| !picture.follows_victims()) {
         for &to in &ring.centres[..index] {
             scene.line(from, to, Style::stroke(Token::Line, 1.0));
         }
@@ -73,6 +73,7 @@ pub fn draw(picture: &Picture<'_>, ring: &Ring, scene: &mut Scene) {
         let arrow = Arrow::new(picture, flight, ring);
         let is_released = arrow.is_held && picture.now() >= flight.sent + picture.params.latency;
         let is_wanted = match picture.victim(&flight.msg) {
+            Some(victim) if flight.to != victim && picture.follows_victims() => continue,
             Some(victim) => flight.to == victim && (arrow.is_held || count == 3),
             None => labelled.len() < LABELS_MAX && arrow.is_clear_of(ring),
         };
@@ -130,7 +131,7 @@ impl<'a> Arrow<'a> {
     }
 
     fn barrier(&self) -> Point {
-        self.label_at(HELD_SHARE).toward(self.to, self.reach + 6.0)
+        self.label_at(HELD_SHARE).toward(self.to, self.reach + 10.0)
     }
 
     fn label_rect(&self) -> Rect {
@@ -167,6 +168,7 @@ impl<'a> Arrow<'a> {
         let at = self.barrier();
         let along = at.toward(self.to, BARRIER_REACH);
         let (dx, dy) = (along.y - at.y, at.x - along.x);
+        scene.line(at, self.to, Style::stroke(Token::Red, 1.25).dotted());
         scene.line(self.from, at, LATE.line);
         scene.line(at.offset(dx, dy), at.offset(-dx, -dy), Style::stroke(Token::Red, 4.5));
     }
@@ -194,7 +196,7 @@ impl<'a> Arrow<'a> {
         } else {
             (at.offset(-BARRIER_REACH - 4.0, 6.0), TEXT.end())
         };
-        first_fit(scene, scene.bounds(), at, &["held back"], style.token(Token::Red));
+        first_fit(scene, scene.bounds(), at, &["delayed"], style.token(Token::Red));
     }
 
     fn add_hit(&self, rect: Rect, scene: &mut Scene) {

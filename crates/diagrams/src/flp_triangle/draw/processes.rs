@@ -1,4 +1,4 @@
-//! The processes inside the triangle, and the line below them that explains the present step.
+//! The processes inside the triangle, and the sentence below it that explains the present step.
 
 use super::{Picture, messages};
 use crate::flp_triangle::claim::Witness;
@@ -22,7 +22,8 @@ pub struct Ring {
 impl Ring {
     /// Places the processes anticlockwise from the top. `field` is as wide as the triangle's base.
     fn new(count: usize, field: Rect, scene: &Scene) -> Self {
-        let radius_max = (field.h / (count as f32 * 0.8 + 3.2)).min(field.w / 12.0);
+        let radii = (count as f32 * 0.8 + 3.2).max(if scene.is_narrow() { 7.6 } else { 0.0 });
+        let radius_max = (field.h / radii).min(field.w / 12.0);
         let radius = replica::radius(scene, radius_max);
         let room = field.inset(0.0, (radius + 6.0).min(field.h / 2.0));
         let centres = if count == 3 {
@@ -73,8 +74,8 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
             _ => (Look::Hollow, "value", described(format!("input {input}"), input)),
         };
         let name = node.to_string();
-        let rect =
-            Replica { name: &name, details: &[&long, &short], look }.draw(scene, at, ring.radius);
+        let details: &[&str] = if scene.is_narrow() { &[&short] } else { &[&long, &short] };
+        let rect = Replica { name: &name, details, look }.draw(scene, at, ring.radius);
         let hit = Hit::new(RunTarget::Process(&name), narrator.describe_process(node), rect);
         scene.add_hit(hit.symbol(symbol));
     }
@@ -116,13 +117,12 @@ fn delay_note(picture: &Picture<'_>) -> Option<Vec<String>> {
         let round = msg.round;
         match msg.payload {
             Payload::Report(value) if value == state.value => Some(vec![
-                format!("Round {round}: {to} needs {from}'s vote for a majority, but cannot wait, because {from} may have crashed"),
-                format!("Round {round}: {to} needs {from}'s vote, but cannot wait: {from} may have crashed"),
-                format!("Round {round}: {to} needs {from}'s vote, but cannot wait"),
+                format!("In round {round}, as in every round, {to} misses the vote that would give it a majority. It cannot wait, because {from} may have crashed."),
+                format!("In every round, {to} misses the vote that it needs. It cannot wait, because {from} may have crashed."),
                 format!("Round {round}"),
             ]),
             Payload::Proposal(Some(_)) => Some(vec![
-                format!("Round {round}: {from} heard a majority, but {to} learns of it too late"),
+                format!("Round {round}: {from} heard a majority, but {to} learns of it too late."),
                 format!("Round {round}: {to} misses {from}'s majority"),
             ]),
             _ => None,

@@ -85,7 +85,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     scene.path().polyline(drawing.outline).close().draw(Style::fill(Token::Gray).alpha(14));
     let edges = [(left, right), (top_right, right), (top_left, left)];
     let spots = [TOP, LEFT, RIGHT].map(|corner| drawing.draw_edge(scene, corner, edges[corner]));
-    let (centre, claim_bottom) = drawing.draw_claim(scene);
+    let centre = drawing.draw_claim(scene);
     corners::draw(picture, drawing.boxes, drawing.text, scene);
     drawing.draw_assumptions(scene);
     let mut positions = vec![(CENTRE, centre)];
@@ -102,13 +102,13 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
         let hit = Hit::new(TriangleTarget::Position(position.0), position.label(), rect);
         scene.add_hit(hit.symbol("spot"));
     }
-    let note = drawing.inside(drawing.boxes[LEFT].y - 22.0, 20.0);
-    let field = Rect { y: claim_bottom, h: (note.y - claim_bottom).max(0.0), ..note };
-    processes::draw(picture, field, scene);
-    processes::draw_note(picture, note, drawing.text, scene);
+    let (top, bottom) = (drawing.boxes[TOP].bottom(), drawing.boxes[LEFT].y);
+    let field = Rect::new(left.x, top, right.x - left.x, (bottom - top).max(0.0));
+    processes::draw(picture, field.inset(0.0, field.h * 0.03), scene);
+    processes::draw_note(picture, drawing.note, TextStyle::new(14.0), scene);
     let at = picture.dragged_knob.unwrap_or(knob);
     glyph::knob(scene, at, (KNOB_RADIUS, Witness::of(picture.params) == Witness::Impossible));
-    let label = "Your choice: drag it to an edge or back inside the triangle";
+    let label = "Your choice: drag it to an edge or back to the headline";
     scene.add_hit(
         Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 13.0, 13.0)).symbol("knob"),
     );
@@ -118,6 +118,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
 struct Drawing<'a> {
     params: &'a Params,
     area: Rect,
+    /// The rooms of the claim above the triangle, of the assumptions, and of the note below it.
+    claim: Rect,
+    assumptions: Rect,
+    note: Rect,
     /// The boxes of the corners, in the order of [`CORNERS`].
     boxes: [Rect; 3],
     /// The outline, anticlockwise from the top left. The top box hides its blunt tip.
@@ -129,14 +133,22 @@ struct Drawing<'a> {
 impl<'a> Drawing<'a> {
     fn new(params: &'a Params, area: Rect) -> Self {
         let (width, height, text_size, tip) = match area.is_narrow() {
-            true => (126.0, 42.0, 13.0, 50.0),
+            true => (122.0, 42.0, 13.0, 44.0),
             false if area.h < LARGE_HEIGHT => (190.0, 46.0, 13.0, 48.0),
             false => (206.0, 54.0, 14.0, 46.0),
         };
-        let (margin, footer) = if area.is_narrow() { (3.0, 26.0) } else { (10.0, 0.0) };
-        let area = area.centered(area.h * 2.0, area.h).inset(margin, margin);
-        let rows = [Fixed(height), Share(1.0), Fixed(height), Fixed(footer)];
-        let [top, _, bottom, _] = area.rows(rows, 0.0);
+        let (margin, header, footer) =
+            if area.is_narrow() { (6.0, 24.0, 36.0) } else { (10.0, 0.0, 22.0) };
+        let area = area.centered(area.h * 2.0, area.h).inset(margin, 6.0);
+        let gap = ((area.h - 290.0) / 12.0).clamp(2.0, 10.0);
+        let [header, figure, note] =
+            area.rows([Fixed(24.0 + header), Share(1.0), Fixed(footer)], gap + 2.0);
+        let (claim, assumptions) = header.split_top(header.h.min(24.0));
+        let [top, _, bottom] = figure.rows([Fixed(height), Share(1.0), Fixed(height)], 0.0);
+        let assumptions = match area.is_narrow() {
+            true => assumptions.centered(assumptions.w, ASSUMPTION_HEIGHT),
+            false => Rect { w: 160.0, h: 3.0 * ASSUMPTION_HEIGHT + 8.0, ..figure },
+        };
         let [left, _, right] = bottom.columns([Fixed(width), Share(1.0), Fixed(width)], 0.0);
         let (apex, base_y) = (Point::new(top.center().x, top.bottom() - 4.0), bottom.y + 9.0);
         let inset = if area.is_narrow() { 4.0 } else { area.w * 0.06 };
@@ -146,19 +158,21 @@ impl<'a> Drawing<'a> {
             Point::new(area.right() - inset, base_y),
             apex.offset(tip, 0.0),
         ];
-        let boxes = [top.centered(width, height), left, right];
-        Self { params, area, boxes, outline, text: TextStyle::new(text_size) }
+        let boxes = [top.centered(width.max(140.0), height), left, right];
+        Self {
+            params,
+            area,
+            claim,
+            assumptions,
+            note,
+            boxes,
+            outline,
+            text: TextStyle::new(text_size),
+        }
     }
 
     fn is_narrow(&self) -> bool {
         self.area.is_narrow()
-    }
-
-    /// Returns the strip of the triangle that starts at `y`. It has the width of its middle.
-    fn inside(&self, y: f32, height: f32) -> Rect {
-        let ([top, bottom, ..], middle) = (self.outline, y + height / 2.0);
-        let left = top.lerp(bottom, ((middle - top.y) / (bottom.y - top.y).max(1.0)).min(1.0)).x;
-        Rect::new(left, y, (2.0 * (self.area.center().x - left)).max(0.0), height)
     }
 
     /// Draws the edge opposite a corner, with the result of giving that corner up. Returns the
@@ -167,7 +181,7 @@ impl<'a> Drawing<'a> {
         let is_chosen = !CORNERS[corner].holds(self.params);
         scene.line(from, to, if is_chosen { Style::stroke(Token::Ink, 3.5) } else { EDGE });
         // A narrow picture has room for a label only beside the upper part of a slope.
-        let slope_share = ((self.area.w - 140.0) / 760.0).clamp(0.2, 0.4);
+        let slope_share = ((self.area.w - 140.0) / 760.0).clamp(0.28, 0.45);
         let share = if corner == TOP { 0.5 } else { slope_share };
         let (position, at) = (KnobPosition::without(corner), from.lerp(to, share));
         let rect = Rect::around(at, 3.0, 3.0);
@@ -204,44 +218,48 @@ impl<'a> Drawing<'a> {
     }
 
     /// States whether a protocol can have all three corners. Returns the position of the knob beside
-    /// the claim, and the claim's lower edge.
-    fn draw_claim(&self, scene: &mut Scene) -> (Point, f32) {
-        let (title, detail, symbol): (_, &[&str], _) = if !self.params.deterministic {
-            ("Possible", &["with coin tosses"], "possible")
+    /// the claim.
+    fn draw_claim(&self, scene: &mut Scene) -> Point {
+        let (wordings, symbol) = if !self.params.deterministic {
+            (
+                [
+                    "With coin tosses, a protocol can have all three corners",
+                    "Possible with coin tosses",
+                ],
+                "possible",
+            )
         } else if !self.params.crash {
-            ("Possible", &["without crashes"], "possible")
+            (
+                [
+                    "Without crashes, a protocol can have all three corners",
+                    "Possible without crashes",
+                ],
+                "possible",
+            )
         } else {
-            ("Impossible", &["to guarantee all three", "to have all three"], "impossible")
+            (
+                [
+                    "No consensus protocol can guarantee all three corners",
+                    "No protocol guarantees all three",
+                ],
+                "impossible",
+            )
         };
-        let token = match Witness::of(self.params) {
-            Witness::Impossible => Token::Red,
-            Witness::Coin | Witness::WaitAll => Token::Ink,
-            _ => Token::Muted,
-        };
-        let size = self.text.font.size + if self.is_narrow() { 2.0 } else { 4.0 };
-        // In a taller triangle, the claim moves down to where it has more room.
-        let gap = ((self.area.h - 280.0) / 8.0).clamp(2.0, 22.0);
-        let first = self.inside(self.boxes[TOP].bottom() + gap, size + 4.0);
-        let second = self.inside(first.bottom(), self.text.font.line_height());
-        // The title and the knob to its left are centred together.
-        let room = Rect { x: first.x + KNOB_RADIUS + 2.0, ..first };
-        let style = TextStyle::new(size).bold().middle().token(token);
-        let drawn = scene.fit_text(room, &[title], style);
-        let rect = drawn.union(scene.fit_text(second, detail, self.text.middle().token(token)));
-        let label = format!("{title} {}", detail[0]);
-        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
-        (Point::new(drawn.x - KNOB_RADIUS - 4.0, first.center().y - 1.0), second.bottom())
+        // The claim and the knob to its left are centred together.
+        let (_, room) = self.claim.split_left(2.0 * KNOB_RADIUS + 8.0);
+        let style = TextStyle::new(self.text.font.size + 4.0).bold().middle();
+        let rect = scene.fit_text(room, &wordings, style);
+        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, wordings[0], rect).symbol(symbol));
+        Point::new(rect.x - KNOB_RADIUS - 8.0, room.center().y)
     }
 
-    /// Draws the two assumptions that are not corners: in a row below a narrow triangle, and
+    /// Draws the two assumptions that are not corners: in a row above a narrow triangle, and
     /// otherwise in the top left corner.
     fn draw_assumptions(&self, scene: &mut Scene) {
         let [heading, crash, determinism] = if self.is_narrow() {
-            let [_, row] = self.area.rows([Share(1.0), Fixed(ASSUMPTION_HEIGHT)], 0.0);
-            row.columns([Share(0.19), Share(0.46), Share(0.35)], 4.0)
+            self.assumptions.columns([Share(0.19), Share(0.47), Share(0.34)], 4.0)
         } else {
-            let corner = Rect { w: 160.0, h: 3.0 * ASSUMPTION_HEIGHT + 8.0, ..self.area };
-            corner.rows([Share(1.0); 3], 4.0)
+            self.assumptions.rows([Share(1.0); 3], 4.0)
         };
         let style = TextStyle::new(13.0).muted();
         scene.fit_text(heading, &["Assuming", "If"], style);
