@@ -79,16 +79,16 @@ struct Panel<'a> {
 /// Draws both transports over one time axis.
 pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
     let (margin, names_width, status_width, packet_width, text_size) = match canvas.is_narrow() {
-        true => (6.0, 62.0, 56.0, 30.0, 13.0),
+        true => (8.0, 60.0, 72.0, 38.0, 13.0),
         false => (16.0, 74.0, 176.0, 46.0, 14.0),
     };
-    // Only the upper panel names the kinds of packet, in a line between its heading and its rows.
-    let (heading, gap) = (Fixed(24.0), Fixed(23.0));
-    let rows =
-        [heading, Fixed(canvas.h * 0.03 + 13.0), Share(1.0), gap, heading, Share(1.0), Fixed(22.0)];
+    // Only the upper panel names the kinds of packet, in a line above its rows and one below them.
+    let (heading, above, below) =
+        (Fixed(26.0), Fixed(canvas.h * 0.03 + 13.0), Fixed(canvas.h * 0.08));
+    let rows = [heading, above, Share(1.0), below, heading, Share(1.0), Fixed(22.0)];
     let [tcp_heading, _, tcp, _, quic_heading, quic, _] =
         canvas.inset(margin, margin / 2.0).rows(rows, 0.0);
-    let (from, to) = window(picture);
+    let (from, to) = window(picture, canvas.is_narrow());
     for (transport, heading, area) in [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)] {
         let columns = [Fixed(names_width), Share(1.0), Fixed(packet_width), Fixed(status_width)];
         let [_, rect, ..] = area.columns(columns, 0.0);
@@ -107,13 +107,13 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
 }
 
 /// Returns the visible period: the recent past, or the whole run once both transports are done.
-fn window(picture: &Picture<'_>) -> (Time, Time) {
+fn window(picture: &Picture<'_>, is_narrow: bool) -> (Time, Time) {
     let now = picture.now;
     if picture.lanes.iter().all(|lane| lane.done().is_some_and(|done| done <= now)) {
         return (Time::ZERO, picture.end);
     }
-    // `picture.span` is the period of the packet views. This view shows a little over half of it.
-    let span = (picture.span * 4 / 7).max(Time::us(1));
+    // `picture.span` is the period of the packet views. This view shows only a part of it.
+    let span = (picture.span * if is_narrow { 8 } else { 12 } / 21).max(Time::us(1));
     (now.saturating_sub(span), now.max(span))
 }
 
@@ -125,10 +125,15 @@ struct DrawnPacket {
     rect: Rect,
 }
 
-/// Draws an opaque box with a light tint.
-fn draw_tinted(rect: Rect, token: Token, alpha: u8, scene: &mut Scene) {
-    scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Surface));
-    scene.rect(rect, CORNER_RADIUS, Style::fill(token).alpha(alpha));
+/// Draws an opaque band with a light tint. A period that `is_open` ends in a point.
+fn draw_band(rect: Rect, tint: Style, is_open: bool, scene: &mut Scene) {
+    let end = rect.right() - if is_open { (rect.h / 3.0).min(rect.w) } else { 0.0 };
+    let (top, middle, bottom) = (rect.y, rect.center().y, rect.bottom());
+    let outline =
+        [(rect.x, top), (end, top), (rect.right(), middle), (end, bottom), (rect.x, bottom)];
+    for style in [Style::fill(Token::Surface), tint, Style::stroke(Token::Gray, 1.0).alpha(110)] {
+        scene.path().polyline(outline.map(|(x, y)| Point::new(x, y))).close().draw(style);
+    }
 }
 
 impl Panel<'_> {
@@ -146,7 +151,8 @@ impl Panel<'_> {
             // A band stands in for its packets if they are too crowded to be drawn.
             let held =
                 |rect| DrawnPacket { outcome: Outcome::Held, number: 0, is_awaited: false, rect };
-            if stream == 0 && packets.iter().all(|packet| packet.outcome == Outcome::Lost) {
+            if self.is_last(stream) && packets.iter().all(|packet| packet.outcome == Outcome::Lost)
+            {
                 packets.extend(blocked.into_iter().map(held));
             }
             let streams_per_label = (LABEL_HEIGHT / height).ceil().max(1.0) as u32;
@@ -157,34 +163,33 @@ impl Panel<'_> {
         packets
     }
 
-    /// Names the transport and its rule, and counts its stalled streams.
+    fn is_last(&self, stream: u32) -> bool {
+        stream + 1 == self.picture.workload.streams
+    }
+
+    /// Counts the transport's stalled streams, and gives its rule.
     fn draw_heading(&self, heading: Rect, scene: &mut Scene) {
         let Picture { workload, lanes, measured, now, .. } = self.picture;
-        let summary_width = (self.area.right() - self.status_x()).max(104.0);
-        let columns = [Fixed(self.rows.rect.x - heading.x), Share(1.0), Fixed(summary_width)];
-        let [name, rule, summary] = heading.centered(heading.w, 20.0).columns(columns, 0.0);
-        let large = TextStyle::new(self.text.font.size + 4.0).bold();
-        scene.fit_text(name, &[TRANSPORTS[self.transport]], large);
-        let rules = [
-            ["delivers all streams in one order", "one order for all streams"],
-            ["delivers each stream in its own order", "one order per stream"],
-        ];
-        scene.fit_text(rule, &rules[self.transport], self.text);
         let stalled = text::stalled_streams(workload, &lanes[self.transport], *now);
-        let (measured, count) = (&measured[self.transport], workload.streams);
-        let [long, short] = if stalled == 0 && measured.late_frames > 0 {
-            let share = text::late_share(measured);
-            [format!("{share} of data late"), format!("{share} late")]
+        let (name, measured) = (TRANSPORTS[self.transport], &measured[self.transport]);
+        let finding = if stalled == 0 && measured.late_frames > 0 {
+            format!("{name}: {} of data late", text::late_share(measured))
         } else {
-            let streams = text::stream_count(count);
-            [format!("{stalled} of {streams} stalled"), format!("{stalled} of {count} stalled")]
+            format!("{name} stalls {stalled} of {}", text::stream_count(workload.streams))
         };
-        let style = TextStyle::new(self.text.font.size + 1.0).bold();
-        scene.fit_text(
-            summary,
-            &[&long, &short],
-            if scene.is_narrow() { style.end() } else { style },
-        );
+        let line = Rect { h: heading.h.min(20.0), ..heading };
+        let size = if scene.is_narrow() { 16.0 } else { 18.0 };
+        let drawn = scene.fit_text(line, &[&finding], TextStyle::new(size).bold());
+        let rules = [
+            [
+                "It delivers the packets of all streams in one order",
+                "one shared order",
+                "one order",
+            ],
+            ["It delivers each stream in its own order", "one order per stream", "own orders"],
+        ];
+        let (_, rule) = line.split_left((drawn.w + 14.0).min(line.w));
+        scene.fit_text(rule, &rules[self.transport], self.text.muted());
     }
 
     /// Returns the left edge of the column of statuses.
@@ -202,7 +207,7 @@ impl Panel<'_> {
     }
 
     /// Draws a green line while data flows, a yellow band while it is blocked, and a red band while
-    /// it is missing. Returns the yellow bands.
+    /// it is missing. Returns the yellow bands that are not covered.
     fn draw_bands(&self, stream: u32, row: Rect, scene: &mut Scene) -> Vec<Rect> {
         let Picture { workload, lanes, now, .. } = self.picture;
         let lane = &lanes[self.transport];
@@ -215,22 +220,22 @@ impl Panel<'_> {
         let first_due = lane.due.get(stream as usize).copied().flatten();
         if let Some(start) = first_due.filter(|at| at <= now) {
             let flowing = self.period_rect(row, start, *now);
-            scene.rect(flowing.centered(flowing.w, 2.5), 0.0, Style::fill(Token::Green));
+            scene.rect(flowing.centered(flowing.w, 2.0), 0.0, Style::fill(Token::Green));
         }
         let [missing, waiting] = bars(workload, lane, stream, (Time::us(self.rows.from_us), *now));
         let mut blocked = Vec::new();
         for (bars, token, alpha, kind, symbol) in [
-            (waiting, Token::Yellow, 110, HolTarget::Waiting as TargetConstructor, "waits"),
-            (missing, Token::Red, 40, HolTarget::Missing, "missing"),
+            (waiting, Token::Yellow, 130, HolTarget::Waiting as TargetConstructor, "waits"),
+            (missing, Token::Red, 60, HolTarget::Missing, "missing"),
         ] {
             for bar in bars {
                 let rect = self.period_rect(row, bar.from, bar.to);
                 if rect.w > 0.0 {
-                    draw_tinted(rect, token, alpha, scene);
-                    scene.rect(rect, CORNER_RADIUS, Style::stroke(token, 1.5));
+                    draw_band(rect, Style::fill(token).alpha(alpha), bar.to >= *now, scene);
                     let target = lane_target(kind, self.transport, bar.frame);
                     let label = text::bar_label(stream, symbol);
                     scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
+                    blocked.retain(|band: &Rect| !band.overlaps(rect));
                     blocked.extend((token == Token::Yellow).then_some(rect));
                 }
             }
@@ -346,8 +351,10 @@ impl Panel<'_> {
             let target = lane_target(HolTarget::Packet, self.transport, index);
             let label = text::packet(workload, packet);
             scene.add_hit(Hit::pointer_only(target, label, rect).symbol(symbol));
-            // Annotations are above the top row, so only a loss is annotated in other rows.
-            if stream == 0 || outcome == Outcome::Lost {
+            // A held packet is named below the last row, and the others above the first.
+            let is_at_edge =
+                if outcome == Outcome::Held { self.is_last(stream) } else { stream == 0 };
+            if is_at_edge || outcome == Outcome::Lost {
                 drawn.push(DrawnPacket { outcome, number: text::number(packet), is_awaited, rect });
             }
         }
@@ -355,29 +362,17 @@ impl Panel<'_> {
 
     /// Draws a packet's box. Its number, and a cross for a loss, appear if they fit.
     fn draw_packet(&self, rect: Rect, outcome: Outcome, number: u32, scene: &mut Scene) {
-        let mut style = self.text.middle();
-        match outcome {
-            Outcome::Lost => {
-                scene.rect(rect, CORNER_RADIUS, Style::fill(Token::Red));
-                style = style.bold().token(Token::Surface);
-            }
+        let text = self.text.middle();
+        let hollow = |token, width| Style::stroke(token, width).filled(Token::Surface);
+        let (body, style) = match outcome {
+            Outcome::Lost => (Style::fill(Token::Red), text.bold().token(Token::Surface)),
             Outcome::Held => {
-                scene.rect(
-                    rect,
-                    CORNER_RADIUS,
-                    Style::fill(Token::Yellow).outlined(Token::Ink, 1.25),
-                );
-                style = style.token(Token::Night);
+                (Style::fill(Token::Yellow).outlined(Token::Ink, 1.25), text.token(Token::Night))
             }
-            Outcome::Resent => {
-                scene.rect(
-                    rect,
-                    CORNER_RADIUS,
-                    Style::stroke(Token::Ink, 1.5).filled(Token::Surface),
-                );
-            }
-            Outcome::Delivered => draw_tinted(rect, Token::Green, 50, scene),
-        }
+            Outcome::Resent => (hollow(Token::Ink, 2.0), text.bold()),
+            Outcome::Delivered => (hollow(Token::Green, 1.25), text),
+        };
+        scene.rect(rect, CORNER_RADIUS, body);
         let label = number.to_string();
         let spare_width = rect.w - text_width(&label, style.font);
         let cross = Style::stroke(Token::Surface, 2.0);
@@ -416,28 +411,30 @@ impl Panel<'_> {
         let stall = measured[self.transport].stalls[stream as usize];
         let is_done = lane.done().is_some_and(|done| done <= *now);
         let is_stalled = waiting + missing > 0;
+        let next_frame = stream + delivered as u32 * workload.streams;
+        let awaited_by = |frame| awaited_packet(workload, lanes, (self.transport, frame), *now);
         let (long, short) = if missing > 0 {
-            ("stalled by its own loss".to_owned(), "stalled")
+            let packet = awaited_by(next_frame + workload.streams);
+            (format!("stalled until {packet} is resent"), format!("needs {packet}"))
         } else if is_stalled {
-            let next_frame = stream + delivered as u32 * workload.streams;
-            let packet = awaited_packet(workload, lanes, (self.transport, next_frame), *now);
-            (format!("stalled behind packet {packet}"), "stalled")
+            let packet = awaited_by(next_frame);
+            (format!("stalled behind packet {packet}"), format!("behind {packet}"))
         } else if is_done && stall > Time::ZERO {
-            (format!("done, stalled for {}", duration(stall.as_us())), "done")
+            (format!("done, stalled for {}", duration(stall.as_us())), "done".to_owned())
         } else if is_done {
-            (String::new(), "done")
+            (String::new(), "done".to_owned())
         } else {
-            (String::new(), if delivered == 0 { "no data" } else { "flowing" })
+            (String::new(), if delivered == 0 { "no data" } else { "flowing" }.to_owned())
         };
         let (_, status) = line.split_left(self.status_x() - line.x);
-        scene.fit_text(
-            status,
-            &[&long, short],
-            if is_stalled { self.text.bold() } else { self.text },
-        );
+        if is_stalled {
+            scene.fit_text(status, &[&long, &short, "stalled"], self.text.bold());
+        } else {
+            scene.fit_text(status, &[&long, &short], self.text);
+        }
     }
 
-    /// Names one packet of each outcome above the rows. The loss that stalls a stream comes first,
+    /// Names one packet of each outcome beside the rows. The loss that stalls a stream comes first,
     /// and the other names are left out where they have no room.
     fn annotate(&self, mut packets: Vec<DrawnPacket>, scene: &mut Scene) {
         machine::sort_by_key(&mut packets, |packet| (packet.outcome as u8, !packet.is_awaited));
@@ -449,7 +446,7 @@ impl Panel<'_> {
         }
     }
 
-    /// Writes a packet's outcome above the rows. Returns false if there is no room for it.
+    /// Writes a packet's outcome beside the rows. Returns false if there is no room for it.
     fn name_packet(&self, packet: &DrawnPacket, scene: &mut Scene) -> bool {
         let (number, rect) = (packet.number, packet.rect);
         let (lost, short_lost) = (format!("packet {number} is lost"), format!("{number} lost"));
@@ -459,19 +456,19 @@ impl Panel<'_> {
             Outcome::Resent => (&["retransmitted", "resent"], self.text),
             Outcome::Delivered => (&["delivered"], self.text),
         };
-        let line = Rect { y: self.rows.rect.y - 23.0, h: 18.0, ..self.area };
-        let tip = Point::new(rect.x + rect.w.min(self.packet_width) / 2.0, rect.y);
-        // The name of a loss extends to the left, because the held packets follow on its right.
-        let has_room_before = tip.x - line.x > text_width(&lost, style.font);
-        let (overhang, style) = match packet.outcome {
-            Outcome::Lost if has_room_before => (10.0, style.end()),
-            _ => (-10.0, style),
+        let (rows, x) = (self.rows.rect, rect.x + rect.w.min(self.packet_width) / 2.0);
+        let (y, tip, end) = match packet.outcome {
+            Outcome::Held => (rows.bottom() + 14.0, rect.bottom(), rows.bottom() + 5.0),
+            _ => (rows.y - 14.0, rect.y, rows.y - 5.0),
         };
-        let at = Point::new(tip.x + overhang, line.center().y);
-        let is_named = try_fit(scene, line, at, wordings, style).is_some();
-        // A line to a lower row would cross other packets.
-        if is_named && rect.y < self.rows.rect.y + self.rows.height() {
-            scene.line(Point { y: line.bottom(), ..tip }, tip, Style::stroke(style.token, 1.25));
+        // A narrow picture has no room to centre the names of two neighbours.
+        let places = [(x, style.middle()), (x - 12.0, style), (x + 12.0, style.end())];
+        let is_named = places.into_iter().skip(scene.is_narrow().into()).any(|(x, style)| {
+            try_fit(scene, scene.bounds(), Point::new(x, y), wordings, style).is_some()
+        });
+        // A line to an inner row would cross other packets.
+        if is_named && (tip - end).abs() < self.rows.height() {
+            scene.line(Point::new(x, end), Point::new(x, tip), Style::stroke(style.token, 1.25));
         }
         is_named
     }
@@ -485,7 +482,7 @@ impl Panel<'_> {
         let labels = Rect { y: y + 4.0, h: LABEL_HEIGHT, ..self.area };
         let (_, title) = labels.split_left(self.status_x() - labels.x);
         scene.fit_text(title, &["arrival time", "time"], style);
-        for tick in self.rows.ticks(70.0) {
+        for tick in self.rows.ticks(if scene.is_narrow() { 50.0 } else { 70.0 }) {
             let at = Point::new(tick.x, y);
             scene.line(at, at.offset(0.0, 4.0), line);
             try_fit(
