@@ -70,8 +70,7 @@ impl FaultKind {
             Self::Healthy => Token::Green,
             Self::Degraded => Token::Yellow,
             Self::Flapping => Token::Orange,
-            Self::Asymmetric => Token::Purple,
-            Self::Full => Token::Red,
+            Self::Asymmetric | Self::Full => Token::Red,
         }
     }
 

@@ -77,7 +77,12 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
 fn every_size_has_the_timeout_curve_and_all_nodes() {
     let mut figure = opening("partitions");
     for size in SIZES {
-        let scene = draw(figure.as_mut(), 0, size);
+        let mut scene = draw(figure.as_mut(), 0, size);
+        // A narrow picture leaves the other nodes to the tab "Suspicions".
+        if scene.is_narrow() {
+            let tab = draw(figure.as_mut(), 2, size).hits;
+            scene.hits.extend(tab.into_iter().filter(|hit| hit.symbol == "process"));
+        }
         for target in ["d:0", "c:AB", "c:BA", "n:A", "n:B", "n:C", "n:D", "n:E"] {
             assert!(
                 scene.hits.iter().any(|hit| hit.target.as_str() == target),

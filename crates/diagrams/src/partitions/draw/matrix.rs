@@ -1,6 +1,6 @@
 //! Draws the table of suspicions: the true state of each node, and a row for each node's beliefs.
 
-use super::{CRASHED, Picture, UP, WRONG};
+use super::{CRASHED, Picture, WRONG};
 use crate::kit::parts::replica;
 use crate::kit::parts::text::list;
 use crate::partitions::ground_truth::DetectionOutcome;
@@ -8,23 +8,20 @@ use crate::partitions::target::DetectorTarget;
 use figure::ServerPair;
 use machine::{NodeId, NodeSet};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let count = picture.params.nodes as usize;
     let (names_width, gap, size) =
-        if area.is_narrow() { (68.0, 3.0, 13.0) } else { (110.0, 6.0, 15.0) };
+        if area.is_narrow() { (60.0, 4.0, 13.0) } else { (110.0, 6.0, 15.0) };
     let area = area.inset(2.0 * gap, 8.0);
     let column_width = (area.w - names_width) / count as f32;
-    let radius = replica::radius(scene, (column_width / 2.0 - 2.0).min(area.h / 8.0));
+    let radius = replica::radius(scene, (column_width / 2.0 - 5.0).min(area.h / 8.0));
     let text = TextStyle::new(size);
     let heading_height = text.font.line_height() * if area.is_narrow() { 2.0 } else { 1.0 };
     let rows = [Fixed(heading_height), Fixed(2.0 * radius), Share(1.0)];
     let [heading, truth, beliefs] = area.rows(rows, 6.0 + gap);
-    let rule_y = f32::midpoint(truth.bottom(), beliefs.y);
-    let rule = Style::stroke(Token::Line, 1.25);
-    scene.line(Point::new(area.x, rule_y), Point::new(area.right(), rule_y), rule);
     let split = |row: Rect| row.columns([Fixed(names_width), Share(1.0)], 0.0);
     let [name, nodes] = split(truth);
     scene.fit_text(name, &["In fact"], text.bold());
@@ -34,12 +31,19 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     for by in NodeSet::first(count).iter() {
         picture.draw_node(by, (nodes.column(by.index(), count, gap).center(), radius), scene);
         let [name, cells] = split(beliefs.row(by.index(), count, gap));
+        scene.rect(cells, 5.0, Style::fill(Token::Gray).alpha(14));
         scene.fit_text(name, &[&format!("{by} believes"), &by.to_string()], text.bold());
         if down.contains(by) {
             let note = format!("nothing, because {by} has crashed");
             scene.fit_text(cells, &[&note], text.middle().muted());
             continue;
         }
+        let itself = cells.column(by.index(), count, gap).center();
+        scene.line(
+            itself.offset(-5.0, 0.0),
+            itself.offset(5.0, 0.0),
+            Style::stroke(Token::Gray, 1.0),
+        );
         for of in NodeSet::first(count).iter().filter(|of| *of != by) {
             let link = picture.truth.link_state((of, by), picture.now());
             let outcome =
@@ -72,7 +76,7 @@ fn summary(picture: &Picture<'_>, outcomes: &[(NodeId, NodeId, DetectionOutcome)
     explanations.next().unwrap_or_else(|| "Every belief is correct at this moment".to_owned())
 }
 
-/// Draws the belief that `by` has about `of`, in the colours of the main picture.
+/// Draws the belief that `by` has about `of`. A correct trust has no colour.
 fn draw_belief(
     (by, of): (NodeId, NodeId),
     outcome: DetectionOutcome,
@@ -80,7 +84,7 @@ fn draw_belief(
     scene: &mut Scene,
 ) {
     let (style, ink, note) = match outcome {
-        DetectionOutcome::CorrectlyTrusted => (UP, Token::Ink, ""),
+        DetectionOutcome::CorrectlyTrusted => (Style::fill(Token::Gray).alpha(0), Token::Muted, ""),
         DetectionOutcome::Detected => (CRASHED, Token::Surface, "(correct)"),
         DetectionOutcome::Partitioned | DetectionOutcome::FalseAlarm => {
             (WRONG, Token::Surface, "(wrong)")
@@ -90,8 +94,8 @@ fn draw_belief(
     let (up, crashed) = (format!("{of} is up"), format!("{of} has crashed"));
     let is_trusted =
         matches!(outcome, DetectionOutcome::CorrectlyTrusted | DetectionOutcome::Missed);
-    let beliefs: &[&str] =
-        if is_trusted { &[&up, "up"] } else { &[&crashed, "crashed", "down", "×"] };
+    let beliefs: &[&str] = if is_trusted { &[&up, "up"] } else { &[&crashed, "down", "×"] };
+    let beliefs = &beliefs[usize::from(scene.is_narrow())..];
     scene.rect(cell, 5.0, style);
     let text = TextStyle::new(if cell.w >= 130.0 { 15.0 } else { 13.0 }).middle().token(ink);
     let has_note = !note.is_empty() && cell.h >= 2.0 * text.font.line_height() && cell.w >= 51.0;

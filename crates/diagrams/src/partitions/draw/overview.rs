@@ -25,8 +25,6 @@ const THRESHOLD: f32 = 1_000.0;
 /// The number of times at which the state of the link is sampled across the timeline.
 const LINK_SAMPLES: u64 = 800;
 
-/// The height from which a wide picture has larger parts.
-const TALL_HEIGHT: f32 = 410.0;
 /// The corner radius of a row and of a period in it.
 const CORNER_RADIUS: f32 = 3.0;
 /// The smallest width of a false suspicion that is marked with a cross.
@@ -44,32 +42,33 @@ struct Timeline<'a> {
 /// Draws the main picture into `canvas`.
 pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let (params, is_narrow) = (picture.params, canvas.is_narrow());
-    let (cards_height, wire_height, bar_height, gap) = match is_narrow {
-        true => (42.0, 66.0, 40.0, 6.0),
-        false if canvas.h < TALL_HEIGHT => (44.0, 70.0, 30.0, 12.0),
-        false => (64.0, 80.0, 36.0, 18.0),
+    let (margin, names_width, size) =
+        if is_narrow { (8.0, 62.0, 13.0) } else { (16.0, 106.0, 14.0) };
+    let (gap, bar_height) = (canvas.h / 15.0 - 12.0, (canvas.h * 0.08).max(30.0));
+    let rows = [Fixed(54.0), Fixed((canvas.h * 0.18).max(64.0)), Share(1.0)];
+    let [header, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
+    let [title, cards] = header.rows([Share(1.0), Fixed(26.0)], 7.0);
+    let (by, of) = params.pair();
+    let claim = match params.method() {
+        Method::Swim => format!("{by} asks other nodes before it suspects {of}"),
+        _ => format!("To {by}, a broken link looks like a crash"),
     };
-    let rows = [Fixed(cards_height), Fixed(wire_height), Share(1.0)];
-    let [cards, wire, timeline] = canvas.inset(gap, 5.0).rows(rows, gap);
+    scene.fit_text(title, &[&claim], TextStyle::new(size + 3.0).bold());
     cards::draw(FaultKind::of(params), cards, scene);
     wire::draw(picture, wire, scene);
 
-    let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height), Fixed(18.0)];
-    let [truth, level, belief, _] = timeline.rows(rows, gap / 3.0);
-    let (by, of) = params.pair();
+    let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height), Fixed(14.0)];
+    let [truth, level, belief, _] = timeline.rows(rows, 8.0);
     let is_timeout = params.method() == Method::Fixed && params.topology == HeartbeatChoice::All;
     let level_name = match is_timeout {
         true => format!("Time since {of}'s last heartbeat"),
         false => format!("{by}'s suspicion of {of}"),
     };
-    let text = TextStyle::new(if is_narrow { 13.0 } else { 14.0 });
+    let text = TextStyle::new(size);
     let named =
         [(truth, "In fact".to_owned()), (level, level_name), (belief, format!("{by} believes"))];
     let [truth, level, belief] = named.map(|(row, name)| {
-        let [label, bar] = match is_narrow {
-            true => row.rows([Fixed(17.0), Share(1.0)], 0.0),
-            false => row.columns([Fixed(106.0), Share(1.0)], 8.0),
-        };
+        let [label, bar] = row.columns([Fixed(names_width), Share(1.0)], margin / 2.0);
         scene.fit_text(label, &[&name], text.bold());
         bar
     });
@@ -98,7 +97,7 @@ impl Timeline<'_> {
         scene.rect(rect, CORNER_RADIUS, style);
         let is_solid = style == WRONG || style == CRASHED;
         let text = if is_solid { self.text.bold().token(Token::Surface) } else { self.text };
-        let room = rect.inset(2.0_f32.min(rect.w / 2.0), 0.0);
+        let room = rect.inset((rect.w / 20.0).min(5.0), 0.0);
         rect.w >= CROSS_WIDTH
             && try_fit(scene, room, rect.center(), labels, text.middle()).is_some()
     }
@@ -205,17 +204,36 @@ impl Timeline<'_> {
             scene.circle(crossing, 4.0, Style::fill(Token::Ink));
             // A crossing near the right edge leaves no room for this remark.
             let at = Point::new(peak_x.max(room.right()) + 10.0, room.center().y - 1.0);
-            let notes = [
-                "a long silence looks like a crash",
-                "silence looks like a crash",
-                "looks like a crash",
-            ];
+            let notes = ["silent for too long", "too long"];
             try_fit(scene, row.inset(0.0, -4.0), at, &notes, style.bold());
+        }
+        if method == Method::Fixed {
+            let y = (y(0.43 * THRESHOLD) - 18.0).max(threshold_y + 4.0);
+            self.draw_heartbeats(&points, Rect { y, h: 16.0, ..row }, scene);
         }
         let ends = [row.x, row.right()].map(|x| Point::new(x, threshold_y));
         scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
         let target = DetectorTarget::Detector(method as usize);
         scene.add_hit(Hit::pointer_only(target, "Suspicion level", row));
+    }
+
+    /// Marks each drop of the `curve` as a heartbeat, and explains them in `line` if it is free.
+    fn draw_heartbeats(&self, curve: &[Point], line: Rect, scene: &mut Scene) {
+        let drops = || curve.windows(2).filter(|it| it[1].y > it[0].y + 2.0).map(|it| it[1]);
+        let is_sparse = drops().zip(drops().skip(1)).all(|(a, b)| b.x - a.x > 5.0);
+        for at in drops().filter(|_| is_sparse) {
+            scene.circle(at, (line.w / 200.0).clamp(2.0, 3.0), Style::fill(Token::Green));
+        }
+        let (_, line) = line.split_left(line.w * 0.07);
+        let obstacle = curve.iter().find(|at| at.x >= line.x && at.y < line.bottom());
+        let room = Rect { w: obstacle.map_or(line.w, |at| at.x - line.x - 2.0), ..line };
+        let (_, of) = self.picture.params.pair();
+        let notes =
+            ["each heartbeat resets the timer", &format!("{of}'s heartbeats"), "heartbeats"];
+        // A curve that keeps rising leaves no room for this remark.
+        if drops().next().is_some() {
+            try_fit(scene, room, Point::new(line.x, line.center().y), &notes, self.text.muted());
+        }
     }
 
     /// Draws the periods in which `by` trusts and suspects `of`, and those in which `by` is down.
@@ -312,7 +330,7 @@ fn describe_truth(
         Some(kind) => {
             let long = format!("{of} is up, but its messages to {by} are lost");
             let short = format!("{of} is up, but the link fails");
-            (Style::fill(kind.colour()).alpha(70), [long, short], ["link fails", "fails"])
+            (Style::fill(kind.colour()).alpha(45), [long, short], ["link fails", "fails"])
         }
     }
 }

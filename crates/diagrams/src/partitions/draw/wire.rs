@@ -22,12 +22,13 @@ const DIRECTION_OFFSET: f32 = 6.0;
 const LINE: f32 = 16.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 
-/// Draws the monitoring node on the left of `area`, then the monitored node, then the others.
+/// Draws the other nodes, the monitoring node and the monitored node, from the left of `area`. A
+/// narrow picture leaves the other nodes to the table of suspicions.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
-    let (slot, others_width) = if area.is_narrow() { (82.0, 92.0) } else { (110.0, 200.0) };
-    let columns = [Fixed(slot), Share(1.0), Fixed(slot), Fixed(others_width)];
-    let [left, _, right, others] = area.columns(columns, 0.0);
+    let (slot, others_width) = if area.is_narrow() { (84.0, 0.0) } else { (110.0, 190.0) };
+    let columns = [Fixed(others_width), Fixed(slot), Share(1.0), Fixed(slot)];
+    let [others, left, _, right] = area.columns(columns, 0.0);
     let suspects = picture.suspects(picture.params.method());
     let radius = replica::radius(scene, (area.h - LINE - 2.0) / 2.0);
     let [left, right] = [((by, of), left), ((of, by), right)].map(|((node, other), slot)| {
@@ -52,7 +53,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         draw_direction(picture, nodes, ends, Rect { y: label_y, h: LINE, ..link }, scene);
         draw_messages(picture, nodes, ends, scene);
     }
-    draw_others(picture, suspects[by.index()], others, scene);
+    if !area.is_narrow() {
+        draw_others(
+            picture,
+            suspects[by.index()],
+            (others, left.offset(-radius - 3.0, 0.0)),
+            scene,
+        );
+    }
 }
 
 /// Writes whether a node that is up trusts the other node.
@@ -78,8 +86,14 @@ fn draw_opinion(
     ));
 }
 
-/// Draws the rest of the cluster, and names those that the monitoring node wrongly `suspects`.
-fn draw_others(picture: &Picture<'_>, suspects: NodeSet, area: Rect, scene: &mut Scene) {
+/// Draws the rest of the cluster, and names those that the monitoring node wrongly `suspects`. If
+/// it hears none of them, a broken arrow points to its `edge`.
+fn draw_others(
+    picture: &Picture<'_>,
+    suspects: NodeSet,
+    (area, edge): (Rect, Point),
+    scene: &mut Scene,
+) {
     let ((by, of), down) = (picture.params.pair(), picture.truth.down(picture.now()));
     let others =
         NodeSet::first(picture.params.nodes as usize).minus([by, of].into_iter().collect());
@@ -89,7 +103,16 @@ fn draw_others(picture: &Picture<'_>, suspects: NodeSet, area: Rect, scene: &mut
     let count = others.iter().count();
     // More than four nodes take two rows.
     let columns = if count > 4 { count.div_ceil(2) } else { count };
-    let grid = body.centered(columns as f32 * 38.0, 48.0);
+    let grid = Rect { x: body.x, ..body.centered(columns as f32 * 34.0, 48.0) };
+    let is_cut = |node| picture.truth.link_state((node, by), picture.now()) == LinkState::Dead;
+    if let Some(node) = others.minus(down).iter().next().filter(|_| others.iter().all(is_cut)) {
+        let from = Point::new(grid.right() + 4.0, edge.y);
+        let room = Rect::around(from.lerp(edge, 0.5).offset(0.0, -LINE), 24.0, LINE / 2.0);
+        draw_direction(picture, (node, by), (from, edge), room, scene);
+        let (target, label) =
+            (ServerPair(by.min(node), by.max(node)), format!("Link between {by} and {node}"));
+        scene.add_hit(Hit::pointer_only(RunTarget::Link(target), label, room).along(from, edge));
+    }
     for (index, node) in others.iter().enumerate() {
         let row = grid.row(index / columns, count.div_ceil(columns), 2.0);
         let cell = row.column(index % columns, columns, 3.0);
@@ -103,16 +126,14 @@ fn draw_others(picture: &Picture<'_>, suspects: NodeSet, area: Rect, scene: &mut
         scene.add_hit(hit.symbol(symbol));
     }
     if victims.is_empty() {
-        scene.fit_text(status, &["the other nodes", "other nodes"], TEXT.muted());
+        scene.fit_text(status, &["the other nodes"], TextStyle::new(13.0).muted());
     } else {
         let (names, count) = (list(picture.params.names(), victims), victims.iter().count());
         let long = match suspects.contains(of) {
             true => format!("{by} also suspects {names}"),
             false => format!("{by} suspects {names}"),
         };
-        let is_all = victims == others && suspects.contains(of);
-        let short = if is_all { "also suspected".to_owned() } else { format!("{count} suspected") };
-        scene.fit_text(status, &[&long, &short], TEXT);
+        scene.fit_text(status, &[&long, &format!("{count} suspected")], TextStyle::new(13.0));
     }
 }
 
