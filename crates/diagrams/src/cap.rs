@@ -5,6 +5,7 @@
 
 mod compare;
 mod diagram;
+mod finding;
 mod params;
 
 use crate::kit::{cluster, views::views};

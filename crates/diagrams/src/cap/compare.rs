@@ -1,21 +1,19 @@
 //! The view that shows the consistent store and the available store under the same faults.
 
 use super::diagram::{Cap, config_for};
+use super::finding::finding;
 use super::params::{Mode, Params};
 use crate::kit::cluster::{ClusterMonitor, DrawContext, Run};
 use crate::kit::target::ClusterTarget;
-use figure::VerdictStatus;
 use figure::run::Run as _;
 use protocols::store::any::Store;
-use scene::{Rect, Scene, TextStyle, Token};
+use scene::{Rect, Scene, TextStyle};
 use sim::{Input, Intervention};
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;
 /// The number of events that one call simulates.
 const EVENTS_PER_SLICE: u32 = 10_000;
-/// The height of the title above each store.
-const TITLE_HEIGHT: f32 = 22.0;
 
 /// The run of the store that the reader has not chosen.
 pub struct OtherRun {
@@ -57,7 +55,7 @@ pub fn draw(
     other.run.seek(now);
     other.monitor.sync_to_playhead(&other.run);
     for (row, mode) in [Mode::Cp, Mode::Ap].into_iter().enumerate() {
-        let half = area.row(row, 2, 2.0);
+        let half = area.row(row, 2, 6.0);
         if mode == context.params.mode {
             draw_store(context.monitor, context.run, mode, half, scene);
         } else if other.run.now() < now {
@@ -83,24 +81,15 @@ fn draw_store(
     area: Rect,
     scene: &mut Scene,
 ) {
-    let (name, short_name, tint) = match mode {
-        Mode::Cp => ("Consistent (CP)", "CP", Token::Blue),
-        Mode::Ap => ("Available (AP)", "AP", Token::Green),
-    };
-    let report = monitor.report(run, run.now());
-    let has_failure = report.availability().status == VerdictStatus::Violated;
-    let [result, short] = match (report.violates_linearizability(), has_failure) {
-        (false, false) => ["no old value and no failed request so far", "no failure so far"],
-        (false, true) => ["no read gets an old value, but a request fails", "a request fails"],
-        (true, false) => {
-            ["no request fails, but a read gets an old value", "a read gets an old value"]
-        }
-        (true, true) => ["a request fails, and a read gets an old value", "both kinds of failure"],
-    };
-    let titles =
-        [format!("{name}: {result}"), format!("{name}: {short}"), format!("{short_name}: {short}")];
-    let (header, body) = area.split_top(TITLE_HEIGHT);
-    let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 16.0 }).bold();
-    scene.fit_text_top(header, &titles.each_ref().map(String::as_str), style);
-    monitor.draw_large_cluster(run, body, tint, scene);
+    let name = if mode == Mode::Cp { "Consistent (CP)" } else { "Available (AP)" };
+    let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 16.0 });
+    let line = style.font.line_height();
+    // The finding follows the name on its line, or else has a line of its own.
+    let has_two_lines = scene.is_narrow() && area.h > 170.0;
+    let (header, body) = area.split_top(if has_two_lines { 2.0 * line } else { line } + 2.0);
+    let name = scene.fit_text_top(header, &[name], style.bold());
+    let (_, room) =
+        if has_two_lines { header.split_top(line) } else { header.split_left(name.w + 12.0) };
+    scene.fit_text_top(room, &finding(monitor, run, mode), style);
+    monitor.draw_large_cluster(run, body, scene);
 }

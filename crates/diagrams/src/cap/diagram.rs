@@ -2,6 +2,7 @@
 //! that complete its tasks.
 
 use super::compare::{self, OtherRun};
+use super::finding::finding;
 use super::params::{Conflict, Homes, Mode, Params};
 use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
@@ -15,8 +16,11 @@ use params::Warning;
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
-use scene::{Scene, Style, Target, Token, number};
+use scene::{Scene, Style, Target, TextStyle, Token, number};
 use sim::{Intervention, NodeNames};
+
+/// The smallest height of a main picture that states its finding.
+const FINDING_HEIGHT_MIN: f32 = 350.0;
 
 /// The CAP diagram.
 #[derive(Default)]
@@ -36,6 +40,7 @@ impl ClusterDiagram for Cap {
 
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = scene.bounds();
+        let area = bounds.inset(if scene.is_narrow() { 8.0 } else { 20.0 }, 8.0);
         match ViewId::of(frame) {
             Some(ViewId::Logs) => context.monitor.draw(
                 context.run,
@@ -44,9 +49,15 @@ impl ClusterDiagram for Cap {
             ),
             Some(ViewId::Comparison) => {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-                let side_margin = if scene.is_narrow() { 8.0 } else { 20.0 };
-                let area = bounds.inset(side_margin, 8.0);
                 compare::draw(&mut self.other, &mut context, area, scene);
+            }
+            Some(ViewId::Cluster) if bounds.h >= FINDING_HEIGHT_MIN => {
+                scene.rect(bounds, 0.0, Style::fill(Token::Surface));
+                let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 17.0 }).bold();
+                let (header, body) = area.split_top(style.font.line_height() + 6.0);
+                let wordings = finding(context.monitor, context.run, context.params.mode);
+                scene.fit_text_top(header, &wordings, style);
+                context.monitor.draw_with_history(context.run, (body, frame.zoom), scene);
             }
             // The other views have the same indices as the shared views.
             _ => context.monitor.draw(context.run, frame, scene),

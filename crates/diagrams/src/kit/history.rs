@@ -15,18 +15,24 @@ pub fn draw_linearization_point(scene: &mut Scene, x: f32, bar: Rect) {
 }
 
 /// Draws a line from the end of one bar to the start of another, and returns its corners. The line
-/// runs between the lanes, so that it crosses no label, unless the first bar's lane is empty.
+/// runs between the lanes, so that it crosses no label, unless the second bar's lane is empty.
 pub fn order_line(scene: &mut Scene, from: Rect, to: Rect, is_lane_empty: bool) -> [Point; 4] {
     let down = to.y >= from.y;
     let (edge, clearance) = if down { (from.bottom(), GAP) } else { (from.y, -GAP) };
-    let x = to.x + (to.w / 2.0).min(TIP_INSET);
-    let tip = Point::new(x, if to.y <= from.y { to.bottom() } else { to.y });
-    let (start, y) = if is_lane_empty {
-        (Point::new(from.right(), from.center().y), from.center().y)
+    let start = Point::new(from.right() - (from.w / 2.0).min(START_INSET), edge);
+    let corners = if is_lane_empty {
+        let tip = Point::new(to.x, to.center().y);
+        let start = if from.overlaps(Rect { x: from.x, ..to }) {
+            Point::new(from.right(), tip.y)
+        } else {
+            start
+        };
+        [start, Point::new(start.x, tip.y), tip.offset(-4.0, 0.0), tip]
     } else {
-        (Point::new(from.right() - (from.w / 2.0).min(START_INSET), edge), edge + clearance)
+        let (x, y) = (to.x + (to.w / 2.0).min(TIP_INSET), edge + clearance);
+        let tip = Point::new(x, if to.y <= from.y { to.bottom() } else { to.y });
+        [start, Point::new(start.x, y), Point::new(x, y), tip]
     };
-    let corners = [start, Point::new(start.x, y), Point::new(x, y), tip];
     scene.path().polyline(corners).draw(Style::stroke(Token::Red, 1.75));
     corners
 }

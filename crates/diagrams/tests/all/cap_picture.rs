@@ -55,13 +55,28 @@ fn the_violation_stays_in_view() {
 fn the_comparison_follows_interventions() {
     let mut cap = opening();
     let scene = draw(cap.as_mut(), "compare", (902.0, 460.0));
-    assert!(shows(&scene, "(CP): no read gets an old value, but a request fails"));
-    assert!(shows(&scene, "(AP): no request fails, but a read gets an old value"));
+    assert!(shows(&scene, "The minority may have missed a write, so it refuses"));
+    assert!(shows(&scene, "The minority missed a write, but it still answers"));
+    assert!(shows(&scene, "expected x = 2"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
     finish(cap.as_mut());
     cap.seek(Time::s(1));
     assert!(!shows(&draw(cap.as_mut(), "compare", (902.0, 460.0)), "Minority"));
+}
+
+#[test]
+fn the_finding_follows_the_run() {
+    let mut cap = opening();
+    for (ms, finding) in [
+        (1_200, "No read is stale and no request has failed so far"),
+        (1_420, "The minority missed a write, but it still answers"),
+        // There is no minority after the heal.
+        (2_900, "No request fails, but a read gets an old value"),
+    ] {
+        cap.seek(Time::ms(ms));
+        assert!(shows(&draw(cap.as_mut(), "cluster", PAGE), finding), "{ms} ms");
+    }
 }
 
 #[test]

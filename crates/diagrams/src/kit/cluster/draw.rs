@@ -1,5 +1,6 @@
 //! The views of a cluster: its replicas and clients, its messages, its client history and its logs.
 
+mod clients;
 mod elections;
 mod entries;
 mod groups;
@@ -72,18 +73,25 @@ impl ViewInput<'_> {
             }
             shared_view::LOGS => logs::draw(self, draw_title(scene, area, "LOGS"), scene),
             _ => {
-                let mut body = draw_title(scene, area, "CLUSTER");
-                let clients = self.snapshot.nodes.len() - self.snapshot.servers;
-                let is_only_view = area.covers(scene.bounds());
-                if is_only_view && clients > 0 {
-                    let (top, bottom) = body.split_top(body.h - strip::height(clients, body.h));
-                    strip::draw(self, bottom, scene);
-                    body = top;
+                let body = draw_title(scene, area, "CLUSTER");
+                if area.covers(scene.bounds()) {
+                    return Some(self.draw_with_history(body, scene));
                 }
-                return Some(large_cluster::draw(self, body, Token::Gray, scene));
+                return Some(large_cluster::draw(self, body, scene));
             }
         }
         None
+    }
+
+    /// Draws the cluster above the strip of its clients' operations, and returns its layout.
+    pub fn draw_with_history(&self, area: Rect, scene: &mut Scene) -> Layout {
+        let clients = self.snapshot.nodes.len() - self.snapshot.servers;
+        let height = if clients > 0 { strip::height(clients, area.h) } else { 0.0 };
+        let (top, bottom) = area.split_top(area.h - height);
+        if clients > 0 {
+            strip::draw(self, bottom, scene);
+        }
+        large_cluster::draw(self, top, scene)
     }
 
     /// Draws the views that `frame` requests. Returns the layout if the cluster was drawn.

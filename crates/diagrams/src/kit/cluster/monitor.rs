@@ -21,7 +21,7 @@ pub use views::{VIEWS, zoom_for_window};
 /// The state that accompanies a cluster's run: the analysis of its history, the snapshot at the
 /// playhead, the last layout and the reader's selection.
 pub struct ClusterMonitor {
-    analysis: HistoryAnalysis,
+    pub(super) analysis: HistoryAnalysis,
     snapshot: Snapshot,
     /// The positions in the most recently drawn cluster view, to which gestures refer.
     pub(super) layout: Layout,

@@ -1,5 +1,6 @@
 //! The cluster as part of a larger picture, and the store's main result.
 
+use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
 use super::draw::large_cluster;
 use super::monitor::ClusterMonitor;
@@ -8,21 +9,48 @@ use super::store::ObservableStore;
 use super::text;
 use crate::kit::parts::text::earlier_by;
 use figure::{Headline, Tone, VerdictStatus};
+use machine::NodeSet;
 use protocols::store::client::{Op, Outcome};
-use scene::{Rect, Scene, Token, number};
+use scene::{Rect, Scene, number};
 
 impl ClusterMonitor {
-    /// Draws the large cluster into `area`. Each side of a partition is a zone in the colour
-    /// `tint`; use gray unless the colour has a meaning. The loop gesture applies to this drawing.
+    /// Draws the large cluster into `area`. The loop gesture applies to this drawing.
     pub fn draw_large_cluster<S: ObservableStore>(
         &mut self,
         run: &Run<S>,
         area: Rect,
-        tint: Token,
         scene: &mut Scene,
     ) {
         self.layout =
-            self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, tint, scene));
+            self.with_view_input(run, 1.0, |input| large_cluster::draw(input, area, scene));
+    }
+
+    /// Returns the operations that have begun on a minority side of the present partition, if
+    /// another side has a majority.
+    pub fn minority_operations<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+    ) -> impl Iterator<Item = &ClientOperation> {
+        let (snapshot, record) = (self.snapshot(), &run.record().record);
+        let (network, voters) = (connectivity_at(record, snapshot.at), snapshot.voters());
+        let is_majority = |side: &&NodeSet| 2 * side.intersection(voters).len() > voters.len();
+        let majority = network.components.iter().find(is_majority);
+        let minority =
+            majority.map_or_else(NodeSet::default, |it| snapshot.all_servers().minus(*it));
+        let (all, since) = (self.analysis.operations(), network.at);
+        let begun = &all[..all.partition_point(|it| it.invoked <= snapshot.at)];
+        let recent = begun.iter().rev().take_while(move |it| it.invoked >= since);
+        recent.filter(move |it| minority.contains(snapshot.nodes[it.id.client.index()].home))
+    }
+
+    /// Draws the cluster into `area`, above the strip of its clients' operations.
+    pub fn draw_with_history<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        (area, zoom): (Rect, f32),
+        scene: &mut Scene,
+    ) {
+        self.layout = self.with_view_input(run, zoom, |input| input.draw_with_history(area, scene));
     }
 }
 

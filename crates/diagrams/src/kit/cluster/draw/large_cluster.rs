@@ -1,25 +1,23 @@
-//! The picture of a cluster: its zones, the jagged line of a partition, the links and the clients.
-//! The modules `replicas`, `messages` and `losses` draw the rest.
+//! The picture of a cluster: its zones, the jagged line of a partition, and the links.
+//! The modules `clients`, `replicas`, `messages` and `losses` draw the rest.
 //!
 //! A *zone* is a tinted rectangle around neighbouring replicas on one side of a partition. Without
 //! a partition there is one zone. A *hit* is a region that the reader can point at.
 
-use super::zones::{TITLE_HEIGHT, ZoneLayout};
-use super::{Layout, ViewInput, target};
-use crate::kit::cluster::text;
-use crate::kit::cluster::text_alternative::label_suffix;
+use super::zones::ZoneLayout;
+use super::{Layout, ViewInput};
 use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::client::ClientBox;
-use crate::kit::parts::label::{extent, first_fit, is_free, try_fit};
-use crate::kit::parts::pill::pill;
+use crate::kit::parts::label::{first_fit, is_free, try_fit};
 use crate::kit::parts::{replica, symbols};
 use crate::kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, NodeSet};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::layout::Span::{Fixed, Share};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
-/// The height of the row under the zones, which holds the label of the partition.
-const FOOTER_HEIGHT: f32 = 24.0;
+/// The heights of the row of titles above the zones, and of the row for a key below them.
+const TITLE_HEIGHT: f32 = 21.0;
+const KEY_HEIGHT: f32 = 24.0;
 
 /// The largest number of replicas for which every working link is drawn.
 const LINKED_MAX: usize = 9;
@@ -45,15 +43,22 @@ pub(super) struct LargeCluster<'a> {
     pub candidates: NodeSet,
 }
 
-/// Draws the cluster into `area`, with its zones in the colour `tint`, and returns its layout.
-pub fn draw(input: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -> Layout {
-    let (body, footer) = area.split_top((area.h - FOOTER_HEIGHT).max(0.0));
+/// Draws the cluster into `area`, and returns its layout.
+pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
+    // Only a store with a special server, such as a controller, needs a key.
+    let has_key = input
+        .snapshot
+        .nodes
+        .iter()
+        .any(|it| !it.server.has_value && !it.server.special_role.is_empty());
+    let footer = Fixed(if has_key { KEY_HEIGHT } else { 8.0 });
+    let [_, body, footer] = area.rows([Fixed(TITLE_HEIGHT), Share(1.0), footer], 0.0);
     let layout = ZoneLayout::new(input, body, replica::radius(scene, area.h));
     let view =
         LargeCluster { input, layout, area, candidates: super::elections::candidates(input) };
     let snapshot = input.snapshot;
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
-    view.draw_zones(scene, tint);
+    view.draw_zones(scene);
     view.draw_links(scene);
     view.layout.zones.windows(2).for_each(|pair| view.draw_partition(scene, pair[0], pair[1]));
     clients.iter().for_each(|client| view.draw_client(scene, client));
@@ -63,6 +68,9 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, tint: Token, scene: &mut Scene) -
     view.draw_trails(scene, &flights);
     view.draw_losses(scene, &losses);
     view.draw_replicas(scene);
+    for client in clients.iter() {
+        view.draw_expected_value(scene, client);
+    }
     view.draw_flights(scene, &flights);
     Layout { positions: view.layout.positions, radius: view.layout.radius, footer }
 }
@@ -96,7 +104,7 @@ impl LargeCluster<'_> {
         between.min_by_key(|x| (x - start.x).abs() as u32)
     }
 
-    fn draw_zones(&self, scene: &mut Scene, tint: Token) {
+    fn draw_zones(&self, scene: &mut Scene) {
         let (zones, servers) = (&self.layout.zones, self.input.snapshot.servers);
         let voters = self.input.snapshot.voters();
         let noun = if voters.len() == servers { "replicas" } else { "voters" };
@@ -105,8 +113,7 @@ impl LargeCluster<'_> {
             // A side may be drawn as several zones. Each title counts the voters of the whole side.
             let index = sides.iter().position(|it| !it.side.intersection(*members).is_empty());
             let side = index.map_or(*members, |index| sides[index].side);
-            let alpha = if tint == Token::Gray { 18 } else { 24 };
-            scene.rect(*rect, 8.0, Style::fill(tint).alpha(alpha));
+            scene.rect(*rect, 8.0, Style::fill(Token::Gray).alpha(18));
             let side_voters = side.intersection(voters).len();
             let name = match (2 * side_voters).cmp(&voters.len()) {
                 _ if !self.input.snapshot.blocked_links.any() => "No partition",
@@ -133,18 +140,28 @@ impl LargeCluster<'_> {
         }
     }
 
-    /// Writes a zone's title in its outer corner. A compact picture omits a title without room.
+    /// Writes a zone's title above its outer corner, and leaves room for the label of a partition.
+    /// A small zone can do without a title.
     fn draw_title(&self, scene: &mut Scene, zone: Rect, texts: [&str; 3]) -> Option<Rect> {
-        let (room, style) = (zone.inset(10.0, 0.0), TextStyle::new(13.0).muted());
-        let (x, style) =
-            if zone.x > self.area.x { (room.right(), style.end()) } else { (room.x, style) };
-        let (at, room) = (Point::new(x, zone.y + TITLE_HEIGHT / 2.0), room.inset(-5.0, 0.0));
-        if !self.layout.is_compact {
-            return first_fit(scene, room, at, &texts, style);
-        }
-        let text =
-            texts.into_iter().find(|it| self.has_room(scene, extent(at, it, style), None))?;
-        try_fit(scene, room, at, &[text], style)
+        let (style, y) = (TextStyle::new(13.0).muted(), zone.y - TITLE_HEIGHT / 2.0);
+        let margin = if self.layout.zones.len() > 1 { 28.0 } else { 0.0 };
+        let room = Rect { y: self.area.y, w: zone.w - margin, ..zone };
+        let (room, at, style) = match self.boundaries().filter(|x| *x < zone.x).count() {
+            0 => (room, Point::new(zone.x + 2.0, y), style),
+            _ if zone.right() + 1.0 < self.area.right() => (
+                Rect { x: zone.x + margin, w: room.w - margin, ..room },
+                Point::new(zone.center().x, y),
+                style.middle(),
+            ),
+            _ => (
+                Rect { x: zone.x + margin, ..room },
+                Point::new(zone.right() - 2.0, y),
+                style.end(),
+            ),
+        };
+        let draw =
+            if self.layout.is_compact || self.layout.zones.len() > 2 { try_fit } else { first_fit };
+        draw(scene, room, at, &texts, style)
     }
 
     /// Draws the boundary between two zones.
@@ -160,15 +177,15 @@ impl LargeCluster<'_> {
         symbols::jagged_line(scene, gap.inset(gap.w * (0.5 - TOOTH_SWING), 0.0));
         let links = &self.input.snapshot.blocked_links;
         let is_two_way = links.is_blocked(a, b) && links.is_blocked(b, a);
-        let (name, label) = if is_two_way {
-            ("partition", "Messages between the sides of the partition are lost.")
+        let (name, short_name, label) = if is_two_way {
+            ("partition", "", "Messages between the sides of the partition are lost.")
         } else {
-            ("one-way partition", "Messages cross the partition in one direction only.")
+            ("one-way partition", "one-way", "Messages cross the partition in one direction only.")
         };
-        let at = Point::new(x, gap.bottom() + FOOTER_HEIGHT / 2.0 - 1.0);
+        let at = Point::new(x, gap.y - TITLE_HEIGHT / 2.0);
         let style = TextStyle::new(14.0).bold().middle().token(Token::Red);
         // The label of one boundary also explains its neighbour.
-        let text = try_fit(scene, self.area, at, &[name], style);
+        let text = try_fit(scene, self.area, at, &[name, short_name], style);
         for bounds in text.into_iter().chain([gap]) {
             scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, bounds).symbol("cut"));
         }
@@ -238,54 +255,5 @@ impl LargeCluster<'_> {
         let rect = Rect::around(from.lerp(to, LINK_HIT_SHARE), 6.0, 6.0);
         let hit = Hit::new(target, label, rect).along(from, to);
         scene.add_hit(Hit { focusable, ..hit.symbol(symbol) });
-    }
-
-    /// Draws a client with its latest operation, and its link to its home replica.
-    fn draw_client(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { snapshot, analysis, names, record, .. } = self.input;
-        let rect = self.layout.clients[id.index() - snapshot.servers];
-        let (client, home) = (
-            ClientBox::new(analysis.operations(), id, snapshot.at),
-            snapshot.nodes[id.index()].home,
-        );
-        let line =
-            if client.token == Token::Red { Style::stroke(Token::Red, 2.5) } else { HAIRLINE };
-        scene.line(rect.nearest(self.position(home)), self.position(home), line);
-        let (short, home) = (names.name(id), names.name(home));
-        client.draw(scene, rect, [&text::client(*names, id), &short]);
-        let (activity, suffix) =
-            (&client.activity[0], label_suffix(snapshot, analysis, record, id));
-        let label = format!("Client {short}, connected to {home}, {activity}{suffix}");
-        scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
-    }
-
-    /// Marks a client with the number of its acknowledged writes that no replica stores any more.
-    fn draw_lost_writes(&self, scene: &mut Scene, id: NodeId) {
-        let ViewInput { snapshot, record, .. } = self.input;
-        let lost = record.lost_writes.iter().take_while(|(at, ..)| *at <= snapshot.at);
-        let texts = match lost.filter(|(_, write, _)| write.client == id).count() {
-            0 => return,
-            1 => ["1 acknowledged write lost".to_owned(), "1 write lost".to_owned()],
-            n => [format!("{n} acknowledged writes lost"), format!("{n} writes lost")],
-        };
-        let client = self.layout.clients[id.index() - snapshot.servers];
-        let mut candidates = texts
-            .iter()
-            .flat_map(|text| [client.bottom() + 14.0, client.y - 14.0].map(|y| (text, y)));
-        let drawn = candidates.find_map(|(text, y)| {
-            let half_width =
-                metrics::text_width(text, TextStyle::new(13.0).bold().font) / 2.0 + 9.0;
-            let x = client.center().x.min(self.area.right() - half_width);
-            let at = Point::new(x.max(self.area.x + half_width), y);
-            let has_room = self.has_room(scene, Rect::around(at, half_width, 11.0), None);
-            has_room.then(|| pill(scene, at, text, Token::Red, true)).flatten()
-        });
-        match drawn {
-            Some(rect) => {
-                let hit = Hit::pointer_only(ClusterTarget::LostWrites, &texts[0], rect);
-                scene.add_hit(hit.symbol("lost-writes"));
-            }
-            None => scene.report_dropped(&[&texts[0]]),
-        }
     }
 }

@@ -1,4 +1,4 @@
-//! The lost messages in the picture of a cluster. Each is a dashed path that ends in a cross.
+//! The lost messages in the picture of a cluster. Each is a path that ends in a cross.
 //!
 //! A *boundary* is the line of a partition between two zones. All messages that one replica loses
 //! there share one path. Most crosses soon disappear, but the one for the newest value stays, with
@@ -42,7 +42,7 @@ pub struct Loss {
 
 /// Returns the centre of a label that is beside the cross at `end`, on the side of `start`.
 fn content_position(start: Point, end: Point, half_width: f32) -> Point {
-    end.offset((half_width + 9.0).copysign(start.x - end.x), 0.0)
+    end.offset((half_width + 24.0).copysign(start.x - end.x), 0.0)
 }
 
 impl LargeCluster<'_> {
@@ -125,7 +125,8 @@ impl LargeCluster<'_> {
     /// Draws the lost messages, and labels the first one that has room.
     pub fn draw_losses(&self, scene: &mut Scene, losses: &[Loss]) {
         let mut is_labelled = false;
-        for loss in losses {
+        // In a low picture, the values of the replicas are enough to show a blocked write.
+        for loss in losses.iter().filter(|it| it.value.is_none() || !self.layout.is_compact) {
             let (start, end) = loss.path;
             let content = loss.value.and_then(|value| {
                 let text = text::assignment(SHOWN_KEY, value);
@@ -135,8 +136,14 @@ impl LargeCluster<'_> {
                 has_room.then_some((text, at))
             });
             let token = if loss.value.is_some() { Token::Blue } else { Token::Muted };
-            let tip = content.as_ref().map_or(end, |(_, at)| *at);
-            scene.line(start, tip, Style::stroke(token, 1.5).dashed());
+            let line = Style::stroke(token, 1.5);
+            if let Some((_, at)) = content {
+                scene.line(start, at, line);
+                scene.line(at, end.toward(at, 12.0), line);
+                scene.arrow_head(at, end.toward(at, 8.0), 5.0, Style::fill(token));
+            } else {
+                scene.line(start, end, line.dashed());
+            }
             let content = content.and_then(|(text, at)| pill(scene, at, &text, token, true));
             scene.circle(end, 7.0, Style::fill(Token::Surface));
             scene.mark(end, Shape::Cross, 5.0, Style::stroke(Token::Red, 2.5));

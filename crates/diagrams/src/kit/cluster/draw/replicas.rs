@@ -145,6 +145,14 @@ impl LargeCluster<'_> {
             _ if !server.special_role.is_empty() => (server.special_role, Token::Ink),
             // In a store without logs, the leader is the holder of the lock.
             (_, Role::Leader) if node.log.is_none() => ("holder", Token::Ink),
+            // A low picture of a script is about the two sides of its partition.
+            (_, Role::Leader)
+                if self.layout.is_compact
+                    && self.input.is_scripted
+                    && self.layout.groups.len() > 1 =>
+            {
+                return;
+            }
             (_, Role::Leader) => ("leader", Token::Ink),
             _ if self.candidates.contains(id) => ("candidate", Token::Ink),
             _ if !server.has_value && !server.version.is_empty() => (&*server.version, Token::Ink),

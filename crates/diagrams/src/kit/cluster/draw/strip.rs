@@ -53,7 +53,7 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// Returns the height that the strip needs for `clients` clients in a picture `total` pixels high.
 pub fn height(clients: usize, total: f32) -> f32 {
-    let lane_height = (total * 0.088).clamp(30.0, 40.0);
+    let lane_height = (total * 0.095).clamp(30.0, 40.0);
     let height_max = total * 0.45;
     (MARGIN_HEIGHT + AXIS_HEIGHT + lane_height * clients as f32).min(height_max)
 }
@@ -143,7 +143,12 @@ fn draw_strip<'a>(input: &'a ViewInput<'a>, area: Rect, scene: &mut Scene) -> St
         let above_last_lane = lanes.y(count.saturating_sub(1)) - LABEL_RISE + 3.0;
         let y = if is_full { area.y + NOTE_HEIGHT / 2.0 } else { above_last_lane };
         let position = (Point::new(band.x + LABEL_GAP, y), SMALL.muted());
-        strip.draw_label(scene, &["during the partition"], &[position], &strip.obstacles);
+        strip.draw_label(
+            scene,
+            &["during the partition", "partition"],
+            &[position],
+            &strip.obstacles,
+        );
     }
     strip
 }
@@ -247,7 +252,7 @@ impl Strip<'_> {
             scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), HAIRLINE.alpha(70));
         }
         scene.time_axis = Some((self.lanes.from_us, self.lanes.to_us));
-        for tick in self.lanes.ticks(60.0_f32.max(rect.w / 11.0)) {
+        for tick in self.lanes.ticks(60.0_f32.max(rect.w / 6.0)) {
             let at = Point::new(tick.x, rect.bottom() + AXIS_HEIGHT / 2.0 + 1.0);
             try_fit(scene, self.area, at, &[&tick.label], SMALL.muted().middle());
         }
@@ -286,14 +291,17 @@ impl Strip<'_> {
         let rect_of = |index| self.bars.iter().find(|bar| bar.index == index).map(|bar| bar.rect);
         let (first, second) = (rect_of(earlier)?, rect_of(later)?);
         // The arrow may follow the lane if no bar is in its way.
-        let way =
-            Rect::new(first.right() + 1.0, first.center().y, second.right() - first.right(), 1.0);
-        let follows_lane = self.bars.iter().all(|bar| !bar.rect.overlaps(way));
-        let corners @ [_, turn, bend, tip] = order_line(scene, first, second, follows_lane);
+        let length = second.x - first.right();
+        let way = Rect::new(first.right() + 1.0, second.center().y, length - 2.0, 1.0);
+        let follows_lane = length > 16.0 && self.bars.iter().all(|bar| !bar.rect.overlaps(way));
+        let corners @ [start, turn, bend, tip] = order_line(scene, first, second, follows_lane);
         scene.arrow_head(bend, tip, 5.0, Style::fill(Token::Red));
         let dot = |at| Rect::around(at, 1.0, 1.0);
-        self.obstacles
-            .extend([dot(turn).union(dot(bend)), dot(bend).union(dot(tip)).inset(-3.0, 0.0)]);
+        self.obstacles.extend([
+            dot(start).union(dot(turn)),
+            dot(turn).union(dot(bend)),
+            dot(bend).union(dot(tip)).inset(-3.0, 0.0),
+        ]);
         Some(corners)
     }
 
@@ -314,7 +322,7 @@ impl Strip<'_> {
         let above = |at: Point| at.offset(0.0, 3.0 - LABEL_RISE);
         let positions = [
             (above(turn.lerp(bend, 0.5)), style.middle()),
-            (above(bend), style.middle()),
+            (turn.lerp(bend, 0.5).offset(0.0, LABEL_RISE - 4.0), style.middle()),
             (above(bend), style),
             (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.middle()),
             (Point::new(bend.x, self.area.y + NOTE_HEIGHT / 2.0), style.end()),
@@ -399,6 +407,7 @@ impl Strip<'_> {
             let positions = [
                 (rect.center().x, style.middle()),
                 (rect.x, style),
+                ((rect.right() + 24.0).min(self.area.right() - 3.0), style.end()),
                 (rect.right() - 3.0, style.end()),
                 (rect.x - LABEL_GAP, style.end()),
                 (rect.right() + LABEL_GAP, style),
@@ -406,7 +415,7 @@ impl Strip<'_> {
             let positions = positions.map(|(x, style)| (Point::new(x, y), style));
             label = self.draw_label(scene, &texts, &positions, &self.obstacles);
             if label.is_none() && is_required {
-                label = self.draw_label(scene, &texts[1..], &positions[3..], &[]);
+                label = self.draw_label(scene, &texts[1..], &positions[4..], &[]);
                 if label.is_none() {
                     scene.report_dropped(&texts);
                 }

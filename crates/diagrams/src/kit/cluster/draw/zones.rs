@@ -17,17 +17,11 @@ use machine::{NodeId, NodeSet};
 use scene::{Point, Rect};
 use std::f32::consts::{FRAC_PI_2, FRAC_PI_4, PI, TAU};
 
-/// The height of the row that holds a zone's title.
-pub const TITLE_HEIGHT: f32 = 28.0;
-
-/// The height below which a layout is compact: it has no row for the titles.
-const COMPACT_HEIGHT: f32 = 185.0;
+/// The height below which a layout is compact, and leaves out the details of the protocol.
+const COMPACT_HEIGHT: f32 = 180.0;
 
 /// The smallest radius of a replica.
 const RADIUS_MIN: u8 = 3;
-
-/// The width that a lost message needs between a wide ring and a partition.
-const LOSS_WIDTH: f32 = 52.0;
 
 /// The largest radius of a replica that has its log beside it.
 const RADIUS_WITH_LOG_MAX: u8 = 31;
@@ -53,6 +47,10 @@ const CLIENTS_SHARE_MAX: f32 = 0.56;
 
 /// The ratio of width to height above which a group's clients are beside its ring.
 const WIDE_ASPECT: f32 = 1.05;
+const WIDE_TRIANGLE_ASPECT: f32 = 1.4;
+
+/// The smallest width of a triangle whose top is centred, and still has room for a message.
+const CENTRED_TOP_WIDTH_MIN: f32 = 240.0;
 
 /// The smallest distance between the centres of neighbouring replicas, in radii.
 const SPACING_MIN: f32 = 2.4;
@@ -65,7 +63,7 @@ const AXIS_TOLERANCE: f32 = 0.01;
 pub struct Layout {
     pub(super) positions: Vec<Point>,
     pub(super) radius: f32,
-    /// The row under the zones, which is free except for the label of a partition.
+    /// The free row under the zones.
     pub footer: Rect,
 }
 
@@ -104,8 +102,19 @@ pub struct ZoneLayout {
     pub radius: f32,
     /// True if each replica has its log beside it.
     pub has_logs: bool,
-    /// True if the titles share their row with the replicas.
+    /// True if the picture is too low for the details of the protocol.
     pub is_compact: bool,
+}
+
+/// The arrangement of a group's replicas.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Shape {
+    Ring,
+    /// One row, above the clients.
+    Row,
+    /// The first of three replicas, which has the only client, above the others. Its way to a
+    /// partition on the right is then free.
+    Triangle,
 }
 
 /// The replicas of one group, before their radius is known.
@@ -146,16 +155,22 @@ impl ZoneLayout {
         for group in groups {
             let rect = Rect { x, w: unit * (group.len() as f32 + GROUP_BASE_UNITS), ..area };
             let margin = if has_logs { LOG_HEIGHT - 4.0 } else { 0.0 };
-            let (_, mut room) = rect.split_top(if is_compact { 0.0 } else { TITLE_HEIGHT });
-            let is_wide = rect.w > WIDE_ASPECT * rect.h;
-            let clients =
-                snapshot.nodes[snapshot.servers..].iter().filter(|it| group.contains(it.home));
-            if is_wide && count > 1.0 && !area.is_narrow() && clients.count() <= 1 {
-                let width = LOSS_WIDTH.min(rect.w * 0.1);
-                room.w -= width;
-                room.x += if zones.is_empty() { 0.0 } else { width };
-            }
-            rings.push(Ring::new(input, (room, margin), group, (zones.is_empty(), is_wide)));
+            let homes = snapshot.nodes[snapshot.servers..]
+                .iter()
+                .map(|it| it.home)
+                .filter(|home| group.contains(*home));
+            let shape = match group.len() {
+                ..=3 if is_compact && area.is_narrow() && count > 1.0 => Shape::Row,
+                3 if zones.is_empty()
+                    && count > 1.0
+                    && !is_compact
+                    && homes.eq(group.iter().take(1)) =>
+                {
+                    Shape::Triangle
+                }
+                _ => Shape::Ring,
+            };
+            rings.push(Ring::new(input, (rect, margin), group, (zones.is_empty(), shape)));
             match zones.last_mut() {
                 Some((zone, members)) if connectivity.joins(*members, group) => {
                     (*zone, *members) = (zone.union(rect), members.union(group));
@@ -234,18 +249,19 @@ impl Ring {
     /// Arranges one group, with a free `margin` above and below its replicas.
     ///
     /// The ring is turned so that the first client's home replica faces that client, which is at
-    /// the outer edge of a wide column. In a narrow column it is at the bottom, or at the top if
-    /// that puts the replicas in reading order.
+    /// the outer edge of a wide column, and at the bottom of a narrow one.
     fn new(
         input: &ViewInput<'_>,
         (column, margin): (Rect, f32),
         group: NodeSet,
-        (is_leftmost, is_wide): (bool, bool),
+        (is_leftmost, shape): (bool, Shape),
     ) -> Self {
+        let aspect = if shape == Shape::Triangle { WIDE_TRIANGLE_ASPECT } else { WIDE_ASPECT };
+        let is_wide = column.w > aspect * column.h && shape != Shape::Row;
         let nodes = &input.snapshot.nodes;
         let clients = (input.snapshot.servers..nodes.len())
             .filter(|client| group.contains(nodes[*client].home));
-        let (padding_x, padding_y) = ((column.w * 0.04).min(22.0), 7.0);
+        let (padding_x, padding_y) = ((column.w * 0.04).min(22.0), (column.h * 0.05).min(14.0));
         let inner = column.inset(padding_x, padding_y);
         let first_home = clients.clone().next().map(|client| nodes[client].home);
         let first_home_index = match group.iter().position(|node| Some(node) == first_home) {
@@ -258,10 +274,8 @@ impl Ring {
         let downward = FRAC_PI_2;
         // The angle of the first home replica, clockwise from the right. Four replicas form an
         // upright square, and two are side by side only if there is no room to stack them.
-        let is_top_down = !is_wide && is_leftmost && group.len() == 3 && first_home_index == 0;
         let facing = match (is_wide, group.len()) {
             (_, 2) if inner.h < stacked_pair_height => outward,
-            _ if is_top_down => -downward,
             (false, 4) => downward + FRAC_PI_4,
             (true, 4) => outward + FRAC_PI_4,
             (false, _) | (true, 2) => downward,
@@ -269,8 +283,17 @@ impl Ring {
         };
         let member = |(index, node): (usize, NodeId)| {
             let turn = (index as f32 - first_home_index as f32) / group.len() as f32;
-            let (sin, cos) = scene::sin_cos(facing + TAU * if is_top_down { -turn } else { turn });
-            (node, Point::new(cos, sin))
+            let (sin, cos) = scene::sin_cos(facing + TAU * turn);
+            let (x, y) = match shape {
+                Shape::Ring => (cos, sin),
+                Shape::Row => (index as f32, 0.0),
+                Shape::Triangle => [
+                    (if column.w < CENTRED_TOP_WIDTH_MIN { -1.0 } else { 0.0 }, -1.0),
+                    (-1.0, 1.0),
+                    (1.0, 1.0),
+                ][index],
+            };
+            (node, Point::new(x, y))
         };
         let members: Vec<(NodeId, Point)> = group.iter().enumerate().map(member).collect();
         // Each client joins the strip nearer to its home. Ties go to the outer or the lower strip.
@@ -283,7 +306,14 @@ impl Ring {
             let strip = if is_after { &mut clients_after } else { &mut clients_before };
             strip.push(client);
         }
-        Self::with_strips(members, [clients_before, clients_after], (inner, margin), is_wide)
+        let mut ring =
+            Self::with_strips(members, [clients_before, clients_after], (inner, margin), is_wide);
+        if shape == Shape::Triangle && is_wide {
+            // The base extends under the client.
+            let x = ring.strips[0].0.center().x;
+            ring.area = Rect { x, w: ring.area.right() - x, ..ring.area };
+        }
+        ring
     }
 
     /// Divides `inner` into a strip of clients, the ring's area and another strip. A strip without
@@ -294,15 +324,20 @@ impl Ring {
         (inner, margin): (Rect, f32),
         is_wide: bool,
     ) -> Self {
+        let used_strips = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
+        let gap_share = 0.14 / used_strips.max(1.0);
         // The length that the ring and the strips share, a strip's size, and its gap to the ring.
         let (length, size, gap) = if is_wide {
-            (inner.w, (inner.w * 0.47).clamp(76.0, SLOT_WIDTH_MAX), (inner.w * 0.08).min(60.0))
+            (inner.w, (inner.w * 0.47).clamp(76.0, SLOT_WIDTH_MAX), (inner.w * gap_share).min(60.0))
         } else {
-            (inner.h, 38.0_f32, (inner.h * 0.07).min(20.0))
+            (inner.h, 38.0_f32, (inner.h * gap_share).min(22.0))
         };
-        let used_strips = strip_clients.iter().filter(|clients| !clients.is_empty()).count() as f32;
         // A ring of several columns needs more of the length than a pair does.
-        let share_max = if members.len() > 2 { CLIENTS_SHARE_MAX * 0.8 } else { CLIENTS_SHARE_MAX };
+        let share_max = match members.len() {
+            3 if is_wide && used_strips < 2.0 => CLIENTS_SHARE_MAX * 0.66,
+            3.. => CLIENTS_SHARE_MAX * 0.8,
+            _ => CLIENTS_SHARE_MAX,
+        };
         let size = size.min(length * share_max / used_strips.max(1.0));
         let [before, after] = strip_clients
             .each_ref()
