@@ -12,10 +12,11 @@
 //! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
 //! - `staleness` estimates how soon a read sees a write when quorums need not overlap, and
 //!   `staleness_chart` draws that estimate.
-//! - `selection` picks the two quorums to show, `region` draws one, and `overlap` draws the main
-//!   picture.
+//! - `selection` picks the two quorums to show, `region` draws one, `arrows` joins it to its client,
+//!   and `overlap` draws the main picture.
 //! - `draw` draws the other views, and `target` lists the objects that a user can point at.
 
+mod arrows;
 mod diagram;
 mod draw;
 mod inversions;

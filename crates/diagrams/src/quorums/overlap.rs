@@ -1,7 +1,8 @@
 //! The main picture: the replicas in a row, inside a write quorum that extends upwards and a read
-//! quorum that extends downwards. Writers are above the row and readers are below it, and a footer
+//! quorum that extends downwards. Writers are above the row and readers are below it, and a heading
 //! states whether all quorums overlap.
 
+use super::arrows::Arrows;
 use super::diagram::Register;
 use super::params::{Params, QuorumKind};
 use super::region::{READ_MARGIN, Region, neighbours, widest_between};
@@ -9,13 +10,13 @@ use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
 use crate::kit::cluster::{DrawContext, newest_value, text};
 use crate::kit::parts::client::latest_operation;
-use crate::kit::parts::label::{extent, try_fit};
+use crate::kit::parts::label::{extent, is_free, try_fit};
 use crate::kit::parts::replica;
 use crate::kit::replica_row::{ReplicaRow, draw_client, failed_link_labels};
 use crate::kit::row_traffic::RowTraffic;
 use figure::run::Run as _;
 use machine::{NodeId, NodeSet};
-use protocols::store::client::{Op, Pace};
+use protocols::store::client::{Op, Outcome, Pace};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
 use sim::Intervention;
@@ -28,6 +29,8 @@ const NARROW_CLIENT_WIDTH_MAX: f32 = 122.0;
 /// The space above and below the replicas, and the height of a line of text in it.
 const ROW_PADDING: f32 = 32.0;
 const NOTE_HEIGHT: f32 = 18.0;
+/// The smallest width of the note beside a client.
+const NOTE_WIDTH_MIN: f32 = 100.0;
 /// The distance from the top of the replicas to the lane in which messages travel.
 const MESSAGE_LANE_GAP: f32 = 19.0;
 
@@ -50,62 +53,25 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     let count = context.params.values.replicas as usize;
     let content = scene.bounds().inset(if scene.is_narrow() { 6.0 } else { 20.0 }, 6.0);
     let width = content.w.min(COLUMN_WIDTH_MAX * count as f32);
-    let radius = replica::radius(scene, (width / count as f32 * 0.36).min(content.h * 0.1));
-    let client = Fixed((content.h * 0.12).clamp(20.0, 48.0));
-    let band = Fixed((content.h * 0.085).clamp(16.0, 36.0));
-    let replicas = Fixed(2.0 * (radius + ROW_PADDING.min(content.h * 0.09)));
-    let (gap, line) = (Share(1.0), Fixed(NOTE_HEIGHT));
-    let [top, _, write_band, middle, read_band, _, bottom, _, footer] =
-        content.rows([client, gap, band, replicas, band, gap, client, Share(0.7), line], 0.0);
+    let pitch = width / count as f32;
+    // A replica keeps its distance from the outlines, unless its value needs the room, as a long
+    // forged value does.
+    let gap = if context.params.values.byzantine > 0 { 0.0 } else { 12.0 };
+    let radius_max = (pitch * 0.36).min((pitch / 2.0 - gap).max(17.0));
+    let radius = replica::radius(scene, radius_max.min(content.h * 0.085));
+    let client = Fixed((content.h * 0.11).clamp(20.0, 48.0));
+    let band = Fixed((content.h * 0.075).clamp(16.0, 32.0));
+    let replicas = Fixed(2.0 * (radius + ROW_PADDING.min(content.h * 0.075)));
+    let (gap, rule) = (Share(1.0), Fixed(2.0 * NOTE_HEIGHT + 2.0));
+    let [heading, _, top, _, write_band, middle, read_band, _, bottom] =
+        content.rows([rule, Share(0.45), client, gap, band, replicas, band, gap, client], 0.0);
     let row = ReplicaRow { area: middle.centered(width, middle.h), count, radius };
     let client_rows = [bottom, top];
+    let width_max = if scene.is_narrow() { NARROW_CLIENT_WIDTH_MAX } else { CLIENT_WIDTH_MAX };
     let clients = [BELOW, ABOVE].map(|half| {
-        row.place_clients(
-            context.monitor,
-            clients_in(context, half),
-            client_rows[half],
-            if scene.is_narrow() { NARROW_CLIENT_WIDTH_MAX } else { CLIENT_WIDTH_MAX },
-        )
+        row.place_clients(context.monitor, clients_in(context, half), client_rows[half], width_max)
     });
-    let picture = Overlap { context, row, client_rows, clients };
-
-    let report = context.monitor.report(context.run, context.monitor.snapshot().at);
-    let [read, write] = selection::shown(context, report.operations());
-    let span = Rect { y: write_band.y, h: read_band.bottom() - write_band.y, ..row.area };
-    let failed_links = ReplicaRow { area: span, ..row }.draw_partitions(context.monitor, scene);
-    // `draw_partitions` has added a hit region for each line, which gives its position.
-    let cuts: Vec<Hit> = std::mem::take(&mut scene.hits);
-    let cut_positions: Vec<f32> = cuts.iter().map(|hit| hit.rect.center().x).collect();
-    let lines = [BELOW, ABOVE].map(|half| [picture.links(half), cut_positions.clone()].concat());
-    for (quorum, half, band) in [(write, ABOVE, write_band), (read, BELOW, read_band)] {
-        let Some(quorum) = quorum else { continue };
-        let labels = region_labels(context, quorum, half == ABOVE);
-        let region = Region { quorum, is_write: half == ABOVE, row, band };
-        region.draw(scene, &labels.each_ref().map(String::as_str), &lines[half]);
-    }
-    let above_regions = scene.hits.len();
-    picture.label_faults(scene, cuts.first().map(|hit| hit.rect), &failed_links);
-    scene.hits.extend(cuts);
-    [read, write].into_iter().flatten().for_each(|quorum| picture.explain_request(scene, quorum));
-    let clients = picture.clients.concat();
-    let lane = middle.center().y - radius - MESSAGE_LANE_GAP;
-    let traffic = RowTraffic { monitor: context.monitor, row, clients: &clients, lane };
-    let flights = traffic.draw_paths(scene);
-    let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
-    row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
-    if let (Some(read), Some(write)) = (read, write) {
-        let shared = neighbours(row, read.members.intersection(write.members));
-        for columns in shared {
-            let hit = picture.label_intersection(scene, columns, &lines);
-            scene.hits.insert(above_regions, hit);
-        }
-    }
-    traffic.draw_client_links(scene);
-    for &client in &clients {
-        draw_client(context.monitor, context.run, client, scene);
-    }
-    draw_rule(scene, context.params, footer);
-    traffic.draw_labels(context.run, &flights, scene);
+    Overlap { context, row, client_rows, clients }.draw(scene, heading, [read_band, write_band]);
     row
 }
 
@@ -129,28 +95,138 @@ fn clients_in(context: &DrawContext<'_, Register>, half: usize) -> NodeSet {
 }
 
 impl Overlap<'_> {
-    /// Returns the horizontal positions of the links to the clients in one half of the picture.
-    fn links(&self, half: usize) -> Vec<f32> {
-        let nodes = &self.context.monitor.snapshot().nodes;
-        let home = |(client, _): &(NodeId, Rect)| nodes[client.index()].home.index();
-        self.clients[half].iter().map(|client| self.row.column(home(client)).center().x).collect()
+    /// Draws the picture, with the rule in `heading` and each quorum's label in its band.
+    fn draw(&self, scene: &mut Scene, heading: Rect, [read_band, write_band]: [Rect; 2]) {
+        let Self { context, row, .. } = *self;
+        let ReplicaRow { count, radius, .. } = row;
+        let report = context.monitor.report(context.run, context.monitor.snapshot().at);
+        let [read, write] = selection::shown(context, report.operations());
+        let span = Rect { y: write_band.y, h: read_band.bottom() - write_band.y, ..row.area };
+        let failed_links = ReplicaRow { area: span, ..row }.draw_partitions(context.monitor, scene);
+        // `draw_partitions` has added a hit region for each line, which gives its position.
+        let cuts: Vec<Hit> = std::mem::take(&mut scene.hits);
+        draw_rule(scene, context.params, heading);
+        let arrows = [(BELOW, read_band.bottom()), (ABOVE, write_band.y)]
+            .map(|(half, edge)| self.arrows([read, write], half, edge));
+        let linked = [BELOW, ABOVE].map(|half| self.linked_clients(half, arrows[half].as_ref()));
+        let lines = [BELOW, ABOVE].map(|half| {
+            let sources = arrows[half].as_ref().map_or_else(NodeSet::default, |it| it.sources);
+            let replicas = sources.iter().chain(linked[half].iter().map(|it| report.home(it.0)));
+            let links = replicas.map(|id| row.column(id.index()).center().x);
+            links.chain(cuts.iter().map(|hit| hit.rect.center().x)).collect::<Vec<_>>()
+        });
+        for (quorum, half, band) in [(write, ABOVE, write_band), (read, BELOW, read_band)] {
+            let Some(quorum) = quorum else { continue };
+            let labels = region_labels(context, quorum, half == ABOVE);
+            let region = Region { quorum, is_write: half == ABOVE, row, band };
+            region.draw(scene, &labels.each_ref().map(String::as_str), &lines[half]);
+        }
+        let above_regions = scene.hits.len();
+        self.label_faults(scene, cuts.first().map(|hit| hit.rect), &failed_links);
+        scene.hits.extend(cuts);
+        for it in arrows.iter().flatten() {
+            it.draw(scene);
+            self.explain_request(
+                scene,
+                it,
+                arrows.iter().all(|it| it.as_ref().is_some_and(|it| it.client.1)),
+            );
+        }
+        let clients = self.clients.concat();
+        let lane = row.area.center().y - radius - MESSAGE_LANE_GAP;
+        let traffic = RowTraffic { monitor: context.monitor, row, clients: &clients, lane };
+        let flights = traffic.draw_paths(scene);
+        let honest = NodeSet::first(count.saturating_sub(context.params.values.byzantine as usize));
+        row.draw(context.monitor, context.run, NodeSet::first(count).minus(honest), scene);
+        if let (Some(read), Some(write)) = (read, write) {
+            let shared = neighbours(row, read.members.intersection(write.members));
+            for columns in shared {
+                let hit = self.label_intersection(scene, columns, &lines);
+                scene.hits.insert(above_regions, hit);
+            }
+            self.label_missed(scene, [read, write], &lines[BELOW]);
+        }
+        RowTraffic { clients: &linked.concat(), ..traffic }.draw_client_links(scene);
+        for &client in &clients {
+            draw_client(context.monitor, context.run, client, scene);
+        }
+        traffic.draw_labels(context.run, &flights, scene);
+    }
+
+    /// Returns the arrows of the quorum in one half of the picture, if it belongs to the latest
+    /// request of a scripted client in that half.
+    fn arrows(
+        &self,
+        quorums: [Option<ShownQuorum<'_>>; 2],
+        half: usize,
+        edge: f32,
+    ) -> Option<Arrows> {
+        let (monitor, quorum) = (&*self.context.monitor, quorums[half]?);
+        let (now, operation) = (monitor.snapshot().at, quorum.operation?);
+        let report = monitor.report(self.context.run, now);
+        let (client, rect) =
+            *self.clients[half].iter().find(|(id, _)| *id == operation.id.client)?;
+        let is_latest = latest_operation(report.operations(), client, now) == Some(operation);
+        let newest = newest_value(report.operations(), now);
+        let source = quorums[ABOVE].filter(|write| {
+            matches!(operation.outcome, Some(Outcome::Read(value, _)) if Some(value) == newest)
+                && matches!(write.operation.map(|it| it.op), Some(Op::Write(_, value)) if Some(value) == newest)
+        });
+        (is_latest && is_scripted(self.context)).then(|| Arrows {
+            row: self.row,
+            members: quorum.members,
+            sources: source
+                .map_or_else(NodeSet::default, |it| it.members.intersection(quorum.members)),
+            is_write: half == ABOVE,
+            client: (rect, self.clients[half].len() == 1),
+            edge,
+        })
+    }
+
+    /// Returns the clients in one half that have a link to their replica instead of `arrows`.
+    fn linked_clients(&self, half: usize, arrows: Option<&Arrows>) -> Vec<(NodeId, Rect)> {
+        let has_link = |(_, rect): &(NodeId, Rect)| arrows.is_none_or(|it| it.client.0 != *rect);
+        self.clients[half].iter().copied().filter(has_link).collect()
+    }
+
+    /// Labels the members of a read quorum that lack a script's newest write, if there is room.
+    fn label_missed(&self, scene: &mut Scene, [read, write]: [ShownQuorum<'_>; 2], lines: &[f32]) {
+        let (snapshot, style) =
+            (self.context.monitor.snapshot(), TextStyle::new(13.0).muted().middle());
+        let Some(Op::Write(_, value)) = write.operation.map(|it| it.op) else { return };
+        let report = self.context.monitor.report(self.context.run, snapshot.at);
+        let is_settled = is_scripted(self.context)
+            && snapshot.in_flight.is_empty()
+            && self.context.params.values.byzantine == 0;
+        if !is_settled || newest_value(report.operations(), snapshot.at) != Some(value) {
+            return;
+        }
+        let behind =
+            read.members.iter().filter(|id| snapshot.nodes[id.index()].server.value != value);
+        for columns in neighbours(self.row, behind.collect()) {
+            let room = widest_between(self.note_room(columns, 1.0), lines);
+            try_fit(scene, room, room.center(), &["missed the write"], style);
+        }
+    }
+
+    /// Returns the line below some columns of replicas, or above them if `direction` is negative.
+    fn note_room(&self, columns: Rect, direction: f32) -> Rect {
+        let at = columns
+            .center()
+            .offset(0.0, direction * f32::midpoint(self.row.radius, columns.h / 2.0));
+        Rect::around(at, columns.w / 2.0 - self.row.column(0).w * READ_MARGIN, NOTE_HEIGHT / 2.0)
     }
 
     /// Labels neighbouring replicas that both quorums contain, on a side of the row that `lines`
     /// leave free. Returns their hit region.
     fn label_intersection(&self, scene: &mut Scene, columns: Rect, lines: &[Vec<f32>; 2]) -> Hit {
         let (radius, pitch) = (self.row.radius, self.row.column(0).w);
-        let [below, above] = [0.5, -0.5].map(|direction| {
-            let at = columns.center().offset(0.0, direction * (radius + columns.h / 2.0));
-            Rect::around(at, columns.w / 2.0 - pitch * READ_MARGIN, NOTE_HEIGHT / 2.0)
-        });
+        let [below, above] = [1.0, -1.0].map(|direction| self.note_room(columns, direction));
         // A link leaves a gap for a label that has no other room. In a row of many replicas, the
         // overlap of the regions has to do without a label.
-        let rooms = [
-            widest_between(below, &lines[BELOW]),
-            widest_between(above, &lines[ABOVE]),
-            below.inset(3.0, 0.0),
-        ];
+        let free = [widest_between(below, &lines[BELOW]), widest_between(above, &lines[ABOVE])];
+        let widest = free[usize::from(free[ABOVE].w > free[BELOW].w)];
+        let rooms = [widest.inset(-2.0, 0.0), above.inset(3.0, 0.0), below.inset(3.0, 0.0)];
         let (texts, style) = (["in both quorums", "in both"], TextStyle::new(13.0).bold().middle());
         let label =
             rooms.into_iter().find_map(|room| try_fit(scene, room, room.center(), &texts, style));
@@ -182,29 +258,36 @@ impl Overlap<'_> {
         }
     }
 
-    /// Writes beside a client how its latest request used its quorum, if there is room.
-    fn explain_request(&self, scene: &mut Scene, quorum: ShownQuorum<'_>) {
-        let (monitor, settings) = (&*self.context.monitor, &self.context.params.values);
-        let now = monitor.snapshot().at;
-        let report = monitor.report(self.context.run, now);
-        let Some(operation) = quorum.operation else { return };
-        let (client, count) = (operation.id.client, quorum.members.len());
-        let is_latest = latest_operation(report.operations(), client, now) == Some(operation);
-        let texts = match operation.op {
-            _ if !is_latest || count < 2 || !is_scripted(self.context) => return,
-            Op::Write(..) => {
-                [format!("confirmed by {count} replicas"), format!("{count} confirmations")]
-            }
+    /// Writes beside a client how its request used its quorum, if there is room. The notes of a
+    /// write and the read after it are numbered.
+    fn explain_request(&self, scene: &mut Scene, arrows: &Arrows, is_numbered: bool) {
+        let (count, half) = (arrows.members.len(), usize::from(arrows.is_write));
+        let text = match (arrows.is_write, self.context.params.values.system) {
+            _ if count < 2 => return,
+            (true, _) => format!("Write to {count} replicas"),
             // A masking read ignores a version that too few replicas report, however new it is.
-            Op::Read(_) if settings.system == QuorumKind::Masking => return,
-            Op::Read(_) => [format!("the newest of {count} answers"), format!("newest of {count}")],
+            (false, QuorumKind::Masking) => format!("Read {count} replicas"),
+            (false, _) => format!("Read {count} replicas and keep the newest value"),
         };
-        let style = TextStyle::new(if replica::fills_page(scene) { 15.0 } else { 13.0 }).muted();
-        for (_, rect) in self.clients.iter().flatten().filter(|(id, _)| *id == client) {
-            // The note continues the second line of the client's box.
-            let at =
-                Point::new(rect.right() + 8.0, rect.center().y + style.font.line_height() / 2.0);
-            self.label(scene, &[&texts[0], &texts[1]], &[(at, style)]);
+        let text = if is_numbered { format!("{}. {text}", 2 - half) } else { text };
+        let boxes = self.clients[half].iter().flat_map(|(_, rect)| [rect.x, rect.right()]);
+        let used = || boxes.clone().chain(arrows.positions());
+        let strip = self.client_rows[half].inset(0.0, -5.0);
+        let before = Rect { w: used().fold(strip.right(), f32::min) - 10.0 - strip.x, ..strip };
+        let (_, after) = strip.split_left(used().fold(strip.x, f32::max) + 10.0 - strip.x);
+        let style = TextStyle::new(if replica::fills_page(scene) {
+            15.0
+        } else if scene.is_narrow() {
+            13.0
+        } else {
+            14.0
+        });
+        let (room, style) = if before.w > after.w { (before, style.end()) } else { (after, style) };
+        if room.w >= NOTE_WIDTH_MIN
+            && style.font.wrapped_height(&text, room.w) <= room.h
+            && is_free(scene, room)
+        {
+            scene.fit_text(room, &[&text], style);
         }
     }
 
@@ -263,35 +346,23 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
         Ordering::Equal => "=",
         Ordering::Greater => ">",
     };
-    let (rule, numbers) = (format!("R + W {relation} N"), format!("{r} + {w} {relation} {n}"));
-    let texts = match (settings.system == QuorumKind::Counts, shared) {
-        (true, 0) => [
-            format!("{rule} ({numbers} replicas), so a read can miss a completed write"),
-            format!("{rule} ({numbers}), so a read can miss a write"),
-            format!("{rule}: a read can miss a write"),
-        ],
-        (true, _) => [
-            format!(
-                "{rule} ({numbers} replicas), so every read quorum overlaps every write quorum"
-            ),
-            format!("{rule} ({numbers}), so the quorums must overlap"),
-            format!("{rule}: the quorums overlap"),
-        ],
-        (false, 0) => [
-            "In this system, a read quorum can miss a write quorum".to_owned(),
-            "Quorums can miss each other".to_owned(),
-            String::new(),
-        ],
-        (false, _) => [
-            format!(
-                "Every read quorum shares at least {shared} of the {n} replicas with every write quorum"
-            ),
-            format!("The quorums share at least {shared} of {n} replicas"),
-            "The quorums must overlap".to_owned(),
-        ],
+    let texts = if shared == 0 {
+        ["A read quorum can miss a write quorum", "Quorums can miss each other"]
+    } else {
+        ["Every read quorum overlaps every write quorum", "The quorums must overlap"]
     };
-    let style = TextStyle::new(if scene.is_narrow() { 13.0 } else { 15.0 }).middle();
-    let bounds = scene.fit_text(area, &texts.each_ref().map(String::as_str), style);
-    let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), &texts[0], bounds);
+    let reason = match (settings.system, shared) {
+        (QuorumKind::Counts, _) => {
+            format!("because R + W {relation} N: {r} + {w} {relation} {n} replicas")
+        }
+        (_, 0) => "in this quorum system".to_owned(),
+        _ => format!("in at least {shared} of the {n} replicas"),
+    };
+    let size = if scene.is_narrow() { 14.0 } else { 17.0 };
+    let (first, second) = area.split_top(area.h * 0.55);
+    let title = scene.fit_text(first, &texts, TextStyle::new(size).bold().middle());
+    let style = TextStyle::new(size.min(15.0) - 1.0).muted().middle();
+    let bounds = title.union(scene.fit_text(second, &[&reason], style));
+    let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), texts[0], bounds);
     scene.add_hit(hit.symbol(if shared == 0 { "missed" } else { "" }));
 }

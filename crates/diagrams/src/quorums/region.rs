@@ -13,8 +13,8 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
 /// The side margins of a region, as shares of a replica's column. They leave room for the line of
 /// a partition, and differ so that the two outlines do not coincide.
-const WRITE_MARGIN: f32 = 0.065;
-pub const READ_MARGIN: f32 = 0.105;
+const WRITE_MARGIN: f32 = 0.05;
+pub const READ_MARGIN: f32 = 0.085;
 const CORNER_RADIUS: f32 = 18.0;
 /// The distance from a label to the nearest outline or line.
 const LABEL_GAP: f32 = 7.0;

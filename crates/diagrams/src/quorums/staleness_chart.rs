@@ -2,10 +2,12 @@
 //! smallest ones, R = W = 1.
 //!
 //! The time axis is so long that the curves have fallen within its first third. The room to their
-//! right holds a note for each curve.
+//! right holds the note of the smallest quorums. The axis lies below 0 %, and the note of the chosen
+//! quorums is in that gap, so that a curve without stale reads does not look like the axis.
 
 use super::params::DelayProfile;
 use super::target::{FrozenSample, QuorumTarget};
+use crate::kit::parts::label::try_fit;
 use crate::kit::plot::Plot;
 use check::analysis::pbs::{QuorumSizes, Trials};
 use scene::chart::{Axis, format_short};
@@ -19,7 +21,8 @@ const SEGMENTS_PER_TOOLTIP: u32 = 4;
 const FALL_SHARE: f64 = 0.3;
 /// The share of stale reads that a note reports as the end of a curve.
 const RARE: f64 = 0.01;
-/// The height of the line that names the source of the delays.
+/// The heights of the heading, and of the line that names the source of the delays.
+const HEADING_HEIGHT: f32 = 28.0;
 const SOURCE_HEIGHT: f32 = 20.0;
 
 /// The smallest width of a chart with the full title of its time axis.
@@ -42,70 +45,124 @@ fn stale_percent(trials: &Trials, elapsed: f64) -> f64 {
 impl StalenessChart<'_> {
     /// Draws the chart into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
-        let [chart, source] = area.rows([Share(1.0), Fixed(SOURCE_HEIGHT)], 0.0);
-        let plot = Plot::new(chart);
+        let frame = Plot::new(self.draw_captions(area, scene));
+        let gap = (2.0 * frame.text.font.line_height() + 10.0).min(frame.rect.h * 0.25);
+        let (data, below_zero) = frame.rect.split_top(frame.rect.h - gap);
+        let plot = Plot { text: frame.text, ..Plot::over(data) };
         let start = stale_percent(self.baseline, 0.0);
-        let fallen = self.baseline.t_visibility(1.0 - start / 400.0);
-        let end = self.baseline.t_visibility(1.0 - RARE).max(fallen / FALL_SHARE).max(1.0);
-        let (x, y) = (Axis::linear("", (0.0, end), 6), Axis::linear("", (0.0, start.max(1.0)), 5));
+        let end = self.duration();
+        let (time, stale) =
+            (Axis::linear("", (0.0, end), 6), Axis::linear("", (0.0, start.max(1.0)), 5));
         let last_tick = |axis: &Axis| axis.ticks().last().map_or(1.0, |tick| tick.value);
-        let (end, top) = (last_tick(&x).max(end), last_tick(&y).max(start));
+        let (end, top) = (last_tick(&time).max(end), last_tick(&stale).max(start));
         let title =
             if area.w < TITLE_WIDTH_MIN { "ms" } else { "Time since the write finished (ms)" };
-        plot.draw_axes(scene, title, "Stale reads");
-        x.ticks()
-            .iter()
-            .for_each(|it| plot.draw_tick(scene, true, it.value / end, it.label.clone()));
-        for tick in y.ticks() {
+        frame.draw_axes(scene, title, "Stale reads");
+        for tick in time.ticks() {
+            frame.draw_tick(scene, true, tick.value / end, tick.label.clone());
+        }
+        for tick in stale.ticks() {
             plot.draw_tick(scene, false, tick.value / top, format!("{} %", tick.label));
         }
         let point = |trials: &Trials, share: f64| {
             plot.point(share, stale_percent(trials, share * end) / top)
         };
-        let smallest = QuorumSizes { r: 1, w: 1, ..self.sizes };
-        // The upper note is beside the curve, which is at half its height at the note's lower edge.
-        let halved = self.baseline.t_visibility(1.0 - start / 200.0) / end;
-        let lower_left = if scene.is_narrow() { FALL_SHARE + 0.05 } else { 0.5 };
-        let notes =
-            [(halved + 0.04, 0.9, 0.54), (lower_left, 0.5, 0.16)].map(|(left, high, low)| {
-                let [from, to] = [plot.point(left, high), plot.point(1.0, low)];
-                Rect::new(from.x, from.y, to.x - from.x, to.y - from.y)
-            });
-        let curves = [(smallest, self.baseline), (self.sizes, self.trials)];
-        // The chosen quorums may be the smallest ones.
-        let curves = &curves[usize::from(self.sizes == smallest)..];
-        for (row, &(sizes, trials)) in curves.iter().enumerate() {
-            let is_chosen = sizes == self.sizes;
-            let token = match is_chosen {
-                _ if sizes.r + sizes.w > sizes.n => Token::Blue,
-                false if self.sizes.r + self.sizes.w <= sizes.n => Token::Muted,
-                _ => Token::Red,
-            };
+        let draw_curve = |scene: &mut Scene, trials, token| {
             let curve = (0..=SEGMENTS).map(|it| point(trials, f64::from(it) / f64::from(SEGMENTS)));
             let under = curve.clone().chain([plot.point(1.0, 0.0), plot.point(0.0, 0.0)]);
             scene.path().polyline(under).close().draw(Style::fill(token).alpha(30));
-            scene
-                .path()
-                .polyline(curve)
-                .draw(Style::stroke(token, if is_chosen { 4.0 } else { 2.5 }));
-            let note = draw_note(scene, notes[row], (sizes, trials), plot.text.token(token));
-            // A line leads to the curve, at a point where the two curves are easy to tell apart.
-            let share = match (row, token) {
-                (0, _) => halved * 0.25,
-                (_, Token::Blue) => f64::from((note.center().x - plot.rect.x) / plot.rect.w),
-                _ => halved,
+            scene.path().polyline(curve).draw(Style::stroke(token, 3.0));
+        };
+        let QuorumSizes { n, r, w } = self.sizes;
+        // The chosen quorums may be the smallest ones, which overlap only in a single replica.
+        let has_two_curves = r + w > n.min(2);
+        if has_two_curves {
+            let (token, result) = if r + w > n {
+                (
+                    Token::Blue,
+                    ["The quorums overlap, so no read is stale.", "No read is stale."]
+                        .map(str::to_owned),
+                )
+            } else {
+                let first = percent(stale_percent(self.trials, 0.0));
+                (
+                    Token::Red,
+                    [
+                        format!("{first} % are stale right after the write."),
+                        format!("{first} % at first"),
+                    ],
+                )
             };
-            let to = point(trials, share);
-            scene.line(note.inset(-4.0, -3.0).nearest(to), to, Style::stroke(token, 1.25));
-            scene.circle(to, 4.5, Style::fill(token));
+            draw_curve(scene, self.trials, token);
+            let (_, room) = below_zero.inset(10.0, 0.0).split_top(5.0);
+            draw_note(scene, room, self.sizes, [&result[0], &result[1]], plot.text.token(token));
+        }
+        if n > 1 {
+            let token = if has_two_curves && r + w <= n { Token::Muted } else { Token::Red };
+            draw_curve(scene, self.baseline, token);
+            // The note is beside the curve, which is at half its height at the note's lower edge.
+            let halved = self.baseline.t_visibility(1.0 - start / 200.0) / end;
+            let corner = plot.point(halved + 0.06, (0.68 * start / top).max(0.5));
+            let room = Rect::new(corner.x, corner.y, area.right() - corner.x - 4.0, data.h * 0.35);
+            let texts = ["Fastest, but overlap is not certain.", "Fastest"];
+            draw_note(scene, room, QuorumSizes { n, r: 1, w: 1 }, texts, plot.text.token(token));
+            let rare = self.baseline.t_visibility(1.0 - RARE);
+            self.mark_ends(
+                scene,
+                &plot,
+                [0.0, rare / end].map(|it| point(self.baseline, it)),
+                token,
+            );
         }
         self.add_hits(scene, end, &|share| point(self.trials, share));
-        let (n, profile) = (self.sizes.n, self.delay_profile.label());
-        let texts = [
-            &*format!("N = {n} replicas. Measured delays: {profile}"),
-            &*format!("N = {n}. Delays: {profile}"),
-        ];
+    }
+
+    /// Returns the shortest length of the time axis, in milliseconds.
+    fn duration(&self) -> f64 {
+        let fallen = self.baseline.t_visibility(1.0 - stale_percent(self.baseline, 0.0) / 400.0);
+        self.baseline.t_visibility(1.0 - RARE).max(fallen / FALL_SHARE).max(1.0)
+    }
+
+    /// Writes the finding and the source of the delays, and returns the room between them.
+    fn draw_captions(&self, area: Rect, scene: &mut Scene) -> Rect {
+        let has_heading = area.covers(scene.bounds());
+        let heading = Fixed(if has_heading { HEADING_HEIGHT } else { 0.0 });
+        let [heading, chart, source] = area.rows([heading, Share(1.0), Fixed(SOURCE_HEIGHT)], 0.0);
+        if has_heading {
+            let texts = [
+                "Without overlapping quorums, a read soon after a write can be stale",
+                "Without overlap, a read can be stale",
+            ];
+            let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 17.0 }).bold().middle();
+            scene.fit_text(heading.split_top(6.0).1.inset(6.0, 0.0), &texts, style);
+        }
+        let profile = self.delay_profile.label();
+        let long = format!(
+            "Simulated with delays that Bailis et al. (2012) fitted to a real store: {profile}"
+        );
+        let texts = [&*long, "Simulated with delays from Bailis et al. (2012)", "Simulated"];
         scene.fit_text_top(source.inset(8.0, 0.0), &texts, TextStyle::new(13.0).muted().middle());
+        chart
+    }
+
+    /// Marks where the curve of the smallest quorums starts, and where its stale reads become rare.
+    fn mark_ends(&self, scene: &mut Scene, plot: &Plot, [first, rare]: [Point; 2], token: Token) {
+        let (start, style) = (stale_percent(self.baseline, 0.0), plot.text.token(token));
+        let (bounds, share) = (plot.rect.inset(-16.0, -16.0), percent(start));
+        let texts =
+            [&*format!("{share} % are stale right after the write"), &*format!("{share} %")];
+        scene.circle(first, 5.0, Style::fill(token));
+        try_fit(scene, bounds, first.offset(12.0, -3.0), &texts, style);
+        let time = number::duration((self.baseline.t_visibility(1.0 - RARE) * 1e3) as u64);
+        let (dx, style) =
+            if rare.x > plot.rect.center().x { (16.0, style.end()) } else { (0.0, style) };
+        let text = format!("1 % after {time}");
+        if start > 100.0 * RARE
+            && try_fit(scene, bounds, rare.offset(dx, -24.0), &[&text], style).is_some()
+        {
+            scene.line(rare, rare.offset(0.0, -14.0), Style::stroke(token, 1.25));
+            scene.circle(rare, 5.0, Style::fill(token));
+        }
     }
 
     /// Adds tooltips along the chosen curve. `point` maps a share of the time `end` to that curve.
@@ -132,28 +189,23 @@ impl StalenessChart<'_> {
     }
 }
 
-/// Writes the quorum sizes and their result into `room`, and returns their rectangle.
+/// Formats a percentage, with a decimal if it is small.
+fn percent(value: f64) -> String {
+    number::decimal(value, u32::from(value < 10.0))
+}
+
+/// Writes the quorum sizes into `room`, and one wording of their `result` below them.
 fn draw_note(
     scene: &mut Scene,
     room: Rect,
-    (QuorumSizes { n, r, w }, trials): (QuorumSizes, &Trials),
+    sizes: QuorumSizes,
+    result: [&str; 2],
     style: TextStyle,
-) -> Rect {
-    let (first, sizes) = (stale_percent(trials, 0.0), format!("R = {r}, W = {w}"));
-    let percent = number::decimal(first, u32::from(first < 10.0));
-    let short = format!("{percent} % are stale at first.");
-    let short = if r + w > n { "Never stale.".to_owned() } else { short };
-    let (title, result) = if r + w > n {
-        (format!("{sizes}: the quorums overlap"), "No read is ever stale.".to_owned())
-    } else {
-        let time = number::duration((trials.t_visibility(1.0 - RARE) * 1e3) as u64);
-        let long =
-            format!("{percent} % of reads are stale right after a write, and 1 % after {time}.");
-        let result = if first > 100.0 * RARE { long } else { short.clone() };
-        (format!("{sizes}: the quorums need not overlap"), result)
-    };
-    let (title_room, _) = room.split_top((room.h / 2.0).max(style.font.line_height()));
-    let title = scene.fit_text_top(title_room, &[&title, &sizes], style.bold());
-    let (_, below) = room.split_top(title.h + 2.0);
-    title.union(scene.fit_text_top(below, &[&result, &short], style.token(Token::Ink)))
+) {
+    let QuorumSizes { n, r, w } = sizes;
+    let titles =
+        [&*format!("Read {r} and write {w} of {n} replicas"), &*format!("R = {r}, W = {w}")];
+    let (first, below) = room.split_top(style.font.line_height());
+    scene.fit_text_top(first, &titles, style.bold());
+    scene.fit_text_top(below, &result, style.token(Token::Ink));
 }
