@@ -6,7 +6,7 @@
 use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
 use super::report::ClusterReport;
-use super::text;
+use super::{NEVER_WRITTEN, text};
 use crate::kit::parts::text::list;
 use figure::{Headline, Reason, RunTarget, Tone};
 use machine::{NodeId, NodeSet, Time};
@@ -67,6 +67,12 @@ impl ClusterReport<'_> {
         // operation, which the violation of linearizability then names.
         let missed_write = read.stale.and_then(|_| operations.iter().rposition(is_newer));
         let index = missed_write.or(earlier_in_violation)?;
+        // An empty register is the correct answer once the newer value has expired.
+        let period = operations[index].invoked..=read.ended?;
+        let mut events = self.record.events.iter().filter(|event| period.contains(&event.at));
+        if old == NEVER_WRITTEN && events.any(|event| event.kind == EventKind::Expired(key)) {
+            return None;
+        }
         match (operations[index].op, operations[index].outcome?) {
             (Op::Write(_, value), _) | (_, Outcome::Read(value, _)) => {
                 (value != old).then_some((index, value))
@@ -94,8 +100,19 @@ impl ClusterReport<'_> {
         if operation.answered_by(ended) {
             return None;
         }
+        let is_refused = operation.outcome == Some(Outcome::Refused);
+        let fenced = self.record.events.iter().find_map(|event| match event.kind {
+            EventKind::Fenced(token, id) if is_refused && id == operation.id => Some(token),
+            _ => None,
+        });
+        if let Some(token) = fenced {
+            return Some(format!("the storage has rejected the old token {token}"));
+        }
         let outages = self.record.outages(ended);
-        let is_down = outages.iter().any(|outage| outage.covers(home, operation.invoked));
+        // An outage that has ended does not explain a refusal.
+        let is_down = outages.iter().any(|outage| {
+            outage.covers(home, operation.invoked) && !(is_refused && outage.to < ended)
+        });
         let stopped_neighbour = outages.iter().find(|outage| {
             outage.to > operation.invoked && side.contains(outage.node) && !self.has_leaders
         });

@@ -8,7 +8,8 @@ mod writer;
 use check::analysis::evidence::{Event, Ledger};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
-use protocols::store::client::{ClientNote, OpId, Value};
+use protocols::store::client::{ClientNote, Key, OpId, Value};
+use protocols::store::lock::Epoch;
 use protocols::store::modes::Mode;
 use protocols::store::modes::breaker::CallOutcome;
 use protocols::store::register::Forgery;
@@ -159,6 +160,10 @@ pub enum EventKind {
     Truncated(String),
     /// The server decided this value in a consensus protocol.
     Decided(Bit),
+    /// The storage rejected this fencing token, which came with this request.
+    Fenced(Epoch, OpId),
+    /// The server deleted this key, because its value had expired.
+    Expired(Key),
     /// Any other event that is worth describing to the reader.
     Notable(String),
     /// A routine event, such as a read repair. It is a minor line in the event log.
@@ -173,6 +178,13 @@ impl EventKind {
 
     /// Returns true if the narration may quote the event's line from the event log.
     pub fn is_notable(&self) -> bool {
-        matches!(self, Self::Truncated(_) | Self::Decided(_) | Self::Notable(_))
+        matches!(
+            self,
+            Self::Truncated(_)
+                | Self::Decided(_)
+                | Self::Fenced(..)
+                | Self::Expired(_)
+                | Self::Notable(_)
+        )
     }
 }

@@ -113,6 +113,12 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
         EventKind::ConnectivityChanged => "a link fails or heals".to_owned(),
         EventKind::Called(outcome) => format!("{name} {}", outcome.description()),
         EventKind::Decided(value) => format!("{name} decides {value}"),
+        EventKind::Fenced(token, _) => {
+            format!("{name} refuses token {token}: it has seen a higher one")
+        }
+        EventKind::Expired(expired) => {
+            format!("{name} deletes {}, which has expired", key(*expired))
+        }
         EventKind::Truncated(text) | EventKind::Notable(text) | EventKind::Routine(text) => {
             format!("{name} {text}")
         }

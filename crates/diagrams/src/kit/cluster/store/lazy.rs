@@ -80,7 +80,7 @@ impl ObservableStore for LazyReplication {
     }
 
     fn event_kind(expired_key: &Note) -> Option<EventKind> {
-        Some(EventKind::Notable(format!("deletes {}, which has expired", text::key(*expired_key))))
+        Some(EventKind::Expired(*expired_key))
     }
 
     #[cfg(feature = "files")]

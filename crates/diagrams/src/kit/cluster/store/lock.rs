@@ -158,7 +158,7 @@ impl ObservableStore for Lock {
             }
             Note::StartedRelying(epoch) => format!("acquires the lock with token {epoch}"),
             Note::StoppedRelying(epoch) => format!("gives up the lock with token {epoch}"),
-            Note::Fenced(epoch, _) => format!("refuses token {epoch}: it has seen a higher one"),
+            Note::Fenced(epoch, id) => return Some(EventKind::Fenced(*epoch, *id)),
             Note::Granted(..) | Note::Acted { .. } => return None,
         }))
     }
