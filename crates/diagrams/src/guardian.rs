@@ -8,7 +8,7 @@
 //! - `diagram` builds the protocol for each mechanism and computes the verdicts and metrics.
 //! - `params` declares the parameters, including the list of mechanisms.
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
-//! - `cards` draws that description, and `narration` narrates both runs.
+//! - `cards` draws its first three links, and `narration` narrates both runs.
 //! - `control_run` holds the control run.
 //! - `seed_search` searches many short runs for a small counterexample.
 //! - `measure` defines the sliders' curves.

@@ -16,10 +16,8 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 const TEXT: TextStyle = TextStyle::new(13.0);
 const DASHED: Style = Style::stroke(Token::Gray, 1.25).dashed().filled(Token::Surface);
 /// The least room for the arrow from the evidence to the action.
-pub const ARROW_WIDTH: f32 = 22.0;
+const ARROW_WIDTH: f32 = 24.0;
 const SLOT_GAP: f32 = 4.0;
-/// The width of the word "Evidence" before the slots in a narrow picture.
-const TITLE_WIDTH: f32 = 64.0;
 
 /// Draws the slot of a piece of evidence, or of a missing piece.
 pub fn draw_slot(scene: &mut Scene, rect: Rect, worth: Option<Worth>) {
@@ -46,6 +44,8 @@ fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Token, outline: Token) {
 pub struct AttemptView<'a> {
     /// The mechanism.
     pub guard: Guard,
+    /// The number of servers.
+    pub servers: usize,
     /// The attempt, or the reason why there is none.
     pub attempt: Result<&'a Attempt, &'static str>,
     /// The time at the playhead.
@@ -53,20 +53,26 @@ pub struct AttemptView<'a> {
 }
 
 impl AttemptView<'_> {
-    /// Draws the evidence and the action into their areas. In a narrow picture they have no cards,
-    /// so they get titles and the cards' targets.
-    pub fn draw(&self, [evidence, action]: [Rect; 2], scene: &mut Scene) {
+    /// Draws the evidence on the left of `area`, and the action on the right. In a narrow picture,
+    /// the remark on the evidence follows its title, and the action's title is inside its box.
+    pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let is_narrow = scene.is_narrow();
-        let slot_height = (evidence.h * 0.5).min(evidence.w * 0.27).min(40.0);
-        let [mut slots, note] = evidence.rows([Fixed(slot_height), Share(1.0)], 2.0);
-        let beside_slots = Rect { y: slots.center().y - 28.0, h: 56.0, ..action };
-        let action = if is_narrow { action } else { beside_slots };
-        if is_narrow {
-            let [title, rest, _] =
-                slots.columns([Fixed(TITLE_WIDTH), Share(1.0), Fixed(14.0)], 0.0);
-            scene.fit_text(title, &["Evidence"], TEXT.bold());
-            slots = rest;
-        }
+        let (title, body, note) =
+            if is_narrow { (area.h - 36.0, 36.0, 0.0) } else { (20.0, 52.0, 36.0) };
+        let block = area.centered(area.w, title + body + note);
+        let [titles, body, note] = block.rows([Fixed(title), Fixed(body), Share(1.0)], 0.0);
+        let spans = [Share(1.0), Share(if is_narrow { 1.2 } else { 1.15 })];
+        let [[evidence_title, action_title], [slots, action]] =
+            [titles, body].map(|row| row.columns(spans, ARROW_WIDTH));
+        let slots = slots.centered(slots.w, (slots.w * 0.3).clamp(0.0, slots.h * 0.8));
+        let style = if is_narrow { TEXT } else { TEXT.middle() };
+        let title = scene.fit_text(evidence_title, &["Evidence"], style.bold());
+        let note = if is_narrow {
+            Rect { y: title.y, h: title.h, ..titles.split_left(title.w + 8.0).1 }
+        } else {
+            scene.fit_text(action_title, &["Action"], style.bold());
+            Rect { w: slots.w, y: slots.bottom() + 6.0, ..note }.inset(-14.0, 0.0)
+        };
         let (end, remark) = match self.attempt {
             Ok(attempt) => self.draw_evidence(attempt, slots, scene),
             Err(reason) => {
@@ -75,22 +81,16 @@ impl AttemptView<'_> {
                 (slot.right(), [reason, "None"].map(str::to_owned))
             }
         };
-        let style = if is_narrow { TEXT } else { TEXT.middle() };
-        let used = scene.fit_text_top(
-            note.inset(0.0, if is_narrow { 0.0 } else { 2.0 }),
-            &[&remark[0], &remark[1]],
-            style,
-        );
+        let used = scene.fit_text_top(note, &[&remark[0], &remark[1]], style);
         let sentence = self.draw_action(action, Point::new(end + 4.0, slots.center().y), scene);
-        let evidence = Rect { h: used.bottom() - evidence.y, ..evidence };
+        let evidence = title.union(slots).union(used);
+        let action = if is_narrow { action } else { action.union(action_title) };
         for (target, link, label, rect) in [
             (GuardianTarget::Evidence, EVIDENCE, format!("Evidence: {}", remark[0]), evidence),
             (GuardianTarget::Action, ACTION, sentence, action),
         ] {
-            if is_narrow {
-                let meaning = chain::of(self.guard).labels[link];
-                scene.add_hit(Hit::pointer_only(GuardianTarget::Chain(link), meaning, rect));
-            }
+            let meaning = chain::of(self.guard).labels[link];
+            scene.add_hit(Hit::pointer_only(GuardianTarget::Chain(link), meaning, rect));
             scene.add_hit(Hit::new(target, label, rect));
         }
     }
@@ -147,10 +147,14 @@ impl AttemptView<'_> {
         let (count, unit) = (attempt.count(self.now), chain::of(self.guard).unit);
         let tally = format!("{count} of {needed} {unit}");
         let worst = pieces.iter().filter(|piece| !piece.note.is_empty()).max_by_key(|it| it.worth);
+        let is_majority = self.guard == Guard::Majority && needed == self.servers / 2 + 1;
         let remark = match worst {
             Some(piece) => piece.note.clone(),
             None if pieces.is_empty() && !attempt.lack.is_empty() => attempt.lack.clone(),
             None if count == 0 => tally.clone(),
+            None if count < needed && is_majority => {
+                format!("{count} of {} agree, but a majority is {needed}", self.servers)
+            }
             None if count < needed => format!("Only {count} of {needed} required {unit}"),
             None => format!("Enough: {count} {unit}"),
         };

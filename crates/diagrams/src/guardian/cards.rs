@@ -1,4 +1,5 @@
-//! The cards above the runs: the chain from a threat to the action that evidence authorizes.
+//! The cards above the runs, with the first three links of the chain: the threat, the invariant and
+//! the mechanism. Each run labels the other two, its evidence and its action.
 
 use super::chain;
 use super::params::Guard;
@@ -19,57 +20,56 @@ pub const EVIDENCE: usize = 3;
 /// The index of the action's card.
 pub const ACTION: usize = 4;
 
-/// The cards from left to right, each with its title, its colour and the verb that leads to it.
-const CARDS: [(usize, &str, Token, &str); 5] = [
+/// The cards in their order, each with its title, its colour and the verb that leads to it.
+const CARDS: [(usize, &str, Token, &str); 3] = [
     (THREAT, "Threat", Token::Red, ""),
     (INVARIANT, "Invariant", Token::Blue, "risks"),
-    (MECHANISM, "Mechanism", Token::Gray, "needs"),
-    (EVIDENCE, "Evidence", Token::Green, "yields"),
-    (ACTION, "Action", Token::Cyan, "allows"),
+    (MECHANISM, "Mechanism", Token::Muted, "needs"),
 ];
 
-const TEXT: TextStyle = TextStyle::new(13.0).middle();
-/// The width from which the arrows between the cards have verbs.
-const VERBS_WIDTH: f32 = 820.0;
+const TEXT: TextStyle = TextStyle::new(13.0);
+const GAP: f32 = 24.0;
+/// The room for the verb on an arrow.
+const VERB_WIDTH: f32 = 64.0;
 
 /// Returns the height of the cards in a picture of this size.
 pub fn height(picture: Rect) -> f32 {
-    if picture.h >= 400.0 { 68.0 } else { 54.0 }
+    match (picture.is_narrow(), picture.h >= 400.0) {
+        (true, true) => 56.0,
+        (true, false) => 50.0,
+        _ => 34.0,
+    }
 }
 
-/// Draws the cards, and returns the rectangles of the last two. A narrow picture has only the first
-/// three, because each run labels its own evidence and action there.
-pub fn draw(guard: Guard, invariant: Wording, area: Rect, scene: &mut Scene) -> [Rect; 2] {
+/// Draws the cards side by side, or as a list in a narrow picture.
+pub fn draw(guard: Guard, invariant: Wording, area: Rect, scene: &mut Scene) {
     let chain = chain::of(guard);
-    let has_verbs = area.w >= VERBS_WIDTH;
-    let (count, gap) = match (scene.is_narrow(), has_verbs) {
-        (true, _) => (3, 10.0),
-        (_, true) => (5, 48.0),
-        _ => (5, 14.0),
-    };
-    for (position, &(index, title, token, verb)) in CARDS[..count].iter().enumerate() {
-        let rect = area.column(position, count, gap);
+    for (position, (index, title, token, verb)) in CARDS.into_iter().enumerate() {
         let [label, sentence] = match index {
             INVARIANT => invariant,
             THREAT => [chain.labels[index], chain.threat],
-            MECHANISM => [chain.labels[index], chain.mechanism],
-            _ => [chain.labels[index]; 2],
+            _ => [chain.labels[index], chain.mechanism],
         };
-        scene.rect(rect, 6.0, Style::fill(token).alpha(22));
-        scene.rect(rect, 6.0, Style::stroke(token, 1.25));
-        let inner = rect.centered((rect.w - 6.0).clamp(0.0, 114.0), 52.0);
-        let [heading, body] = inner.rows([Fixed(19.0), Share(1.0)], 0.0);
-        scene.fit_text(heading, &[title], TextStyle::new(14.0).bold().middle());
-        scene.fit_text(body, &[label], TEXT);
+        let (rect, [heading, body], style) = if scene.is_narrow() {
+            let rect = area.row(position, CARDS.len(), 0.0).inset(8.0, 0.0);
+            (rect, rect.columns([Fixed(96.0), Share(1.0)], 0.0), TEXT)
+        } else {
+            let rect = area.column(position, CARDS.len(), GAP);
+            // A long label may extend below the arrows.
+            let body = rect.row(1, 2, 0.0).inset(-8.0, 0.0);
+            (rect, [rect.row(0, 2, 0.0), body], TEXT.middle())
+        };
+        scene.fit_text(heading, &[title], style.bold().token(token));
+        scene.fit_text(body, &[label], style);
         scene.add_hit(Hit::new(GuardianTarget::Chain(index), sentence, rect));
-        if position > 0 {
-            let tip = Point::new(rect.x - 1.0, rect.center().y);
-            arrow(scene, tip.offset(2.0 - gap, 0.0), tip);
-            if has_verbs {
-                let above = Rect::new(rect.x - gap, tip.y - 20.0, gap, 16.0);
-                scene.fit_text(above, &[verb], TEXT.muted());
-            }
+        if position > 0 && !scene.is_narrow() {
+            let at = Point::new(rect.x - GAP / 2.0, heading.center().y);
+            let room = Rect::around(at, VERB_WIDTH / 2.0, 8.0);
+            let word = scene.fit_text(room, &[verb], style.muted());
+            let [start, end] = [word.x - 6.0, word.right() + 6.0].map(|x| Point::new(x, at.y));
+            let (reach, line) = (rect.w * 0.17, Style::stroke(Token::Muted, 1.25));
+            scene.line(start.offset(-reach, 0.0), start, line);
+            arrow(scene, end, end.offset(reach, 0.0));
         }
     }
-    [count - 2, count - 1].map(|position| area.column(position, count, gap))
 }

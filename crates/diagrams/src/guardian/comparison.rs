@@ -1,28 +1,32 @@
 //! The main picture: the same run without a safety mechanism (the *guard*) and with it.
 //!
-//! Cards name the five links from the threat to the action. Below them, each run has a panel with
-//! its verdict, its cluster, and one attempt's evidence and action under their cards. The user acts
-//! on the *main run*. The other panel shows the *control run*, in which the mechanism is toggled.
+//! A headline and three cards name the finding, the threat, the invariant and the mechanism. Below
+//! them, each run has a panel with its verdict, its cluster, and one attempt's evidence and action.
+//! The user acts on the *main run*. The other panel shows the *control run*, in which the mechanism
+//! is toggled. A narrow picture has no headline, and only the main run's cluster.
 
-use super::attempt::{ARROW_WIDTH, AttemptView};
+use super::attempt::AttemptView;
 use super::cards;
 use super::config::Store;
 use super::control_run::{ControlRun, retarget};
 use super::diagram::{Guardian, invariant_verdict};
-use super::evidence::{Attempt, Attempts};
+use super::evidence::{Act, Attempt, Attempts};
 use super::params::{Guard, Params};
 use super::replicas::{ClusterView, has_failed};
 use super::target::GuardianTarget;
 use super::violation::{self, usual_invariant, violated_invariant};
 use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClusterMonitor, ClusterReport, DrawContext, Run};
+use crate::kit::cluster::{
+    ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
+};
 use crate::kit::replica_row::ReplicaRow;
 use figure::{Verdict, VerdictStatus};
+use protocols::store::client::{Op, Outcome, Value};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
-/// The panel height from which a panel has larger text and margins.
-const ROOMY_HEIGHT: f32 = 165.0;
+/// The picture height from which the panels have larger text and margins.
+const ROOMY_HEIGHT: f32 = 400.0;
 /// The room for a radio button, a check or a cross before a text.
 const MARK_WIDTH: f32 = 18.0;
 
@@ -33,9 +37,7 @@ pub fn draw(
     scene: &mut Scene,
 ) -> Option<ReplicaRow> {
     let (params, now) = (context.params, context.monitor.snapshot().at);
-    let (margin, gap) = if scene.is_narrow() { (2.0, 4.0) } else { (8.0, 8.0) };
-    let area = scene.bounds().inset(margin, margin / 2.0);
-    let [top, below] = area.rows([Fixed(cards::height(area)), Share(1.0)], gap);
+    let [headline, top, upper, lower] = layout(scene, params.on);
     let main = Some((&*context.monitor, context.run));
     let other = control.computed_until(now);
     let runs = if params.on { [other, main] } else { [main, other] };
@@ -44,34 +46,98 @@ pub fn draw(
         |on: bool| violated_invariant(params.guard, reports[usize::from(on)].as_ref()?);
     let invariant = violated_in(params.on).or_else(|| violated_in(!params.on));
     let invariant = invariant.unwrap_or_else(|| usual_invariant(params.guard));
-    let columns = cards::draw(params.guard, invariant, top, scene);
+    cards::draw(params.guard, invariant, top, scene);
+    if !scene.is_narrow() {
+        draw_headline(params.guard, &reports, headline, scene);
+    }
 
     // Both panels show the attempt that matters in the run without the mechanism.
     let attempts = control.attempts(context.run);
     let verdict = reports[0].map(|report| invariant_verdict(params.guard, &report));
     let follows_requests = params.clients.pace == Pace::Manual
         && verdict.as_ref().is_some_and(|verdict| verdict.id == "linearizable");
-    let followed = attempts[0].followed(now, verdict.and_then(|it| it.since), follows_requests);
+    let followed =
+        attempts[0].followed(now, verdict.as_ref().and_then(|it| it.since), follows_requests);
     let shown = [followed, attempts[1].counterpart(followed, now)];
+    let is_violated = verdict.is_some_and(|it| it.status == VerdictStatus::Violated);
+    let revived = match followed.map(|it| it.act) {
+        Some(Act::Store(SHOWN_KEY, value)) if is_violated => Some(value),
+        _ => None,
+    };
+    let revived = revived.filter(|_| params.guard == Guard::Tombstones);
+    let newest = newest_values(&reports).map(|value| value.filter(|_| value != revived));
     let mut row = None;
     for (index, on) in [false, true].into_iter().enumerate() {
-        let (area, attempts) = (below.row(index, 2, gap), &attempts[index]);
-        scene.rect(area, 8.0, Style::fill(Token::Gray).alpha(22));
+        let (area, attempts) = ([upper, lower][index], &attempts[index]);
+        scene.rect(area, 8.0, Style::stroke(Token::Line, 1.25));
         let Some((monitor, run)) = runs[index] else {
             scene.fit_text(area, &["Computing this run…"], TextStyle::new(13.0).muted().middle());
             continue;
         };
         let first_hit = scene.hits.len();
-        let panel = Panel { params, on, monitor, run, attempts, attempt: shown[index] };
-        let drawn = panel.draw(area, columns, scene);
+        let (attempt, revived) = (shown[index], revived.filter(|_| !on));
+        let panel = Panel { params, on, monitor, run, attempts, attempt, newest, revived };
+        let drawn = panel.draw(area, scene);
         if on == params.on {
-            row = Some(drawn);
+            row = drawn;
         } else {
             // Clicks in this panel must not act on the main run.
             retarget(&mut scene.hits[first_hit..]);
         }
     }
     row
+}
+
+/// Returns the areas of the headline, the cards and the two panels.
+fn layout(scene: &Scene, is_main_run_lower: bool) -> [Rect; 4] {
+    let is_roomy = scene.height >= ROOMY_HEIGHT;
+    let cards = Fixed(cards::height(scene.bounds()));
+    if !scene.is_narrow() {
+        let spans = [Fixed(if is_roomy { 24.0 } else { 20.0 }), cards, Share(1.0), Share(1.0)];
+        return scene.bounds().inset(8.0, 3.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
+    }
+    let (main, other) = (Share(1.0), Fixed(if is_roomy { 120.0 } else { 96.0 }));
+    let [upper, lower] = if is_main_run_lower { [other, main] } else { [main, other] };
+    let area = scene.bounds().inset(3.0, 2.0);
+    let [cards, upper, lower] = area.rows([cards, upper, lower], if is_roomy { 7.0 } else { 4.0 });
+    [Rect { h: 0.0, ..area }, cards, upper, lower]
+}
+
+/// States the violation that the runs have shown, or else their subject.
+fn draw_headline(guard: Guard, reports: &Reports<'_>, room: Rect, scene: &mut Scene) {
+    let mechanism = guard.label();
+    let violations = reports.map(|report| {
+        let verdict = invariant_verdict(guard, report.as_ref()?);
+        let text = violation::describe(&verdict, report.as_ref()?).to_owned();
+        (verdict.status == VerdictStatus::Violated).then_some(text)
+    });
+    let [long, short] = [mechanism, "the mechanism"].map(|mechanism| match &violations {
+        [_, Some(violation)] => format!("Even with {mechanism}, {violation}"),
+        [Some(violation), None] => format!("Without {mechanism}, {violation}"),
+        [None, None] => format!("The same run, without and with {mechanism}"),
+    });
+    scene.fit_text(room, &[&long, &short], TextStyle::new(17.0).bold().middle());
+}
+
+/// The reports on the run without the mechanism and on the run with it, once they are computed.
+type Reports<'a> = [Option<ClusterReport<'a>>; 2];
+
+/// Returns the newest value of each run, unless the other run has overwritten that value. A value
+/// then has the same look in both panels.
+pub fn newest_values(reports: &Reports<'_>) -> [Option<Value>; 2] {
+    let newest = reports.map(|it| it.and_then(|it| newest_value(it.operations(), it.now)));
+    let has_written = |report: &ClusterReport<'_>, value| {
+        report.operations().iter().rev().any(|it| {
+            it.op == Op::Write(SHOWN_KEY, value)
+                && it.invoked <= report.now
+                && it.ended_by(report.now) != Some(Outcome::Refused)
+        })
+    };
+    [(0, 1), (1, 0)].map(|(own, other)| {
+        newest[own].filter(|value| {
+            newest[0] == newest[1] || reports[other].is_none_or(|it| !has_written(&it, *value))
+        })
+    })
 }
 
 /// One of the two runs.
@@ -88,40 +154,43 @@ pub struct Panel<'a> {
     pub attempts: &'a Attempts,
     /// The attempt that the panel shows.
     pub attempt: Option<&'a Attempt>,
+    /// The values that have a solid fill.
+    pub newest: [Option<Value>; 2],
+    /// The deleted value that has come back in this run.
+    pub revived: Option<Value>,
 }
 
 impl Panel<'_> {
-    /// Draws the run, with its evidence and action below the `cards` of those names. Returns the
-    /// layout of the replicas.
-    fn draw(&self, area: Rect, cards: [Rect; 2], scene: &mut Scene) -> ReplicaRow {
+    /// Draws the run. Returns the layout of the replicas, if they are drawn.
+    fn draw(&self, area: Rect, scene: &mut Scene) -> Option<ReplicaRow> {
         let now = self.monitor.snapshot().at;
-        let is_roomy = area.h >= ROOMY_HEIGHT;
-        let inner = if is_roomy { area.inset(10.0, 7.0) } else { area.inset(5.0, 2.0) };
-        let [header, body] =
-            inner.rows([Fixed(if is_roomy { 24.0 } else { 18.0 }), Share(1.0)], 0.0);
-        let (cluster, attempt_areas) = if scene.is_narrow() {
-            let [cluster, attempt] = body.rows([Share(1.0), Fixed(36.0)], 4.0);
-            (cluster, attempt.columns([Share(1.2), Share(1.0)], 4.0))
+        let (is_narrow, is_roomy) = (scene.is_narrow(), scene.height >= ROOMY_HEIGHT);
+        let inner =
+            area.inset(if is_narrow { 8.0 } else { 10.0 }, if is_roomy { 6.0 } else { 3.0 });
+        let line = Fixed(if is_roomy { 20.0 } else { 17.0 });
+        let style = TextStyle::new(if is_roomy && !is_narrow { 15.0 } else { 13.0 }).bold();
+        let [header, body] = inner.rows([line, Share(1.0)], 2.0);
+        let title_end = self.draw_title(header, style, scene);
+        let (cluster, attempt_area, verdict_area) = if is_narrow {
+            let (height, gap) = if is_roomy { (58.0, 4.0) } else { (54.0, 0.0) };
+            let [cluster, attempt, verdict] = body.rows([Share(1.0), Fixed(height), line], gap);
+            let cluster = Rect { h: (cluster.h - gap * 1.5).max(0.0), ..cluster };
+            (cluster, attempt, verdict.split_left(MARK_WIDTH).1)
         } else {
-            let [evidence, action] = cards;
-            let y = body.y + (body.h * 0.5 - 36.0).max(0.0);
-            let x = evidence.x - (action.x - evidence.right() - ARROW_WIDTH).max(12.0);
-            let evidence = Rect::new(x, y, action.x - ARROW_WIDTH - x, body.bottom() - y);
-            let action = Rect { w: inner.right() - action.x, ..action };
-            (Rect { w: evidence.x - body.x - 4.0, ..body }, [evidence, action])
+            let [cluster, attempt] = body.columns([Share(1.4), Share(1.0)], body.w * 0.03);
+            (cluster, attempt, header.split_left(title_end + MARK_WIDTH + 6.0 - header.x).1)
         };
         let report = self.monitor.report(self.run, now);
         let verdict = invariant_verdict(self.params.guard, &report);
-        let style = TextStyle::new(if is_roomy { 15.0 } else { 13.0 }).bold();
-        let title_end = self.draw_title(header, style, scene);
-        let rest = header.split_left(title_end + MARK_WIDTH + 6.0 - header.x).1;
-        self.draw_verdict((&verdict, &report), rest, style, scene);
+        self.draw_verdict((&verdict, &report), verdict_area, style, scene);
         let attempt = match self.attempt {
             _ if !self.attempts.covers(now) => Err("Not recorded this late"),
             attempt => attempt.ok_or("None is needed yet"),
         };
-        AttemptView { guard: self.params.guard, attempt, now }.draw(attempt_areas, scene);
-        ClusterView { panel: self, report: &report, verdict: &verdict }.draw(cluster, scene)
+        let (guard, servers) = (self.params.guard, report.servers());
+        AttemptView { guard, servers, attempt, now }.draw(attempt_area, scene);
+        let view = ClusterView { panel: self, report: &report, verdict: &verdict };
+        (!is_narrow || self.on == self.params.on).then(|| view.draw(cluster, scene))
     }
 
     /// Draws the title after a radio button, which selects the main run. Returns its right edge.
@@ -132,8 +201,9 @@ impl Panel<'_> {
         } else {
             [&format!("Without {mechanism}"), "Without the mechanism", "Without it"]
         };
+        let share = if scene.is_narrow() { 1.0 } else { 0.55 };
         let indent = if scene.print { 0.0 } else { MARK_WIDTH };
-        let room = Rect { x: header.x + indent, w: header.w * 0.62 - MARK_WIDTH * 2.0, ..header };
+        let room = Rect { x: header.x + indent, w: header.w * share - indent, ..header };
         let title = scene.fit_text(room, &titles, style);
         if !scene.print {
             let button = Point::new(header.x + 7.0, header.center().y);
@@ -149,7 +219,7 @@ impl Panel<'_> {
         title.right()
     }
 
-    /// Draws the verdict on the invariant at the right end of `room`.
+    /// Draws the verdict on the invariant into `room`, after its mark.
     fn draw_verdict(
         &self,
         (verdict, report): (&Verdict, &ClusterReport<'_>),
@@ -157,7 +227,12 @@ impl Panel<'_> {
         style: TextStyle,
         scene: &mut Scene,
     ) {
-        let violated = format!("Invariant violated: {}", violation::describe(verdict, report));
+        // A wide picture describes the violation in its headline.
+        let (violated, style) = if scene.is_narrow() {
+            (format!("Invariant violated: {}", violation::describe(verdict, report)), style)
+        } else {
+            (String::new(), style.end())
+        };
         let (wordings, mark, token) = match verdict.status {
             VerdictStatus::Violated => {
                 ([&violated, "Invariant violated", "Violated"], Some(Shape::Cross), Token::Red)
@@ -167,7 +242,7 @@ impl Panel<'_> {
             }
             _ => (["Not tested yet", "Not tested", ""], None, Token::Muted),
         };
-        let rect = scene.fit_text(room, &wordings, style.token(token).end());
+        let rect = scene.fit_text(room, &wordings, style.token(token));
         let at = Point::new(rect.x - 10.0, room.center().y);
         if let Some(shape) = mark {
             scene.mark(at, shape, 4.5, Style::stroke(token, 2.25));

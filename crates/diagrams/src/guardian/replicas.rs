@@ -11,11 +11,10 @@ use super::violation;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
-    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, newest_value,
-    process_name,
+    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
 };
 use crate::kit::parts::client::latest_operation;
-use crate::kit::parts::label::{extent, is_free, try_fit};
+use crate::kit::parts::label::try_fit;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::parts::symbols::lost_at;
 use crate::kit::replica_row::ReplicaRow;
@@ -36,10 +35,14 @@ const TAG_HEIGHT: f32 = 15.0;
 const LABELLED_GAP: f32 = 24.0;
 /// The radius from which a replica has room for `x = 1` instead of `1`.
 const ASSIGNMENT_RADIUS: f32 = 21.0;
+/// The width from which a tag calls one of two leaders a rival.
+const RIVAL_WIDTH: f32 = 90.0;
 /// The largest width of a client's box.
-const CLIENT_WIDTH: f32 = 180.0;
+const CLIENT_WIDTH: f32 = 196.0;
+/// The same in a narrow picture.
+const NARROW_CLIENT_WIDTH: f32 = 140.0;
 /// The same on a phone, where two clients leave room for the note that invites a click.
-const NARROW_CLIENT_WIDTH: f32 = 128.0;
+const PHONE_CLIENT_WIDTH: f32 = 124.0;
 
 /// Returns true if a request had been refused or had timed out by `now`.
 pub fn has_failed(operation: &ClientOperation, now: Time) -> bool {
@@ -64,16 +67,22 @@ impl ClusterView<'_> {
         let client_ids = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
         let (gap, clients_height) = match area.h {
             _ if client_ids.is_empty() => (area.h * 0.15, 0.0),
-            ..100.0 => (4.0, 18.0),
-            ..135.0 => (15.0, 34.0),
-            _ => (LABELLED_GAP, 38.0),
+            ..95.0 => (6.0, 20.0),
+            // Three requests need the line that gives their order.
+            ..125.0 if client_ids.len() > 2 && !scene.is_narrow() => (15.0, 34.0),
+            ..125.0 => (20.0, 22.0),
+            _ => (LABELLED_GAP, 36.0),
         };
         let spans = [Fixed(TAG_HEIGHT), Share(1.0), Fixed(gap), Fixed(clients_height)];
-        let [_, circles, gap, strip] = area.rows(spans, 0.0);
+        let [tags, circles, gap, strip] = area.rows(spans, 0.0);
         let count = snapshot.servers;
-        let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.38).max(1.0));
+        let radius = radius(scene, (circles.h / 2.0).min(circles.w / count as f32 * 0.33).max(1.0));
         let row = ReplicaRow { area: circles, count, radius };
-        let width_max = if scene.is_narrow() { NARROW_CLIENT_WIDTH } else { CLIENT_WIDTH };
+        let width_max = match (scene.is_narrow(), gap.h < TAG_HEIGHT) {
+            (true, true) => PHONE_CLIENT_WIDTH,
+            (true, false) => NARROW_CLIENT_WIDTH,
+            (false, _) => CLIENT_WIDTH,
+        };
         let mut clients = row.place_clients(monitor, client_ids, strip, width_max);
         // An idle client is only there to be clicked.
         clients.retain_mut(|(id, rect)| {
@@ -84,8 +93,11 @@ impl ClusterView<'_> {
         let lane = gap.center().y;
         // Each partition adds one hit region, which gives its position.
         let first_hit = scene.hits.len();
-        let failed_links = row.draw_partitions(monitor, scene);
-        let partition = scene.hits.get(first_hit).map(|hit| hit.rect.center().x);
+        let sides = tags.union(circles);
+        let failed_links = ReplicaRow { area: sides, ..row }.draw_partitions(monitor, scene);
+        let partitions: Vec<_> =
+            scene.hits[first_hit..].iter().map(|hit| hit.rect.center().x).collect();
+        shade_sides(Rect { h: sides.h + 3.0, ..sides }, &partitions, scene);
         let traffic = RowTraffic { monitor, row, clients: &clients, lane };
         traffic.draw_client_links(scene);
         let failed_links: Vec<_> =
@@ -98,13 +110,8 @@ impl ClusterView<'_> {
         for at in failed_links.into_iter().flatten() {
             try_fit(scene, circles, at, &["link down"], red);
         }
-        if let Some(x) = partition.filter(|_| gap.h >= TAG_HEIGHT) {
-            let at = Point::new(x, lane - 1.0);
-            let backing = extent(at, "partition", red);
-            if is_free(scene, backing) {
-                scene.rect(backing.inset(-2.0, 0.0), 3.0, Style::fill(Token::Surface));
-                try_fit(scene, area, at, &["partition"], red);
-            }
+        if let Some(x) = partitions.first().filter(|_| gap.h >= TAG_HEIGHT) {
+            try_fit(scene, area, Point::new(*x, lane + 1.0), &["partition"], red);
         }
         if gap.h >= LABELLED_GAP {
             traffic.draw_labels(run, &flights, scene);
@@ -164,9 +171,7 @@ impl ClusterView<'_> {
 
     /// Returns true if this deleted value has come back.
     fn is_revived(&self, value: Value) -> bool {
-        self.panel.params.guard == Guard::Tombstones
-            && self.verdict.status == VerdictStatus::Violated
-            && self.panel.attempt.is_some_and(|it| it.act == Act::Store(SHOWN_KEY, value))
+        self.panel.revived == Some(value)
     }
 
     /// Draws the tag of a replica. Returns its longest wording, and the replica's legend symbol.
@@ -174,13 +179,24 @@ impl ClusterView<'_> {
         let Panel { params, monitor, run, attempt, .. } = *self.panel;
         let server = &monitor.snapshot().nodes[id.index()].server;
         let is_byzantine = byzantine(params).contains(id);
+        let is_about_majority = params.guard == Guard::Majority;
+        let is_blocked =
+            attempt.is_some_and(|it| it.actor == id && it.is_taken(self.report.now) == Some(false));
+        let leaders = monitor.snapshot().all_servers().iter().filter(|id| {
+            let is_up = run.playhead().state(*id).is_some();
+            is_up && monitor.snapshot().nodes[id.index()].server.role == Role::Leader
+        });
         let (role, symbol) = match server.role {
             _ if run.playhead().state(id).is_none() => ("crashed", "crashed"),
             _ if run.playhead().paused(id) => ("paused", "paused"),
             _ if is_byzantine => ("Byzantine", "replica"),
             _ if !server.special_role.is_empty() => (server.special_role, "replica"),
             Role::Leader if params.guard == Guard::Fencing => ("holder", "leader"),
+            Role::Leader if is_about_majority && room.w >= RIVAL_WIDTH && leaders.count() > 1 => {
+                ("rival leader", "leader")
+            }
             Role::Leader => ("leader", "leader"),
+            _ if is_about_majority && is_blocked => ("unelected", "replica"),
             _ => ("", "replica"),
         };
         let is_wrong_leader = violation::wrong_leader(self.verdict, self.report) == Some(id);
@@ -216,9 +232,7 @@ impl ClusterView<'_> {
             NEVER_WRITTEN => &[&word, &short],
             _ => &[&value, &short],
         };
-        let newest = newest_value(self.report.operations(), self.report.now);
-        let is_newest =
-            server.has_value && Some(server.value) == newest && !self.is_revived(server.value);
+        let is_newest = server.has_value && self.panel.newest.contains(&Some(server.value));
         let look = match Look::of(run.playhead().state(id).is_none(), is_newest) {
             look if look == Look::Crashed || !byzantine(params).contains(id) => look,
             _ => Look::Faulty,
@@ -264,6 +278,9 @@ impl ClusterView<'_> {
             {
                 let short = format!("read {}", text::value_or(value, "empty"));
                 return [format!("read {}", data(value)), format!("read {}", data(value)), short];
+            }
+            (_, Some(Outcome::Read(value, _)), _) if operation.stale.is_some() => {
+                [long, format!("stale {}", data(value))]
             }
             _ => [long.clone(), long],
         };
@@ -314,6 +331,15 @@ impl ClusterView<'_> {
             let label = format!("Client {short}, connected to {home}, {}", labels[0]);
             scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
         }
+    }
+}
+
+/// Shades each side of the partitions, which are at these horizontal positions.
+fn shade_sides(area: Rect, partitions: &[f32], scene: &mut Scene) {
+    let starts = [area.x].into_iter().chain(partitions.iter().map(|x| x + 8.0));
+    let ends = partitions.iter().map(|x| x - 8.0).chain([area.right()]);
+    for (x, end) in starts.zip(ends).filter(|(x, end)| x < end) {
+        scene.rect(Rect { x, w: end - x, ..area }, 8.0, Style::fill(Token::Gray).alpha(26));
     }
 }
 

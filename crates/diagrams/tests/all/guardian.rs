@@ -6,7 +6,7 @@ use diagrams::guardian::ENTRY;
 use figure::Figure;
 use machine::Time;
 use params::Kind;
-use scene::Target;
+use scene::{Item, Target};
 use seeds::scaled;
 
 fn mechanisms() -> impl Iterator<Item = &'static str> {
@@ -152,6 +152,32 @@ fn a_rejected_token_tests_fencing() {
     assert!(picture(figure.as_mut(), "comparison").contains("holds, but a request failed"));
 }
 
+#[test]
+fn the_narration_of_a_guarded_read_is_true() {
+    for (id, expected, wrong) in [
+        ("fencing", "read is refused, because the storage has rejected", "not running"),
+        ("tombstones", "With the mechanism, Client 1 gets", "old value"),
+    ] {
+        let cues = measured(&(example_link(id) + "&on=on")).narration().cues;
+        let text = cues.iter().map(|cue| &*cue.text).collect::<Vec<_>>().join("\n");
+        let text = text.replace(['\u{2063}', '\u{2064}'], "");
+        assert!(text.contains(expected) && !text.contains(wrong), "{text}");
+    }
+}
+
+#[test]
+fn a_value_has_the_same_look_in_both_runs() {
+    let mut figure = run(&example_link("majority"));
+    let solid = scene::Style::stroke(scene::Token::Blue, 1.5).filled(scene::Token::Blue);
+    // All ten replicas have x = 1. Later, only two have x = 2, and x = 1 is old in both runs.
+    for (ms, expected) in [(790, 10), (2050, 2)] {
+        figure.seek(Time::ms(ms));
+        let items = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).items;
+        let is_solid = |it: &&Item| matches!(it, Item::Circle { style, .. } if *style == solid);
+        assert_eq!(items.iter().filter(is_solid).count(), expected, "{ms} ms");
+    }
+}
+
 /// Returns the evidence and the action of the run without the mechanism, then of the run with it.
 fn attempts(figure: &mut dyn Figure) -> String {
     let hits = crate::first_screen::draw(figure, 0, (902.0, 460.0)).hits;
@@ -165,7 +191,7 @@ fn attempts(figure: &mut dyn Figure) -> String {
 #[test]
 fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
     for (id, unfounded, guarded) in [
-        ("majority", "2 of 3 required replies | taken anyway. A confirms x = 2", "blocked"),
+        ("majority", "2 of 5 agree, but a majority is 3 | taken anyway", "blocked"),
         ("vote", "C forgot, and votes twice | taken anyway. B wins term 2", "already voted for A"),
         ("flush", "only in memory | taken anyway. B confirms x = 1", "2 copies | authorized"),
         ("own-term", "only the old entry | taken anyway. B commits entry 2", "commits nothing"),
@@ -194,7 +220,9 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
 #[test]
 fn evidence_arrives_during_the_run() {
     let mut figure = run(&example_link("majority"));
-    for (ms, expected) in [(630, "1 of 3 required replies | waiting"), (700, "3 replies | auth")] {
+    for (ms, expected) in
+        [(630, "1 of 5 agree, but a majority is 3 | waiting"), (700, "3 replies | auth")]
+    {
         figure.seek(Time::ms(ms));
         let shown = attempts(figure.as_mut());
         assert!(shown.contains(expected), "{ms} ms: {shown}");
