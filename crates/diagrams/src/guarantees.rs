@@ -50,7 +50,7 @@ pub static ENTRY: Entry = Entry {
     purpose: page_text(
         "A chain of services guarantees no more than its weakest service, and often less.",
     ),
-    hint: "Click + to insert a service, − to remove it, or the service itself to change it. Click the client to send a request.",
+    hint: "Click + to add a service, or a service to change or remove it. Click the client to send a request.",
     charted: Some("cache"),
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],

@@ -6,6 +6,7 @@ use super::edit::Tool;
 use super::lanes::{Lanes, Layout, TRACK_HEIGHT};
 use super::stages::Stage;
 use super::target::ChainTarget;
+use super::trips::Trip;
 use crate::kit::cluster::{ClientOperation, text as cluster_text};
 use crate::kit::parts::replica::Look;
 use crate::kit::parts::text::capitalize;
@@ -18,26 +19,17 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The vertical gap between the boxes of parallel services.
 const BOX_GAP: f32 = 4.0;
-/// The length of a reply's arrow above which its label names the answering service.
-const SOURCE_LABEL_WIDTH: f32 = 230.0;
-const BUTTON_RADIUS: f32 = 8.0;
-
-/// Draws a round button with a plus or a minus sign.
-pub fn draw_button(scene: &mut Scene, at: Point, is_plus: bool) {
-    scene.circle(at, BUTTON_RADIUS, Style::stroke(Token::Muted, 1.25).filled(Token::Surface));
-    let sign = Style::stroke(Token::Ink, 1.5);
-    scene.line(at.offset(-4.0, 0.0), at.offset(4.0, 0.0), sign);
-    if is_plus {
-        scene.line(at.offset(0.0, -4.0), at.offset(0.0, 4.0), sign);
-    }
-}
+const BUTTON_TEXT: TextStyle = TextStyle::new(13.0).middle();
 
 /// Draws lines of text in a box. A low box omits the last lines, which its tooltip still has.
 pub fn draw_lines(scene: &mut Scene, rect: Rect, lines: &[(&[&str], TextStyle)]) {
     let lines = lines.iter().filter(|(texts, _)| texts.iter().any(|text| !text.is_empty()));
     let height = lines.clone().map(|(_, style)| style.font.line_height()).fold(1.0, f32::max);
     let count = lines.clone().count().min((rect.h / height) as usize);
-    let block = rect.centered((rect.w - 2.0).max(0.0), height * count as f32);
+    let block = rect.centered(
+        (rect.w - if rect.w > 100.0 { 8.0 } else { 2.0 }).max(0.0),
+        height * count as f32,
+    );
     for (index, (texts, style)) in lines.take(count).enumerate() {
         scene.fit_text(block.row(index, count, 0.0), texts, style.middle());
     }
@@ -61,44 +53,48 @@ impl Lanes<'_> {
         read.map_or(NodeId(0), |read| self.report.home(read.id.client))
     }
 
-    /// Draws the followed request on its way to the service that answers it, and then the reply.
-    pub(super) fn draw_trip(&self, layout: &Layout, scene: &mut Scene) {
-        let Some(trip) = self.trip else { return };
+    /// Returns the ends of the followed request's trip, below the clients and below the service
+    /// that answers it.
+    fn trip_ends(trip: &Trip<'_>, layout: &Layout) -> [Point; 2] {
         let has_service = |stage: &Stage| {
             stage.services.contains(&trip.service) || stage.merged.contains(&trip.service)
         };
         let column = layout.column(layout.stages.iter().position(has_service).unwrap_or_default());
-        let now = self.report.now;
-        let y = layout.boxes.bottom() + TRACK_HEIGHT / 2.0 + 2.0;
-        let [start, turn] = [layout.clients, column].map(|rect| Point::new(rect.center().x, y));
-        let box_edge = |at: Point| Point::new(at.x, layout.boxes.bottom());
-        let (label, token) = trip.label(now);
-        let line = Style::stroke(token, 2.0);
-        let (at, text) = if now < trip.answered {
-            let at = start.lerp(turn, progress(trip.request.invoked, trip.answered, now));
-            scene.path().polyline([box_edge(start), start, at]).draw(line);
-            (at, label.clone())
-        } else if now < trip.ended {
-            let at = turn.lerp(start, progress(trip.answered, trip.ended, now));
-            scene.path().polyline([box_edge(turn), turn, at]).draw(line);
-            (at, label.clone())
-        } else {
-            scene.path().polyline([box_edge(turn), turn, start, box_edge(start)]).draw(line);
-            scene.arrow_head(start, box_edge(start), 6.0, Style::fill(token));
-            let has_room = start.x - turn.x > SOURCE_LABEL_WIDTH && trip.request.answered_by(now);
-            let source = self.canvas.graph.noun(trip.service);
-            (
-                turn.lerp(start, 0.5),
-                if has_room { format!("{label}, from {source}") } else { label.clone() },
-            )
-        };
-        traveller(scene, at, &[&text, &label], token, now < trip.answered);
-        let hit_area = Rect::new(turn.x - 4.0, y - 12.0, start.x - turn.x + 8.0, 24.0);
+        let y = layout.boxes.bottom() + TRACK_HEIGHT / 2.0 - 1.0;
+        [layout.clients, column].map(|rect| Point::new(rect.center().x, y))
+    }
+
+    /// Adds the hit region of the followed request, which lies behind the boxes on its path.
+    pub(super) fn add_trip_hit(&self, layout: &Layout, scene: &mut Scene) {
+        let Some(trip) = self.trip else { return };
+        let x = Self::trip_ends(trip, layout)[1].x - layout.column(0).w / 2.0;
+        let (w, h) = (layout.clients.right() - x, layout.boxes.h + TRACK_HEIGHT);
+        let label = format!("Latest request: {}", trip.label(self.report.now).0);
         scene.add_hit(Hit::pointer_only(
             ChainTarget::Trip,
-            format!("Latest request: {text}"),
-            hit_area,
+            label,
+            Rect { x, w, h, ..layout.boxes },
         ));
+    }
+
+    /// Draws the followed request on its way to the service that answers it, and then the reply.
+    pub(super) fn draw_traveller(&self, layout: &Layout, scene: &mut Scene) {
+        let now = self.report.now;
+        let Some(trip) = self.trip.filter(|trip| now < trip.ended) else { return };
+        let ([start, turn], (label, token)) = (Self::trip_ends(trip, layout), trip.label(now));
+        let at = if now < trip.answered {
+            start.lerp(turn, progress(trip.request.invoked, trip.answered, now))
+        } else {
+            turn.lerp(start, progress(trip.answered, trip.ended, now))
+        };
+        traveller(scene, at, &[&label], token, now < trip.answered);
+    }
+
+    /// Returns the colour of the reply, if it has passed through this service.
+    fn reply_token(&self, service: u8) -> Option<Token> {
+        let trip = self.trip.filter(|trip| trip.answered <= self.report.now)?;
+        let is_on_path = self.canvas.graph.chain.reachable_from(service).contains(&trip.service);
+        is_on_path.then(|| trip.label(self.report.now).1)
     }
 
     /// Draws a box for each service, and an arrow for each path of an answer.
@@ -111,7 +107,8 @@ impl Lanes<'_> {
             }
         }
         // Merged services share a box, so the test below leaves out the arrows between them.
-        let mut arrow = |from: Rect, to: Rect| {
+        let mut arrow = |service: u8, to: Rect| {
+            let from = boxes[usize::from(service)];
             if from.right() < to.x {
                 let start = Point::new(from.right(), from.center().y);
                 // A call that skips a stage passes under the boxes between.
@@ -122,44 +119,51 @@ impl Lanes<'_> {
                 let bends = bends.map(|x| Point::new(x, layout.boxes.bottom() + 8.0));
                 let points =
                     if skips { vec![start, bends[0], bends[1], tip] } else { vec![start, tip] };
-                let (before, size) = (points[points.len() - 2], (layout.gap / 3.5).min(7.0));
-                scene.path().polyline(points).draw(Style::stroke(Token::Ink, 1.5));
-                scene.arrow_head(before, tip, size, Style::fill(Token::Ink));
+                let (before, size) = (points[points.len() - 2], (layout.gap / 2.8).min(7.0));
+                let (token, width) =
+                    self.reply_token(service).map_or((Token::Muted, 1.25), |token| (token, 2.5));
+                scene.path().polyline(points).draw(Style::stroke(token, width));
+                scene.arrow_head(before, tip, size, Style::fill(token));
             }
         };
         // Service 0 answers the clients.
-        arrow(boxes[0], layout.clients);
+        arrow(0, layout.clients);
         for (service, to) in self.canvas.graph.services.graph.iter().zip(boxes) {
-            service.calls.iter().for_each(|callee| arrow(boxes[usize::from(*callee)], to));
+            service.calls.iter().for_each(|callee| arrow(*callee, to));
         }
         for stage in &layout.stages {
             for &service in &stage.services {
                 let rect = boxes[usize::from(service)];
                 self.draw_service(layout, (service, stage.merged.len()), rect, scene);
                 if !scene.print {
-                    self.draw_buttons(service, rect, layout.gap, scene);
+                    self.draw_buttons(service, rect, layout, scene);
                 }
             }
         }
     }
 
-    /// Draws a minus on a service's corner and a plus on its arrow, if these edits are possible.
-    fn draw_buttons(&self, service: u8, rect: Rect, gap: f32, scene: &mut Scene) {
-        let graph = self.canvas.graph;
-        let mut button = |target, label: String, at| {
-            draw_button(scene, at, target == ChainTarget::Insert(service));
-            let rect = Rect::around(at, BUTTON_RADIUS + 1.0, BUTTON_RADIUS + 1.0);
-            scene.add_hit(Hit::new(target, label, rect).symbol("edit"));
+    /// Draws the buttons above a service and above its arrow, if their edits are possible. A
+    /// service without room for them has the same edits in its menu.
+    fn draw_buttons(&self, service: u8, rect: Rect, layout: &Layout, scene: &mut Scene) {
+        let (graph, pitch) = (self.canvas.graph, rect.w + layout.gap);
+        let (noun, y) = (graph.noun(service), layout.boxes.y - TRACK_HEIGHT / 2.0);
+        let has_two = pitch >= 120.0;
+        let mut button = |target, texts: [&str; 2], label: String, x| {
+            let room = Rect::around(Point::new(x, y), (pitch / 4.0 + 2.0).min(36.0), 8.0);
+            scene.fit_text(room, &texts, BUTTON_TEXT.muted());
+            scene.add_hit(Hit::new(target, label, room).symbol("edit"));
         };
-        let noun = graph.noun(service);
-        if graph.chain.apply(Tool::Remove, service).is_some() {
-            let corner = Point::new(rect.right() + 1.0, rect.y);
-            button(ChainTarget::Remove(service), format!("Take {noun} out of the chain"), corner);
+        if rect.y > layout.boxes.y {
+            return;
+        }
+        if has_two && graph.chain.apply(Tool::Remove, service).is_some() {
+            let label = format!("Take {noun} out of the chain");
+            button(ChainTarget::Remove(service), ["− remove", "−"], label, rect.center().x);
         }
         if graph.standalone.len() < SERVICES_MAX {
-            let on_arrow = Point::new(rect.right() + gap / 2.0 - 3.0, rect.center().y);
             let label = format!("Insert a service in front of {noun}");
-            button(ChainTarget::Insert(service), label, on_arrow);
+            let x = rect.right() + layout.gap / 2.0;
+            button(ChainTarget::Insert(service), ["+ add", "+"], label, x);
         }
     }
 

@@ -219,7 +219,7 @@ impl Canvas<'_> {
             Role::Store(_) => phrases.push(both(kind.keyword(), kind.keyword())),
             Role::Router => phrases.push(both("routes by key", "by key")),
             Role::Gateway if service.calls.len() > 1 => {
-                phrases.push(both("first success", "fans out"))
+                phrases.push(both("first success", "fans out"));
             }
             Role::Gateway => {}
         }

@@ -5,7 +5,6 @@
 //! the value of the weakest service, and the *composed* value is that of the whole chain. Where the
 //! second is lower, a red *badge* opens an example that shows why.
 
-use super::boxes::draw_button;
 use super::canvas::{self, Canvas};
 use super::compose::Composition;
 use super::diagram::Guarantees;
@@ -25,7 +24,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("part", "service", |scene| scene.rect(BOX, 4.0, canvas::CARD)),
     symbol("edit", "button: + inserts a service, − removes one", |scene| {
-        draw_button(scene, MIDDLE, true)
+        scene.text_middle(MIDDLE, "+", TextStyle::new(13.0).middle().muted());
     }),
     symbol("tool", "tool: drag it onto a service", |scene| scene.rect(BOX, 7.0, canvas::TOOL)),
     symbol(
@@ -150,7 +149,7 @@ pub fn draw(
             }
             ViewId::Editor => return canvas.draw(bounds, scene),
             ViewId::Table => {
-                draw_table(diagram, &composed[0], &monitor.report(run, now), bounds, scene)
+                draw_table(diagram, &composed[0], &monitor.report(run, now), bounds, scene);
             }
             ViewId::Cluster => monitor.draw_view(run, (CLUSTER, bounds, frame.zoom), scene),
             ViewId::Messages => monitor.draw_view(run, (MESSAGES, bounds, frame.zoom), scene),

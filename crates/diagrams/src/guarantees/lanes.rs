@@ -1,11 +1,10 @@
 //! The main picture: the services in a row, and the guarantees that change on the way through them.
 //!
 //! The stores are on the left and the clients on the right. A *stage* is a column with the services
-//! at one distance from the stores. Below their boxes, each guarantee that changes has a *lane*,
-//! which is divided into *bands*: wide while the guarantee is intact, narrower once it is weakened,
-//! and absent once it is lost. The other guarantees are only listed, at the bottom.
+//! at one distance from the stores. Below their boxes, each guarantee has a *lane*, which is divided
+//! into *bands*: wide while the guarantee is intact, narrower once it is weakened, and absent once
+//! it is lost. The guarantees that change come first, and the others have thin lanes.
 
-use super::boxes::draw_lines;
 use super::canvas::Canvas;
 use super::diagram::Guarantees;
 use super::draw::Preservation;
@@ -29,16 +28,14 @@ const AXES: [Axis; 7] = {
 };
 
 const SMALL: TextStyle = TextStyle::new(13.0);
-/// The height of the row in which requests travel.
-pub const TRACK_HEIGHT: f32 = 30.0;
+/// The height of the row in which requests travel, and of the row of buttons.
+pub const TRACK_HEIGHT: f32 = 18.0;
 /// The smallest width at which the picture uses larger text and boxes.
 const LARGE_WIDTH: f32 = 800.0;
 /// The width that a stage needs. If there is less, similar services share a stage.
 const STAGE_WIDTH_MIN: f32 = 90.0;
-/// The height of a row in the list of the other guarantees.
-const LIST_ROW_HEIGHT: f32 = 19.0;
 /// The height below which a lane on a phone has its name inside its band.
-const NAMED_LANE_HEIGHT: f32 = 38.0;
+const NAMED_LANE_HEIGHT: f32 = 36.0;
 /// The room for the glyph before a label.
 const GLYPH_WIDTH: f32 = 24.0;
 
@@ -78,55 +75,89 @@ impl Lanes<'_> {
         let Canvas { graph, composed, .. } = self.canvas;
         let is_large = scene.width >= LARGE_WIDTH;
         let (margin, names, clients, gap, box_height) = match (scene.is_narrow(), is_large) {
-            (true, _) => (3.0, 0.0, 64.0, 25.0_f32, 52.0_f32),
-            (_, true) => (12.0, 118.0, 140.0, 56.0, 74.0),
-            _ => (10.0, 102.0, 112.0, 34.0, 56.0),
+            (true, _) => (5.0, 0.0, 68.0, 16.0_f32, 54.0_f32),
+            (_, true) => (12.0, 118.0, 130.0, 48.0, 68.0),
+            _ => (10.0, 102.0, 96.0, 28.0, 54.0),
         };
-        let area = scene.bounds().inset(margin, 9.0);
+        let area = scene.bounds().inset(margin, 4.0);
         let [_, columns, clients] = area.columns([Fixed(names), Share(1.0), Fixed(clients)], 0.0);
         let stages = stages(graph, composed, (columns.w / STAGE_WIDTH_MIN) as usize);
-        let (shown, listed) = self.divide_axes(&stages);
-        let list_columns = if scene.is_narrow() { 2 } else { 3 };
-        let list_rows = listed.len().div_ceil(list_columns);
+        let (main, others) = self.divide_axes(&stages);
         let branches = stages.iter().map(|stage| stage.services.len()).max().unwrap_or(1) as f32;
-        let (box_height, share_max) =
-            if shown.len() > 2 { (box_height, 0.25) } else { (box_height * 1.3, 0.38) };
+        let share_max = if main.len() > 2 { 0.22 } else { 0.32 };
         let height = (branches * (box_height + 4.0) - 4.0).min(box_height.max(area.h * share_max));
-        let list_height = LIST_ROW_HEIGHT * list_rows as f32;
-        let spans = [Fixed(height), Fixed(TRACK_HEIGHT), Share(1.0), Fixed(list_height)];
-        let [top, track, lanes, list] = area.rows(spans, 0.0);
+        let is_tall = area.h >= 400.0;
+        let thin_height = match (scene.is_narrow(), is_tall) {
+            (true, true) => 28.0,
+            (true, false) => 21.0,
+            (false, true) => 33.0,
+            (false, false) => 25.0,
+        } * others.len() as f32;
+        let [headline, _, top, _, lanes, thin_lanes] = area.rows(
+            [
+                Fixed(if is_tall { 34.0 } else { 22.0 }),
+                Fixed(if scene.print { 6.0 } else { TRACK_HEIGHT }),
+                Fixed(height),
+                Fixed(TRACK_HEIGHT - 4.0),
+                Share(1.0),
+                Fixed(thin_height.min(area.h * 0.36)),
+            ],
+            0.0,
+        );
         let layout = Layout {
             text: TextStyle::new(if is_large { 15.0 } else { 13.0 }),
-            boxes: Rect { h: top.h, ..columns },
-            clients: Rect { h: top.h, ..clients },
+            boxes: Rect { y: top.y, h: top.h, ..columns },
+            clients: Rect { y: top.y, h: top.h, ..clients },
             gap: gap.min(columns.w / stages.len() as f32 * 0.28),
             stages,
         };
-        for index in 0..layout.stages.len() {
-            let column =
-                Rect { h: (lanes.bottom() - top.y - 4.0).max(0.0), ..layout.column(index) };
+        self.draw_headline(headline, scene);
+        // On a phone, the lanes' names would run across these stripes.
+        for index in (0..layout.stages.len()).filter(|_| names > 0.0) {
+            let column = Rect { h: (area.bottom() - top.y).max(0.0), ..layout.column(index) };
             scene.rect(column, 6.0_f32.min(column.w / 2.0), Style::fill(Token::Gray).alpha(18));
         }
-        if !scene.is_narrow() {
-            scene.fit_text(track.split_left(names).0, &["Guarantees"], SMALL.muted());
-        }
+        self.add_trip_hit(&layout, scene);
         self.draw_services(&layout, scene);
         self.draw_clients(&layout, scene);
-        self.draw_trip(&layout, scene);
-        for (index, axis) in shown.iter().enumerate() {
-            let row = lanes.inset(0.0, 3.0).row(index, shown.len(), 0.0);
-            self.draw_lane(&layout, *axis, row, scene);
+        for (axes, area) in [(main, lanes), (others, thin_lanes)] {
+            for (index, axis) in axes.iter().enumerate() {
+                self.draw_lane(&layout, *axis, area.row(index, axes.len(), 0.0), scene);
+            }
         }
-        let list = list.split_left(names).1;
-        for (index, axis) in listed.iter().enumerate() {
-            let row = list.row(index / list_columns, list_rows, 0.0);
-            let cell = row.column(index % list_columns, listed.len().min(list_columns), 0.0);
-            Self::draw_listed(&layout.stages[0], *axis, cell, scene);
-        }
+        self.draw_traveller(&layout, scene);
     }
 
-    /// Returns the guarantees that get lanes, and the others. A guarantee gets a lane if the chain
-    /// changes it or the whole run violates it. If none does, all that the stores offer get lanes.
+    /// States how many of the stores' guarantees reach the clients.
+    fn draw_headline(&self, room: Rect, scene: &mut Scene) {
+        let composition = &self.canvas.composed[0];
+        let offered = composition.offered.0.iter().filter(|value| **value > 0).count();
+        let kept = result::count_kept(self.diagram, composition, self.report);
+        let [long, medium] = match kept {
+            _ if kept == offered => {
+                [format!("All {offered} guarantees reach the client intact"), String::new()]
+            }
+            0 => [format!("None of the {offered} guarantees arrives intact"), String::new()],
+            1 => [
+                format!("Only 1 of the store's {offered} guarantees arrives intact"),
+                String::new(),
+            ],
+            _ => [
+                format!("{offered} guarantees leave the store, but only {kept} arrive intact"),
+                format!("{offered} guarantees start, but only {kept} arrive intact"),
+            ],
+        };
+        let short = format!("Guarantees: {offered} offered, {kept} intact");
+        let style = TextStyle::new(if scene.is_narrow() { 15.0 } else { 17.0 });
+        scene.fit_text(
+            room.centered(room.w, 22.0),
+            &[&long, &medium, &short],
+            style.bold().middle(),
+        );
+    }
+
+    /// Returns the guarantees that get wide lanes, and the others. A lane is wide if the chain
+    /// changes it or the whole run violates it. If none is, all that the stores offer are wide.
     fn divide_axes(&self, stages: &[Stage]) -> (Vec<Axis>, Vec<Axis>) {
         let (composition, mut whole_run) = (&self.canvas.composed[0], *self.report);
         whole_run.now = Time::MAX;
@@ -144,72 +175,54 @@ impl Lanes<'_> {
         (shown, listed)
     }
 
-    /// Lists a guarantee that is the same at every stage.
-    fn draw_listed(stage: &Stage, axis: Axis, cell: Rect, scene: &mut Scene) {
-        let state = Preservation::of(stage.vector[axis], stage.vector[axis], axis);
-        let name = capitalize(axis.label());
-        let (phrase, status) = if let Preservation::NotOffered = state {
-            (not_offered(axis).to_owned(), format!("{name}: not offered"))
-        } else {
-            (stage.describe(axis).0, format!("{name}: unchanged"))
-        };
-        let [glyph, room] = cell.columns([Fixed(16.0), Share(1.0)], 0.0);
-        state.draw(scene, glyph.center());
-        let text = scene.fit_text(room, &[&status, &name], SMALL.muted());
-        let label = format!("{name}. {}.", capitalize(&phrase));
-        let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), label, glyph.union(text));
-        scene.add_hit(hit.symbol(state.symbol()));
-    }
-
     /// Draws a guarantee's name, its lane and any violation in the run.
     fn draw_lane(&self, layout: &Layout, axis: Axis, row: Rect, scene: &mut Scene) {
-        let Measurement { text, brief, violated } =
-            result::measure(self.diagram, &self.canvas.composed[0], self.report, axis);
-        let (name, red) = (capitalize(axis.label()), layout.text.bold().token(Token::Red));
-        let (name_room, band) = if scene.is_narrow() && row.h >= NAMED_LANE_HEIGHT {
-            let lane = row.centered(row.w, (row.h - 7.0).min(84.0));
-            let [above, band] = lane.rows([Fixed(15.0), Share(1.0)], 0.0);
-            let [name_room, room] = above.columns([Share(1.0), Share(1.9)], 0.0);
-            if violated {
-                scene.fit_text(room, &[&format!("this run: {brief}"), &brief], red.end());
-            }
-            (name_room, band)
-        } else if scene.is_narrow() {
-            let band = row.centered(row.w, (row.h - 3.0).max(0.0));
-            return self.draw_bands(layout, (axis, &name), band, scene);
+        let composition = &self.canvas.composed[0];
+        let name = capitalize(axis.label());
+        let (lane, first_label) = if !scene.is_narrow() {
+            let lane = row.centered(row.w, (row.h * 0.72).max(row.h.min(22.0) - 2.0).min(64.0));
+            let (name_room, lane) = lane.split_left(layout.boxes.x - row.x);
+            scene.fit_text(name_room, &[&name], layout.text.bold());
+            (lane, FirstLabel::Plain)
+        } else if row.h >= NAMED_LANE_HEIGHT {
+            let lane = row.centered(row.w, (row.h * 0.74).clamp(35.0, 60.0));
+            let [above, lane] = lane.rows([Fixed(16.0), Share(1.0)], 1.0);
+            let used = scene.fit_text(above, &[&name], SMALL.bold());
+            (lane, FirstLabel::In(above.split_left(used.w + 7.0).1))
         } else {
-            let band = row.centered(row.w, (row.h * 0.72).min(96.0));
-            let spans = [Fixed(layout.boxes.x - row.x), Share(1.0), Fixed(layout.clients.w)];
-            let [name_room, band, _] = band.columns(spans, 0.0);
-            if violated {
-                let room = Rect { y: row.y, h: row.h, ..layout.clients };
-                let lines: [(&[&str], _); 2] =
-                    [(&["seen in this run:", "this run:"], SMALL.muted()), (&[&text, &brief], red)];
-                draw_lines(
-                    scene,
-                    room,
-                    &lines[usize::from(row.h < 2.0 * red.font.line_height())..],
-                );
-            }
-            (name_room, Rect { w: (band.w - 4.0).max(0.0), ..band })
+            (row.centered(row.w, (row.h - 3.0).clamp(0.0, 22.0)), FirstLabel::Named)
         };
-        scene.fit_text(name_room, &[&name], layout.text.bold());
-        self.draw_bands(layout, (axis, ""), band, scene);
+        let Measurement { brief, violated, .. } =
+            result::measure(self.diagram, composition, self.report, axis);
+        // A phone reports only a violation that the bands do not already predict.
+        let is_kept = axis.at_most(composition.offered[axis], composition.vector[axis]);
+        let has_note = violated && (is_kept || !scene.is_narrow());
+        let (note, red) = (format!("this run: {brief}"), SMALL.token(Token::Red));
+        let last_stage = layout.column(layout.stages.len() - 1);
+        let note_width =
+            (text_width(&note, red.font) + 20.0).min(lane.right() - last_stage.x - 30.0);
+        let label_end = lane.right() - if has_note { note_width } else { 0.0 };
+        self.draw_bands(layout, (axis, first_label), (lane, label_end), scene);
+        if has_note {
+            let room = Rect { x: label_end, w: (note_width - 18.0).max(0.0), ..lane };
+            scene.fit_text(room, &[&note, &brief], red.end());
+        }
     }
 
-    /// Draws a lane into `lane`. Consecutive stages with the same value share one band. A `name`
-    /// that is not empty goes into the first band.
+    /// Draws a lane, with labels that end before `label_end`. Consecutive stages with the same
+    /// value share one band.
     fn draw_bands(
         &self,
         layout: &Layout,
-        (axis, name): (Axis, &str),
-        lane: Rect,
+        (axis, first_label): (Axis, FirstLabel),
+        (lane, label_end): (Rect, f32),
         scene: &mut Scene,
     ) {
-        let offered = self.canvas.composed[0].offered[axis];
+        let (offered, name) = (self.canvas.composed[0].offered[axis], capitalize(axis.label()));
         let (mut next_stage, mut previous_value) = (0, offered);
         for group in layout.stages.chunk_by(|a, b| a.vector[axis] == b.vector[axis]) {
             let (x, value) = (layout.column(next_stage).x, group[0].vector[axis]);
+            let label = if next_stage == 0 { first_label } else { FirstLabel::Plain };
             next_stage += group.len();
             let is_last = next_stage == layout.stages.len();
             let end = if is_last { lane.right() } else { layout.column(next_stage).x };
@@ -227,16 +240,40 @@ impl Lanes<'_> {
                 Preservation::Lost => (group[0].describe(axis).0, "lost".into()),
                 _ => group[0].describe(axis),
             };
-            let texts = [&format!("{change}{phrase}"), &phrase, &short].map(|it| capitalize(it));
+            let mut texts =
+                [&format!("{change}{phrase}"), &phrase, &short].map(|it| capitalize(it));
+            let tooltip = format!("{name}. {}.", texts[0]);
+            match (label, state, &group[0].services[..]) {
+                (FirstLabel::In(room), ..) => {
+                    scene.fit_text(room, &[&phrase, &short], SMALL);
+                    texts = Default::default();
+                }
+                (FirstLabel::Named, ..) => {
+                    texts = [format!("{name}: {phrase}"), format!("{name}: {short}"), name.clone()];
+                }
+                (_, Preservation::Lost, &[service]) if !group[0].has_example(axis) => {
+                    texts[0] = format!("Lost at {}", self.canvas.graph.noun(service));
+                }
+                _ => {}
+            }
             let band = draw_band(rect, state, is_last, scene);
-            let named = [format!("{name}: {phrase}"), format!("{name}: {short}"), name.to_owned()];
-            let is_named = !name.is_empty() && next_stage == group.len();
-            label_band(band, state, if is_named { &named } else { &texts }, layout.text, scene);
-            let label = format!("{}. {}.", capitalize(axis.label()), texts[0]);
-            let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), label, rect);
+            let band = Rect { w: band.w.min(label_end - x).max(0.0), ..band };
+            label_band(band, state, &texts, layout.text, scene);
+            let hit = Hit::pointer_only(ChainTarget::Row(axis as u8), tooltip, rect);
             scene.add_hit(hit.symbol(state.symbol()));
         }
     }
+}
+
+/// The label of a lane's first band.
+#[derive(Clone, Copy)]
+enum FirstLabel {
+    /// It is inside the band, like the later labels.
+    Plain,
+    /// It is inside the band, and starts with the guarantee's name.
+    Named,
+    /// It is in this room above the band.
+    In(Rect),
 }
 
 /// Labels a band with its glyph and the longest wording that fits. A short band has only one of
@@ -265,12 +302,12 @@ fn draw_band(rect: Rect, state: Preservation, is_last: bool, scene: &mut Scene) 
     let (rect, tint, outline) = match state {
         Preservation::Lost | Preservation::NotOffered => return rect,
         Preservation::Degraded => {
-            let narrowed = rect.centered(rect.w, (rect.h * 0.55).max(18.0));
+            let narrowed = rect.centered(rect.w, (rect.h * 0.65).max(18.0));
             (narrowed, Style::fill(Token::Yellow).alpha(110), Token::Muted)
         }
         Preservation::Preserved => (rect, Style::fill(Token::Green).alpha(70), Token::Green),
     };
-    let shoulder = rect.right() - if is_last { (rect.h * 0.35).min(rect.w) } else { 0.0 };
+    let shoulder = rect.right() - if is_last { (rect.h * 0.35).min(rect.w).min(12.0) } else { 0.0 };
     let corners = [
         (rect.x, rect.y),
         (shoulder, rect.y),

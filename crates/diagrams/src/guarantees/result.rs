@@ -161,6 +161,20 @@ pub fn headline(
     Headline::new(tone, title, sentence).explained_by(COMPOSED.0)
 }
 
+/// Counts the guarantees that reach the clients intact.
+pub fn count_kept(
+    diagram: &Guarantees,
+    composition: &Composition,
+    report: &ClusterReport<'_>,
+) -> usize {
+    let is_kept = |axis: &Axis| {
+        composition.offered[*axis] > 0
+            && axis.at_most(composition.offered[*axis], composition.vector[*axis])
+            && !measure(diagram, composition, report, *axis).violated
+    };
+    Axis::ALL.into_iter().filter(is_kept).count()
+}
+
 /// Returns the result that counts the guarantees which reach the clients intact.
 fn surviving_guarantees(
     diagram: &Guarantees,
@@ -169,12 +183,7 @@ fn surviving_guarantees(
     missed_own_write: bool,
 ) -> Headline {
     let (answered, ended) = request_counts(report);
-    let is_kept = |axis: Axis| {
-        composition.offered[axis] > 0
-            && axis.at_most(composition.offered[axis], composition.vector[axis])
-            && !measure(diagram, composition, report, axis).violated
-    };
-    let kept = Axis::ALL.iter().filter(|axis| is_kept(**axis)).count();
+    let kept = count_kept(diagram, composition, report);
     let total = Axis::ALL.len();
     let not_offered =
         [Axis::Order, Axis::Recency].into_iter().filter(|axis| composition.offered[*axis] == 0);

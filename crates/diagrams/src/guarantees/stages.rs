@@ -66,13 +66,18 @@ pub fn stages(graph: &Graph, composed: &[Composition], stages_max: usize) -> Vec
 /// Describes a guarantee that no store offers.
 pub fn not_offered(axis: Axis) -> &'static str {
     match axis {
-        Axis::Scope => "not offered: no order across keys",
-        Axis::Visibility => "not offered: the store has no transactions",
+        Axis::Scope => "not offered, so keys share no order",
+        Axis::Visibility => "not offered, as it needs transactions",
         _ => "not offered by the store",
     }
 }
 
 impl Stage {
+    /// Returns true if the combination of services has weakened a guarantee, and not one service.
+    pub fn has_example(&self, axis: Axis) -> bool {
+        self.examples[axis as usize].is_some()
+    }
+
     /// Describes a guarantee after this stage: in a phrase, and in a word or a number.
     pub fn describe(&self, axis: Axis) -> (String, String) {
         let (value, example) = (self.vector[axis], self.examples[axis as usize]);
@@ -81,25 +86,23 @@ impl Stage {
         // weakened the guarantee, and its id identifies the cause.
         let phrase = match (axis, value, example) {
             (Axis::Availability, _, Some(_)) => &format!("multiplies to {short}"),
-            (Axis::Availability, ..) if short == "100%" => {
-                "100% available, barring faults or long delays"
-            }
+            (Axis::Availability, ..) if short == "100%" => "100%, barring faults or long delays",
             (Axis::Availability, ..) => &format!("{short} available"),
             (_, 0, Some("retry")) => "a retry can run twice",
             (_, 0, Some("dual")) => "the stores can disagree",
             (Axis::Recency, 0, _) => "no bound on staleness",
-            (Axis::Recency, FRESH, _) => "never stale",
+            (Axis::Recency, FRESH, _) => "reads are never stale",
             (Axis::Recency, _, Some(_)) => &format!("{short} in total"),
             (Axis::Recency, ..) => &format!("up to {short} stale"),
             (Axis::Auth, 0, _) => "the identity is dropped",
             (Axis::Auth, ..) => "the store knows the client",
-            (Axis::Idempotence, ..) => "a retried request takes effect once",
+            (Axis::Idempotence, ..) => "a retry takes effect once",
             (_, 0, Some(_)) => "does not span stores",
             (Axis::Scope, 0, _) => "no order across keys",
-            (Axis::Scope, GLOBAL, _) => "covers all keys together",
+            (Axis::Scope, GLOBAL, _) => "keys share one order",
             (Axis::Scope, RANGE, _) => "covers the keys of one store",
             (Axis::Scope, ..) => "covers a transaction's keys",
-            (Axis::Order, LINEARIZABLE, _) => "linearizable, like a single copy",
+            (Axis::Order, LINEARIZABLE, _) => "acts like a single copy",
             (Axis::Order, CAUSAL, _) => "causal: no effect is seen before its cause",
             (Axis::Order, 0, _) => "no order is guaranteed",
             (Axis::Visibility, 0, _) => "reads can mix snapshots",

@@ -249,12 +249,12 @@ fn main_picture(figure: &mut dyn Figure, (width, height): (f32, f32)) -> Vec<Str
 
 #[test]
 fn a_lane_names_each_change_of_its_guarantee() {
-    const LINEARIZABLE: &str = "Linearizable, like a single copy";
+    const LINEARIZABLE: &str = "Acts like a single copy";
     for (example, axis, expected) in [
         ("chain", "Order", &[LINEARIZABLE, "Lost: no order is guaranteed"][..]),
-        ("chain", "Scope", &["Covers all keys together", "Lost: no order across keys"]),
-        ("chain", "Visibility", &["Not offered: the store has no transactions"]),
-        ("chain", "Idempotence", &["A retried request takes effect once"]),
+        ("chain", "Scope", &["Keys share one order", "Lost: no order across keys"]),
+        ("chain", "Visibility", &["Not offered, as it needs transactions"]),
+        ("chain", "Idempotence", &["A retry takes effect once"]),
         ("ages", "Recency", &["Up to 1 s stale", "Weakened: 1.8 s in total"]),
         (
             "serializable",
@@ -304,7 +304,9 @@ fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
     for (example, untested, violations) in [("chain", 2, 1), ("local", 1, 0)] {
         let mut figure = run(example_query(example));
         let [lanes, table] = [0, 2].map(|view| texts(figure.as_mut(), view, (902.0, 460.0)));
-        let count = |texts: &[String], wanted| texts.iter().filter(|text| *text == wanted).count();
+        let count = |texts: &[String], wanted: &str| {
+            texts.iter().filter(|text| text.ends_with(wanted)).count()
+        };
         assert_eq!(count(&table, "not tested"), untested, "{example}");
         assert_eq!([&lanes, &table].map(|it| count(it, "not linearizable")), [violations; 2]);
     }
