@@ -15,6 +15,7 @@
 //! - `pause` adds the scheduled pause to the run.
 //! - `draw` draws the main picture and the other views.
 //! - `text` describes leases and actions in sentences.
+//! - `values` finds the value of each action, and its colour in the caption.
 //! - `target` lists the objects that a user can point at.
 
 mod diagram;
@@ -28,6 +29,7 @@ mod params;
 mod pause;
 mod target;
 mod text;
+mod values;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::views::views;

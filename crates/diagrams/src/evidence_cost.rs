@@ -24,6 +24,7 @@ mod params;
 mod rankings;
 mod reason;
 mod runs;
+mod sketches;
 mod suspicions;
 mod target;
 mod trade_off;

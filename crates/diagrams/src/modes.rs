@@ -12,7 +12,7 @@
 //! - `narration` narrates the changes of mode and answers "Why?".
 //! - `params` declares the parameters.
 //! - `periods` divides the run into periods per mode and counts the responses in each mode.
-//! - `draw` draws the state machine, the timelines, the table and the operator's dashboard.
+//! - `draw` draws the state machine, the timelines, the promises and the operator's dashboard.
 //! - `target` lists the objects that a user can point at.
 //! - `overload` is a second system: one server whose clients can overload it with retries.
 //! - `systems` passes each call to the chosen system.
@@ -63,7 +63,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     claims: &[diagram::PROMISES_KEPT, overload::report::SERVING],
     views: VIEWS,
-    retired: &[("promises", "modes"), ("history", "cluster")],
+    retired: &[("history", "cluster")],
     legend: &SYMBOLS,
     sampler: Some(sampling::sample::<systems::Systems>),
     start: LiveFigure::start::<systems::Systems>,
@@ -84,12 +84,15 @@ const CHARTS: &[Chart] = &[Chart {
 views! {
     Modes => View::new("states", "Modes"),
     Timeline => View::new("modes", "Timeline").with_tab().about(
-        "Each bar shows a replica's mode over time, and is hatched while that mode is wrong. The table checks each mode's promise.",
+        "Each bar shows a replica's mode over time, and is hatched while that mode is wrong.",
     ),
     Cluster => cluster::VIEWS[0],
     Messages => cluster::VIEWS[1],
     Heartbeats => View::new("board", "Heartbeats").about(
         "Each heartbeat refills its sender's timer. A replica that hears from no majority, counting itself, enters degraded mode.",
+    ),
+    Promises => View::new("promises", "Promises").about(
+        "Each row compares a mode's promise with the responses that clients got. The floor is degraded mode while no side has a majority.",
     ),
 }
 

@@ -291,6 +291,10 @@ impl ClusterDiagram for Evidence {
         super::headline::headline(report)
     }
 
+    fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<figure::ColoredValue>) {
+        super::values::recolor(&report.evidence(), report, values);
+    }
+
     fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
         let ledger = report.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());

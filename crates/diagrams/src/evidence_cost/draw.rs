@@ -8,7 +8,7 @@ use super::diagram::EvidenceCost;
 use super::params::EvidenceKind;
 use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
-use super::{ViewId, rankings};
+use super::{ViewId, rankings, sketches};
 use crate::kit::cluster::{DrawContext, shared_view};
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
@@ -21,6 +21,9 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("cheapest", "cheapest lifetime", |scene| draw_cheapest(scene, MIDDLE)),
     symbol("elsewhere", "documented setting of a real system", |scene| {
         rankings::draw_real_system_mark(scene, MIDDLE);
+    }),
+    symbol("sketch", "crash of the holder, in a sketch", |scene| {
+        sketches::draw_crash(scene, MIDDLE)
     }),
 ];
 

@@ -5,171 +5,203 @@ use super::costs::{self, Costs, dollars};
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::draw_selected;
-use crate::kit::bars::label_style;
+use crate::kit::bars::{draw_headline, label_style};
+use crate::kit::parts::label::{extent, try_fit};
+use crate::kit::state_diagram::draw_arrow;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The number of seconds in a day.
 const DAY: f64 = 86_400.0;
-/// The ranges of the logarithmic bars, in seconds and in messages per day.
-const LIFETIMES: (f64, f64) = (0.05, 200.0 * DAY);
-const DAILY_MESSAGES: (f64, f64) = (0.001, 2e7);
+/// The range of the logarithmic axis, in seconds.
+const LIFETIMES: (f64, f64) = (0.1, 365.0 * DAY);
+/// The ticks of that axis, each with its wordings.
+const TICKS: [(f64, [&str; 2]); 5] = [
+    (1.0, ["1 second", "1 s"]),
+    (60.0, ["1 minute", "1 min"]),
+    (3_600.0, ["1 hour", "1 h"]),
+    (DAY, ["1 day", "1 day"]),
+    (365.0 * DAY, ["1 year", "1 year"]),
+];
 
 /// The documented setting of a real system.
 struct RealSystem {
     /// The name in its target.
     id: &'static str,
     name: &'static str,
-    evidence: &'static str,
     /// The lifetime in seconds.
     lifetime: f64,
-    /// The number of messages per lifetime.
-    messages: f64,
     source: &'static str,
 }
 
-const REAL_SYSTEMS: [RealSystem; 6] = [
+const LEASES: [RealSystem; 3] = [
     RealSystem {
         id: "etcd",
         name: "etcd",
-        evidence: "heartbeat",
         lifetime: 1.0,
-        messages: 20.0,
         source: "election timeout of 1 s, a heartbeat and its reply every 100 ms for each follower (defaults of etcd 3.5, 2021)",
-    },
-    RealSystem {
-        id: "Kubernetes",
-        name: "Kubernetes",
-        evidence: "leader's lease",
-        lifetime: 15.0,
-        messages: 15.0,
-        source: "a leader's lease of 15 s, renewed every 2 s with a reply (defaults of Kubernetes 1.30, 2024)",
     },
     RealSystem {
         id: "Spanner, Chubby",
         name: "Spanner",
-        evidence: "leader's lease",
         lifetime: 10.0,
-        messages: 2.0,
         source: "a leader's lease of 10 s (Corbett et al. 2012, sec. 2.1), or of 12 s (Burrows 2006, sec. 2.8)",
     },
     RealSystem {
+        id: "Kubernetes",
+        name: "Kubernetes",
+        lifetime: 15.0,
+        source: "a leader's lease of 15 s, renewed every 2 s with a reply (defaults of Kubernetes 1.30, 2024)",
+    },
+];
+
+const CERTIFICATES: [RealSystem; 3] = [
+    RealSystem {
         id: "Let's Encrypt, short-lived",
-        name: "Let's Encrypt",
-        evidence: "short certificate",
+        name: "Let's Encrypt, short",
         lifetime: 6.0 * DAY,
-        messages: 2.0,
         source: "certificate of 6 days (2025)",
     },
     RealSystem {
         id: "Let's Encrypt",
-        name: "Let's Encrypt",
-        evidence: "usual certificate",
+        name: "Let's Encrypt, usual",
         lifetime: 90.0 * DAY,
-        messages: 2.0,
         source: "certificate of 90 days, the default in 2026",
     },
     RealSystem {
         id: "TLS, at most",
-        name: "Any website",
-        evidence: "longest certificate",
+        name: "Longest allowed",
         lifetime: 200.0 * DAY,
-        messages: 2.0,
         source: "certificate of 200 days, from 15 March 2026 (CA/B Forum, ballot SC-081v3)",
     },
 ];
 
-/// Draws the mark at the end of a real system's bars.
+/// Draws the mark of a real system's lifetime.
 pub fn draw_real_system_mark(scene: &mut Scene, at: Point) {
-    scene.circle(at, 5.0, Style::fill(Token::Surface).outlined(Token::Ink, 1.5));
+    scene.circle(at, 6.0, Style::fill(Token::Ink));
 }
 
-/// Formats a number of messages per day.
-fn message_rate(daily: f64) -> String {
-    match daily {
-        ..1.0 => format!("1 in {} days", number::decimal(1.0 / daily, 0)),
-        ..995_000.0 => format!("{} a day", scene::chart::format_short(costs::rounded(daily).0)),
-        _ => format!("{} million a day", costs::format_rounded(daily / 1e6)),
-    }
+/// Divides a row into the columns for the name and for the axis.
+fn sides(row: Rect) -> [Rect; 2] {
+    let (names, margin) = if row.is_narrow() { (128.0, 14.0) } else { (row.w * 0.23, 66.0) };
+    let [name, axis, _] = row.columns([Fixed(names), Share(1.0), Fixed(margin)], 0.0);
+    [name, axis]
 }
 
-/// Divides a row into the columns for the messages, the name and the lifetime.
-fn sides(row: Rect) -> [Rect; 3] {
-    row.columns([Share(1.0), Fixed(if row.is_narrow() { 122.0 } else { 150.0 }), Share(1.0)], 2.0)
+/// Returns the position of a lifetime in the middle of a row.
+fn position(row: Rect, lifetime: f64) -> Point {
+    let ([_, axis], (low, high)) = (sides(row), LIFETIMES);
+    let share = libm::log(lifetime.clamp(low, high) / low) / libm::log(high / low);
+    Point::new(axis.x + axis.w * share as f32, axis.center().y)
 }
 
-/// Draws the settings of real systems, and below them those of the simulation. Each row has a bar
-/// for its messages on the left, and one for its lifetime on the right.
+/// Draws the lifetimes of real systems on one axis, in two groups. The first includes the
+/// simulation.
 pub fn draw_systems(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) {
-    let (text, margin) = (label_style(scene), if area.is_narrow() { 4.0 } else { 16.0 });
-    let spans = [Fixed(2.0 * text.font.line_height()), Share(6.0), Share(1.0)];
-    let [header, systems, own] = area.inset(margin, margin / 2.0).rows(spans, margin / 2.0);
-    let [left, middle, right] = sides(header);
-    for (room, style, [title, long, short]) in [
+    let headline = [
+        "The sooner a failure must be noticed, the shorter the lifetime",
+        "Real lifetimes: from seconds to months",
+    ];
+    let (text, margin) = (label_style(scene), if area.is_narrow() { 8.0 } else { 18.0 });
+    let area = draw_headline(scene, area, &headline).inset(margin, 4.0);
+    let [leases, certificates, axis] =
+        area.rows([Share(5.0), Share(4.0), Fixed(64.0)], area.h * 0.02);
+    let groups = [
         (
-            left,
-            text.end().token(Token::Blue),
-            ["Messages", "a short lifetime needs many renewals", "for renewals"],
+            leases,
+            5,
+            &LEASES,
+            [
+                "Leases and heartbeats, which must reveal a crash quickly",
+                "Leases and heartbeats: must reveal a crash",
+                "Leases and heartbeats",
+            ],
         ),
         (
-            right,
-            text.token(Token::Red),
-            ["Lifetime", "a long lifetime hides a failure for longer", "until it expires"],
+            certificates,
+            4,
+            &CERTIFICATES,
+            [
+                "Website certificates, which also expire but need not reveal a crash",
+                "Website certificates: need not reveal a crash",
+                "Website certificates",
+            ],
         ),
-    ] {
-        scene.fit_text(room.row(0, 2, 0.0), &[title], style.bold());
-        scene.fit_text(room.row(1, 2, 0.0), &[long, short], style);
-    }
-    scene.fit_text(middle.row(1, 2, 0.0), &["(log scales)"], TextStyle::new(13.0).muted().middle());
-    for (index, system) in REAL_SYSTEMS.iter().enumerate() {
-        let row = systems.row(index, REAL_SYSTEMS.len(), 0.0);
-        let values = (system.lifetime, system.messages / system.lifetime);
-        for end in draw_row(scene, row, [system.name, system.evidence], values) {
-            draw_real_system_mark(scene, end);
+    ];
+    for (group, rows, systems, title) in groups {
+        let heading = group.row(0, rows, 0.0).centered(group.w, text.font.line_height() + 6.0);
+        scene.rect(heading, 4.0, Style::fill(Token::Gray).alpha(26));
+        scene.fit_text(heading.inset(6.0, 3.0), &title, text.bold());
+        for (lifetime, _) in TICKS {
+            let x = position(group, lifetime).x;
+            let grid = Style::stroke(Token::Line, 1.0);
+            scene.line(
+                Point::new(x, heading.bottom()),
+                Point::new(x, group.bottom() + area.h * 0.02),
+                grid,
+            );
         }
-        let label = format!("{}: {}", system.id, system.source);
-        scene.add_hit(Hit::new(CostTarget::RealSystem(system.id), label, row).symbol("elsewhere"));
+        for (index, system) in systems.iter().enumerate() {
+            let row = group.row(index + 1, rows, 0.0);
+            let at = draw_row(scene, row, system.name, system.lifetime);
+            draw_real_system_mark(scene, at);
+            let label = format!("{}: {}", system.id, system.source);
+            scene.add_hit(
+                Hit::new(CostTarget::RealSystem(system.id), label, row).symbol("elsewhere"),
+            );
+        }
     }
-    let (cost, hairline) = (costs.selected(params), Style::stroke(Token::Line, 1.25));
-    scene.line(Point::new(own.x, own.y - 2.0), Point::new(own.right(), own.y - 2.0), hairline);
-    let names = ["This simulation", params.kind.label()];
-    for end in draw_row(scene, own, names, (cost.lifetime.as_s_f64(), cost.rate)) {
-        draw_selected(scene, end, 6.0);
-    }
+    let (cost, own) = (costs.selected(params), leases.row(4, 5, 0.0));
+    let at = draw_row(scene, own, "This simulation", cost.lifetime.as_s_f64());
+    draw_selected(scene, at, 7.0);
     let target = CostTarget::Cost(cost.kind.id(), cost.lifetime.as_us() / 1_000);
     scene.add_hit(Hit::new(target, cost.description(), own).symbol("yours"));
+    draw_axis(scene, axis);
 }
 
-/// Draws a row for a lifetime in seconds and a number of messages per second. Returns the ends of
-/// its two bars.
-fn draw_row(
-    scene: &mut Scene,
-    row: Rect,
-    [name, kind]: [&str; 2],
-    (lifetime, rate): (f64, f64),
-) -> [Point; 2] {
-    let text = label_style(scene);
-    let [left, middle, right] = sides(row.centered(row.w, 2.0 * text.font.line_height()));
-    scene.fit_text(middle.row(0, 2, 0.0), &[name], text.bold().middle());
-    scene.fit_text(middle.row(1, 2, 0.0), &[kind], TextStyle::new(13.0).muted().middle());
+/// Draws a row's name and its lifetime in seconds, and returns the position for its mark.
+fn draw_row(scene: &mut Scene, row: Rect, name: &str, lifetime: f64) -> Point {
+    let (text, [names, axis], at) = (label_style(scene), sides(row), position(row, lifetime));
+    scene.fit_text(Rect { x: names.x + 6.0, w: names.w - 6.0, ..names }, &[name], text);
+    scene.line(Point::new(axis.x, at.y), at, Style::stroke(Token::Muted, 1.25).dotted());
     let duration = match lifetime {
         ..DAY => number::duration((lifetime * 1e6) as u64),
         _ => format!("{} days", number::decimal(lifetime / DAY, 0)),
     };
-    scene.fit_text(left.row(0, 2, 0.0), &[&message_rate(rate * DAY)], text.end());
-    scene.fit_text(right.row(0, 2, 0.0), &[&duration], text);
-    let length = |value: f64, (low, high): (f64, f64)| {
-        (left.w - 8.0) * (libm::log(value.clamp(low, high) / low) / libm::log(high / low)) as f32
-    };
-    let y = left.row(1, 2, 0.0).center().y;
-    [
-        (left.right(), -length(rate * DAY, DAILY_MESSAGES), Token::Blue),
-        (right.x, length(lifetime, LIFETIMES), Token::Red),
-    ]
-    .map(|(x, dx, token)| {
-        scene.line(Point::new(x, y), Point::new(x + dx, y), Style::stroke(token, 6.0));
-        Point::new(x + dx, y)
-    })
+    let is_left = row.is_narrow() && lifetime >= DAY;
+    let (dx, style) = if is_left { (-11.0, text.bold().end()) } else { (12.0, text.bold()) };
+    let backdrop = extent(at.offset(dx, 0.0), &duration, style).inset(-4.0, -2.0);
+    scene.rect(backdrop, 0.0, Style::fill(Token::Surface));
+    scene.text_middle(at.offset(dx, 0.0), duration, style);
+    at
+}
+
+/// Draws the axis at the top of `area`, and below it the drawback of each direction.
+fn draw_axis(scene: &mut Scene, area: Rect) {
+    let ([_, axis], small) = (sides(area), TextStyle::new(13.0));
+    let line = Style::stroke(Token::Muted, 1.25);
+    scene.line(Point::new(axis.x, area.y), Point::new(axis.right(), area.y), line);
+    let [ticks, title, drawbacks] = [0, 1, 2].map(|index| area.row(index, 3, 0.0));
+    for (lifetime, wordings) in TICKS {
+        let (at, wording) = (position(ticks, lifetime), wordings[usize::from(area.is_narrow())]);
+        scene.line(Point::new(at.x, area.y), Point::new(at.x, area.y + 3.0), line);
+        try_fit(scene, scene.bounds(), at.offset(0.0, 2.0), &[wording], small.muted().middle());
+    }
+    let (x, w) = if area.is_narrow() { (area.x, area.w) } else { (axis.x, axis.w) };
+    let titles =
+        ["Lifetime: time until expiry without a renewal (log scale)", "Lifetime (log scale)"];
+    scene.fit_text(Rect { x, w, ..title }, &titles, small.middle());
+    let [left, right] =
+        Rect { x, w, ..drawbacks }.inset(24.0, 0.0).columns([Share(2.0), Share(3.0)], 0.0);
+    scene.fit_text(left, &["more renewals", "renewals"], small.token(Token::Blue));
+    let late = ["failures stay hidden longer", "slower to notice"];
+    scene.fit_text(right, &late, small.token(Token::Red).end());
+    let y = drawbacks.center().y;
+    for (tail, tip, token) in [(x + 19.0, x, Token::Blue), (x + w - 19.0, x + w, Token::Red)] {
+        draw_arrow(scene, &[Point::new(tail, y), Point::new(tip, y)], token);
+    }
+    let label = "Short lifetimes need more renewals, and long lifetimes hide failures for longer";
+    scene.add_hit(Hit::pointer_only(CostTarget::Drawbacks, label, Rect { x, w, ..drawbacks }));
 }
 
 /// Draws one bar for each kind of evidence: its yearly cost at its cheapest lifetime. The cheapest

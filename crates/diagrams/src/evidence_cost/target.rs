@@ -14,5 +14,9 @@ targets! {
         Cheapest = "cheapest",
         /// The point of the current parameters.
         Selected = "yours",
+        /// The sketch of a short (0) or a long (1) lifetime.
+        Sketch(usize) = "sketch",
+        /// The drawbacks of short and long lifetimes, below the real systems.
+        Drawbacks = "drawbacks",
     }
 }

@@ -6,9 +6,10 @@
 //! user can drag another, which marks the selected lifetime.
 
 use super::costs::{self, Cost, Costs, dollars};
-use super::params::Params;
+use super::params::{EvidenceKind, Params};
+use super::sketches;
 use super::target::CostTarget;
-use crate::kit::parts::label::first_fit;
+use crate::kit::bars;
 use crate::kit::plot::Plot;
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
@@ -18,6 +19,8 @@ const SHORTEST: f64 = 0.1;
 const LONGEST: f64 = 30.0;
 /// The number of segments in a curve.
 const SEGMENTS: u32 = 192;
+/// The number of translucent layers that fade the areas.
+const FADE_LAYERS: u8 = 24;
 /// The distance from the draggable point within which a drag can start, in pixels.
 const GRAB_RADIUS: f32 = 18.0;
 /// The room for the dollar signs on the y axis.
@@ -35,6 +38,14 @@ pub fn draw_selected(scene: &mut Scene, at: Point, size: f32) {
 /// Draws the mark of the cheapest lifetime.
 pub fn draw_cheapest(scene: &mut Scene, at: Point) {
     scene.circle(at, 7.0, Style::fill(Token::Green).outlined(Token::Ink, 1.5));
+}
+
+/// Draws the tip of a curve that comes from `from`, and leaves the plot at `end`.
+fn draw_open_end(scene: &mut Scene, from: Point, end: Point) {
+    let base = end.lerp(from, 6.0 / end.distance(from).max(0.1));
+    let (dx, dy) = (end.x - base.x, end.y - base.y);
+    let corners = [base.offset(dy, -dx), end.offset(dx, dy), base.offset(-dy, dx)];
+    scene.path().polyline(corners).close().draw(Style::fill(Token::Ink));
 }
 
 /// The position of the draggable point, and the scale that converts a drag into a lifetime.
@@ -59,13 +70,29 @@ impl DragHandle {
 
 /// Draws the picture, and returns its draggable point.
 pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let (_, plot_area) = area.split_left(CURRENCY_WIDTH);
-    let mut chart = Chart::new(params, costs, plot_area);
-    chart.draw_axes(scene);
-    chart.draw_prices(scene);
+    let headline = match params.kind {
+        EvidenceKind::Lease => "Short leases cost messages, and long leases cost downtime",
+        _ => "Short lifetimes cost messages, and long lifetimes cost downtime",
+    };
+    let mut area =
+        bars::draw_headline(scene, area, &[headline, "Too short and too long both cost more"]);
+    let has_sketches = bars::is_tall(scene) && !area.is_narrow();
+    if has_sketches {
+        let (strip, rest) = area.split_top(sketches::HEIGHT);
+        sketches::draw(scene, strip.inset(24.0, 0.0), params.kind);
+        area = rest;
+    }
+    let footer_height = if bars::is_tall(scene) && area.is_narrow() { 38.0 } else { 21.0 };
+    let (area, footer) = area.split_top((area.h - footer_height).max(0.0));
+    // The headline's margin serves as a part of the chart's.
+    let overlap = if has_sketches { 0.0 } else { 6.0 };
+    let area = Rect { y: area.y - overlap, h: area.h + overlap, ..area };
+    let mut chart = Chart::new(params, costs, area.split_left(CURRENCY_WIDTH).1);
+    chart.draw_prices(scene, footer.inset(8.0, 2.0));
     let curves = chart.draw_curves(scene);
+    chart.draw_axes(scene);
     let at = chart.draw_points(scene);
-    chart.label_curves(scene, &curves);
+    chart.label_curves(scene, &curves, has_sketches);
     if costs.selected(params).usable {
         chart.label_unusable(scene);
     }
@@ -145,7 +172,7 @@ impl<'a> Chart<'a> {
             ..1e6 => (1e3, "k"),
             _ => (1e6, "M"),
         };
-        self.plot.draw_axes(scene, &x_title, "Cost per year");
+        self.plot.draw_axes(scene, &x_title, "Total cost per year");
         for lifetime in costs::STANDARD_LIFETIMES.map(Time::as_s_f64) {
             let label = format!("{} s", scene::chart::format_short(lifetime));
             self.plot.draw_tick(scene, true, self.share(lifetime), label);
@@ -157,21 +184,15 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// States the crash rate and the price of downtime above the chart.
-    fn draw_prices(&self, scene: &mut Scene) {
-        let Params { crashes, downtime_price, .. } = *self.params;
-        let rect = self.plot.rect;
+    /// States the prices and the crash rate.
+    fn draw_prices(&self, scene: &mut Scene, room: Rect) {
+        let Params { crashes, downtime_price, message_price, .. } = *self.params;
         let noun = if crashes == 1 { "crash" } else { "crashes" };
-        let text = format!("{crashes} {noun} a year, ${downtime_price} per minute of downtime");
-        let short = format!("downtime: ${downtime_price} a minute");
-        let at = Point::new(rect.right(), rect.y - 1.45 * self.plot.text.font.size);
-        first_fit(
-            scene,
-            scene.bounds(),
-            at,
-            &[&text, &short, &format!("${downtime_price}/min")],
-            TextStyle::new(13.0).muted().end(),
-        );
+        let downtime = format!("${downtime_price} per minute of downtime");
+        let most = format!("{downtime}, {crashes} {noun} a year");
+        let all = format!("${message_price} per million messages, {most}");
+        let style = TextStyle::new(13.0).muted().middle();
+        scene.fit_text(room, &[&format!("Assumes {all}"), &all, &most, &downtime], style);
     }
 
     /// Draws the cost of messages, and the cost of downtime on top of it. Returns the visible
@@ -195,6 +216,11 @@ impl<'a> Chart<'a> {
         scene.path().polyline(below).close().draw(Style::fill(Token::Blue).alpha(56));
         let between = total.iter().chain(messages.iter().rev()).copied();
         scene.path().polyline(between).close().draw(Style::fill(Token::Red).alpha(26));
+        // The areas fade out at the top, because the costs go on rising there.
+        for depth in 1..=FADE_LAYERS {
+            let layer = Rect { h: 2.0 * f32::from(depth), ..self.plot.rect }.inset(-1.0, -1.0);
+            scene.rect(layer, 0.0, Style::fill(Token::Surface).alpha(255 / (depth + 1)));
+        }
         let styles = [Style::stroke(Token::Blue, 1.25), Style::stroke(Token::Ink, 3.0)];
         for (curve, style) in curves.iter_mut().zip(styles) {
             // Costs beyond the y axis are clamped to the top edge. The line keeps only one such
@@ -205,6 +231,13 @@ impl<'a> Chart<'a> {
                 curve.iter().rposition(is_inside).map_or(0, |index| (index + 2).min(curve.len()));
             *curve = curve[start..end].to_vec();
             self.plot.draw_line(scene, curve, style);
+        }
+        if let [first, _, second, .., before, _, last] = curves[1][..] {
+            for (from, end) in [(second, first), (before, last)] {
+                if end.y <= self.plot.rect.y + 0.01 {
+                    draw_open_end(scene, from, end);
+                }
+            }
         }
         curves
     }
@@ -225,9 +258,14 @@ impl<'a> Chart<'a> {
             None if selected.usable => "crash not detected".to_owned(),
             None => "too short for this latency".to_owned(),
         };
-        let text = format!("Lifetime of {}\n{note}", number::duration(selected.lifetime.as_us()));
+        let (name, rise) = if self.plot.rect.w > WIDE_PLOT {
+            ("Current setting", -2.0)
+        } else {
+            ("Current", -14.0)
+        };
+        let text = format!("{name}: {}\n{note}", number::duration(selected.lifetime.as_us()));
         let callout_offset = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
-        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, -14.0));
+        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, rise));
         draw_selected(scene, at, 9.0);
         let label = format!("Selected lifetime: {}", selected.description());
         let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
@@ -276,12 +314,18 @@ impl<'a> Chart<'a> {
     }
 
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
-    fn label_curves(&mut self, scene: &mut Scene, [messages, total]: &[Vec<Point>; 2]) {
-        let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT);
+    /// The labels are short if sketches explain the costs.
+    fn label_curves(
+        &mut self,
+        scene: &mut Scene,
+        [messages, total]: &[Vec<Point>; 2],
+        has_sketches: bool,
+    ) {
+        let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT && !has_sketches);
         let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0;
         let renewals = match (has_suspicion_cost, is_wide) {
             (false, true) => "Messages\nA short lifetime needs\nconstant renewals.",
-            (false, false) => "Messages\nto renew",
+            (false, false) => "Messages\nfor renewals",
             (true, true) => "False suspicions and messages\nshort lifetimes cost more",
             (true, false) => "False suspicions\nand messages",
         };
@@ -307,14 +351,12 @@ impl<'a> Chart<'a> {
                 };
                 let anchors = [0.2, 0.15, 0.3, 0.5]
                     .map(|height| Point::new(edge, rect.bottom() - height * rect.h));
-                let margin = if is_wide { rect.w * 0.025 } else { 6.0 };
+                let margin = if has_sketches { rect.w * 0.06 } else { rect.w * 0.025 };
                 self.plot.draw_label(scene, text, &anchors, Point::new(margin * inward, 0.0));
             } else {
                 let inside = Point::new(end.x + 12.0 * inward, f32::midpoint(end.y, rect.bottom()));
                 self.plot.draw_callout(scene, text, inside, Point::new(0.0, -40.0));
             }
         }
-        let anchors: Vec<Point> = total.iter().copied().skip(8).step_by(6).collect();
-        self.plot.draw_label(scene, ("Total cost", Token::Ink), &anchors, Point::new(9.0, 0.0));
     }
 }

@@ -20,7 +20,7 @@ pub fn label_state(
     let (title, rest) = rect.inset(2.0, GAP).split_top(line_height);
     let (description, rest) = rest.split_top(line_height);
     scene.fit_text(title, &[name], style.bold());
-    scene.fit_text(description.inset(2.0, 0.0), descriptions, style);
+    scene.fit_text(description.inset(5.0, 0.0), descriptions, style);
     rest
 }
 
@@ -42,7 +42,7 @@ pub fn draw_transition(
     wordings: &[&str],
     style: TextStyle,
 ) -> Rect {
-    let is_level = (from.y - to.y).abs() < 1.0;
+    let is_level = (from.center().y - to.center().y).abs() < 1.0;
     let (dx, dy) = if is_level { (0.0, shift) } else { (shift, 0.0) };
     let [tail, tip] =
         [from.nearest(to.center()), to.nearest(from.center())].map(|at| at.offset(dx, dy));
@@ -51,11 +51,11 @@ pub fn draw_transition(
     let label = if is_level {
         let (x, w) = (tail.x.min(tip.x) + 0.07 * tail.distance(tip), 0.86 * tail.distance(tip));
         let needed = style.font.wrapped_height(wordings[0], w);
-        let h = needed.min(from.h / 2.0);
+        let h = needed.min(from.h.max(to.h) / 2.0);
         let y = if shift > 0.0 { tail.y + GAP } else { tail.y - GAP - h };
         scene.fit_text(Rect::new(x, y, w, h), wordings, style.middle())
     } else {
-        let w = (from.w / 2.0).max(0.0);
+        let w = (from.w.max(to.w) / 2.0).max(0.0);
         let (x, style) =
             if shift > 0.0 { (tail.x + GAP, style) } else { (tail.x - GAP - w, style.end()) };
         scene.fit_text(Rect::new(x, tail.y.min(tip.y), w, tail.distance(tip)), wordings, style)

@@ -97,8 +97,8 @@ impl ClusterDiagram for OperatingModes {
         }
     }
 
-    fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        draw::draw(context, frame, scene);
+    fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
+        draw::draw(&mut context, frame, scene);
     }
 
     fn narrate(

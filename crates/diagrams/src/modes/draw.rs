@@ -1,23 +1,20 @@
-//! Lays out the views, and draws the table of modes.
+//! Lays out the views.
 //!
-//! A mode is *wrong* while it disagrees with the replica's actual connectivity. The table shows
-//! each mode's *promise* (its guarantee) and the responses that clients got.
+//! A mode is *wrong* while it disagrees with the replica's actual connectivity.
 //!
-//! A `mode: usize` is an index into [`MODE_IDS`]. Besides the three modes of a replica, that list
-//! has the *floor*: degraded mode while no side of the partition has a majority.
+//! A `mode: usize` is an index into [`periods::MODE_IDS`]. Besides the three modes of a replica,
+//! that list has the *floor*: degraded mode while no side of the partition has a majority.
 
 mod board;
+mod headline;
+mod promises;
 mod state_machine;
 mod timeline;
 
 use super::ViewId;
-use super::diagram::{OperatingModes, is_tested, keeps_promise, promise};
+use super::diagram::OperatingModes;
 use super::params::Params;
-use super::periods::{
-    self, BreakerPeriod, DEGRADED, FLOOR, MODE_IDS, ModePeriod, NORMAL, RECOVERY, ResponseCounts,
-    TITLES,
-};
-use super::target::ModesTarget;
+use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, RECOVERY};
 use crate::kit::bars;
 use crate::kit::cluster::{
     ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view, zoom_for_window,
@@ -27,7 +24,7 @@ use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Point, Rect, Scene, Style, Token, number};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[
@@ -64,13 +61,11 @@ const LEGEND_BAR: Rect =
     Rect { x: 2.0, y: 3.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 6.0 };
 /// The shortest period that a timeline shows without zooming.
 const WINDOW_MIN: Time = Time::s(3);
-/// The height of a row in the table of modes.
-const PROMISE_HEIGHT: f32 = 19.0;
 
 /// A change of mode: the time, the replica, its new mode, and the replicas that it hears from.
 type ModeChange = (Time, NodeId, Mode, NodeSet);
 
-/// The colours of the modes, in the order of [`MODE_IDS`].
+/// The colours of the modes, in the order of [`periods::MODE_IDS`].
 const COLOURS: [Token; 4] = [Token::Gray, Token::Yellow, Token::Green, Token::Yellow];
 
 /// Draws the bar of a mode, hatched in red if the mode is wrong.
@@ -86,19 +81,20 @@ fn draw_mode_bar(scene: &mut Scene, rect: Rect, mode: usize, is_wrong: bool) {
 
 /// Draws the views that `frame` selects. All views together are the cluster on the left, and the
 /// timeline above the history on the right.
-pub fn draw(context: DrawContext<'_, OperatingModes>, frame: Frame, scene: &mut Scene) {
+pub fn draw(context: &mut DrawContext<'_, OperatingModes>, frame: Frame, scene: &mut Scene) {
     let (bounds, zoom) = (scene.bounds(), frame.zoom);
     scene.rect(bounds, 0.0, Style::fill(Token::Surface));
     let shared = match ViewId::of(frame) {
-        Some(ViewId::Modes) => return Picture::of(&context).draw_main(bounds, zoom, scene),
-        Some(ViewId::Timeline) => return Picture::of(&context).draw_timeline(bounds, zoom, scene),
-        Some(ViewId::Heartbeats) => return board::draw(&context, bounds, scene),
+        Some(ViewId::Modes) => return Picture::of(context).draw_main(bounds, zoom, scene),
+        Some(ViewId::Timeline) => return Picture::of(context).draw_timeline(bounds, zoom, scene),
+        Some(ViewId::Heartbeats) => return board::draw(context, bounds, scene),
+        Some(ViewId::Promises) => return promises::draw(&Picture::of(context), bounds, scene),
         Some(ViewId::Cluster) => (shared_view::CLUSTER, bounds, zoom),
         Some(ViewId::Messages) => (shared_view::MESSAGES, bounds, zoom),
         None => {
             let [left, right] = bounds.columns([Share(0.4), Share(0.6)], 0.0);
             let [top, bottom] = right.rows([Share(0.7), Share(0.3)], 0.0);
-            let picture = Picture::of(&context);
+            let picture = Picture::of(context);
             picture.draw_timeline(top, zoom, scene);
             let history_zoom = zoom_for_window(context.run, picture.overview_length(zoom));
             context.monitor.draw_view(context.run, (shared_view::CLUSTER, left, zoom), scene);
@@ -161,34 +157,21 @@ impl<'a> Picture<'a> {
 
     /// Draws the state machine above the timeline of one replica.
     fn draw_main(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let margin = if area.is_narrow() { 4.0 } else { 16.0 };
-        let machine_height = Fixed(80.0 + 0.375 * area.h);
+        let area = headline::draw(self, area, scene);
+        let (margin, share) = if area.is_narrow() { (8.0, 0.6) } else { (20.0, 0.53) };
         let [top, bottom] =
-            area.inset(margin, 2.0).rows([machine_height, Share(1.0)], area.h * 0.025);
+            area.inset(margin, 2.0).rows([Fixed(share * area.h), Share(1.0)], area.h * 0.035);
         state_machine::draw(self, top, scene);
         let window = self.window(self.zoomed(self.params.detection * 3, zoom));
-        timeline::draw_followed(self, bottom, window, scene);
+        timeline::draw_followed(self, bottom.inset(-4.0, 0.0), window, scene);
     }
 
-    /// Draws the timeline of all replicas above the table of modes. The floor, which comes last,
-    /// has a row only if it has occurred.
+    /// Draws the timeline of all replicas.
     fn draw_timeline(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let has_floor = self.periods.iter().any(|period| period.floor);
-        let rows = MODE_IDS.len() - usize::from(!has_floor);
+        let headline = headline::of_timeline(self);
         let margin = if area.is_narrow() { 4.0 } else { 16.0 };
-        let spans = [Share(1.0), Fixed(PROMISE_HEIGHT * rows as f32)];
-        let [top, table] = area.inset(margin, 4.0).rows(spans, 2.0);
-        timeline::draw_all(self, top, self.window(self.overview_length(zoom)), scene);
-        let counts =
-            periods::count_responses(&self.report, &self.periods, self.params.client_delay());
-        for (mode, counts) in counts.iter().enumerate().take(rows) {
-            self.draw_promise(
-                scene,
-                table.centered(560.0, table.h).row(mode, rows, 0.0),
-                mode,
-                counts,
-            );
-        }
+        let area = bars::draw_headline(scene, area, &headline).inset(margin, 2.0);
+        timeline::draw_all(self, area, self.window(self.overview_length(zoom)), scene);
     }
 
     /// Returns the context capsule that a service reports to its caller: its state as JSON, with
@@ -224,38 +207,5 @@ impl<'a> Picture<'a> {
             seconds(since),
             heard.join(",")
         )
-    }
-
-    /// Draws a mode's promise, its responses and whether they agree.
-    fn draw_promise(&self, scene: &mut Scene, row: Rect, mode: usize, counts: &ResponseCounts) {
-        let (policy, text) = (self.params.policy, TextStyle::new(13.0));
-        let responses_width = if scene.is_narrow() { 84.0 } else { row.w / 2.0 };
-        let [swatch, name, check, responses] =
-            row.columns([Fixed(16.0), Share(1.0), Fixed(12.0), Fixed(responses_width)], 5.0);
-        draw_mode_bar(scene, swatch.centered(16.0, 12.0), mode, false);
-        let title = format!("{}: {}", TITLES[mode], promise(policy, mode));
-        scene.fit_text(name, &[&title, TITLES[mode]], text);
-        let ResponseCounts { answered, stale, refused, unanswered } = *counts;
-        let outcomes = [
-            (answered, "answered"),
-            (stale, "of them stale"),
-            (refused, "refused"),
-            (unanswered, "timed out"),
-        ];
-        let occurred = outcomes.into_iter().filter(|(count, _)| *count > 0);
-        let parts: Vec<_> = occurred.map(|(count, word)| format!("{count} {word}")).collect();
-        let mut summary = parts.join(", ");
-        if summary.is_empty() {
-            summary.push_str("no requests");
-        }
-        let mut verdict = "not tested";
-        if is_tested(policy, mode, counts) {
-            let is_kept = keeps_promise(policy, mode, counts);
-            check_or_cross(scene, check.center(), is_kept);
-            verdict = if is_kept { "kept" } else { "broken" };
-        }
-        scene.fit_text(responses, &[&summary, verdict], text.muted());
-        let (target, label) = (ModesTarget::Promise(MODE_IDS[mode]), format!("{title}: {summary}"));
-        scene.add_hit(Hit::pointer_only(target, label, row).symbol("promise"));
     }
 }

@@ -349,6 +349,10 @@ impl Diagram for Systems {
         as_replicas(at).map_or_else(unsolved, |at| self.replicas.tasks(at))
     }
 
+    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<figure::ColoredValue> {
+        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.colored_values(at))
+    }
+
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         match by_system(at) {
             SystemAt::Replicas(at) => self.replicas.marks(at),

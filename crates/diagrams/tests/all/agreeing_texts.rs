@@ -72,7 +72,7 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     for view in ["curve", "map"] {
         assert!(!picture(figure.as_mut(), view).contains("295 ms"), "{view}");
     }
-    assert!(picture(figure.as_mut(), "curve").contains("faults in shaded row only"));
+    assert!(picture(figure.as_mut(), "curve").contains("faults in the bold row only"));
     press(figure.as_mut(), ActionId::Heal);
     assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
     assert_eq!(caption(figure.as_ref()), "The linearizable read returns x = 2 after 295 ms.");
@@ -145,13 +145,13 @@ fn frontier_has_only_the_averaged_latencies() {
     let mut figure = opening("frontier");
     assert_eq!(caption(figure.as_ref()), "The slowest read of this run starts in Singapore.");
     let map = picture(figure.as_mut(), "map");
-    assert!(map.contains("The route of the last read") && !map.contains(" took "), "{map}");
+    assert!(map.contains("Singapore waited for Virginia") && !map.contains(" took "), "{map}");
 }
 
 #[test]
 fn modes_states_each_number_once() {
     let mut figure = after_change("modes", "wait", "5s");
-    assert!(picture(figure.as_mut(), "modes").contains("Normal: never returns stale data"));
+    assert!(picture(figure.as_mut(), "promises").contains("Normal\nnever returns stale data"));
     assert!(!explanation(figure.as_ref()).contains("1.5 s"));
     let figure = after_change("modes", "wait", "20ms");
     assert!(!explanation(figure.as_ref()).contains("false alarms"));

@@ -36,7 +36,8 @@ fn every_mode_is_named_at_every_size_and_the_unused_form_is_marked() {
     for (policy, unused) in [("cp", "AP"), ("ap", "CP")] {
         let mut figure = run(&format!("modes?mode={policy}"));
         for size in SIZES {
-            let scene = draw(figure.as_mut(), 0, size);
+            let view = figure.entry().view_index(Some("promises")).expect("a view");
+            let scene = draw(figure.as_mut(), view.expect("an index"), size);
             for name in ["Normal", "Degraded: CP", "Degraded: AP", "Recovery", "Floor"] {
                 let is_name =
                     |item: &Item| matches!(item, Item::Text { text, .. } if text.starts_with(name));
@@ -222,6 +223,6 @@ fn the_timeline_shows_a_future_partition_but_no_future_mode() {
     let mut figure = run(opening());
     figure.seek(Time::ms(900));
     let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
-    assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D"));
+    assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D and E"));
     assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("D was in")).count(), 1);
 }

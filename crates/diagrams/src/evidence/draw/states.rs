@@ -1,7 +1,8 @@
 //! Draws the states of a lease as a state machine, with the run's leases as its tokens.
 //!
 //! A box shows only the latest of the leases that are in its state. Raft's votes have the same
-//! states, except that they never expire, and that a later term supersedes them.
+//! states, except that they never expire, and that a later term supersedes them. Only the states
+//! that matter most have a large box. In a small one, a lease takes the place of the description.
 
 use super::{Picture, State, lifetime, text};
 use crate::evidence::params::Validator;
@@ -9,14 +10,16 @@ use crate::evidence::target::EvidenceTarget;
 use crate::kit::bars;
 use crate::kit::parts::label::labelled_box;
 use crate::kit::parts::text::capitalize;
-use crate::kit::state_diagram::{draw_transition, glide, label_state};
+use crate::kit::state_diagram::{draw_transition, glide};
 use check::analysis::evidence::EvidenceKind;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Rect, Scene, Style, TextStyle, Token, number};
+use scene::{Hit, Rect, Scene, Style, Token, number};
 
 /// The number of recent leases that are tokens.
 const TOKENS_MAX: usize = 6;
+/// The width below which the card of a lease is narrow.
+const NARROW_CARD: f32 = 140.0;
 
 /// Returns the colour of a state, and the wordings of its meaning. A state that the run cannot
 /// reach has no colour.
@@ -24,120 +27,122 @@ fn meaning(state: State, checks: Validator) -> (Option<Token>, &'static [&'stati
     let is_raft = matches!(checks, Validator::Majority | Validator::Leader);
     let (token, wordings): (_, &[_]) = match state {
         State::Expiring | State::Expired if checks == Validator::Majority => {
-            return (None, &["Votes never expire.", "Not for votes"]);
+            return (None, &["votes never expire", "not for votes"]);
         }
-        State::Issued if is_raft => {
-            (Token::Gray, &["A majority has agreed.", "It has a majority."])
-        }
-        State::Issued => (Token::Gray, &["The lock service has sent it.", "It is on its way."]),
-        State::Checked => (Token::Gray, &["The holder has checked it.", "It is not used yet."]),
-        State::Active | State::Renewed => {
-            (Token::Green, &["The holder may act.", "It may be used."])
-        }
-        State::Expiring => (Token::Yellow, &["Its renewal is overdue.", "Renewal is late."]),
-        State::Expired => {
-            (Token::Red, &["The holder must not act.", "It must not be used.", "It is invalid."])
-        }
-        State::Revoked => (Token::Gray, &["The holder gave it up early.", "It ended early."]),
-        State::Superseded => (Token::Red, &["Another term has begun.", "Its term is over."]),
+        State::Issued if is_raft => (Token::Gray, &["a majority has agreed", "has a majority"]),
+        State::Issued => (Token::Gray, &["on its way to the holder", "on its way"]),
+        State::Checked => (Token::Gray, &["not used yet"]),
+        State::Active | State::Renewed => (Token::Green, &["the holder may act", "may be used"]),
+        State::Expiring => (Token::Yellow, &["renewal is overdue", "nearly over"]),
+        State::Expired => (Token::Red, &["the holder must not act", "must not be used", "invalid"]),
+        State::Revoked => (Token::Gray, &["taken back early", "ended early"]),
+        State::Superseded => (Token::Red, &["another term has begun", "its term is over"]),
     };
     (Some(token), wordings)
 }
 
-/// Draws the state machine into `area`.
-pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (checks, style) = (picture.context.params.checks, bars::label_style(scene));
+/// The box of a state.
+struct StateBox {
+    state: State,
+    rect: Rect,
+    /// The lines for the name and the description.
+    lines: [Rect; 2],
+    /// The place of a lease.
+    slot: Rect,
+}
+
+/// Returns the boxes in three phases of two states each. A phone has the phases below each other.
+fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] {
     let ended = if picture.is_raft() { State::Superseded } else { State::Revoked };
-    // The grid has three phases of two states each. A phone has the phases below each other.
     let states =
         [State::Issued, State::Checked, State::Expiring, State::Active, State::Expired, ended];
-    let (title, grid) = area.inset(16.0, 10.0).split_top(style.font.line_height() + 12.0);
-    if !area.is_narrow() {
-        let rule = match checks {
-            Validator::Majority => {
-                "Votes never expire. They count until a majority elects a new leader."
-            }
-            _ => "A lease stays active only while its holder keeps renewing it.",
-        };
-        scene.fit_text_top(title, &[rule], style.bold().middle());
-    }
-    let boxes: [Rect; 6] = std::array::from_fn(|index| {
-        let (phase, side) = (index / 2, index % 2);
-        if area.is_narrow() {
-            area.inset(4.0, 4.0).row(phase, 3, 28.0).column(side, 2, 64.0)
+    std::array::from_fn(|index| {
+        let (state, phase, side) = (states[index], index / 2, index % 2);
+        let cell = if area.is_narrow() {
+            let spans = [Share(0.55), Share(1.0), Share(1.0)];
+            area.inset(8.0, 5.0).rows(spans, area.h * 0.09)[phase].column(side, 2, 68.0)
         } else {
-            grid.column(phase, 3, area.w * 0.105).row(side, 2, grid.h * 0.2)
+            let grid = area.inset(20.0, 14.0);
+            grid.column(phase, 3, area.w * 0.11).row(side, 2, grid.h * 0.2)
+        };
+        let (token, _) = meaning(state, picture.context.params.checks);
+        let is_large = matches!(token, Some(Token::Green | Token::Red));
+        let rect = cell.centered(cell.w, line_height * if is_large { 7.5 } else { 3.3 });
+        let margin = if is_large { (rect.h - 4.8 * line_height) / 4.0 } else { 0.0 };
+        let (head, rest) =
+            rect.split_top(if is_large { 2.0 * (line_height + margin) } else { rect.h });
+        let text = head.centered(head.w - 6.0, line_height * if is_large { 2.0 } else { 2.3 });
+        let lines = [0, 1].map(|line| text.row(line, 2, 0.0));
+        let (slot, _) = rest.split_top(rest.h - margin.max(5.0));
+        let slot =
+            if is_large { slot.inset(margin.max(6.0), 0.0) } else { lines[1].inset(3.0, -1.0) };
+        StateBox { state, rect, lines, slot }
+    })
+}
+
+/// Draws the state machine into `area`.
+pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
+    let (params, style) = (picture.context.params, bars::label_style(scene));
+    let rule = match params.checks {
+        Validator::Majority => [
+            "Votes never expire: they count until a majority elects a new leader",
+            "Votes count until the next election",
+        ],
+        _ => [
+            "A lease stays active only while its holder keeps renewing it",
+            "Only renewals keep a lease active",
+        ],
+    };
+    let boxes = layout(picture, bars::draw_headline(scene, area, &rule), style.font.line_height());
+    draw_transitions(picture, &boxes.each_ref().map(|it| it.rect), scene);
+    let slot_of = |state| boxes[boxes.iter().position(|it| it.state == state).unwrap_or(5)].slot;
+    let mut tokens: Vec<(usize, State, Rect)> = Vec::new();
+    for lease in (0..picture.ledger.evidence.len()).rev().take(TOKENS_MAX) {
+        let state_at = |at| lifetime::state_at(params, picture.whole_run, lease, at);
+        let at = glide(picture.now, params.lease / 25, &|at| slot_of(state_at(at)).center());
+        let state = state_at(picture.now);
+        let rect = Rect::around(at, slot_of(state).w / 2.0, slot_of(state).h / 2.0);
+        if !tokens.iter().any(|(.., other)| other.overlaps(rect)) {
+            tokens.push((lease, state, rect));
         }
-    });
-    draw_transitions(picture, &boxes, scene);
-    let mut slots = boxes;
-    for ((state, rect), slot) in states.into_iter().zip(boxes).zip(&mut slots) {
-        let (token, wordings) = meaning(state, checks);
+    }
+    for (index, &StateBox { state, rect, lines, .. }) in boxes.iter().enumerate() {
+        let (token, wordings) = meaning(state, params.checks);
         match token {
             Some(token) => bars::draw_box(scene, rect, token),
             None => scene.rect(rect, 10.0, Style::stroke(Token::Gray, 1.25).dashed()),
         }
+        if token == Some(Token::Red) {
+            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Red, 3.0));
+        }
         let name = capitalize(text::state_name(state));
-        let style = if token.is_some() { style } else { style.muted() };
-        let padding = if area.is_narrow() { 0.0 } else { 6.0 };
-        let rest = label_state(scene, rect.inset(0.0, padding), (&name, wordings), style);
-        *slot = rest.inset(2.0 + padding, 1.0).centered(rest.w, 3.6 * style.font.line_height());
+        // The numbers follow a lease that runs out.
+        let title = [1, 2, 4, 3, 5].get(index).map_or(name.clone(), |it| format!("{it}. {name}"));
+        let style = if token.is_some() { style.middle() } else { style.middle().muted() };
+        scene.fit_text(lines[0], &[&title], style.bold());
+        if !tokens.iter().any(|(.., token)| token.contains(lines[1].center())) {
+            scene.fit_text(lines[1], wordings, style);
+        }
         let target = EvidenceTarget::Stage(text::state_symbol(state));
         scene.add_hit(Hit::new(target, format!("{name}: {}", wordings[0]), rect));
     }
-    let slot_of = |state| slots[states.iter().position(|it| *it == state).unwrap_or(5)];
-    let mut taken: Vec<Rect> = Vec::new();
-    for lease in (0..picture.ledger.evidence.len()).rev().take(TOKENS_MAX) {
-        let state_at =
-            |at| lifetime::state_at(picture.context.params, picture.whole_run, lease, at);
-        let duration = picture.context.params.lease / 25;
-        let at = glide(picture.now, duration, &|at| slot_of(state_at(at)).center());
-        let rect = Rect::around(at, slots[0].w / 2.0, slots[0].h / 2.0);
-        if !taken.iter().any(|other| other.overlaps(rect)) {
-            draw_token(picture, lease, state_at(picture.now), rect, scene);
-            taken.push(rect);
-        }
-    }
-    for (state, slot) in states.into_iter().zip(slots) {
-        if !taken.iter().any(|token| token.overlaps(slot)) {
-            draw_visits(picture, state, slot, scene);
-        }
+    for (lease, state, rect) in tokens {
+        draw_token(picture, lease, state, rect, scene);
     }
 }
 
-/// Lists the times at which the two latest leases passed through a state.
-fn draw_visits(picture: &Picture<'_>, state: State, slot: Rect, scene: &mut Scene) {
-    let (ledger, style) = (picture.ledger, TextStyle::new(13.0).muted().middle());
-    let lines = slot.centered(slot.w, 2.0 * style.font.line_height());
-    let latest = ledger.evidence.iter().enumerate().skip(ledger.evidence.len().saturating_sub(2));
-    let visits = latest.filter_map(|(lease, evidence)| {
-        let warning = lifetime::warning(picture.context.params, evidence);
-        let mut intervals = ledger.lifecycle(lease, warning, picture.now).into_iter();
-        Some((text::short_name(evidence), intervals.find(|(it, ..)| *it == state)?.1))
-    });
-    for (index, (name, at)) in visits.enumerate() {
-        let at = number::seconds(at.as_us(), 2);
-        let wordings = [&*format!("{name} was here at {at} s"), &format!("{name} at {at} s")];
-        scene.fit_text(lines.row(index, 2, 0.0), &wordings, style);
-    }
-}
-
-/// Draws the arrows between the boxes, which are in the order of the states in [`draw`].
+/// Draws the arrows between the boxes, which are in the order of the states in [`layout`].
 fn draw_transitions(picture: &Picture<'_>, boxes: &[Rect; 6], scene: &mut Scene) {
     let [granted, received, expiring, active, expired, ended] = *boxes;
     let style = bars::label_style(scene);
     let expiry =
         if picture.context.params.checks == Validator::Majority { style.muted() } else { style };
-    let warning = format!(
-        "no renewal for {}",
-        number::duration(lifetime::lease_warning(picture.context.params).as_us())
-    );
     let early_end: &[&str] =
         if picture.is_raft() { &["new leader", "vote"] } else { &["recalled"] };
     let transitions: [(_, f32, &[&str], _); 6] = [
         ((granted, received), -1.0, &["arrives"], style),
         ((received, active), -1.0, &["first use", "use"], style),
-        ((active, expiring), -10.0, &[&warning, "no renewal"], expiry),
+        ((active, expiring), -10.0, &["not renewed", "late"], expiry),
         ((expiring, active), 10.0, &["renewed"], expiry),
         ((expiring, expired), -1.0, &["time is up", "time"], expiry),
         ((active, ended), -1.0, early_end, style),
@@ -161,11 +166,10 @@ fn draw_token(picture: &Picture<'_>, lease: usize, state: State, rect: Rect, sce
     let is_rejected = ledger.refused.iter().any(|(_, epoch)| *epoch == evidence.epoch);
     let lifetime = lifetime::real_duration(picture.context.params);
     let left = (evidence.renewed + lifetime).saturating_sub(picture.now);
-    let renewals = ledger.renewals.iter().filter(|(_, it)| *it == lease).count();
     let (long, short, ink) = match (evidence.end_time(), late) {
         (Some(_), Some(late)) => {
             let late = duration(late);
-            (format!("used anyway, {late} too late"), format!("used {late} late"), Token::Red)
+            (format!("used {late} too late"), format!("used {late} late"), Token::Red)
         }
         (Some(_), _) if is_rejected => {
             ("the storage rejected it".into(), "rejected".into(), Token::Ink)
@@ -178,22 +182,21 @@ fn draw_token(picture: &Picture<'_>, lease: usize, state: State, rect: Rect, sce
             ("has no time limit".into(), "no limit".into(), Token::Ink)
         }
         (None, _) => {
-            let short = format!("{} s left", number::seconds(left.as_us(), 1));
-            let long = if renewals > 1 {
-                format!("renewed {renewals} times, {short}")
-            } else {
-                String::new()
-            };
-            (long, short, Token::Ink)
+            (String::new(), format!("{} s left", number::seconds(left.as_us(), 1)), Token::Ink)
         }
     };
-    let has_gauge = evidence.ends.is_none() && evidence.kind != EvidenceKind::Votes;
-    let outline = Style::stroke(if ink == Token::Red { ink } else { Token::Ink }, 1.75);
-    let name = format!("{holder}'s {}", text::short_name(evidence));
-    let lines: [(&[&str], _); 2] = [(&[&name], style.bold()), (&[&long, &short], style.token(ink))];
-    labelled_box(scene, rect, outline.filled(Token::Surface), &lines);
-    if has_gauge {
-        let [_, gauge] = rect.inset(8.0, 2.0).rows([Share(1.0), Fixed(rect.h * 0.08)], 0.0);
+    let is_large = rect.h >= 2.0 * style.font.line_height();
+    let outline = Style::stroke(if ink == Token::Red { ink } else { Token::Ink }, 1.25);
+    let name = match evidence.kind {
+        EvidenceKind::Lock => format!("{holder}'s lease"),
+        _ => format!("{holder}'s {}", text::short_name(evidence)),
+    };
+    // A narrow card has the short wording, which leaves a margin.
+    let status = &[&*long, &short][usize::from(rect.w < NARROW_CARD)..];
+    let lines: [(&[&str], _); 2] = [(&[&name], style.bold()), (status, style.token(ink))];
+    labelled_box(scene, rect, outline.filled(Token::Surface), &lines[..=usize::from(is_large)]);
+    if is_large && evidence.ends.is_none() && evidence.kind != EvidenceKind::Votes {
+        let [_, gauge] = rect.inset(8.0, 3.0).rows([Share(1.0), Fixed(rect.h * 0.07)], 0.0);
         let share = (left.as_us() as f32 / lifetime.as_us().max(1) as f32).min(1.0);
         scene.rect(gauge, 2.0, Style::fill(Token::Line));
         scene.rect(Rect { w: gauge.w * share, ..gauge }, 2.0, Style::fill(Token::Green));

@@ -10,6 +10,7 @@ mod leases;
 mod notes;
 
 use super::Picture;
+use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
 use crate::kit::bars::{self, AXIS_HEIGHT};
 use crate::kit::cluster::Outage;
@@ -17,6 +18,7 @@ use crate::kit::cluster::param_groups::Pace;
 use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::parts::traveller::progress;
+use check::analysis::evidence::ActionKind;
 use figure::RunTarget;
 use machine::{NodeId, Time};
 use notes::{Note, Notes};
@@ -27,8 +29,6 @@ use sim::{Input, Intervention};
 
 /// The largest number of replicas that have a lane.
 const REPLICAS_MAX: usize = 3;
-/// The smallest radius of a replica that has room for its role.
-const ROLE_RADIUS_MIN: f32 = 27.0;
 /// The time in which the lanes make room for one more.
 const LANE_GROWTH: Time = Time::ms(150);
 
@@ -58,13 +58,14 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let window = zoomed.min(params.length).max(Time::ms(1));
     let (from, to) = (now.saturating_sub(window), now.max(window));
 
+    let [long, short] = headline(picture);
+    let area = bars::draw_headline(scene, area, &[&long, &short]);
     let text = bars::label_style(scene);
-    let (margin, heads) = if area.is_narrow() { (2.0, 58.0) } else { (12.0, 4.9 * text.font.size) };
-    let [_, plot, _] = area
-        .inset(margin, margin / 2.0 + 2.0)
-        .columns([Fixed(heads), Share(1.0), Fixed(10.0)], 0.0);
+    let (margin, heads) = if area.is_narrow() { (4.0, 58.0) } else { (12.0, 4.9 * text.font.size) };
+    let [_, plot, _] =
+        area.inset(margin, margin / 4.0).columns([Fixed(heads), Share(1.0), Fixed(10.0)], 0.0);
     let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
-    let (bar_height, outer_height) = ((area.h * 0.115).min(52.0), (area.h * 0.08).min(36.0));
+    let (bar_height, outer_height) = ((area.h * 0.125).min(50.0), (area.h * 0.085).min(34.0));
     let (replicas, growth) = holders(picture, from);
     let gaps = replicas.len().max(2) as f32 + growth;
     let mut timeline = Timeline {
@@ -87,6 +88,40 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         timeline.draw_fault(scene, index, input);
     }
     timeline.notes.draw(scene);
+    timeline.draw_handover(scene);
+}
+
+/// Returns a long and a short wording of the run's finding so far, or else of the rule it follows.
+fn headline(picture: &Picture<'_>) -> [String; 2] {
+    let ledger = picture.ledger;
+    if let Some(action) = ledger.late_actions().last() {
+        let holder = ledger.evidence[action.evidence].holder;
+        return match action.act.kind {
+            ActionKind::Write => [
+                format!("{holder}'s lease on the lock expires, but its write still gets through"),
+                format!("{holder} writes after its lease has expired"),
+            ],
+            ActionKind::Read | ActionKind::Load => [
+                format!("{holder}'s lease expires, but {holder} still serves a read"),
+                format!("{holder} reads after its lease has expired"),
+            ],
+        };
+    }
+    let wordings = match picture.context.params.checks {
+        _ if !ledger.refused.is_empty() => [
+            "The storage rejects a request from a lease that has been replaced",
+            "The storage rejects an old lease",
+        ],
+        Validator::Majority => {
+            ["A leader may act only while a majority confirms it", "A leader needs a majority"]
+        }
+        Validator::Leader => [
+            "A leader may answer reads alone until its lease expires",
+            "A leader's lease has a time limit",
+        ],
+        _ => ["A lease is a lock with a time limit", "A lease is a timed lock"],
+    };
+    wordings.map(str::to_owned)
 }
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a
@@ -156,8 +191,7 @@ impl Timeline<'_> {
         let look = Look::of(picture.context.run.playhead().state(replica).is_none(), false);
         let at = Point::new(row.x - head_width / 2.0 - 2.0, row.center().y);
         let radius = radius(scene, (row.h / 2.0 + 3.0).min(head_width / 2.0 - 4.0));
-        let details: &[&str] = if radius < ROLE_RADIUS_MIN { &[] } else { &["replica"] };
-        let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+        let rect = Replica { name: &name, details: &[], look }.draw(scene, at, radius);
         scene.add_hit(Hit::new(RunTarget::Process(&name), format!("Replica {name}"), rect));
         self.notes.avoid(rect);
         self.draw_lane(scene, row, Time::ZERO, Time::MAX);
@@ -204,7 +238,7 @@ impl Timeline<'_> {
         let interrupted =
             self.interrupted_write(outage).filter(|_| outage.from <= self.picture.now);
         let long = interrupted.map_or_else(String::new, |(_, value)| {
-            format!("paused for {length}, just before it writes {value}")
+            format!("paused for {length}: cannot renew or send {value}")
         });
         let hit = Hit::pointer_only(RunTarget::Process(&node.to_string()), &*label, bar);
         if bars::label(scene, bar, &[&long, &label, status], self.text) {

@@ -249,7 +249,10 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<figure::ColoredValue> {
-        super::colored_values::at(self.report(at).operations(), at.now)
+        let report = self.report(at);
+        let mut values = super::colored_values::at(report.operations(), at.now);
+        self.diagram.recolor_values(&report, &mut values);
+        values
     }
 
     fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {

@@ -143,6 +143,12 @@ pub trait ClusterDiagram: Default + 'static {
         metrics: &[Metric],
     ) -> Headline;
 
+    /// Changes the colours that the caption gives to values, if the picture has its own. At first,
+    /// `values` has the newest value and the results of stale reads.
+    fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<figure::ColoredValue>) {
+        let _ = (report, values);
+    }
+
     /// Returns the id of each task in the lesson, with true if the run has completed that task.
     fn tasks(
         &self,

@@ -3,11 +3,12 @@
 //! Each replica's row shows how recently it heard from the others, whether they form a quorum, and
 //! its mode.
 
-use super::{TITLES, draw_mode_bar};
+use super::draw_mode_bar;
 use crate::kit::cluster::{DrawContext, server};
 use crate::kit::parts::label::{first_fit, try_fit};
 use crate::kit::parts::symbols::check_or_cross;
 use crate::modes::diagram::{OperatingModes, duration_text};
+use crate::modes::periods::TITLES;
 use crate::modes::target::ModesTarget;
 use figure::{RunTarget, ServerPair};
 use machine::{NodeId, Time};

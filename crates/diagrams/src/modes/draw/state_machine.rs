@@ -1,23 +1,21 @@
 //! Draws the modes as a state machine, with each replica in the box of its mode. Each box states
 //! its promise to clients, and each arrow its trigger.
 //!
-//! From left to right, the boxes are normal, degraded and recovery mode. A replica stays in
-//! recovery mode for the time `hold`, and skips it if that is zero. Two notes below the boxes name
-//! the other form of degraded mode, and the *floor*, in which no side has a majority.
+//! From left to right, the boxes are normal, degraded and recovery mode. On a phone, normal mode
+//! lies above the other two. A replica stays in recovery mode for the time `hold`, and skips it if
+//! that is zero.
 
 use super::{COLOURS, Picture};
 use crate::kit::bars;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
-use crate::kit::parts::label::is_free;
+use crate::kit::parts::label::{is_free, try_fit};
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
 use crate::kit::target::ClusterTarget;
 use crate::modes::diagram::duration_text;
 use crate::modes::params::Policy;
-use crate::modes::periods::{
-    self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY, TITLES,
-};
+use crate::modes::periods::{self, DEGRADED, MODE_IDS, ModePeriod, NORMAL, RECOVERY, TITLES};
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
 use machine::{NodeId, NodeSet, Time};
@@ -25,14 +23,14 @@ use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
-/// The height of a row for an arrow that passes above or below the boxes.
-const DETOUR_HEIGHT: f32 = 26.0;
+/// The height of a row for an arrow that passes above the boxes.
+const DETOUR_HEIGHT: f32 = 36.0;
 /// The side of a replica's square, in radii. It leaves room for a ring.
-const SLOT_RADII: f32 = 2.4;
+const SLOT_RADII: f32 = 2.65;
 /// The smallest radius that has room for a value.
-const VALUE_RADIUS_MIN: f32 = 22.0;
+const VALUE_RADIUS_MIN: f32 = 21.0;
 /// The smallest width of a box, as a share of the widest.
-const WIDTH_SHARE_MIN: f32 = 0.6;
+const WIDTH_SHARE_MIN: f32 = 0.7;
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
@@ -40,28 +38,25 @@ struct StateMachine<'a> {
     current: Vec<ModePeriod>,
     boxes: [Rect; 3],
     text: TextStyle,
+    is_narrow: bool,
 }
 
 /// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (text, is_narrow) = (bars::label_style(scene), area.is_narrow());
-    // On a phone, the arrows between neighbours pass above the boxes, and the way back below.
-    let (gap, above, below) =
-        if is_narrow { (6.0, 2.0, DETOUR_HEIGHT - 3.0) } else { (area.w * 0.13, 9.0, 4.0) };
-    let [_, row, _, notes] =
-        area.rows([Fixed(DETOUR_HEIGHT + above), Share(1.0), Fixed(below), Fixed(34.0)], 0.0);
     let capacities = capacities(picture);
-    let narrowest = WIDTH_SHARE_MIN * capacities[NORMAL] as f32;
-    let boxes = row.columns(capacities.map(|count| Share((count as f32).max(narrowest))), gap);
-    let machine = StateMachine { picture, current: periods::current(&picture.report), boxes, text };
-    machine.draw_transitions(scene, is_narrow);
+    let boxes = if is_narrow {
+        let [top, bottom] = area.rows([Share(0.6), Share(1.0)], (area.h * 0.2).max(32.0));
+        [top, bottom.column(0, 2, 72.0), bottom.column(1, 2, 72.0)]
+    } else {
+        let narrowest = WIDTH_SHARE_MIN * capacities[NORMAL] as f32;
+        let (_, row) = area.split_top(DETOUR_HEIGHT);
+        row.columns(capacities.map(|count| Share((count as f32).max(narrowest))), area.w * 0.13)
+    };
+    let current = periods::current(&picture.report);
+    let machine = StateMachine { picture, current, boxes, text, is_narrow };
+    machine.draw_transitions(scene);
     let rooms = [NORMAL, DEGRADED, RECOVERY].map(|mode| machine.draw_mode(scene, mode));
-    // The notes are centred under degraded mode, unless they need the whole width.
-    let indent =
-        if is_narrow { 0.0 } else { 2.0 * (boxes[DEGRADED].center().x - notes.center().x) };
-    let (_, notes) = notes.split_left(indent.max(0.0));
-    machine.draw_alternative(scene, notes.row(0, 2, 2.0));
-    machine.draw_floor(scene, notes.row(1, 2, 2.0));
     machine.draw_replicas(scene, &rooms, capacities);
 }
 
@@ -93,11 +88,6 @@ fn slot(room: Rect, size: f32, index: usize, count: usize) -> Point {
     room.center().offset(offset(column, columns.min(count - row * columns)), offset(row, rows))
 }
 
-/// Returns the name of degraded mode under a policy.
-fn degraded_name(policy: Policy) -> &'static str {
-    if policy == Policy::Cp { "Degraded: CP" } else { "Degraded: AP" }
-}
-
 impl StateMachine<'_> {
     /// Returns the wordings of a mode's promise, longest first.
     fn promises(&self, mode: usize) -> &'static [&'static str] {
@@ -110,7 +100,9 @@ impl StateMachine<'_> {
             ],
             (NORMAL, Policy::Ap) => &["answers every request", "answers"],
             (DEGRADED, Policy::Cp) => &["refuses every request", "refuses requests", "refuses"],
-            (DEGRADED, Policy::Ap) => &["answers, but may be stale", "may be stale"],
+            (DEGRADED, Policy::Ap) => {
+                &["answers, but may be stale", "answers, maybe stale", "may be stale"]
+            }
             _ if self.picture.params.hold == Time::ZERO => &["is skipped"],
             (_, Policy::Cp) => &["still refuses, and waits", "still refuses"],
             (_, Policy::Ap) => &["answers, and waits", "answers"],
@@ -119,21 +111,52 @@ impl StateMachine<'_> {
 
     /// Draws the box of a mode, and returns the room for its replicas.
     fn draw_mode(&self, scene: &mut Scene, mode: usize) -> Rect {
-        let (rect, promises) = (self.boxes[mode], self.promises(mode));
-        let name =
-            if mode == DEGRADED { degraded_name(self.picture.params.policy) } else { TITLES[mode] };
+        let (rect, name, promises) = (self.boxes[mode], TITLES[mode], self.promises(mode));
         bars::draw_box(scene, rect, COLOURS[mode]);
         let label = format!("{name}, which {}", promises[0]);
         let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[mode]), label, rect);
         scene.add_hit(hit.symbol(MODE_IDS[mode]));
-        let rest = label_state(scene, rect, (name, promises), self.text);
-        let [room, footer] = rest.rows([Share(1.0), Fixed(self.text.font.line_height())], 0.0);
-        self.draw_fault(scene, footer, mode);
+        let line_height = self.text.font.line_height();
+        let rest = if self.is_narrow && mode == NORMAL {
+            let (left, right) = rect.split_left(164.0);
+            label_state(
+                scene,
+                left.centered(left.w, 2.0 * line_height + 10.0),
+                (name, promises),
+                self.text,
+            );
+            right.inset(4.0, 2.0)
+        } else {
+            let padding = if self.is_narrow { 0.0 } else { rect.h * 0.03 };
+            label_state(scene, rect.inset(0.0, padding), (name, promises), self.text)
+        };
+        // On a phone, the headline explains the rings of a box that has no room for a footer.
+        let has_footer = rest.h > 3.5 * line_height && !(self.is_narrow && mode == NORMAL);
+        let [room, footer] =
+            rest.rows([Share(1.0), Fixed(if has_footer { line_height } else { 0.0 })], 0.0);
+        self.draw_fault(scene, rect, has_footer.then_some(footer), mode);
+        let is_ahead = |id| {
+            self.picture.mode_at(id, self.picture.report.now + self.glide_time()) as usize == mode
+        };
+        if !self.current.iter().any(|it| it.mode as usize == mode || is_ahead(it.server)) {
+            try_fit(
+                scene,
+                rest,
+                room.center(),
+                &["no replica now", "empty"],
+                self.text.muted().middle(),
+            );
+        }
         room
     }
 
-    /// States why some replicas in a box have a red ring.
-    fn draw_fault(&self, scene: &mut Scene, room: Rect, mode: usize) {
+    /// Returns the time in which a replica moves to another box.
+    fn glide_time(&self) -> Time {
+        self.picture.params.detection / 5
+    }
+
+    /// States in the footer of a box why some of its replicas have a red ring.
+    fn draw_fault(&self, scene: &mut Scene, whole: Rect, footer: Option<Rect>, mode: usize) {
         let has_ring = |it: &&ModePeriod| it.is_cut_off() || it.is_wrong();
         let mut ringed = self.current.iter().filter(|it| it.mode as usize == mode).filter(has_ring);
         let Some(first) = ringed.next() else { return };
@@ -142,7 +165,9 @@ impl StateMachine<'_> {
             (true, false) => &["cut off from a majority", "cut off"],
             (false, _) => &["here by mistake", "by mistake"],
         };
-        let rect = scene.fit_text(room, wordings, self.text.middle().token(Token::Red));
+        let style = self.text.middle().token(Token::Red);
+        let rect =
+            footer.map_or(whole, |room| scene.fit_text(room.inset(6.0, 0.0), wordings, style));
         if periods::is_in_minority(&self.picture.report, first) {
             let hit = Hit::pointer_only(ClusterTarget::Partition, "Network partition", rect);
             scene.add_hit(hit.symbol("cut"));
@@ -151,7 +176,7 @@ impl StateMachine<'_> {
 
     /// Draws each replica in the room of its mode. A crashed replica stays where it was.
     fn draw_replicas(&self, scene: &mut Scene, rooms: &[Rect; 3], capacities: [usize; 3]) {
-        let Picture { report, monitor, run, params, .. } = self.picture;
+        let Picture { report, monitor, run, .. } = self.picture;
         let sizes = rooms.iter().zip(capacities).map(|(room, count)| slot_size(*room, count));
         let radius = radius(scene, sizes.fold(f32::MAX, f32::min) / SLOT_RADII);
         let place = |server: NodeId, at: Time| {
@@ -164,7 +189,7 @@ impl StateMachine<'_> {
         let newest = newest_value(report.operations(), report.now);
         for period in &self.current {
             let (id, name) = (period.server, period.server.to_string());
-            let at = glide(report.now, params.detection / 5, &|at| place(id, at));
+            let at = glide(report.now, self.glide_time(), &|at| place(id, at));
             let value = monitor.snapshot().nodes[id.index()].server.value;
             let (long, short) = (assignment(SHOWN_KEY, value), text::value_or(value, ""));
             let mode = TITLES[period.mode as usize].to_lowercase();
@@ -196,108 +221,47 @@ impl StateMachine<'_> {
     }
 
     /// Draws the arrows with their triggers.
-    fn draw_transitions(&self, scene: &mut Scene, is_narrow: bool) {
+    fn draw_transitions(&self, scene: &mut Scene) {
         let [normal, degraded, recovery] = self.boxes;
-        let params = self.picture.params;
-        let wait = duration_text(params.detection);
-        let (timeout, short_timeout) =
-            (format!("hears no majority for {wait}"), format!("no majority for {wait}"));
-        let mut arrows =
-            vec![((normal, degraded), -1.0, vec![&*timeout, &short_timeout, "timeout"])];
-        let hold = format!("hears a majority for {}", duration_text(params.hold));
-        let stable = [&*hold];
-        let regained = ["hears a majority again", "majority again", "majority"];
-        let (source, back) = if params.hold == Time::ZERO {
-            (degraded, &regained[..])
+        let (hold, regained) =
+            (self.picture.params.hold, ["hears a majority again", "hears it again", "majority"]);
+        let stable = [&*format!("hears a majority for {}", duration_text(hold)), "stable"];
+        let (source, back) =
+            if hold == Time::ZERO { (degraded, &regained[..]) } else { (recovery, &stable[..]) };
+        // A vertical arrow has its label beside it, within half of the width of its boxes.
+        let at_x =
+            |rect: Rect, x: f32| Rect::around(Point::new(x, rect.center().y), 104.0, rect.h / 2.0);
+        let lost = ["stops hearing a majority", "no majority", "timeout"];
+        let mut arrows: Vec<((Rect, Rect), f32, &[&str])> = Vec::new();
+        if self.is_narrow {
+            let (down, up) = (degraded.x + 20.0, source.right() - 12.0);
+            let side = if hold == Time::ZERO { 8.0 } else { -8.0 };
+            arrows.push(((at_x(normal, down), at_x(degraded, down)), 1.0, &lost));
+            arrows.push(((at_x(source, up), at_x(normal, up)), side, back));
         } else {
-            arrows.push(((degraded, recovery), -1.0, regained.into()));
-            arrows.extend((!is_narrow).then(|| ((recovery, degraded), 14.0, vec!["loses it"])));
-            (recovery, &stable[..])
-        };
-        for (index, ((from, to), shift, triggers)) in arrows.into_iter().enumerate() {
-            if is_narrow {
-                let [tail, tip] = [[(from, 0.45), (to, 0.35)], [(from, 0.65), (to, 0.7)]][index]
-                    .map(|(rect, share)| Point::new(rect.x + rect.w * share, rect.y));
-                // Each label has the room up to the middle of degraded mode.
-                let (left, right) =
-                    normal.union(recovery).split_left(degraded.center().x - normal.x);
-                self.draw_detour(scene, (tail, tip, -10.0), [left, right][index], &triggers);
-            } else {
-                let rect = draw_transition(scene, (from, to), shift, &triggers, self.text);
-                add_trigger_hit(scene, rect, triggers[0]);
-            }
+            arrows.push(((normal, degraded), -1.0, &lost));
+            self.draw_detour(scene, source, back);
         }
-        let (y, depth) = if is_narrow { (normal.bottom(), 19.0) } else { (normal.y, -13.0) };
-        let [tail, tip] = [source, normal].map(|rect| Point::new(rect.center().x, y));
-        let between_ends = Rect { x: tip.x, w: tail.x - tip.x, ..normal }.inset(8.0, 0.0);
-        self.draw_detour(scene, (tail, tip, depth), between_ends, back);
+        if hold > Time::ZERO {
+            arrows.push(((degraded, recovery), -7.0, &regained[1..]));
+            arrows.push(((recovery, degraded), 7.0, &["loses it"]));
+        }
+        for (ends, shift, triggers) in arrows {
+            let rect = draw_transition(scene, ends, shift, triggers, self.text);
+            add_trigger_hit(scene, rect, triggers[0]);
+        }
     }
 
-    /// Draws an arrow whose middle part runs `depth` below its ends, or above them if `depth` is
-    /// negative. The trigger is written above that part, within the width of `column`.
-    fn draw_detour(
-        &self,
-        scene: &mut Scene,
-        (tail, tip, depth): (Point, Point, f32),
-        column: Rect,
-        triggers: &[&str],
-    ) {
-        let (a, b) = (tail.offset(0.0, depth), tip.offset(0.0, depth));
+    /// Draws the arrow back to normal mode, which passes above the boxes.
+    fn draw_detour(&self, scene: &mut Scene, source: Rect, triggers: &[&str]) {
+        let [tail, tip] = [source, self.boxes[NORMAL]].map(|it| Point::new(it.center().x, it.y));
+        let (a, b) = (tail.offset(0.0, -14.0), tip.offset(0.0, -14.0));
         draw_arrow(scene, &[tail, a, b, tip], Token::Ink);
-        let middle = a.lerp(b, 0.5).offset(0.0, -0.65 * self.text.font.size);
-        let half_width = (middle.x - column.x).min(column.right() - middle.x).max(0.0);
-        let room = Rect::around(middle, half_width, self.text.font.line_height() / 2.0);
+        let middle = a.lerp(b, 0.5).offset(0.0, -0.75 * self.text.font.size);
+        let room = Rect::around(middle, a.distance(b) / 2.0, self.text.font.line_height() / 2.0);
         let label = scene.fit_text(room, triggers, self.text.middle());
         let arrow = Rect::around(tail, 1.0, 1.0).union(Rect::around(b, 1.0, 1.0));
         add_trigger_hit(scene, arrow.union(label), triggers[0]);
-    }
-
-    /// Names the form of degraded mode that the run does not use.
-    fn draw_alternative(&self, scene: &mut Scene, room: Rect) {
-        let wordings = match self.picture.params.policy {
-            Policy::Cp => [
-                "Degraded: AP is the other choice. It answers, but its data may be stale.",
-                "Degraded: AP would answer, but may be stale.",
-            ],
-            Policy::Ap => [
-                "Degraded: CP is the other choice. It refuses every request.",
-                "Degraded: CP would refuse every request.",
-            ],
-        };
-        let rect = scene.fit_text(room, &wordings, TextStyle::new(13.0).muted().middle());
-        let label = format!("Not in use: {}", wordings[0]);
-        scene.add_hit(Hit::pointer_only(ModesTarget::State("alternative"), label, rect));
-    }
-
-    /// Names the floor, and marks it while the system is there.
-    fn draw_floor(&self, scene: &mut Scene, room: Rect) {
-        let state = Floor::of(&self.picture.periods);
-        let wordings = match (state, self.picture.params.policy) {
-            (Floor::Above, _) => [
-                "Floor, if no side has a majority: all replicas are degraded.",
-                "Floor, if no side has a majority",
-            ],
-            (Floor::Unnoticed, _) => [
-                "Floor, once all replicas notice that no side has a majority.",
-                "Floor, once all replicas notice.",
-            ],
-            (Floor::Reached, Policy::Cp) => [
-                "At the floor, no side has a majority. All replicas refuse, but lose no acknowledged write.",
-                "At the floor: no side has a majority.",
-            ],
-            (Floor::Reached, Policy::Ap) => [
-                "At the floor, no side has a majority. This AP store still accepts requests.",
-                "At the floor: no side has a majority.",
-            ],
-        };
-        let (mut style, mut symbol) = (TextStyle::new(13.0).muted().middle(), "");
-        if state == Floor::Reached {
-            scene.rect(room, 4.0, Style::fill(COLOURS[FLOOR]).alpha(110));
-            (style, symbol) = (style.bold().token(Token::Ink), MODE_IDS[FLOOR]);
-        }
-        let rect = scene.fit_text(room, &wordings, style);
-        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), wordings[0], rect);
-        scene.add_hit(hit.symbol(symbol));
     }
 }
 

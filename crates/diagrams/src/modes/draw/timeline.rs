@@ -1,17 +1,17 @@
 //! Draws the replicas' actual connectivity above their modes, which shows how late a mode follows.
 //!
 //! The main picture has the rows of one *followed* replica, and the view "Timeline" has those of
-//! all replicas. The connectivity is the run's schedule, so its future is shown too, dashed.
+//! all replicas. The connectivity is the run's schedule, so its future faults are shown too, dashed.
 
 use super::{COLOURS, Picture, draw_mode_bar};
 use crate::kit::bars::{self, AXIS_HEIGHT};
 use crate::kit::cluster::process_name;
 use crate::kit::cluster::text::operation_labels;
-use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::label::{first_fit, try_fit};
+use crate::kit::parts::label::{first_fit, is_free, try_fit};
 use crate::kit::parts::text::list;
-use crate::modes::diagram::duration_text;
-use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod, TITLES};
+use crate::modes::diagram::{duration_text, promise};
+use crate::modes::params::Policy;
+use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod, NORMAL, TITLES};
 use crate::modes::target::ModesTarget;
 use figure::{RunTarget, Server};
 use machine::{NodeId, NodeSet, Time};
@@ -21,8 +21,10 @@ use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The largest height of a row, and the gap between two rows.
-const ROW_HEIGHT_MAX: f32 = 44.0;
+const ROW_HEIGHT_MAX: f32 = 41.0;
 const ROW_GAP: f32 = 3.0;
+/// The smallest width of the future part of an ongoing fault that is drawn.
+const FUTURE_WIDTH_MIN: f32 = 24.0;
 /// The width of the rows' names, in font sizes.
 const NAME_WIDTH: f32 = 5.3;
 
@@ -46,7 +48,7 @@ enum Row {
 struct Timeline<'a> {
     picture: &'a Picture<'a>,
     lanes: Lanes,
-    /// The connectivity of each replica that has rows.
+    /// The connectivity of each replica.
     connectivity: Vec<ModePeriod>,
     breakers: Vec<BreakerPeriod>,
     text: TextStyle,
@@ -55,25 +57,24 @@ struct Timeline<'a> {
 /// Draws the rows of the followed replica between two times.
 pub fn draw_followed(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
     let server = followed(picture, window.0);
-    let servers = NodeSet::from_iter([server]);
-    let rows =
-        [Row::Network(servers), Row::Delay(server), Row::Modes(server), Row::Response(server)];
-    Timeline::new(picture, area, window, servers, scene).draw(&rows, scene);
+    let all = NodeSet::first(picture.report.servers());
+    let timeline = Timeline::new(picture, area, window, scene);
+    let peers = all.iter().filter(|it| timeline.shares_connectivity(*it, server)).collect();
+    let rows = [Row::Network(peers), Row::Delay(server), Row::Modes(server), Row::Response(server)];
+    timeline.draw(&rows, scene);
 }
 
 /// Draws the rows of all replicas between two times. Neighbours with the same connectivity share
 /// its row. Circuit breakers have rows only if one of them opens, or if their replica is followed.
 pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: &mut Scene) {
     let (all, followed) = (NodeSet::first(picture.report.servers()), followed(picture, window.0));
-    let mut timeline = Timeline::new(picture, area, window, all, scene);
+    let mut timeline = Timeline::new(picture, area, window, scene);
     let services = picture.params.callers as u8;
     timeline.breakers = periods::of_breakers(&picture.report, services);
-    let history = |server: NodeId| {
-        let own = timeline.connectivity.iter().filter(move |period| period.server == server);
-        own.map(|period| (period.start, period.majority))
-    };
     let mut rows = Vec::new();
-    for group in all.iter().collect::<Vec<_>>().chunk_by(|a, b| history(*a).eq(history(*b))) {
+    for group in
+        all.iter().collect::<Vec<_>>().chunk_by(|a, b| timeline.shares_connectivity(*a, *b))
+    {
         rows.extend((!rows.is_empty()).then_some(Row::Gap));
         rows.push(Row::Network(group.iter().copied().collect()));
         for &server in group {
@@ -100,26 +101,38 @@ fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
 }
 
 impl<'a> Timeline<'a> {
-    fn new(
-        picture: &'a Picture<'a>,
-        area: Rect,
-        (from, to): (Time, Time),
-        servers: NodeSet,
-        scene: &Scene,
-    ) -> Self {
+    fn new(picture: &'a Picture<'a>, area: Rect, (from, to): (Time, Time), scene: &Scene) -> Self {
         let text = bars::label_style(scene);
         let [_, plot, _] =
             area.columns([Fixed(NAME_WIDTH * text.font.size), Share(1.0), Fixed(8.0)], 0.0);
         let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
         let lanes = Lanes { rect, count: 1, from_us: from.as_us(), to_us: to.as_us() };
         let of_server = |server| periods::connectivity(&picture.whole_run, server, to);
-        let connectivity = servers.iter().flat_map(of_server).collect();
+        let connectivity =
+            NodeSet::first(picture.report.servers()).iter().flat_map(of_server).collect();
         Self { picture, lanes, connectivity, breakers: Vec::new(), text }
+    }
+
+    fn shares_connectivity(&self, a: NodeId, b: NodeId) -> bool {
+        let history = |server: NodeId| {
+            let own = self.connectivity.iter().filter(move |period| period.server == server);
+            own.map(|period| (period.start, period.majority))
+        };
+        history(a).eq(history(b))
     }
 
     fn draw(&self, rows: &[Row], scene: &mut Scene) {
         let rect = self.lanes.rect;
         let area = rect.centered(rect.w, rows.len() as f32 * ROW_HEIGHT_MAX).inset(0.0, 3.0);
+        let now = Point::new(self.lanes.x(self.picture.report.now.as_us()), rect.bottom());
+        // This label takes the place of a tick's, except at the very edge of the picture.
+        try_fit(
+            scene,
+            scene.bounds(),
+            now.offset(0.0, 14.0),
+            &["now"],
+            TextStyle::new(13.0).bold().middle(),
+        );
         bars::draw_axis(scene, &self.lanes);
         for (index, row) in rows.iter().enumerate() {
             let rect = area.row(index, rows.len(), ROW_GAP);
@@ -130,6 +143,18 @@ impl<'a> Timeline<'a> {
                 Row::Modes(server) => self.draw_modes(scene, rect, server),
                 Row::Breaker(server, service) => self.draw_breaker(scene, rect, server, service),
                 Row::Response(server) => _ = self.draw_response(scene, rect, server),
+            }
+        }
+        // The line of the playhead has a gap in each row in which it would cross a text.
+        for index in 0..rows.len() {
+            let row = area.row(index, rows.len(), 0.0);
+            let end = if index + 1 == rows.len() { now.y + 4.0 } else { row.bottom() };
+            if is_free(scene, Rect::new(now.x - 1.0, row.y + 3.0, 2.0, row.h - 6.0)) {
+                scene.line(
+                    Point::new(now.x, row.y),
+                    Point::new(now.x, end),
+                    Style::stroke(Token::Ink, 1.5),
+                );
             }
         }
     }
@@ -163,10 +188,38 @@ impl<'a> Timeline<'a> {
                 Some(false) => (Token::Red, format!("{names} cannot reach a majority"), "cut off"),
                 None => (Token::Gray, format!("{names} crashed"), "down"),
             };
-            let outline = if period.majority == Some(true) { Token::Line } else { token };
-            bars::draw_scheduled_box(scene, bar, outline, now_x);
+            let (past, future) = bar.split_left((now_x - bar.x).clamp(0.0, bar.w));
             let style = if token == Token::Red { self.text.bold() } else { self.text };
-            bars::label(scene, bar, &[&sentence, short], style.token(token));
+            let bar = if period.majority == Some(true) {
+                // A working network is only a line, which sets it apart from the modes.
+                let y = past.bottom() - 1.0;
+                scene.line(
+                    Point::new(past.x, y),
+                    Point::new(past.right(), y),
+                    Style::stroke(Token::Line, 2.0),
+                );
+                past
+            } else {
+                let bar = if past.w > 0.0 && future.w < FUTURE_WIDTH_MIN { past } else { bar };
+                bars::draw_scheduled_box(
+                    scene,
+                    bar,
+                    token,
+                    if bar == past { f32::MAX } else { now_x },
+                );
+                bar
+            };
+            if bar.w <= 0.0 {
+                continue;
+            }
+            let medium =
+                if period.is_cut_off() { format!("{names} cut off") } else { String::new() };
+            bars::label(
+                scene,
+                bar.inset(3.0, 0.0),
+                &[&sentence, &medium, short],
+                style.token(token),
+            );
             for server in servers.iter() {
                 let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
                 scene.add_hit(Hit::pointer_only(target, &*sentence, bar).symbol("truth"));
@@ -183,10 +236,6 @@ impl<'a> Timeline<'a> {
             format!("Replica {name}"),
             name_area,
         ));
-        if let Some(future) = bars::span(&self.lanes, row, self.picture.report.now, Time::MAX) {
-            let y = future.center().y;
-            scene.line(Point::new(future.x, y), Point::new(future.right(), y), HAIRLINE.dotted());
-        }
         for period in self.picture.periods.iter().filter(|it| it.server == server && it.is_up()) {
             let Some(bar) = bars::span(&self.lanes, row, period.start, period.end) else {
                 continue;
@@ -194,7 +243,16 @@ impl<'a> Timeline<'a> {
             let mode = period.displayed_mode();
             draw_mode_bar(scene, bar, mode, period.is_wrong());
             if !period.is_wrong() {
-                bars::label(scene, bar, &[TITLES[mode], TITLES[period.mode as usize]], self.text);
+                let (title, policy) = (TITLES[period.mode as usize], self.picture.params.policy);
+                let refuses = policy == Policy::Cp && mode != NORMAL;
+                let [long, short] = if refuses {
+                    [format!("{title}: refuses requests"), format!("{title}: refuses")]
+                } else {
+                    [format!("{title}: serves requests"), format!("{title}: serves")]
+                };
+                bars::label(scene, bar.inset(3.0, 0.0), &[&long, &short, title], self.text);
+                let label = format!("{}: {}", TITLES[mode], promise(policy, mode));
+                scene.add_hit(Hit::pointer_only(ModesTarget::Promise(MODE_IDS[mode]), label, bar));
             }
             let label = format!(
                 "{server} was in {} mode for {}, and {} reach a majority",
@@ -220,11 +278,15 @@ impl<'a> Timeline<'a> {
         let bar = bars::span(&self.lanes, row, period.start, period.end)?;
         let delay = duration_text(period.length());
         let wordings = if ongoing.is_some() {
-            [format!("{server} has not noticed for {delay}"), format!("unaware for {delay}")]
+            vec![format!("{server} has not noticed for {delay}"), format!("unaware for {delay}")]
         } else if detected.is_some() {
-            [format!("{server} takes {delay} to notice"), format!("notices {delay} late")]
+            vec![
+                format!("still Normal: {server} takes {delay} to notice"),
+                format!("still Normal: {delay} to notice"),
+                format!("{delay} to notice"),
+            ]
         } else {
-            ["false alarm: heartbeats were late or lost".to_owned(), "false alarm".to_owned()]
+            vec!["false alarm: heartbeats were late or lost".to_owned(), "false alarm".to_owned()]
         };
         let [left, right] = [bar.x, bar.right()].map(|x| Point::new(x, bar.center().y));
         let (line, reach) = (Style::stroke(Token::Red, 1.25), bar.h / 2.0 + ROW_GAP);
@@ -232,7 +294,8 @@ impl<'a> Timeline<'a> {
             scene.line(end.offset(0.0, -reach), end.offset(0.0, reach), line.dotted());
         }
         scene.line(left, right, Style::stroke(Token::Red, 2.0));
-        annotate(scene, bar, &[&wordings[0], &wordings[1]], self.text.bold().token(Token::Red));
+        let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
+        self.annotate(scene, bar, &wordings, self.text.bold().token(Token::Red));
         Some(())
     }
 
@@ -274,19 +337,29 @@ impl<'a> Timeline<'a> {
             (operation.id.client, operation_labels(operation, report.now));
         let long = format!("{}: {result}", report.name(client));
         let mark = Rect::around(at, 4.0, 6.0);
-        let rect =
-            annotate(scene, mark, &[&long, &result, &short], self.text.token(token)).union(mark);
+        let wordings = &[&*long, &result, &short][usize::from(scene.is_narrow())..];
+        let rect = self.annotate(scene, mark, wordings, self.text.token(token)).union(mark);
         scene.add_hit(Hit::pointer_only(RunTarget::Operation(index), &*long, rect));
         let name = process_name(self.picture.run, client);
         scene.add_hit(Hit::new(RunTarget::Process(&name), long, rect).symbol("client"));
         Some(())
     }
-}
 
-/// Writes a note to the right of `object`, or else to its left, and returns its rectangle.
-fn annotate(scene: &mut Scene, object: Rect, wordings: &[&str], style: TextStyle) -> Rect {
-    let (bounds, y) = (scene.bounds(), object.center().y);
-    try_fit(scene, bounds, Point::new(object.right() + 7.0, y), wordings, style)
-        .or_else(|| first_fit(scene, bounds, Point::new(object.x - 7.0, y), wordings, style.end()))
-        .unwrap_or(object)
+    /// Writes a note to the right of `object`, or else to its left, and returns its rectangle. The
+    /// note ends before the playhead if it can.
+    fn annotate(
+        &self,
+        scene: &mut Scene,
+        object: Rect,
+        wordings: &[&str],
+        style: TextStyle,
+    ) -> Rect {
+        let (bounds, y) = (scene.bounds(), object.center().y);
+        let (past, _) = bounds.split_left(self.lanes.x(self.picture.report.now.as_us()) - 3.5);
+        let (right, left) = (Point::new(object.right() + 5.0, y), Point::new(object.x - 7.0, y));
+        try_fit(scene, past, right, wordings, style)
+            .or_else(|| try_fit(scene, bounds, right, wordings, style))
+            .or_else(|| first_fit(scene, bounds, left, wordings, style.end()))
+            .unwrap_or(object)
+    }
 }

@@ -9,6 +9,7 @@ use crate::evidence::draw::ACTIONS_MAX;
 use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
 use crate::evidence::text;
+use crate::evidence::values::{operation_of, value};
 use crate::kit::bars;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::assignment;
@@ -26,26 +27,8 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
 
 /// The largest number of writes that get an arrow. With more in view, only the last one does.
 const ARROWS_MAX: usize = 4;
-
-/// Returns the value that an operation wrote or read, such as `x = 3`.
-fn value(operation: &ClientOperation) -> String {
-    match (operation.op, operation.outcome) {
-        (Op::Write(key, value), _) | (Op::Read(key), Some(Outcome::Read(value, _))) => {
-            assignment(key, value)
-        }
-        _ => String::new(),
-    }
-}
-
-/// Returns the client's operation that an action served.
-fn operation_of<'a>(
-    report: &'a ClusterReport<'_>,
-    action: &ActionRecord,
-) -> Option<&'a ClientOperation> {
-    let id = action.act.operation?;
-    let begun = report.operations().partition_point(|it| it.invoked <= action.at);
-    report.operations()[..begun].iter().rfind(|it| (it.id.client, it.id.number) == id)
-}
+/// The distance by which each end of an arrow is moved into its bar.
+const SLANT: f32 = 8.0;
 
 impl Timeline<'_> {
     /// Draws the storage's lane, and the actions in order of importance.
@@ -125,6 +108,10 @@ impl Timeline<'_> {
                     style = style.outlined(Token::Line, 1.25);
                 }
                 scene.rect(bar, bars::corner_radius(bar), style);
+                if is_late {
+                    scene.rect(bar, bars::corner_radius(bar), bars::tint(Token::Red));
+                    scene.rect(bar, bars::corner_radius(bar), Style::stroke(Token::Red, 3.5));
+                }
                 let wordings = [&*value(operation), &value_text(written)];
                 bars::label(scene, bar, &wordings, self.text.bold().token(ink));
                 let label = text::describe_action(picture.ledger, action);
@@ -156,9 +143,10 @@ impl Timeline<'_> {
     /// Draws an arrow from a replica's lane to the storage, and returns the area for its note.
     fn draw_arrow(&mut self, scene: &mut Scene, from: Point, token: Token) -> Rect {
         let [tail, tip] = self.way_to_storage(from);
+        let (tail, tip) = (tail.offset(-SLANT, 0.0), tip.offset(SLANT, 0.0));
         draw_arrow(scene, &[tail, tip], token);
         self.notes.avoid(Rect::around(tail, 2.0, 0.0).union(Rect::around(tip, 2.0, 0.0)));
-        self.gap_at(from)
+        self.gap_at(from).inset(2.0 - SLANT, 0.0)
     }
 
     /// Draws a pin on the inner side of a lane, for an action that stays at the replica. Returns
@@ -187,7 +175,8 @@ impl Timeline<'_> {
             };
             let label = text::describe_action(ledger, action);
             let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, gap).symbol("acted");
-            self.notes.add(Note::new(gap, wordings, self.text).optional().with_hit(hit));
+            let note = Note::new(gap, wordings, self.text).optional().with_hit(hit);
+            self.notes.add(if scene.is_narrow() { note } else { note.preferably_right() });
         }
     }
 
@@ -212,7 +201,7 @@ impl Timeline<'_> {
         let operation = operation_of(report, action);
         let written = operation.map(value).unwrap_or_default();
         let (long, short) = match action.act.kind {
-            ActionKind::Write => (format!("{holder} writes {written} anyway,"), "late write"),
+            ActionKind::Write => (format!("{holder} writes {written},"), "late write"),
             ActionKind::Read if operation.is_some_and(|it| it.stale.is_some()) => {
                 (format!("{holder} returns the stale {written},"), "stale read")
             }
@@ -220,11 +209,7 @@ impl Timeline<'_> {
             ActionKind::Load => (format!("{holder} loads the data"), "late load"),
         };
         let delay = number::duration(action.late?.as_us());
-        let wordings = [
-            format!("{long}\n{delay} after its lease expired"),
-            format!("{long}\n{delay} too late"),
-            short.to_owned(),
-        ];
+        let wordings = [format!("{long}\n{delay} too late"), short.to_owned()];
         let label = text::describe_action(ledger, action);
         let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, shape).symbol("late");
         self.notes.add(Note::new(anchor, wordings, red).with_hit(hit));
@@ -319,7 +304,7 @@ impl Timeline<'_> {
         let Some(foot) = check.and_then(|(holder, at)| self.point(holder, at)) else { return };
         let length = self.outward(foot.y, self.outer_height / 2.0);
         let (pin, head) = self.draw_pin(scene, foot, length, Token::Ink);
-        let wordings = ["checks its lease", "checks"].map(str::to_owned);
+        let wordings = ["checks its lease: valid", "checks its lease", "checks"].map(str::to_owned);
         let hit = Hit::pointer_only(EvidenceTarget::Check, "The holder checks its lease", pin);
         self.notes.add(Note::new(head, wordings, self.text).with_hit(hit));
     }

@@ -5,9 +5,11 @@ use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
 use crate::evidence::{lifetime, text};
 use crate::kit::bars;
+use crate::kit::parts::label::{is_free, try_fit};
+use crate::kit::state_diagram::draw_arrow;
 use check::analysis::evidence::{EvidenceKind, State};
 use machine::Time;
-use scene::{Hit, Rect, Scene, Style, Token};
+use scene::{Hit, Point, Rect, Scene, Style, Token};
 
 /// The width below which a part of a lease's bar is merged with its neighbour.
 const SLIVER_WIDTH: f32 = 12.0;
@@ -56,13 +58,10 @@ impl Timeline<'_> {
                 self.label(scene, bar, [&[&name], &[&note, "unused"]], Token::Ink);
                 continue;
             }
-            let renewals = ledger.renewals.iter().filter(|(_, it)| *it == lease).count();
             let detail = if self.picture.context.params.checks == Validator::Storage {
                 format!("lease with {}", text::epoch(evidence))
-            } else if renewals > 1
-                && !parts[index + 1..].iter().any(|(_, is_relied_on)| *is_relied_on)
-            {
-                format!("{name}, renewed {renewals} times")
+            } else if lease == 0 && evidence.kind == EvidenceKind::Lock {
+                format!("{name}, which expires unless renewed")
             } else {
                 String::new()
             };
@@ -122,6 +121,24 @@ impl Timeline<'_> {
             scene.rect(bar, bars::corner_radius(bar), outline);
             bars::label(scene, bar, &["time left on the lease", "time left"], self.text.muted());
         }
+    }
+
+    /// Draws an arrow from the latest expired lease to its successor, if that way is clear.
+    pub(super) fn draw_handover(&self, scene: &mut Scene) -> Option<()> {
+        let [.., old, new] = &self.picture.ledger.evidence[..] else { return None };
+        let (ended, _) = old.ends.filter(|(_, state)| *state == State::Expired)?;
+        let (from, to) = (self.point(old.holder, ended)?, self.point(new.holder, new.granted_at)?);
+        let edge = (self.first_row.h / 2.0 + 2.0).copysign(to.y - from.y);
+        let (tail, tip) = (from.offset(0.0, edge), to.offset(0.0, -edge));
+        let way = Rect::around(tail, 3.0, 0.0).union(Rect::around(tip, 3.0, 0.0));
+        let is_clear = is_free(scene, way) && !scene.hits.iter().any(|it| it.rect.overlaps(way));
+        (is_clear && old.holder != new.holder && !self.picture.is_raft()).then_some(())?;
+        let at =
+            Point::new(way.x - 5.0, tail.y + (self.pitch - self.first_row.h).copysign(edge) / 2.0);
+        let text = format!("the lock passes to {}", new.holder);
+        try_fit(scene, scene.bounds(), at, &[&text], self.text.end())?;
+        draw_arrow(scene, &[tail, tip], Token::Green);
+        Some(())
     }
 
     /// Draws the period in which a holder relied on a lease that had ended.

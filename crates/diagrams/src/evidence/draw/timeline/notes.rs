@@ -7,6 +7,15 @@ use scene::{Hit, Point, Rect, Scene, TextStyle};
 /// The distance between a note and its object.
 const GAP: f32 = 5.0;
 
+/// The side of its object on which a note goes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Side {
+    /// Either side. Only early objects prefer the right.
+    Any,
+    PreferablyRight,
+    Right,
+}
+
 /// A text for the left or the right of an object.
 pub struct Note {
     object: Rect,
@@ -15,8 +24,7 @@ pub struct Note {
     style: TextStyle,
     /// True if the picture can do without the note, as for one of many similar events.
     is_optional: bool,
-    /// True if the note may only be on the right.
-    is_right: bool,
+    side: Side,
     hit: Option<Hit>,
 }
 
@@ -28,7 +36,7 @@ impl Note {
             wordings: wordings.into(),
             style,
             is_optional: false,
-            is_right: false,
+            side: Side::Any,
             hit: None,
         }
     }
@@ -38,10 +46,15 @@ impl Note {
         Self { is_optional: true, ..self }
     }
 
+    /// Puts the note on the right of its object if there is room.
+    pub fn preferably_right(self) -> Self {
+        Self { side: Side::PreferablyRight, ..self }
+    }
+
     /// Creates an optional note that starts at a point.
     pub fn starting_at(at: Point, wordings: impl Into<Vec<String>>, style: TextStyle) -> Self {
         let object = Rect::around(at.offset(-GAP, 0.0), 0.0, 0.0);
-        Self { is_right: true, ..Self::new(object, wordings, style).optional() }
+        Self { side: Side::Right, ..Self::new(object, wordings, style).optional() }
     }
 
     /// Sets the object's hit region, which grows to include the note.
@@ -83,20 +96,20 @@ impl Notes {
         }
     }
 
-    /// Draws a wording beside its object, and returns its area. Early objects prefer the right.
+    /// Draws a wording beside its object, and returns its area.
     fn try_wording(&self, scene: &mut Scene, note: &Note, text: &str) -> Option<Rect> {
         let Note { object, style, .. } = *note;
         let count = text.lines().count();
         let w = text.lines().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
         let h = count as f32 * style.font.line_height();
         let mut sides = [(object.right() + GAP, style), (object.x - GAP - w, style.end())];
-        if !note.is_right && object.x > scene.width / 3.0 {
+        if note.side == Side::Any && object.x > scene.width / 3.0 {
             sides.reverse();
         }
         let (rect, style) = sides
             .map(|(x, style)| (Rect::new(x, object.center().y - h / 2.0, w, h), style))
             .into_iter()
-            .take(if note.is_right { 1 } else { 2 })
+            .take(if note.side == Side::Right { 1 } else { 2 })
             .find(|&(rect, _)| {
                 let is_clear = !self.obstacles.iter().any(|it| it.overlaps(rect.inset(-2.0, 0.0)));
                 scene.bounds().covers(rect) && is_clear && is_free(scene, rect)
