@@ -29,7 +29,8 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{
-    Action, ActionId, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Verdict, VerdictStatus,
+    Action, ActionId, ColoredValue, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason,
+    ValueRole, Verdict, VerdictStatus,
 };
 use machine::{Ratio, Time};
 use params::{Parameters, Warning};
@@ -365,6 +366,12 @@ impl ClusterDiagram for Guardian {
             ("forged", params.guard == Guard::Masking && not_linearizable),
             ("shorter", violated_at.is_some() && !params.on && self.beats_search(params)),
         ]
+    }
+
+    fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<ColoredValue>) {
+        let control = self.control_run.as_ref().map(|run| run.report(report.now).1);
+        let [own, _] = comparison::newest_values(&[Some(*report), control]);
+        values.retain(|value| own.is_some() || value.role != ValueRole::Newest);
     }
 
     fn menu(&self, params: &Params, target: &Target) -> Vec<MenuItem> {
