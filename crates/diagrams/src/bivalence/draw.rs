@@ -13,7 +13,7 @@ mod viewport;
 use super::ViewId;
 use super::layers::GraphLayers;
 use super::params::Params;
-use super::play::Run;
+use super::play::{Chooser, Run};
 use super::probability::UndecidedCurves;
 use super::snapshot::{ConfigStatus, Snapshot};
 use super::state_graph::StateGraph;
@@ -22,6 +22,7 @@ pub use processes::draw_message_mark;
 pub use tree::{PENDING, taken_style};
 pub use viewport::{Camera, DragRegions};
 
+use explore::valency::Valency;
 use figure::Frame;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token, metrics};
 
@@ -104,6 +105,16 @@ impl Picture<'_> {
     /// Returns the status of the run's configuration after `step` deliveries.
     fn status(&self, step: u32) -> ConfigStatus {
         self.state_graph.status(self.run.state(step))
+    }
+
+    /// Returns true if the adversary has led the run back to an earlier bivalent state by the
+    /// playhead, and nothing can stop it from doing so again.
+    fn is_endless(&self) -> bool {
+        let (now, run) = (self.snapshot.step, self.run);
+        !self.params.has_coin_or_oracle()
+            && self.status(now).valency == Valency::Bivalent
+            && (0..now).any(|step| run.state(step) == run.state(now))
+            && run.turns[now as usize - 1].by == Chooser::Adversary
     }
 
     fn draw_side_by_side(&self, canvas: Rect, scene: &mut Scene) -> DragRegions {

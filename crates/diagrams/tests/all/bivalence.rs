@@ -230,7 +230,7 @@ fn every_protocol_draws_in_every_view_at_every_step() {
 fn the_main_picture_shows_both_univalent_successors_of_each_bivalent_configuration() {
     let mut figure = computed("bivalence");
     figure.seek(Time::s(12));
-    for (size, expected) in SIZES.into_iter().zip([5, 5, 3]) {
+    for (size, expected) in SIZES.into_iter().zip([5, 4, 2]) {
         let hits = draw(figure.as_mut(), 0, size).hits;
         let count = |symbol: &str, suffix: &str| {
             hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()

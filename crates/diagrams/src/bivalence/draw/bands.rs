@@ -1,5 +1,5 @@
 //! The background that the main picture and the state graph share: one horizontal *band* for each
-//! valency. A band has its label at the left, and its *field* holds the configurations.
+//! valency. A band has its label at the left or on top, and its *field* holds the configurations.
 
 use super::{Picture, glyph};
 use crate::bivalence::text;
@@ -18,6 +18,9 @@ pub const BANDS: [(Valency, &str, &str); 4] = [
 /// The opacity of a band's colour.
 pub const TINT: u8 = 28;
 
+/// The height of a label on top of its band.
+const TITLE_HEIGHT: f32 = 20.0;
+
 /// Returns the index of a valency's band. An unknown valency goes into the last band.
 pub fn band_of(valency: Valency) -> usize {
     BANDS.iter().position(|band| band.0 == valency).unwrap_or(BANDS.len() - 1)
@@ -25,8 +28,8 @@ pub fn band_of(valency: Valency) -> usize {
 
 /// The positions of the bands. They depend on the initial configuration, but never on the playhead.
 pub struct Bands {
-    /// The label of each band. A band without any reachable configuration may have no height.
-    pub labels: [Rect; 4],
+    /// The field of each band. A band without any reachable configuration may have no height.
+    fields: [Rect; 4],
     /// The fields of all bands together.
     pub field: Rect,
     /// The size of ordinary text.
@@ -34,9 +37,17 @@ pub struct Bands {
 }
 
 impl Bands {
-    /// Draws the bands into `area`, which is part of a view that is `width` pixels wide.
-    pub fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect, width: f32) -> Self {
+    /// Draws the bands into `area`, which is part of a view that is `width` pixels wide. With
+    /// `is_label_on_top`, the fields have the whole width.
+    pub fn draw(
+        picture: &Picture<'_>,
+        scene: &mut Scene,
+        area: Rect,
+        width: f32,
+        is_label_on_top: bool,
+    ) -> Self {
         let (label_width, padding, text_size) = match width {
+            _ if is_label_on_top => (0.0, 8.0, 13.0),
             _ if (Rect { w: width, ..area }).is_narrow() => (78.0, 6.0, 13.0),
             ..800.0 => (112.0, 10.0, 13.0),
             _ => (140.0, 14.0, 15.0),
@@ -52,6 +63,15 @@ impl Bands {
                 continue;
             }
             scene.rect(band.inset(0.0, 1.5), 8.0, Style::fill(glyph::of(valency).1).alpha(TINT));
+            if is_label_on_top {
+                let room = Rect { h: TITLE_HEIGHT, ..band.inset(padding, 3.0) };
+                scene.fit_text(
+                    room,
+                    &[&format!("{name}: {meaning}"), name],
+                    TextStyle::new(text_size),
+                );
+                continue;
+            }
             let wordings = [meaning, text::short(valency)];
             let room = Rect { x: band.x + padding, w: label_width - padding * 1.6, ..band };
             let (title, style) = (TextStyle::new(text_size).bold(), TextStyle::new(text_size));
@@ -62,12 +82,13 @@ impl Bands {
             scene.fit_text(above, &[name], title);
             scene.fit_text(below, &wordings, style);
         }
-        let labels = rows.map(|band| band.split_left(label_width).0);
-        Self { labels, field: area.split_left(label_width).1, text_size }
+        let top = if is_label_on_top { TITLE_HEIGHT } else { 0.0 };
+        let fields = rows.map(|band| band.split_left(label_width).1.split_top(top.min(band.h)).1);
+        Self { fields, field: area.split_left(label_width).1, text_size }
     }
 
     /// Returns the field of a valency's band.
     pub fn of(&self, valency: Valency) -> Rect {
-        Rect { x: self.field.x, w: self.field.w, ..self.labels[band_of(valency)] }
+        self.fields[band_of(valency)]
     }
 }

@@ -2,19 +2,21 @@
 //!
 //! The configurations that the run visits form its *track*, from left to right in the order of
 //! their first visits. If the run ends by circling through some of them, they form a *ring*. All
-//! other dots are spread around the track, further right the more deliveries they need.
+//! other dots are spread around the track and left of the ring, further right the more deliveries
+//! they need.
 
-use super::bands::{BANDS, Bands, band_of};
+use super::bands::{BANDS, Bands};
+use super::path::{EXIT, draw_node, message_name};
 use super::viewport::Viewport;
 use super::{Picture, glyph, taken_style};
-use crate::bivalence::play::Chooser;
+use crate::bivalence::play::{Chooser, Turn};
 use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
 use crate::kit::parts::label::try_fit;
 use explore::valency::Valency;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number, sin_cos};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number, sin_cos};
 
 /// The number of edges up to which the unzoomed graph draws all of them.
 const EDGES_MAX: f32 = 120.0;
@@ -22,6 +24,12 @@ const EDGES_MAX: f32 = 120.0;
 const GOLDEN: f64 = 0.618_033_988_749_895;
 /// The opacity of the configurations that the run does not visit.
 const UNVISITED: u8 = 130;
+/// The ring's horizontal radius, as a share of the graph's width.
+const RING_RADIUS: f32 = 0.29;
+/// The longest ring whose deliveries are named.
+const NAMED_RING_MAX: usize = 8;
+/// The shortest arrow that has room for a head.
+const ARROW_MIN: f32 = 26.0;
 const SMALL: TextStyle = TextStyle::new(13.0);
 
 /// The positions of all configurations.
@@ -33,15 +41,16 @@ struct Layout<'a> {
     track: Vec<u32>,
     /// The index in `track` at which the ring begins, or else the length of `track`.
     ring_start: usize,
-    /// The ring's horizontal radius as a share of the graph's width, or 0 without a ring.
+    /// [`RING_RADIUS`], or 0 without a ring.
     ring_radius: f32,
 }
 
 /// Draws the visible part of the graph into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
-    let [header, body] = area.inset(4.0, 2.0).rows([Fixed(34.0), Share(1.0)], 3.0);
-    let bands = Bands::draw(picture, scene, body, area.w);
-    let margin = if area.is_narrow() { 12.0 } else { 22.0 };
+    let [headline, header, body] =
+        area.inset(4.0, 2.0).rows([Fixed(22.0), Fixed(24.0), Share(1.0)], 1.0);
+    let bands = Bands::draw(picture, scene, body, area.w, area.is_narrow());
+    let margin = if area.is_narrow() { 26.0 } else { 22.0 };
     let view = picture.camera.view(bands.field.inset(margin, 0.0), 0.5);
     let mut layout = Layout::new(picture, &bands, view);
     let current = layout.unzoomed(picture.run.state(picture.snapshot.step));
@@ -53,46 +62,56 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
         layout.draw_dots(scene);
         layout.draw_run(scene);
     });
-    draw_one_way_arrows(picture, scene, &bands);
+    let finding: &[&str] = if picture.is_endless() {
+        &[
+            "The adversary steers the run into a loop, so nobody ever decides",
+            "The adversary traps the run in a loop",
+            "An endless loop",
+        ]
+    } else {
+        &[
+            "A run is a path through the states of the three processes",
+            "A run is a path through states",
+            "All states",
+        ]
+    };
+    scene.fit_text(headline, finding, TextStyle::new(bands.text_size + 2.0).bold().middle());
     let count = number::integer(picture.layers.states() as i64);
-    let title = format!("Each dot is a state that the three processes can reach: {count} in all");
-    let (short, style) = (format!("One dot per state: {count}"), TextStyle::new(bands.text_size));
-    scene.fit_text(header.inset(56.0, 0.0), &[&title, &short], style.bold().middle());
+    let long =
+        format!("Each dot is one of the {count} states that processes p1, p2 and p3 can reach");
+    let wordings = [
+        &*long,
+        &format!("Each dot is one of {count} possible states"),
+        &format!("{count} states"),
+    ];
+    if area.is_narrow() {
+        scene.fit_text(
+            header.split_left(header.w - 88.0).0.inset(4.0, 0.0),
+            &wordings,
+            SMALL.muted(),
+        );
+    } else {
+        scene.fit_text(header.inset(90.0, 0.0), &wordings, SMALL.muted().middle());
+    }
     if !scene.print {
         draw_zoom(picture, scene, header);
     }
     layout.view
 }
 
-/// Shows that a run can leave the bivalent band, but never return to it.
-fn draw_one_way_arrows(picture: &Picture<'_>, scene: &mut Scene, bands: &Bands) {
-    let label = bands.labels[band_of(Valency::Bivalent)];
-    let x = label.x + if label.w < 100.0 { 12.0 } else { 20.0 };
-    for (valency, y, side) in [(Valency::Zero, label.y, -1.0), (Valency::One, label.bottom(), 1.0)]
-    {
-        if picture.layers.count(valency).min(picture.layers.count(Valency::Bivalent)) > 0 {
-            let (from, tip) = (Point::new(x, y - side * 28.0), Point::new(x, y + side * 4.0));
-            scene.line(from, tip.toward(from, 6.0), Style::stroke(Token::Gray, 2.5));
-            scene.arrow_head(from, tip, 5.5, Style::fill(Token::Gray));
-            let middle = from.y + side * 11.0;
-            let room = Rect::new(x + 9.0, middle - 16.0, label.right() - x - 9.0, 32.0);
-            scene.fit_text(room, &["no way back"], SMALL.muted());
-        }
-    }
-}
-
 /// Draws the zoom buttons at the right end of `area`.
 fn draw_zoom(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    let mut at = Point::new(area.right() - 14.0, area.center().y);
-    for (direction, symbol, label) in
-        [("in", "+", "Zoom in on the graph"), ("out", "−", "Zoom out of the graph")]
-    {
+    let mut right = area.right();
+    for (direction, symbol, label, width) in [
+        ("in", "Zoom +", "Zoom in on the graph", 60.0),
+        ("out", "−", "Zoom out of the graph", 24.0),
+    ] {
         if direction == "in" || picture.camera.zoom > 1 {
-            let button = Rect::around(at, 12.0, 12.0);
+            let button = Rect { x: right - width, w: width, ..area };
             scene.rect(button, 5.0, Style::stroke(Token::Line, 1.0));
-            scene.text_middle(at, symbol, SMALL.middle());
+            scene.text_middle(button.center(), symbol, TextStyle::new(12.0).middle());
             scene.add_hit(Hit::new(BivalenceTarget::Zoom(direction), label, button));
-            at = at.offset(-28.0, 0.0);
+            right -= width + 4.0;
         }
     }
 }
@@ -109,17 +128,13 @@ impl<'a> Layout<'a> {
         let ends_bivalent = picture.status(picture.run.len()).valency == Valency::Bivalent;
         let ring = first_return.filter(|(_, visited)| *visited == track.len() && ends_bivalent);
         let ring_start = ring.map_or(track.len(), |(index, _)| index);
-        let ring_radius = match ring_start {
-            _ if ring_start == track.len() => 0.0,
-            0 => 0.5,
-            _ => 0.27,
-        };
+        let ring_radius = if ring.is_some() { RING_RADIUS } else { 0.0 };
         Self { picture, bands, view, track, ring_start, ring_radius }
     }
 
     /// Returns the vertical radius of the ring.
     fn ring_height(&self) -> f32 {
-        self.bands.of(Valency::Bivalent).h * 0.29
+        self.bands.of(Valency::Bivalent).h * 0.31
     }
 
     /// Returns the position of a state, with `x` as a share of the graph's width.
@@ -138,22 +153,23 @@ impl<'a> Layout<'a> {
             }
             None => {
                 let rank = self.picture.layers.rank(state);
-                let x = (rank as f32 + 0.5) / self.picture.layers.count(valency) as f32;
+                let x = self.dots_width() * (rank as f32 + 0.5)
+                    / self.picture.layers.count(valency) as f32;
                 let side = (f64::from(rank) * GOLDEN).fract() as f32 * 2.0 - 1.0;
                 // The dots keep clear of the track.
                 let is_visited = [0, self.picture.run.len()]
                     .iter()
                     .any(|step| self.picture.status(*step).valency == valency);
-                let mut clear = if is_visited { band.h * 0.17 } else { 0.0 };
-                if valency == Valency::Bivalent && self.ring_length() > 0 {
-                    let from_ring = (x - ring_x) / (self.ring_radius + 0.06);
-                    let share = (1.0 - from_ring * from_ring).max(0.0).sqrt();
-                    clear = clear.max(share * (self.ring_height() + band.h * 0.07));
-                }
+                let clear = if is_visited { band.h * 0.2 } else { 0.0 };
                 (x, side.signum() * clear + side * (band.h / 2.0 - 7.0 - clear))
             }
         };
         Point::new(x, band.center().y + dy)
+    }
+
+    /// Returns the share of the graph's width over which the dots are spread.
+    fn dots_width(&self) -> f32 {
+        1.0 - self.ring_radius * 2.38
     }
 
     fn ring_length(&self) -> usize {
@@ -184,7 +200,8 @@ impl<'a> Layout<'a> {
     fn draw_dots(&self, scene: &mut Scene) {
         let Picture { layers, state_graph, .. } = self.picture;
         let most = BANDS.iter().map(|band| layers.count(band.0)).max().unwrap_or(1) as f32;
-        let room = self.view.body.w * self.view.zoom * self.bands.of(Valency::Zero).h / most;
+        let width = self.view.body.w * self.view.zoom * self.dots_width();
+        let room = width * self.bands.of(Valency::Zero).h / most;
         let size = (room.sqrt() * 0.26).clamp(0.8, 5.0);
         // Draw one colour at a time, so that equal marks can be painted in one batch.
         for (valency, ..) in BANDS {
@@ -211,12 +228,23 @@ impl<'a> Layout<'a> {
         let (run, now) = (self.picture.run, self.picture.snapshot.step);
         let width = self.view.body.w * self.view.zoom;
         let size = (width / self.track.len() as f32 * 0.2).clamp(2.0, 10.0);
-        let mut taken = Vec::new();
+        let (mut taken, mut names) = (Vec::new(), Vec::new());
         for (step, turn) in (0..now).zip(&run.turns) {
             let edge = (run.state(step), turn.to);
             if !taken.contains(&edge) {
+                if taken.len() >= self.ring_start && self.ring_length() <= NAMED_RING_MAX {
+                    names.push((edge, turn));
+                }
                 taken.push(edge);
                 self.draw_delivery(scene, edge, turn.by, size);
+            }
+        }
+        if self.picture.camera.zoom == 1 && self.ring_length() > 0 {
+            for (valency, thirds) in [(Valency::Zero, 1), (Valency::One, 2)] {
+                let index = self.ring_start + self.ring_length() * thirds / 3;
+                if index <= taken.len() {
+                    self.draw_exit(scene, self.track[index], valency);
+                }
             }
         }
         for &state in &self.track[..self.track.len().min(taken.len() + 1)] {
@@ -230,7 +258,7 @@ impl<'a> Layout<'a> {
             let distance = size * 1.2 + 11.0;
             let start = self.position(run.start);
             scene.text_middle(start.offset(-10.0, -distance), "start", SMALL.bold());
-            let (side, x) = (if at.y < start.y - 1.0 { -1.0 } else { 1.0 }, at.x - 4.0);
+            let (side, x) = (if at.y < start.y - 1.0 { -1.0 } else { 1.0 }, at.x - 10.0);
             let x = x.max(start.x + 4.0).min(self.bands.field.right() - 18.0);
             try_fit(
                 scene,
@@ -241,6 +269,9 @@ impl<'a> Layout<'a> {
             );
             if self.ring_length() > 0 && taken.len() == self.track.len() {
                 self.name_ring(scene, run.turns[now as usize - 1].by, size);
+            }
+            for (edge, turn) in names.into_iter().filter(|_| self.ring_length() > 0) {
+                self.name_delivery(scene, edge, turn);
             }
         }
     }
@@ -253,27 +284,56 @@ impl<'a> Layout<'a> {
             if is_next || self.ring_length() > 0 { 0.0 } else { (to.x - from.x).abs() * 0.2 };
         let bend = from.lerp(to, 0.5).offset(0.0, -rise.min(self.ring_height()));
         let (style, tip) = (taken_style(chooser), to.toward(bend, size * 1.3));
-        scene.path().move_to(from).cubic_to(bend, bend, tip.toward(bend, size * 0.7)).draw(style);
-        let head = Style::fill(style.stroke.unwrap_or(Token::Red));
-        scene.arrow_head(bend, tip, 2.0 + size * 0.4, head);
+        let has_head = from.distance(to) > ARROW_MIN;
+        let end = if has_head { tip.toward(bend, size * 0.7) } else { to };
+        scene.path().move_to(from).cubic_to(bend, bend, end).draw(style);
+        if has_head {
+            let head = Style::fill(style.stroke.unwrap_or(Token::Red));
+            scene.arrow_head(bend, tip, 2.0 + size * 0.4, head);
+        }
+    }
+
+    /// Names a delivery of the ring on its outer side, if there is room.
+    fn name_delivery(&self, scene: &mut Scene, edge: (u32, u32), turn: &Turn) {
+        let (from, to) = (self.position(edge.0), self.position(edge.1));
+        let (name, length) = (message_name(&turn.delivery), from.distance(to).max(1.0));
+        let token = taken_style(turn.by).stroke.unwrap_or(Token::Red);
+        let style = TextStyle::new(self.bands.text_size - 1.0).middle().token(token);
+        let (x, y) = ((to.y - from.y) / length, (from.x - to.x) / length);
+        let distance = x.abs() * metrics::text_width(&name, style.font) / 2.0 + 12.0;
+        let at = from.lerp(to, 0.5).offset(x * distance, y * distance);
+        try_fit(scene, self.bands.field, at, &[&name], style);
+    }
+
+    /// Draws a branch from a state of the ring into the band of `valency`.
+    fn draw_exit(&self, scene: &mut Scene, state: u32, valency: Valency) {
+        let Picture { state_graph, layers, .. } = self.picture;
+        let Some((_, reached)) = state_graph.nearest(state, valency) else { return };
+        let (from, band) = (self.position(state), self.bands.of(valency));
+        let to = Point::new(from.x, band.center().y);
+        let tip = to.toward(from, 17.0);
+        scene.line(from, tip.toward(from, 4.0), EXIT);
+        scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
+        draw_node(scene, to, state_graph.status(reached), 15.0);
+        let count = number::integer(layers.count(valency) as i64);
+        let note = format!("Other orders lead to these {count} states, with no way back");
+        let short = format!("{count} states, with no way back");
+        let x = (self.view.x(self.dots_width()) + 14.0).max(to.x - 22.0 - 180.0);
+        let room = Rect { x, w: to.x - 22.0 - x, ..band.inset(0.0, 6.0) };
+        scene.fit_text(room, &[&note, &short], SMALL.muted().end());
     }
 
     /// Explains the ring, which the run has closed. `size` is that of the configurations on it.
     fn name_ring(&self, scene: &mut Scene, chooser: Chooser, size: f32) {
-        let is_endless = chooser == Chooser::Adversary && !self.picture.params.has_coin_or_oracle();
-        let wordings: &[&str] = if is_endless {
-            &[
-                "The adversary can repeat this loop forever, so nobody decides",
-                "Adversary's endless loop",
-                "Endless loop",
-            ]
+        let wordings: &[&str] = if self.picture.is_endless() {
+            &["These messages can repeat forever", "Endless loop"]
         } else {
             &["The run has returned to an earlier state", "The run repeats"]
         };
         let y = self.bands.of(Valency::Bivalent).center().y;
         let middle = Point::new(self.view.x(1.0 - self.ring_radius), y);
         let half_width = self.ring_radius * self.view.body.w * 0.74 - size;
-        let room = Rect::around(middle, half_width, self.ring_height() * 0.55);
+        let room = Rect::around(middle, half_width.min(75.0), self.ring_height() * 0.55);
         let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
         let style = TextStyle::new(self.bands.text_size).bold().middle().token(token);
         scene.fit_text(room, wordings, style);

@@ -2,8 +2,9 @@
 //!
 //! Each recent configuration of the run lies in the band of its valency. The current one is always
 //! in the last column, and earlier ones leave to the left. Thick arrows are the run's deliveries.
-//! Thin *exits* lead out of the bivalent band, as other orders of messages would. The *pending*
-//! deliveries, which can happen next, are listed right of the bands.
+//! Thin *exits* lead out of the bivalent band, as other orders of messages would, with a small
+//! diamond for each configuration on the way. The *pending* deliveries, which can happen next, are
+//! listed right of the bands.
 
 use super::bands::{Bands, TINT, band_of};
 use super::{PENDING, Picture, glyph, taken_style};
@@ -27,7 +28,7 @@ const SMALL: TextStyle = TextStyle::new(13.0);
 const PENDING_ROW_MAX: f32 = 32.0;
 
 /// Names a delivery without symbols: `p2 to p1`.
-fn message_name(&Delivery { to, from, .. }: &Delivery) -> String {
+pub fn message_name(&Delivery { to, from, .. }: &Delivery) -> String {
     match suspected(from) {
         Some(_) => event(to, from),
         None => format!("{} to {}", game::name(from), game::name(to)),
@@ -58,8 +59,12 @@ struct PathView<'a> {
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let Some(current) = picture.snapshot.levels.last() else { return };
     let (pitch_min, radius, gap) = match area.w {
-        _ if area.is_narrow() => (60.0, 16.0, 12.0),
-        ..800.0 => (92.0, 24.0, 22.0),
+        // The long names of suspicions leave less room for the path.
+        _ if area.is_narrow() && picture.params.protocol == Protocol::ChandraToueg => {
+            (60.0, 16.0, 12.0)
+        }
+        _ if area.is_narrow() => (90.0, 24.0, 14.0),
+        ..800.0 => (104.0, 24.0, 22.0),
         _ => (116.0, 31.0, 30.0),
     };
     let longest_name = match picture.params.protocol {
@@ -69,12 +74,12 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     };
     let name_width = metrics::text_width(longest_name, SMALL.font);
     let pending_width = name_width + if area.is_narrow() { 25.0 } else { 44.0 };
-    let header_height = if area.is_narrow() { 36.0 } else { 44.0 };
+    let header_height = if area.is_narrow() { 54.0 } else { 44.0 };
     let [header, body, axis] =
         area.inset(4.0, 2.0).rows([Fixed(header_height), Share(1.0), Fixed(20.0)], 3.0);
     let [body, pending] = body.columns([Share(1.0), Fixed(pending_width)], gap);
-    let bands = Bands::draw(picture, scene, body, area.w);
-    let (now_x, first_x) = (body.right() - radius * 1.5, bands.field.x + radius * 2.0);
+    let bands = Bands::draw(picture, scene, body, area.w, false);
+    let (now_x, first_x) = (body.right() - radius * 1.4, bands.field.x + radius * 1.9);
     let earlier = ((now_x - first_x) / pitch_min).max(1.0).floor();
     let view = PathView { picture, bands, now_x, pitch: (now_x - first_x) / earlier, radius };
     // Pending deliveries come first among the hits, so that the number keys reach them.
@@ -100,13 +105,13 @@ fn draw_header(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
             "The outcome is fixed from the start",
         ],
         Chooser::Adversary if current.valency == Valency::Bivalent && current.decided == 0 => &[
-            "An adversary picks the order of their messages, and so keeps them undecided",
-            "An adversary's message order keeps them undecided",
-            "An adversary keeps them undecided",
+            "By picking the order of messages, an adversary keeps everyone undecided",
+            "An adversary's message order prevents a decision",
+            "An adversary prevents a decision",
         ],
         Chooser::Adversary => &["The adversary could not keep the outcome open"],
-        Chooser::Random => &["Their messages arrive in random order"],
-        Chooser::User | Chooser::Shortcut => &["The order of their messages is chosen manually"],
+        Chooser::Random => &["The messages arrive in random order"],
+        Chooser::User | Chooser::Shortcut => &["The order of the messages is chosen manually"],
     };
     let size = if area.is_narrow() { 13.0 } else { (area.w / 45.0).min(17.0) };
     let token = if chooser == Chooser::Random { Token::Ink } else { Token::Red };
@@ -114,9 +119,10 @@ fn draw_header(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         "Processes p1, p2 and p3 must agree on 0 or 1. Each shape is a state of all three.",
         "Processes p1, p2 and p3 must agree on 0 or 1",
     ];
-    scene.fit_text(area.row(0, 2, 0.0), &task, TextStyle::new(size.min(14.0)).middle());
-    let style = TextStyle::new(size).bold().middle().token(token);
-    scene.fit_text(area.row(1, 2, 0.0), wordings, style);
+    let (headline, below) = area.split_top(size + 8.0);
+    scene.fit_text(headline, wordings, TextStyle::new(size).bold().middle().token(token));
+    let below = if area.is_narrow() { below.centered(290.0, below.h) } else { below };
+    scene.fit_text(below, &task, TextStyle::new(size.min(14.0)).middle());
 }
 
 impl PathView<'_> {
@@ -208,14 +214,14 @@ impl PathView<'_> {
         scene.arrow_head(from, tip, width * 1.7, Style::fill(token));
         let is_level = (from.y - to.y).abs() < 1.0;
         if is_level && step == before + 1 && from.x > self.bands.field.x {
-            let bottom = from.y - radius * if scene.is_narrow() { 1.0 } else { 0.75 };
+            // A long name rises until it clears the diamonds, but stays below the exit's note.
+            let name = message_name(&turn.delivery);
+            let margin = (self.pitch - metrics::text_width(&name, SMALL.font)) / 2.0;
+            let rise_max = (self.bands.of(Valency::Bivalent).h / 2.0 - 51.0).min(radius * 0.9);
+            let bottom = from.y - (radius * 1.3 - margin).min(rise_max).max(radius * 0.4);
             let room = Rect::new(from.x, bottom - 16.0, self.pitch, 16.0);
             let short = suspected(turn.delivery.from).map_or("", |_| "suspicion");
-            scene.fit_text(
-                room,
-                &[&message_name(&turn.delivery), short],
-                SMALL.middle().token(token),
-            );
+            scene.fit_text(room, &[&name, short], SMALL.middle().token(token));
         }
         let label = format!("Delivery {step}");
         let hit =
@@ -233,21 +239,32 @@ impl PathView<'_> {
         let tip = to.toward(from, radius * glyph::DIAMOND_SCALE);
         scene.line(from, tip.toward(from, 4.0), EXIT);
         scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
+        let band = self.bands.of(Valency::Bivalent);
+        let first = from.toward(to, self.radius * glyph::DIAMOND_SCALE);
+        let border = band.nearest(to);
+        for passed in 1..length {
+            let at = first.lerp(border, passed as f32 / length as f32);
+            glyph::dot(
+                scene,
+                at,
+                Valency::Bivalent,
+                (first.distance(border) / length as f32 * 0.3).min(5.0),
+            );
+        }
         let label =
             format!("After {}: {}", text::deliveries(length), text::possible_decisions(valency));
         let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
         scene.add_hit(hit.along(from, tip).symbol("avoided"));
         draw_node(scene, to, state_graph.status(state), radius);
         if step == self.picture.snapshot.step {
-            let band = self.bands.of(Valency::Bivalent).inset(0.0, 4.0);
-            let (y, wordings) = match valency {
-                Valency::Zero => (band.y, ["some orders lead to 0", "could go to 0"]),
-                _ => (band.bottom() - 32.0, ["other orders lead to 1", "could go to 1"]),
+            let y = if valency == Valency::Zero { band.y + 4.0 } else { band.bottom() - 36.0 };
+            let (value, width) = (glyph::of(valency).2, (self.pitch - 14.0).min(86.0));
+            let note = match length {
+                1 => format!("could reach {value} in 1 message"),
+                _ => format!("could reach {value} in {length} messages"),
             };
-            let width = if scene.is_narrow() { 48.0 } else { 82.0 };
-            let room = Rect::new(self.now_x - width - 6.0, y, width, 32.0);
-            let wordings = &wordings[usize::from(scene.is_narrow())..];
-            scene.fit_text(room, wordings, SMALL.muted().end());
+            let room = Rect::new(self.now_x - width - 9.0, y, width, 32.0);
+            scene.fit_text(room, &[&note, &format!("could go to {value}")], SMALL.muted().end());
         }
     }
 
@@ -282,7 +299,7 @@ impl PathView<'_> {
             return;
         }
         let (title, area) = area.split_top(22.0);
-        let height = (area.h / branches.len() as f32).min(PENDING_ROW_MAX).min(area.w * 0.34);
+        let height = (area.h / branches.len() as f32).min(PENDING_ROW_MAX).min(area.w * 0.38);
         let rows = self.pending_rows(area, branches, height);
         let y = rows.iter().fold(area.bottom(), |top, y| top.min(*y)) - title.h;
         scene.fit_text(
@@ -290,10 +307,24 @@ impl PathView<'_> {
             &["Next message", "Next"],
             SMALL.bold().middle(),
         );
+        let Picture { run, snapshot, is_users_turn, .. } = self.picture;
+        let next = run.turns.get(snapshot.step as usize);
+        let pick = next.filter(|turn| turn.by == Chooser::Adversary && !is_users_turn);
+        let y = rows.iter().fold(area.y, |bottom, y| bottom.max(y + height)) + 4.0;
+        if pick.is_some() && self.picture.is_endless() && y + 32.0 <= area.bottom() {
+            let room = Rect { y, h: (area.bottom() - y).min(48.0), ..area };
+            let wordings = ["The adversary can go on forever", "Can go on forever", "Forever"];
+            scene.fit_text_top(room, &wordings, SMALL.bold().middle().token(Token::Red));
+        }
         for (branch, y) in branches.iter().zip(rows) {
             let row = Rect { y, h: height, ..area };
             let (to, card) = (Point::new(row.x, row.center().y), row.inset(0.0, 1.5));
-            scene.line(from, to, PENDING);
+            let is_picked =
+                pick.is_some_and(|turn| (turn.delivery.to, turn.delivery.from) == branch.pair());
+            scene.line(from, to, if is_picked { taken_style(Chooser::Adversary) } else { PENDING });
+            if is_picked {
+                scene.rect(card, 6.0, taken_style(Chooser::Adversary));
+            }
             scene.rect(card, 6.0, Style::fill(glyph::of(branch.status.valency).1).alpha(TINT));
             let (mark, name) = card.split_left(if scene.is_narrow() { 20.0 } else { 32.0 });
             draw_node(scene, mark.center(), branch.status, mark.w * 0.26);
@@ -309,18 +340,25 @@ impl PathView<'_> {
 }
 
 /// Draws a configuration, with the values that can still be decided if it is large enough.
-fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
+pub fn draw_node(scene: &mut Scene, at: Point, status: ConfigStatus, radius: f32) {
     let (shape, token, label) = glyph::of(status.valency);
     if status.decided != 0 {
         scene.circle(at, radius * glyph::DIAMOND_SCALE, glyph::DECIDED);
     }
     let is_diamond = shape == Shape::Diamond;
     let size = if is_diamond { radius } else { radius * glyph::NON_DIAMOND_SCALE };
-    scene.mark(at, shape, size, Style::fill(token));
+    // Dark digits need a pale ground.
+    let is_hollow = !is_diamond && radius >= 13.0;
+    let hollow = Style::stroke(token, 3.0).filled(Token::Surface);
+    scene.mark(at, shape, size, if is_hollow { hollow } else { Style::fill(token) });
     if radius >= 13.0 {
-        let label = if is_diamond && radius >= 24.0 { "0 or 1" } else { label };
         let style = TextStyle::new(if scene.width > 800.0 { 15.0 } else { 13.0 }).bold().middle();
-        scene.text_middle(at, label, style.token(tokens::text_on(token)));
+        let ink = if is_hollow { Token::Ink } else { tokens::text_on(token) };
+        scene.text_middle(
+            at,
+            if is_diamond && radius >= 24.0 { "0 or 1" } else { label },
+            style.token(ink),
+        );
     }
     let (symbol, reach) = (glyph::symbol_id(status), radius * glyph::DIAMOND_SCALE);
     let rect = Rect::around(at, reach, reach);
