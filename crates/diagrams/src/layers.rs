@@ -57,7 +57,7 @@ use figure::{Clock, Entry, LegendSymbol, View, concat_legends, page_text};
 
 views! {
     Overview => View::new("path", "Overview"),
-    FullMap => View::new("map", "Full map").with_tab().about("The assumptions switch the solid boxes on and the dashed boxes off. Select a box to see how it connects a limit with a protocol.").timeless(),
+    FullMap => View::new("map", "Full map").with_tab().about("The assumptions switch the dashed limits off. Select any limit to see the design patterns that cope with it, and protocols that use them.").timeless(),
 }
 
 /// The diagram's catalogue entry: its title, controls, legend and views.

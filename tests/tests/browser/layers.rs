@@ -12,6 +12,7 @@ fn dropping_an_assumption_disables_its_theorem_and_an_example_opens_its_diagram(
     reader.wait_for_verdict("FLP does not apply");
     reader.press_named("speed of light:");
     reader.assert_no_errors("with a disabled theorem");
+    reader.press_named("All protocols");
     reader.press_named("Dynamo:");
     wait_for_selection(&reader, "dynamo");
     reader.choose_from_menu("Dynamo:", "Run the example");
@@ -27,7 +28,7 @@ fn wait_for_selection(reader: &Reader, id: &str) {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn three_taps_lead_from_a_limit_to_a_running_protocol() {
     let reader = Reader::without_motion("layers/?sign=on&view=map");
-    for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("HotStuff:", "hotstuff")] {
+    for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("PBFT:", "pbft")] {
         reader.press_named(name);
         wait_for_selection(&reader, id);
     }

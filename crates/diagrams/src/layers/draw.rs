@@ -5,11 +5,12 @@
 //! sequence of nodes that playback visits, and a *card* describes its first node.
 
 mod card;
+mod circuit;
 mod full_map;
 mod overview;
 
 use super::focus::Settings;
-use super::map::{Layer, MapNode, Relation};
+use super::map::{Assumption, Layer, MapNode, Relation};
 use super::route::{Route, applies, assumptions};
 use super::summary::gist;
 use super::target::LayersTarget;
@@ -18,17 +19,19 @@ use crate::kit::agreement::{glyph, horizontal_line};
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use machine::Time;
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, tokens};
+use scene::{Hit, Rect, Scene, Style, TextStyle, Token, tokens};
 
 /// The legend symbols of the map, and of the workbench's messages and Byzantine processes.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("truth", "limit: a theorem, physics or a definition", |scene| {
-        node_box(scene, BOX, Layer::Limit, 1.0);
+        node_box(scene, BOX, Layer::Limit, 1.0, true);
     }),
-    symbol("design", "design pattern", |scene| _ = node_box(scene, BOX, Layer::Pattern, 1.0)),
-    symbol("running", "protocol", |scene| _ = node_box(scene, BOX, Layer::Implementation, 1.0)),
+    symbol("design", "design pattern", |scene| _ = node_box(scene, BOX, Layer::Pattern, 1.0, true)),
+    symbol("running", "protocol", |scene| {
+        _ = node_box(scene, BOX, Layer::Implementation, 1.0, true)
+    }),
     symbol("gone", "switched off by the assumptions", |scene| {
-        node_box(scene, BOX, Layer::Limit, 0.0);
+        node_box(scene, BOX, Layer::Limit, 0.0, true);
     }),
     symbol("forces", "forces this pattern or an alternative", |scene| {
         horizontal_line(scene, edge_style(Relation::Forces));
@@ -76,9 +79,15 @@ const BOX: Rect =
     Rect { x: 2.0, y: 2.0, w: LEGEND_SAMPLE_SIZE.0 - 4.0, h: LEGEND_SAMPLE_SIZE.1 - 4.0 };
 /// The background of the selected tab.
 const CHIP: Style = Style::fill(Token::Gray).alpha(70);
+/// The outline of a result of the search.
+const FOUND: Style = Style::stroke(Token::Orange, 3.0);
 const SMALL: TextStyle = TextStyle::new(11.0);
 /// The wordings of each layer's title, its colour and its legend symbol.
-const TITLES: [&[&str]; 3] = [&["Limits"], &["Design patterns", "Patterns"], &["Protocols"]];
+const TITLES: [[&str; 2]; 3] = [
+    ["Limits that follow", "Limits"],
+    ["Patterns that cope", "Patterns"],
+    ["Protocols that use them", "Protocols"],
+];
 const COLOURS: [Token; 3] = [Token::Blue, Token::Green, Token::Yellow];
 const LAYER_SYMBOL_IDS: [&str; 3] = ["truth", "design", "running"];
 /// The height of a row, which is the minimum for a tap target.
@@ -100,7 +109,7 @@ impl MapView<'_> {
     /// Marks a node's box if the search finds it, and makes `cell` its hit region.
     fn finish_node(&self, scene: &mut Scene, node: &MapNode, rect: Rect, cell: Rect) {
         if self.params.texts.matches_search(node) {
-            scene.rect(rect, 5.0, Style::stroke(Token::Orange, 3.0));
+            scene.rect(rect, 5.0, FOUND);
         }
         let symbol =
             if applies(self.params, node) { LAYER_SYMBOL_IDS[node.layer as usize] } else { "gone" };
@@ -112,7 +121,17 @@ impl MapView<'_> {
 /// Returns the meaning of a node that applies, or else the first assumption that it lacks.
 fn status(params: &Settings, node: &MapNode) -> String {
     let lacking = assumptions(params, node).into_iter().find(|need| !need.is_met);
-    lacking.map_or_else(|| gist(node).to_owned(), |need| format!("Only with {}", need.plain))
+    let Some(need) = lacking else { return gist(node).to_owned() };
+    match need.condition {
+        Some((Assumption::Asynchrony, true)) => "Only with unbounded delays".to_owned(),
+        Some((Assumption::Byzantine, true)) if node.layer != Layer::Limit => {
+            "For lying nodes".to_owned()
+        }
+        Some((Assumption::Byzantine, true)) => "Only with lying nodes".to_owned(),
+        Some((Assumption::FaultyBelow(parts), _)) => format!("If under 1/{parts} fail"),
+        _ if node.layer != Layer::Limit => format!("Needs {}", need.label),
+        _ => format!("Only with {}", need.label),
+    }
 }
 
 fn edge_style(relation: Relation) -> Style {
@@ -124,26 +143,25 @@ fn edge_style(relation: Relation) -> Style {
     }
 }
 
-/// Draws a node's box, from off at `level` 0 to on at 1. Returns the colour of its text.
-fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, level: f32) -> Token {
-    // Solid green is too dark for small text.
-    let is_tinted = layer == Layer::Pattern;
+/// Draws a node's box, from off at `level` 0 to on at 1. It is pale unless it `is_chosen`, that is,
+/// on the path of the chosen limit. Returns the colour of its text.
+fn node_box(scene: &mut Scene, rect: Rect, layer: Layer, level: f32, is_chosen: bool) -> Token {
     let colour = COLOURS[layer as usize];
-    let outline = if layer == Layer::Implementation { Token::Ink } else { colour };
+    // Solid green is too dark for small text.
+    let opacity = if is_chosen { [1.0, 0.35, 1.0] } else { [0.12, 0.17, 0.35] }[layer as usize];
     if level < 1.0 {
         scene.rect(rect, 5.0, OFF);
     }
     if level > 0.0 {
-        scene.rect(
-            rect,
-            5.0,
-            faded(Style::fill(colour), level * if is_tinted { 0.35 } else { 1.0 }),
-        );
+        scene.rect(rect, 5.0, faded(Style::fill(colour), level * opacity));
+    }
+    if level > 0.0 && is_chosen {
+        let outline = if layer == Layer::Implementation { Token::Ink } else { colour };
         scene.rect(rect, 5.0, faded(Style::stroke(outline, 1.25), level));
     }
     match level {
         ..0.5 => Token::Muted,
-        _ if is_tinted => Token::Ink,
+        _ if opacity < 1.0 => Token::Ink,
         _ => tokens::text_on(colour),
     }
 }
@@ -155,24 +173,6 @@ fn faded(style: Style, opacity: f32) -> Style {
 /// Frames the box of the node that is selected or narrated.
 fn frame(scene: &mut Scene, rect: Rect, opacity: f32) {
     scene.rect(rect.inset(-3.0, -3.0), 7.0, faded(Style::stroke(Token::Ink, 1.75), opacity));
-}
-
-/// Draws a line that bends between two horizontal positions, from off at `level` 0 to `style` at 1.
-fn wire(scene: &mut Scene, ends: [Point; 2], bend: (f32, f32), (style, level): (Style, f32)) {
-    let [start, tip] = ends;
-    let (from, to) = (Point::new(bend.0, start.y), Point::new(bend.1.min(tip.x - 6.0), tip.y));
-    let reach = (to.x - from.x) * 0.55;
-    for (style, opacity) in [(OFF, 1.0 - level), (style, level)] {
-        if opacity > 0.0 {
-            let style = faded(style, opacity);
-            let path = scene.path().move_to(start).line_to(from);
-            let path = path.cubic_to(from.offset(reach, 0.0), to.offset(-reach, 0.0), to);
-            path.line_to(tip.offset(-3.0, 0.0)).draw(style);
-        }
-    }
-    if level > 0.5 {
-        scene.arrow_head(to, tip, 4.0, Style::fill(style.stroke.unwrap_or(Token::Ink)));
-    }
 }
 
 fn phase_box(scene: &mut Scene, phase: Phase) {

@@ -42,13 +42,14 @@ pub const SWITCHES: [Switch; 5] = [
 const LIMITS: [&str; 4] = ["flp", "silence", "cap", "liars"];
 
 /// The usual successors of a node. Any other pattern is shown with its first protocol.
-const SUCCESSORS: [(&str, &[&str]); 7] = [
+const SUCCESSORS: [(&str, &[&str]); 8] = [
     ("flp", &["coins"]),
     ("silence", &["timeouts"]),
     ("cap", &["refuse", "answer"]),
     ("liars", &["outvote"]),
     ("weaker", &["register"]),
     ("outvote", &["pbft"]),
+    ("timeouts", &["raft", "paxos"]),
     ("refuse", &["raft", "paxos"]),
 ];
 
@@ -69,7 +70,12 @@ impl Overview {
     pub fn new(params: &Settings, current: &MapNode, rows_max: usize) -> Self {
         let whole = Self::select(params, current, false);
         let fits = whole.columns.iter().all(|column| column.len() <= rows_max);
-        if fits { whole } else { Self::select(params, current, true) }
+        if fits { whole } else { Self::alone(params, current) }
+    }
+
+    /// Selects only the patterns of the chosen limit, and at most four of their protocols.
+    pub fn alone(params: &Settings, current: &MapNode) -> Self {
+        Self::select(params, current, true)
     }
 
     fn select(params: &Settings, current: &MapNode, is_alone: bool) -> Self {
@@ -85,11 +91,17 @@ impl Overview {
         edges.extend(others.flat_map(|limit| usual_edges(limit)));
         let patterns = successors(&limits, &edges);
         let selected = params.texts.node().map(|node| node.id);
+        let examples_max = match own_count {
+            _ if !is_alone => usize::MAX,
+            _ if patterns.iter().any(|pattern| selected == Some(pattern.id)) => 0,
+            ..=2 => 2,
+            _ => 1,
+        };
         for pattern in &patterns {
             if selected == Some(pattern.id) || (own_count == 1 && edges[0].to().id == pattern.id) {
                 edges.extend(pattern.edges().take(EXAMPLES_MAX));
             } else {
-                edges.extend(usual_edges(pattern));
+                edges.extend(usual_edges(pattern).into_iter().take(examples_max));
             }
         }
         // A protocol that is selected or narrated takes the place of another of its pattern.

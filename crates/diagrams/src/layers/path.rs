@@ -18,7 +18,7 @@ pub struct Path {
 }
 
 /// Returns true if `node` is `limit` or lies below it.
-fn reaches(limit: &MapNode, node: &MapNode) -> bool {
+pub fn reaches(limit: &MapNode, node: &MapNode) -> bool {
     limit.id == node.id || limit.edges().any(|edge| reaches(edge.to(), node))
 }
 

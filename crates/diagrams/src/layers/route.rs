@@ -19,8 +19,8 @@ use sim::{Input, NodeNames};
 pub struct Requirement {
     /// The name of the assumption.
     pub label: &'static str,
-    /// The name without jargon, for the pictures.
-    pub plain: &'static str,
+    /// The assumption and its required value, unless no parameter represents it.
+    pub condition: Option<(Assumption, bool)>,
     /// True if the user makes the assumption.
     pub is_met: bool,
 }
@@ -30,12 +30,7 @@ pub struct Requirement {
 pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     let evaluate = |&(assumption, expected): &(_, bool)| Requirement {
         label: assumption_label(assumption, expected),
-        plain: match (assumption, expected) {
-            (Assumption::Asynchrony, true) => "unbounded delays",
-            (Assumption::Byzantine, true) => "lying nodes",
-            (Assumption::FaultyBelow(_), _) => "fewer faults",
-            _ => assumption_label(assumption, expected),
-        },
+        condition: Some((assumption, expected)),
         is_met: params.values.assumes(assumption) == expected,
     };
     let nearest = node
@@ -48,7 +43,7 @@ pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     // problem.
     if node.id == "flp" && selects_weaker_problem(params) {
         let label = "exact consensus";
-        requirements.insert(0, Requirement { label, plain: label, is_met: false });
+        requirements.insert(0, Requirement { label, condition: None, is_met: false });
     }
     requirements
 }

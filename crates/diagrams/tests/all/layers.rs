@@ -237,13 +237,19 @@ fn the_card_of_every_node_offers_its_run_and_its_table_rows() {
 }
 
 #[test]
-fn a_phone_lists_every_node_under_its_layer() {
+fn the_full_map_lists_every_node_under_its_layer() {
+    let all: Vec<_> = NODES.iter().map(|node| format!("place:{}", node.id)).collect();
     let mut page = page("");
-    let list = |layer| {
-        page.tap(&format!("layer:{layer}"));
-        page.targets(PHONE, "place:")
-    };
-    assert_eq!([0, 1, 2].map(list).concat(), page.targets(DESKTOP, "place:"));
+    for size in [DESKTOP, PHONE] {
+        let list = |layer| {
+            assert!(page.targets(size, "layer:").contains(&"layer:2".to_owned()));
+            page.tap(&format!("layer:{layer}"));
+            page.targets(size, "place:")
+        };
+        assert_eq!([0, 1, 2].map(list).concat(), all);
+    }
+    page.tap("layer:3");
+    assert_eq!(page.targets(DESKTOP, "place:").len(), all.len(), "folded nodes keep their targets");
 }
 
 #[test]
@@ -266,13 +272,12 @@ fn the_main_picture_shows_the_selected_node_and_keeps_its_boxes_under_other_assu
         let targets = scene.hits.iter().map(|it| it.target.to_string());
         targets.filter_map(|it| it.strip_prefix("place:").map(str::to_owned)).collect::<Vec<_>>()
     };
-    for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
+    let wide = "flp silence cap liars coins timeouts refuse answer outvote \
+                ben-or raft paxos dynamo pbft";
+    let narrow = "flp cap refuse answer raft paxos dynamo";
+    for (size, expected) in [(DESKTOP, wide), ((698.0, 340.0), wide), ((368.0, 330.0), narrow)] {
         for assumptions in ["", "async=off", "async=off&lie=on", "det=off&loss=off"] {
-            assert_eq!(
-                shown(&format!("from=cap&{assumptions}"), size).join(" "),
-                "flp silence cap liars coins timeouts refuse answer outvote \
-                 ben-or raft paxos dynamo pbft"
-            );
+            assert_eq!(shown(&format!("from=cap&{assumptions}"), size).join(" "), expected);
         }
         for node in NODES {
             for assumptions in ["", "&async=off&lie=on&det=off&loss=off"] {
@@ -306,6 +311,14 @@ fn a_switch_in_the_picture_changes_its_assumption_and_the_caption_explains_the_c
         page.tap(target);
         assert_eq!(page.0.report().explanation.expect(target).cause, expected);
     }
+}
+
+#[test]
+fn a_phone_shows_the_limit_that_a_change_has_switched() {
+    let (mut page, mut scene) = (page("async=off&from=cap"), Scene::default());
+    page.tap("needs:Byzantine nodes");
+    page.0.draw(Frame { width: 368.0, height: 330.0, view: Some(0), zoom: 1.0 }, &mut scene);
+    assert!(scene.hits.iter().any(|hit| hit.target.as_str() == "place:liars"));
 }
 
 #[test]

@@ -66,10 +66,14 @@ impl MapView<'_> {
         }
         // Leaves a gap above the buttons.
         flow.last.h += 4.0;
+        self.draw_choices(scene, flow, alone);
+    }
+
+    /// Adds the buttons of the current node to `flow`, as far as it has room.
+    pub(super) fn draw_choices(&self, scene: &mut Scene, mut flow: FlowLayout, alone: bool) {
+        let (node, height) = (self.route.nodes[0], if alone { 30.0 } else { ROW_HEIGHT });
         let mut add_button = |target, label: &str| {
-            if let Some(cell) = flow
-                .next(text_width(label, SMALL.font) + 18.0, if alone { 30.0 } else { ROW_HEIGHT })
-            {
+            if let Some(cell) = flow.next(text_width(label, SMALL.font) + 18.0, height) {
                 button(scene, cell, target, label);
             }
         };

@@ -1,57 +1,49 @@
-//! The full map: all limits, design patterns and protocols side by side, under a list of the
-//! assumptions. Only the edges of the chosen limit or the selected node are drawn. A small frame
-//! lists one layer at a time.
+//! The full map: a list of the limits, in which the chosen one is *unfolded* into its design
+//! patterns and protocols. Buttons list all nodes of one layer instead. A frame without room for the
+//! unfolded limit shows such a list, or the card of the selected node.
 
 use super::card::FlowLayout;
-use super::{CHIP, MapView, ROW_HEIGHT, SMALL, button, edge_style, frame, node_box, status, wire};
+use super::circuit::{Circuit, PLAIN};
+use super::{
+    CHIP, FOUND, MapView, ROW_HEIGHT, TITLES, button, edge_style, frame, node_box, status,
+};
 use crate::layers::map::{EDGES, Layer, MapNode, NODES};
-use crate::layers::overview::SWITCHES;
+use crate::layers::overview::{Overview, SWITCHES};
 use crate::layers::params::assumption_label;
 use crate::layers::route::{applies, missing};
-use crate::layers::summary::{short_title, title};
+use crate::layers::summary::{short_title, summary, title};
 use crate::layers::target::LayersTarget;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, TextStyle};
+use scene::{Hit, Rect, Scene, TextStyle};
 
-/// The number of rows of a layer. The protocols fill two columns.
+/// The number of rows of a list. The protocols fill two columns.
 const ROWS: usize = 11;
 /// The height of the card below the map.
 const CARD_HEIGHT: f32 = 97.0;
-const HEADING: TextStyle = TextStyle::new(13.0).bold();
+/// The height that the unfolded limit needs beside the list, and below it.
+const WIDE_HEIGHT_MIN: f32 = 320.0;
+const NARROW_HEIGHT_MIN: f32 = 390.0;
 
-fn nodes_of(layer: usize) -> impl Iterator<Item = &'static MapNode> + Clone {
+fn nodes_of(layer: usize) -> impl Iterator<Item = &'static MapNode> {
     NODES.iter().filter(move |node| node.layer as usize == layer)
 }
 
-/// Returns the cell of each node of a layer. With `is_staggered`, a second column is half a row
-/// lower, so that its edges pass between the boxes of the first.
-fn cells(area: Rect, layer: usize, is_staggered: bool) -> Vec<(&'static MapNode, Rect)> {
-    let columns = nodes_of(layer).count().div_ceil(ROWS);
-    let shift = if is_staggered && columns > 1 { area.h / (2 * ROWS + 1) as f32 } else { 0.0 };
-    let cell = |index: usize| {
-        let (row, column) = (index / columns, index % columns);
-        let area = Rect { y: area.y + shift * column as f32, h: area.h - shift, ..area };
-        area.row(row, ROWS, 0.0).column(column, columns, if is_staggered { 9.0 } else { 4.0 })
-    };
-    nodes_of(layer).enumerate().map(|(index, node)| (node, cell(index))).collect()
-}
-
 impl MapView<'_> {
-    /// Draws the full map. A small frame lists the layer `tab`, or else that of the route's start.
+    /// Draws the full map, or the list of the layer `tab`.
     pub fn draw_full_map(&self, tab: Option<usize>, scene: &mut Scene) {
-        let is_narrow = scene.is_narrow();
-        let area = scene.bounds().inset(if is_narrow { 4.0 } else { 10.0 }, 2.0);
+        let area = scene.bounds().inset(if scene.is_narrow() { 6.0 } else { 12.0 }, 3.0);
         let has_selection = self.params.texts.node().is_some();
-        let has_room_for_card = area.h >= ROW_HEIGHT * (ROWS + 3) as f32 + CARD_HEIGHT;
-        if !is_narrow && (has_room_for_card || !has_selection) {
-            let card_height = if has_room_for_card { CARD_HEIGHT } else { 0.0 };
-            let card_height = if scene.print && !has_selection { 0.0 } else { card_height };
-            let (map, card) = area.split_top(area.h - card_height);
-            let body = self.draw_assumptions(scene, map);
-            self.draw_layers(scene, body);
-            if card_height > 0.0 {
-                self.draw_card(scene, card.split_top(8.0).1, false);
+        let (map, card) = area.split_top(area.h - if has_selection { CARD_HEIGHT } else { 0.0 });
+        let can_unfold = if scene.is_narrow() {
+            !has_selection && map.h >= NARROW_HEIGHT_MIN
+        } else {
+            !has_selection || map.h >= WIDE_HEIGHT_MIN
+        };
+        if can_unfold && tab.is_none() {
+            self.draw_unfolded(scene, map);
+            if has_selection {
+                self.draw_card(scene, card.split_top(6.0).1, false);
             }
             return;
         }
@@ -60,39 +52,45 @@ impl MapView<'_> {
         let area = if shows_card { area } else { self.draw_assumptions(scene, area) };
         let (header, body) = area.split_top(30.0);
         if scene.print {
-            scene.fit_text(header, &[&self.headings(layer)[0]], HEADING.middle());
+            scene.fit_text(header, &[&self.tab_label(layer)], PLAIN.bold().middle());
         } else {
-            scene.rect(header.column(layer, 3, 0.0).inset(1.0, 2.0), 5.0, CHIP);
+            let (tabs, back) = header.split_left(header.w - if can_unfold { 40.0 } else { 0.0 });
+            scene.rect(tabs.column(layer, 3, 0.0).inset(1.0, 2.0), 5.0, CHIP);
             for index in 0..3 {
-                let (cell, [_, label]) = (header.column(index, 3, 0.0), self.headings(index));
-                button(scene, cell, LayersTarget::Layer(index), &label);
+                let cell = tabs.column(index, 3, 0.0);
+                button(scene, cell, LayersTarget::Layer(index), &self.tab_label(index));
+            }
+            if can_unfold {
+                // An index beyond the layers closes the list.
+                button(scene, back, LayersTarget::Layer(TITLES.len()), "Back");
             }
         }
         if shows_card {
             return self.draw_card(scene, body, true);
         }
-        for (node, cell) in cells(body, layer, false) {
-            self.draw_map_node(scene, node, cell);
+        let columns = nodes_of(layer).count().div_ceil(ROWS);
+        for (index, node) in nodes_of(layer).enumerate() {
+            let cell = body.row(index / columns, ROWS, 0.0).column(index % columns, columns, 4.0);
+            self.draw_row(scene, node, cell, node.id == self.route.nodes[0].id);
         }
     }
 
-    /// Counts the nodes of a layer that apply, in a heading and in the label of a tab.
-    fn headings(&self, layer: usize) -> [String; 2] {
-        let on = nodes_of(layer).filter(|node| applies(self.params, node)).count();
-        let all = nodes_of(layer).count();
-        match layer {
-            0 => [format!("{on} of {all} limits apply"), format!("Limits: {on} of {all}")],
-            1 => [format!("{on} patterns help"), format!("Patterns: {on} of {all}")],
-            _ => [format!("{on} of {all} protocols work"), format!("Protocols: {on} of {all}")],
-        }
+    /// Counts the nodes of a layer that apply.
+    fn count(&self, layer: usize) -> usize {
+        nodes_of(layer).filter(|node| applies(self.params, node)).count()
+    }
+
+    fn tab_label(&self, layer: usize) -> String {
+        format!("{}: {} of {}", TITLES[layer][1], self.count(layer), nodes_of(layer).count())
     }
 
     /// Lists the assumptions at the top of `area`, and returns the rest of it.
     fn draw_assumptions(&self, scene: &mut Scene, area: Rect) -> Rect {
-        let (size, height) = if scene.is_narrow() { (12.0, 15.0) } else { (13.0, 22.0) };
-        let (style, mut flow) = (TextStyle::new(size), FlowLayout::new(area));
-        let width = text_width("Assuming:", style.bold().font);
-        flow.text(scene, "Assuming:".to_owned(), (width, height), style.bold());
+        let (size, height) = if scene.is_narrow() { (12.0, 15.0) } else { (13.0, 20.0) };
+        let style = TextStyle::new(size).muted();
+        let mut flow = FlowLayout::new(area);
+        let width = text_width("Assuming:", style.font);
+        flow.text(scene, "Assuming:".to_owned(), (width, height), style);
         for (index, switch) in SWITCHES.iter().enumerate() {
             let label =
                 assumption_label(switch.assumption, self.params.values.assumes(switch.assumption));
@@ -103,79 +101,124 @@ impl MapView<'_> {
             let hit = Hit::pointer_only(target, format!("{label}: assumed"), flow.last);
             scene.add_hit(hit.symbol("assumed"));
         }
-        area.split_top(flow.last.bottom() + 2.0 - area.y).1
+        area.split_top(flow.last.bottom() + 6.0 - area.y).1
     }
 
-    fn draw_layers(&self, scene: &mut Scene, area: Rect) {
-        let [titles, body] = area.rows([Fixed(20.0), Share(1.0)], 2.0);
-        let columns = body.columns([Share(2.35), Share(1.1), Share(2.0)], area.w * 0.04);
-        // `NODES` is sorted by layer, so this list has the same indices, which the edges use.
-        let mut node_cells = Vec::new();
-        for (layer, column) in columns.into_iter().enumerate() {
-            let room = Rect { y: titles.y, h: titles.h, w: column.w + 20.0, ..column };
-            scene.fit_text(room, &[&self.headings(layer)[0]], HEADING);
-            node_cells.extend(cells(column, layer, true));
+    fn draw_unfolded(&self, scene: &mut Scene, area: Rect) {
+        let (mut circuit, current) = (Circuit::new(self, scene), self.route.nodes[0]);
+        let (overview, chosen) = (Overview::alone(self.params, current), circuit.limit);
+        let (heading, area) = area.split_top(if scene.is_narrow() { 22.0 } else { 28.0 });
+        let short = format!("{} of {ROWS} limits apply", self.count(0));
+        let long = format!("{} of {ROWS} limits apply, each with ways to cope", self.count(0));
+        scene.fit_text(heading, &[&long, &short], circuit.headline(scene));
+        let footer_height = if scene.print { 0.0 } else { ROW_HEIGHT };
+        let [body, footer] =
+            self.draw_assumptions(scene, area).rows([Share(1.0), Fixed(footer_height)], 6.0);
+        let mut limits: Vec<_> = nodes_of(0).collect();
+        let (list, buttons) = if scene.is_narrow() {
+            limits.retain(|limit| limit.id != chosen.id && applies(self.params, limit));
+            limits.push(chosen);
+            let (list, rest) = body.split_top((limits.len() as f32 * 30.0).min(body.h - 146.0));
+            circuit.add_rows(scene, &overview, rest);
+            (list, [0, 1, 2].map(|layer| footer.column(layer, 3, 4.0)))
+        } else {
+            machine::sort_by_key(&mut limits, |limit| !applies(self.params, limit));
+            let columns = body.columns([2.45, 1.1, 1.0].map(Share), body.w * 0.048);
+            let (statement, rest) = columns[1].union(columns[2]).split_top(54.0);
+            let style = TextStyle::new(circuit.name.font.size).middle();
+            let text = format!("{}: {}", title(chosen), summary(chosen));
+            scene.fit_text_top(statement.inset(0.0, 1.0), &[&text, summary(chosen)], style);
+            for layer in [1, 2] {
+                let (top, cards) = Rect { y: rest.y, h: rest.h, ..columns[layer] }.split_top(22.0);
+                scene.fit_text_top(top, &TITLES[layer], PLAIN.muted().middle());
+                circuit.add_column(&overview.columns[layer], cards);
+            }
+            (columns[0], columns.map(|column| Rect { y: footer.y, h: footer.h, ..column }))
+        };
+        let cards = circuit.boxes.clone();
+        let rows =
+            (0..).zip(&limits).map(|(row, limit)| (*limit, list.row(row, limits.len(), 0.0)));
+        circuit.boxes.extend(rows.clone());
+        self.add_folded_hits(scene, &circuit, &overview, buttons);
+        circuit.draw_edges(scene, &overview, &|edge| edge_style(edge.relation));
+        for (limit, cell) in rows {
+            self.draw_row(scene, limit, cell, limit.id == chosen.id);
         }
-        let is_on_route = |node: &MapNode| self.route.nodes.iter().any(|it| it.id == node.id);
-        for (index, edge) in EDGES.iter().enumerate() {
-            let ((from, from_cell), (to, to_cell)) =
-                (node_cells[edge.ends.0], node_cells[edge.ends.1]);
-            let hit = |rect| {
-                Hit::pointer_only(LayersTarget::Edge(index), edge.sentence(), rect)
-                    .symbol(edge.relation.verb())
-            };
-            let is_current = [from.id, to.id].contains(&self.route.nodes[0].id);
-            if is_current || (is_on_route(from) && is_on_route(to)) {
-                let start = Point::new(from_cell.right(), from_cell.center().y);
-                let tip = Point::new(to_cell.x, to_cell.center().y);
-                let gap = (start.x, columns[to.layer as usize].x);
-                let level = if edge.is_live(self.params) { 1.0 } else { 0.0 };
-                wire(scene, [start, tip], gap, (edge_style(edge.relation), level));
-                scene.add_hit(
-                    hit(Rect::around(tip, 4.0, 4.0)).along(start, Point::new(gap.1, tip.y)),
-                );
-            } else {
-                // The node hides this region from the pointer, but a highlight frames it.
-                scene.add_hit(hit(to_cell));
+        for (node, rect) in cards {
+            circuit.draw_node(scene, node, rect);
+            if node.id == current.id {
+                frame(scene, rect, 1.0);
             }
         }
-        for (node, cell) in node_cells {
-            self.draw_map_node(scene, node, cell);
+        if !scene.print {
+            self.draw_footer(scene, buttons);
         }
     }
 
-    /// Draws a node with its name. A wide box adds its meaning, or the assumption that it lacks.
-    fn draw_map_node(&self, scene: &mut Scene, node: &MapNode, cell: Rect) {
-        let rect = cell.inset(
-            0.0,
-            if scene.is_narrow() { 1.5 } else { (cell.h - 22.0).clamp(3.0, 7.0) / 2.0 },
-        );
-        let lacks = missing(self.params, node);
-        let ink = node_box(scene, rect, node.layer, if lacks.is_empty() { 1.0 } else { 0.0 });
-        if node.id == self.route.nodes[0].id && !scene.is_narrow() {
-            frame(scene, rect.inset(0.5, 0.5), 1.0);
+    /// Draws the buttons that list the layers. A wide map already lists all limits.
+    fn draw_footer(&self, scene: &mut Scene, cells: [Rect; 3]) {
+        let labels = ["All limits", "All patterns", "All protocols"];
+        for layer in usize::from(!scene.is_narrow())..3 {
+            button(scene, cells[layer], LayersTarget::Layer(layer), labels[layer]);
         }
+        if !scene.is_narrow() && self.params.texts.node().is_none() {
+            self.draw_choices(scene, FlowLayout::new(cells[0]), false);
+        }
+    }
+
+    /// Lets a highlight of a node or an edge that is not drawn frame the button of its layer. The
+    /// button hides these regions from the pointer.
+    fn add_folded_hits(
+        &self,
+        scene: &mut Scene,
+        circuit: &Circuit<'_>,
+        overview: &Overview,
+        buttons: [Rect; 3],
+    ) {
+        let place = |node| circuit.box_of(node).unwrap_or(buttons[node.layer as usize]);
+        for (index, edge) in EDGES.iter().enumerate() {
+            if overview.edges.iter().all(|shown| shown.ends != edge.ends) {
+                let hit =
+                    Hit::pointer_only(LayersTarget::Edge(index), edge.sentence(), place(edge.to()));
+                scene.add_hit(hit.symbol(edge.relation.verb()));
+            }
+        }
+        for node in NODES.iter().filter(|node| circuit.box_of(node).is_none()) {
+            scene.add_hit(Hit::pointer_only(LayersTarget::Node(node.id), node.name, place(node)));
+            if self.params.texts.matches_search(node) {
+                scene.rect(place(node), 5.0, FOUND);
+            }
+        }
+    }
+
+    /// Draws a node as a row of a list. A wide row adds its meaning, or the assumption that it lacks.
+    fn draw_row(&self, scene: &mut Scene, node: &MapNode, cell: Rect, is_chosen: bool) {
+        let rect = cell.inset(0.0, (cell.h * 0.07).min(2.5));
+        let lacks = missing(self.params, node);
+        let level = if lacks.is_empty() { 1.0 } else { 0.0 };
+        let ink = node_box(scene, rect, node.layer, level, is_chosen);
         let name = if node.name.starts_with(char::is_uppercase) {
             node.name.to_owned()
         } else {
             title(node)
         };
-        let room = rect.inset(4.0, 0.0);
+        let room = rect.inset(7.0, 0.0);
         let has_detail = node.layer == Layer::Limit || rect.w > 300.0;
         let [name_room, detail] =
             if has_detail { room.columns([Share(0.39), Share(0.61)], 2.0) } else { [room; 2] };
-        let size = if scene.is_narrow() || scene.width > 800.0 { 12.5 } else { SMALL.font.size };
-        scene.fit_text(name_room, &[&name, short_title(node)], TextStyle::new(size).token(ink));
+        let size = (rect.w / 27.5).clamp(11.0, 14.0);
+        let style = TextStyle::new(if has_detail { size } else { 12.5 }).token(ink);
+        let is_bold = has_detail && text_width(&name, style.bold().font) <= name_room.w;
+        scene.fit_text(
+            name_room,
+            &[&name, short_title(node)],
+            if is_bold { style.bold() } else { style },
+        );
         if has_detail {
-            let style = TextStyle::new(size).token(ink);
             scene.fit_text(detail, &[&status(self.params, node)], style);
-            for label in lacks.into_iter().take(1) {
-                let hit = Hit::pointer_only(
-                    LayersTarget::Assumption(label),
-                    format!("{label}: not assumed"),
-                    detail,
-                );
-                scene.add_hit(hit);
+            if let Some(&label) = lacks.first() {
+                let target = LayersTarget::Assumption(label);
+                scene.add_hit(Hit::pointer_only(target, format!("{label}: not assumed"), detail));
             }
         }
         self.finish_node(scene, node, rect, cell);
