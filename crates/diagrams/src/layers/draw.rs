@@ -28,7 +28,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
     symbol("design", "design pattern", |scene| _ = node_box(scene, BOX, Layer::Pattern, 1.0, true)),
     symbol("running", "protocol", |scene| {
-        _ = node_box(scene, BOX, Layer::Implementation, 1.0, true)
+        node_box(scene, BOX, Layer::Implementation, 1.0, true);
     }),
     symbol("gone", "switched off by the assumptions", |scene| {
         node_box(scene, BOX, Layer::Limit, 0.0, true);
