@@ -64,7 +64,7 @@ pub static ENTRY: Entry = Entry {
 views! {
     TradeOff => View::new("curve", "Trade-off"),
     AllLevels => View::new("costs", "All levels").with_tab().timeless().about(
-        "Each bar is one way to read or write, measured in a separate run. Click a row to run the store that way.",
+        "Each row lists the reads and writes that wait for the same replicas, measured without faults. Click one to run the store that way.",
     ),
     Map => geography::MAP_VIEW,
     Messages => geography::MESSAGES_VIEW,

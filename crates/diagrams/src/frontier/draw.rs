@@ -2,8 +2,8 @@
 //! dominated region, and an arrow from the user's design to a better one.
 //!
 //! A *design* is a store configuration with the regions of its replicas. Lower is better on both
-//! axes, so the region that theorems rule out lies at the origin. Each label avoids the dots, and
-//! the marks and labels before it.
+//! axes, so the region that theorems rule out lies at the origin. Each label avoids the marks
+//! and labels before it, but may cover dots.
 
 mod impossible;
 mod named;
@@ -11,6 +11,7 @@ mod named;
 use super::designs::{Designs, Scope};
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
+use super::ranking::Rank;
 use super::scale::Scale;
 use super::target::FrontierTarget;
 use crate::kit::parts::label::{is_free, try_fit};
@@ -41,24 +42,22 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
 ];
 
-const DOMINATED: Style = Style::fill(Token::Gray).alpha(120);
+const DOMINATED: Style = Style::fill(Token::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
 const NOT_LINEARIZABLE: Style = Style::fill(Token::Green).alpha(150);
 /// The style of a design that was measured with earlier settings.
-const OUTDATED: Style = Style::fill(Token::Gray).alpha(45);
+const OUTDATED: Style = Style::fill(Token::Gray).alpha(40);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
 const USER: Style = Style::fill(Token::Blue).outlined(Token::Surface, 1.5);
 const PREVIOUS: Style = Style::fill(Token::Surface).outlined(Token::Blue, 1.75);
 const PRODUCT: Style = Style::fill(Token::Surface).outlined(Token::Ink, 1.75);
 const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
-const FRONTIER_LINE: Style = Style::stroke(Token::Ink, 1.5);
+const FRONTIER_LINE: Style = Style::stroke(Token::Yellow, 5.0);
 const POINTER: Style = Style::stroke(Token::Muted, 1.0);
 
-/// The width of the margin that names the user's design and the real systems.
-const MARGIN_WIDTH: f32 = 200.0;
-/// The side of the squares by which labels avoid the dots.
-const CELL: f32 = 10.0;
-/// The distance up to which two designs on the frontier share a mark.
+/// The height of the note that lists the real systems.
+const FOOTER_HEIGHT: f32 = 38.0;
+/// The distance up to which a tied design is too close to another to be selected.
 const MARK_SPACING: f32 = 6.0;
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
@@ -85,15 +84,15 @@ impl Chart<'_> {
         let shows_all = self.is_detailed || !is_user_linearizable;
         let frontier = designs.frontier(axes, Scope::Linearizable);
         let ends = scale.ends(self.params, [0, 1].map(|index| self.largest(index, &frontier)));
-        // Configured values give few dots, which leave room for names inside the plot.
-        let is_sparse = axes.iter().all(|axis| axis.is_configured());
-        let margin_width = if area.is_narrow() || is_sparse { 0.0 } else { MARGIN_WIDTH };
-        let [chart_area, margin] = area.columns([Share(1.0), Fixed(margin_width)], 0.0);
-        let plot = Plot::new(chart_area);
-        let mut canvas =
-            Canvas { chart: self, scene, plot, axes, ends, shows_all, dots: Vec::new() };
+        let narrow = area.is_narrow();
+        let footer_height = if narrow || is_sparse(axes) { 0.0 } else { FOOTER_HEIGHT };
+        let [headline, chart_area, footer] =
+            area.rows([Fixed(28.0), Share(1.0), Fixed(footer_height)], 0.0);
+        let rank = Rank::of(self.params, designs);
+        self.draw_headline(rank, headline, scene);
+        let plot = Plot::compact(chart_area.split_left(if narrow { 2.0 } else { 8.0 }).1);
+        let mut canvas = Canvas { chart: self, scene, plot, axes, ends, shows_all };
         canvas.draw_axes(chart_area);
-        canvas.plot.text = TextStyle::new(canvas.plot.text.font.size.min(14.0));
         let label = "Each grey dot is a simulated design that is not on the frontier";
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
@@ -104,11 +103,12 @@ impl Chart<'_> {
         if let Some(impossible) = impossible {
             canvas.label_impossible(impossible);
         }
-        canvas.draw_named_designs(margin);
+        canvas.draw_named_designs(rank, Rect { w: footer.w.min(730.0), ..footer }.inset(16.0, 2.0));
         let wordings: &[&str] = match shows_all {
-            false if area.is_narrow() => &["Frontier"],
             true => &["Frontier without stale reads", "Frontier"],
-            false => &["Frontier\nthe best designs found", "Frontier"],
+            false if narrow && (is_sparse(axes) || canvas.plot.rect.h < 240.0) => &["Frontier"],
+            false if narrow => &["Frontier\nbest designs found", "Frontier"],
+            false => &["Frontier\nno design found beyond it", "Frontier"],
         };
         canvas.label_frontier(&line, wordings);
         canvas.label_frontier(&overall_line, &["Frontier of all designs", "All designs"]);
@@ -117,6 +117,29 @@ impl Chart<'_> {
             let wordings = ["No frontier\nluck decides the order", "No frontier"];
             canvas.label(&wordings, Token::Ink, &anchors, Point::new(0.0, 1.0));
         }
+    }
+
+    fn draw_headline(&self, rank: Rank<'_>, area: Rect, scene: &mut Scene) {
+        let (name, axes) = (user_name(scene), self.params.values.axes());
+        let (claim, reason) = match rank {
+            Rank::Behind(user, better) => {
+                let is_faster = |axis: &Axis| {
+                    axis.is_latency() && better.value(*axis) < 0.9 * user.value(*axis)
+                };
+                let reason = match axes.iter().all(is_faster) {
+                    true => "its reads and writes could both be faster",
+                    false => "another design beats it",
+                };
+                (format!("{name} is behind the frontier"), reason)
+            }
+            Rank::OnFrontier(_) => {
+                (format!("{name} is on the frontier"), "no other design clearly beats it")
+            }
+            _ => (format!("{name} among many others"), "lower is better on both axes"),
+        };
+        let (margin, size) = if area.is_narrow() { (10.0, 16.0) } else { (16.0, 17.0) };
+        let room = area.inset(margin, 0.0).split_top(6.0).1;
+        scene.fit_text(room, &[&format!("{claim}: {reason}"), &claim], TextStyle::new(size).bold());
     }
 
     /// Returns the largest value that axis number `index` must show. The frontier counts only once
@@ -133,6 +156,16 @@ impl Chart<'_> {
     }
 }
 
+/// Returns true if both axes show configured values. These give few dots, which leave room for
+/// names inside the plot.
+fn is_sparse(axes: [Axis; 2]) -> bool {
+    axes.iter().all(|axis| axis.is_configured())
+}
+
+fn user_name(scene: &Scene) -> &'static str {
+    if scene.print { "This design" } else { "Your design" }
+}
+
 /// A chart while it is being drawn.
 struct Canvas<'a> {
     chart: &'a Chart<'a>,
@@ -143,8 +176,6 @@ struct Canvas<'a> {
     ends: [f64; 2],
     /// True if the chart includes the designs that are not linearizable.
     shows_all: bool,
-    /// The squares that contain dots.
-    dots: Vec<Rect>,
 }
 
 impl Canvas<'_> {
@@ -186,25 +217,17 @@ impl Canvas<'_> {
     }
 
     /// Draws the first of `wordings` that has room near one of `anchors`, with a line to that
-    /// anchor. Only if none has room beside the dots, the last wording covers some.
+    /// anchor.
     fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
-        let dots = self.plot.occupied.len()..self.plot.occupied.len() + self.dots.len();
-        self.plot.occupied.extend_from_slice(&self.dots);
-        let mut is_drawn =
-            wordings.iter().any(|text| self.try_label((text, token), anchors, toward));
-        self.plot.occupied.drain(dots);
-        if let (false, Some(text)) = (is_drawn, wordings.last()) {
-            self.plot.has_backdrops = true;
-            is_drawn = self.try_label((text, token), anchors, toward);
-            self.plot.has_backdrops = false;
-        }
-        if !is_drawn {
+        self.plot.has_backdrops = true;
+        if !wordings.iter().any(|text| self.try_label((text, token), anchors, toward)) {
             self.scene.report_dropped(wordings);
         }
+        self.plot.has_backdrops = false;
     }
 
     fn try_label(&mut self, text: (&str, Token), anchors: &[Point], toward: Point) -> bool {
-        for factor in [1.0, 2.0, 3.5, 5.5] {
+        for factor in [1.0, 2.0, 3.5, 5.5, 8.0] {
             let toward = Point::new(toward.x * factor, toward.y * factor);
             for at in anchors {
                 let (items, occupied) = (self.scene.items.len(), self.plot.occupied.len());
@@ -262,7 +285,13 @@ impl Canvas<'_> {
             self.chart.designs.progress().map(|percent| format!("Measuring: {percent} %"));
         let wordings = match &progress {
             Some(progress) => [progress, ""],
-            None => ["Each dot is a design for a replicated database", "Each dot is a design"],
+            None if self.shows_all => {
+                ["Each dot is a design, and green ones can be stale", "Green: can be stale"]
+            }
+            None => [
+                "Each dot is a database design without stale reads",
+                "Each dot is a database design",
+            ],
         };
         let at = self.plot.point(1.0, 1.0).offset(0.0, -1.45 * self.plot.text.font.size);
         // The result repeats the progress, and the legend explains the dots.
@@ -271,28 +300,19 @@ impl Canvas<'_> {
 
     /// Draws a dot for each design. Until all are measured, the earlier results remain faintly.
     fn draw_dots(&mut self) {
-        let (rect, designs) = (self.plot.rect, self.chart.designs);
-        let columns = (rect.w / CELL) as usize + 1;
-        let mut has_dot = vec![false; columns * ((rect.h / CELL) as usize + 1)];
+        let designs = self.chart.designs;
         let outdated = designs.outdated().iter().map(|design| (design, OUTDATED));
         let style =
             |design: &Measurement| if design.linearizable { DOMINATED } else { NOT_LINEARIZABLE };
         for (design, style) in outdated.chain(designs.measured().map(|it| (it, style(it)))) {
             if self.is_visible(design) {
-                let at = self.position(design);
-                self.scene.circle(at, 2.0, style);
-                let [column, row] = [at.x - rect.x, at.y - rect.y].map(|it| (it / CELL) as usize);
-                if let Some(has_dot @ false) = has_dot.get_mut(row * columns + column) {
-                    *has_dot = true;
-                    let (x, y) = (rect.x + column as f32 * CELL, rect.y + row as f32 * CELL);
-                    self.dots.push(Rect::new(x, y, CELL, CELL));
-                }
+                self.scene.circle(self.position(design), 2.0, style);
             }
         }
     }
 
-    /// Draws a frontier as a staircase, with a mark for each design on it or tied with it. Designs
-    /// whose marks would touch share one mark. Returns the corners of the staircase.
+    /// Draws a frontier as a staircase, with a mark for each design on it. The dots of tied designs
+    /// become selectable too. Returns the corners of the staircase.
     fn draw_frontier(&mut self, frontier: &[&Measurement], scope: Scope) -> Vec<Point> {
         let (rect, designs) = (self.plot.rect, self.chart.designs);
         let is_linearizable = scope == Scope::Linearizable;
@@ -311,12 +331,9 @@ impl Canvas<'_> {
                 .line_to(Point::new(rect.right(), rect.y))
                 .close()
                 .draw(Style::fill(Token::Gray).alpha(16));
-            self.scene
-                .path()
-                .polyline(line.iter().copied())
-                .draw(Style::stroke(Token::Yellow, 8.0));
         }
-        let style = if is_linearizable { FRONTIER_LINE } else { FRONTIER_LINE.dashed() };
+        let style =
+            if is_linearizable { FRONTIER_LINE } else { Style::stroke(Token::Ink, 1.5).dashed() };
         self.plot.draw_line(self.scene, &line, style);
         let rivals = || designs.rivals(self.chart.params.values.axes(), is_linearizable);
         let mut marks: Vec<Point> = Vec::new();
@@ -330,13 +347,17 @@ impl Canvas<'_> {
                 continue;
             }
             let at = self.position(design);
-            let has_own_mark = marks.iter().all(|mark| mark.distance(at) > MARK_SPACING);
-            if is_member || (has_own_mark && !rivals().any(|it| it.beats(design, self.axes))) {
+            let is_apart = marks.iter().all(|mark| mark.distance(at) > MARK_SPACING);
+            if is_member || (is_apart && !rivals().any(|it| it.beats(design, self.axes))) {
                 self.add_design(design, "On the frontier", "unbeaten");
-                marks.extend(has_own_mark.then_some(at));
+                marks.extend(is_apart.then_some(at));
             }
         }
-        marks.into_iter().rev().for_each(|at| self.scene.circle(at, 4.0, UNBEATEN));
+        for design in frontier.iter().rev() {
+            if self.is_visible(design) {
+                self.scene.circle(self.position(design), 4.0, UNBEATEN);
+            }
+        }
         line
     }
 

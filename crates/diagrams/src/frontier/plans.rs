@@ -110,7 +110,14 @@ impl Plan {
         }
         match (&only_in(from, self)[..], &only_in(self, from)[..]) {
             ([], []) => {}
-            ([old], [new]) => lines.push(format!("{} replaces {}", name(new), name(old))),
+            ([old], [new]) => {
+                let (is_leader, old, new) = (*new == self.regions[0], name(old), name(new));
+                if is_leader && self.store.has_leader() {
+                    lines.push(format!("move the {old} replica to\n{new} and make it the leader"));
+                    return lines.join("\n");
+                }
+                lines.push(format!("move the {old} replica to {new}"));
+            }
             ([old], []) => lines.push(format!("remove the replica in {}", name(old))),
             ([], [new]) => lines.push(format!("add a replica in {}", name(new))),
             (old, new) => {
@@ -128,7 +135,7 @@ impl Plan {
         if self.store.has_leader()
             && (!from.store.has_leader() || self.regions[0] != from.regions[0])
         {
-            lines.push(format!("leader in {}", name(&self.regions[0])));
+            lines.push(format!("move the leader to {}", name(&self.regions[0])));
         }
         lines.join("\n")
     }

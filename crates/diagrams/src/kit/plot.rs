@@ -26,8 +26,18 @@ pub struct Plot {
 impl Plot {
     /// Creates a chart in `area`, with margins for the ticks and titles of its axes.
     pub fn new(area: Rect) -> Self {
-        let is_small = area.w < SMALL_WIDTH || area.h < SMALL_HEIGHT;
-        let (font_size, left, top) = if is_small { (13.0, 50.0, 32.0) } else { (15.0, 68.0, 44.0) };
+        if area.w < SMALL_WIDTH || area.h < SMALL_HEIGHT {
+            return Self::compact(area);
+        }
+        Self::with_margins(area, 15.0, 68.0, 44.0)
+    }
+
+    /// Creates a chart with small text and margins, whatever the size of `area`.
+    pub fn compact(area: Rect) -> Self {
+        Self::with_margins(area, 13.0, 50.0, 32.0)
+    }
+
+    fn with_margins(area: Rect, font_size: f32, left: f32, top: f32) -> Self {
         let (right, bottom) = (20.0, 3.6 * font_size);
         let (width, height) = (area.w - left - right, area.h - top - bottom);
         let rect = Rect::new(area.x + left, area.y + top, width.max(1.0), height.max(1.0));
@@ -110,7 +120,7 @@ impl Plot {
             place_labels(self.rect.inset(3.0, 3.0), &[request], &self.occupied)[0]
         })?;
         if self.has_backdrops {
-            scene.rect(label_rect, 4.0, Style::fill(Token::Surface).alpha(225));
+            scene.rect(label_rect, 4.0, Style::fill(Token::Surface));
         }
         let mut at = Point::new(label_rect.center().x, label_rect.y + line_height / 2.0);
         for (line, style) in lines() {

@@ -1,109 +1,207 @@
-//! Draws the tab "All levels": a bar for each way of reading or writing, in groups by guarantee.
+//! Draws the tab "All levels": a bar for each set of replicas that a request can wait for.
+//!
+//! A *route* is such a set. Its row lists the ways of reading and writing that take the route, and
+//! its bar belongs to the first of them.
 
-use super::bars::{Bar, FOOTER_HEIGHT, Row, Scale, Source};
+use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
-use super::params::{ConsistencyLevel, Params};
+use super::names;
+use super::params::{AckPolicy, ConsistencyLevel as L, Params};
+use crate::kit::geography::{ROUTE, Sites};
+use crate::kit::parts::label::try_fit;
+use Strategy::{Read, Transaction, Write, WriteEPaxos, WriteRegister};
+use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
-use scene::{Rect, Scene, TextStyle};
+use scene::metrics::text_width;
+use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
 
-/// The height from which a row explains its name in a second line.
-const NOTED_ROW_HEIGHT: f32 = 28.0;
-
-/// The wordings of a heading, and the test for the strategies below it.
-type Group = (&'static [&'static str], fn(Strategy) -> bool);
-
-/// The groups in each of the two columns.
-const COLUMNS: [&[Group]; 2] = [
-    &[(
-        &["Reads that may be stale", "May be stale"],
-        |it| matches!(it, Strategy::Read(level) if !level.is_linearizable()),
-    )],
-    &[
-        (
-            &["Reads that are never stale", "Never stale"],
-            |it| matches!(it, Strategy::Read(level) if level.is_linearizable()),
-        ),
-        (&["Writes and transactions", "Writes"], |it| !matches!(it, Strategy::Read(_))),
-    ],
+/// The title of a route, a summary of its strategies for narrow pictures, and those strategies.
+const ROUTES: [(&str, &str, &[Strategy]); 7] = [
+    (
+        "One replica",
+        "Reads that may be stale",
+        &[
+            Read(L::Eventual),
+            Read(L::MonotonicReads),
+            Read(L::ReadYourWrites),
+            Read(L::Prefix),
+            Read(L::Causal),
+            Read(L::Sequential),
+            Read(L::Snapshot),
+        ],
+    ),
+    ("The next update to arrive", "Reads, stale up to a limit", &[Read(L::Bounded)]),
+    (
+        "The nearest majority",
+        "Fresh reads without a leader",
+        &[Read(L::Register), Read(L::EPaxos), WriteEPaxos],
+    ),
+    (
+        "The leader alone",
+        "Fresh reads, with a lease",
+        &[Read(L::Lease), Read(L::Primary), Write(AckPolicy::Leader)],
+    ),
+    (
+        "The leader, then a majority",
+        "Fresh reads, and safe writes",
+        &[
+            Read(L::ReadIndex),
+            Read(L::Log),
+            Transaction { writes: false },
+            Write(AckPolicy::Majority),
+        ],
+    ),
+    ("The nearest majority, twice", "Writes without a leader", &[WriteRegister]),
+    ("The leader, a majority twice", "Transactions that write", &[Transaction { writes: true }]),
 ];
+/// The share by which a strategy's latency may differ from its row's bar without being stated.
+const DEVIATION_MAX: f64 = 0.03;
+const NOTE: TextStyle = TextStyle::new(12.0).muted();
+const TITLE_HEIGHT: f32 = 17.0;
+const LINE_HEIGHT: f32 = 15.0;
 
-/// Draws the chart into `area`, and returns the scales of its columns.
-pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Vec<Scale> {
-    let narrow = area.is_narrow();
-    let mut bars: Vec<Bar> = Strategy::all().map(|it| Bar::of(it, params, costs)).collect();
-    // The sequential level is last in its menu, but belongs after the causal one.
-    let position = |level| bars.iter().position(|bar| bar.strategy == Strategy::Read(level));
-    if let Some((causal, sequential)) =
-        position(ConsistencyLevel::Causal).zip(position(ConsistencyLevel::Sequential))
-    {
-        bars[causal + 1..=sequential].rotate_right(1);
-    }
-    let footer = if params.values.latency_target().is_some() { FOOTER_HEIGHT } else { 4.0 };
-    let inner = area.inset(if narrow { 8.0 } else { 16.0 }, 2.0);
-    let spans = [Fixed(if narrow { 18.0 } else { 26.0 }), Share(1.0), Fixed(footer)];
-    let [title_area, body, _] = inner.rows(spans, 0.0);
-    let region = params.texts.sites().own_region_name();
-    let title = match bars.iter().any(|bar| bar.source == Source::Formula) {
-        true => format!("Median latency from {region} (~ marks a prediction)"),
-        false => format!("Median latency from {region}, without faults"),
-    };
-    scene.fit_text(title_area, &[&title], TextStyle::new(13.0).muted());
-    let mut scales = Vec::new();
-    for (index, groups) in COLUMNS.into_iter().enumerate() {
-        let column = body.column(index, 2, if narrow { 16.0 } else { 28.0 });
-        let names_width = (column.w * 0.38).max(140.0);
-        let [names, tracks, _] =
-            column.columns([Fixed(names_width), Share(1.0), Fixed(34.0)], 16.0);
-        let scale = Scale::new(if narrow { column } else { tracks }, &bars, params);
-        let members = |group: &Group| bars.iter().filter(|bar| group.1(bar.strategy)).count();
-        let heading_height = if narrow { 20.0 } else { 28.0 };
-        let count: usize = groups.iter().map(members).sum();
-        let row_height = (column.h - heading_height * groups.len() as f32).max(0.0) / count as f32;
-        let mut rest = column;
-        let mut next = |height| {
-            let (cell, below) = rest.split_top(height);
-            rest = below;
-            cell
-        };
-        for (heading, is_member) in groups {
-            let style = TextStyle::new(if narrow { 13.0 } else { 15.0 }).bold();
-            scene.fit_text(next(heading_height), heading, style);
-            for bar in bars.iter().filter(|bar| is_member(bar.strategy)) {
-                scale.draw(bar, &row(next(row_height), names.w, narrow), None, params, scene);
-            }
-        }
-        scale.label_target(column, scene);
-        scales.push(scale);
-    }
-    scales
+/// A text in the list below a route's title: a heading, or the name of a strategy with its bar.
+struct Word {
+    text: String,
+    bar: Option<Bar>,
+    /// The position within the list.
+    rect: Rect,
 }
 
-/// Divides a row. In a narrow picture, the bar is below the name and the value.
-fn row(cell: Rect, name_width: f32, narrow: bool) -> Row {
-    let is_brief = [true; 2];
-    if narrow {
-        let [line, _] = cell.centered(cell.w, 21.0).rows([Fixed(14.0), Share(1.0)], 0.0);
-        let [name, value] = line.columns([Share(1.0), Fixed(47.0)], 0.0);
-        return Row {
-            cell,
-            name,
-            note: None,
-            value: Some(value),
-            is_brief,
-            text: TextStyle::new(11.5),
-        };
+/// Draws the chart into `area`, and returns its scale.
+pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Scale {
+    let narrow = area.is_narrow();
+    let rows = ROUTES.map(|(.., strategies)| {
+        strategies.iter().map(|it| Bar::of(*it, params, costs)).collect::<Vec<_>>()
+    });
+    let footer = if params.values.latency_target().is_some() { FOOTER_HEIGHT } else { 4.0 };
+    let inner = area.inset(if narrow { 10.0 } else { 16.0 }, 2.0);
+    let [header, body, _] = inner.rows([Fixed(48.0), Share(1.0), Fixed(footer)], 0.0);
+    let [texts, tracks] = body.columns([Share(if narrow { 1.15 } else { 1.9 }), Share(1.0)], 10.0);
+    let has_prediction = rows.iter().flatten().any(|bar| bar.source == Source::Formula);
+    let median = format!("Median from {}", params.texts.sites().own_region_name());
+    let wordings = if has_prediction { ["~ marks a prediction", ""] } else { [&*median, "Median"] };
+    draw_header(header, [(texts, &["The request waits for"]), (tracks, &wordings)], scene);
+    let scale = Scale::new(tracks, &rows.each_ref().map(|bars| bars[0]), params);
+    let lists = rows.each_ref().map(|bars| match narrow {
+        true => Vec::new(),
+        false => list(bars, texts.w, (!scene.print).then_some(params)),
+    });
+    let height =
+        |words: &[Word]| TITLE_HEIGHT + words.last().map_or(LINE_HEIGHT, |it| it.rect.bottom());
+    let padding = (body.h - lists.iter().map(|it| height(it)).sum::<f32>()) / ROUTES.len() as f32;
+    let mut y = body.y;
+    for (((title, summary, _), bars), words) in ROUTES.into_iter().zip(&rows).zip(lists) {
+        let cell = Rect { y, h: (height(&words) + padding).max(0.0), ..body };
+        let rule = Style::stroke(Token::Line, 1.0).alpha(130);
+        scene.line(Point::new(cell.x, y), Point::new(cell.right(), y), rule);
+        let line = Rect { y: y + padding / 2.0, h: TITLE_HEIGHT, ..texts };
+        let style = if narrow { TextStyle::new(13.0) } else { TextStyle::new(14.0).bold() };
+        let end = Point::new(scene.fit_text(line, &[title], style).right() + 8.0, line.center().y);
+        if narrow {
+            scene.fit_text(Rect { y: line.bottom(), h: LINE_HEIGHT, ..line }, &[summary], NOTE);
+        } else if !params.values.clients_move {
+            let regions = regions(bars[0].strategy, params.texts.sites());
+            try_fit(scene, line, end, &[&regions], TextStyle::new(13.0).token(ROUTE));
+        }
+        scale.draw(&bars[0], cell, None, scene);
+        scene.add_hit(bars[0].hit(params, cell));
+        for Word { text, bar, rect } in words {
+            let rect = Rect { x: line.x + rect.x, y: line.bottom() + rect.y, ..rect };
+            scene.fit_text(
+                rect,
+                &[&text],
+                if bar.is_some() { NOTE } else { NOTE.token(Token::Ink) },
+            );
+            if let Some(bar) = bar.filter(|bar| bar.strategy != bars[0].strategy) {
+                scene.add_hit(bar.hit(params, rect));
+            }
+        }
+        y = cell.bottom();
     }
-    let (texts, text) = (Rect { w: name_width, ..cell }, TextStyle::new(13.0));
-    if cell.h < NOTED_ROW_HEIGHT {
-        return Row {
-            cell,
-            name: texts.centered(texts.w, 16.0),
-            note: None,
-            value: None,
-            is_brief,
-            text,
-        };
+    scale.label_target(body, scene);
+    scale
+}
+
+/// Draws the headline, and below it the heading of each column.
+fn draw_header(area: Rect, columns: [(Rect, &[&str]); 2], scene: &mut Scene) {
+    let (headline, line) = area.split_top(28.0);
+    let wordings = [
+        "A request is only as fast as the replicas that it waits for",
+        "The wait depends on who must answer",
+    ];
+    let size = if area.is_narrow() { 16.0 } else { 17.0 };
+    scene.fit_text(headline, &wordings, TextStyle::new(size).bold());
+    for (column, heading) in columns {
+        scene.fit_text(
+            Rect { y: line.y, h: line.h, ..column },
+            heading,
+            TextStyle::new(13.0).muted(),
+        );
     }
-    let [name, note] = texts.centered(texts.w, 28.0).rows([Share(1.0), Share(1.0)], 0.0);
-    Row { cell, name, note: Some(note), value: None, is_brief, text }
+}
+
+/// Returns the regions that the first strategy of a route asks, or nothing if other rows name them.
+fn regions(strategy: Strategy, sites: &Sites) -> String {
+    let home = sites.home(sites.own_client_index);
+    let mut servers: Vec<usize> = (0..sites.servers.len()).collect();
+    machine::sort_by_key(&mut servers, |it| sites.round_trip(home, NodeId(*it as u8)).as_us());
+    let asked: &[usize] = match strategy {
+        Read(L::Eventual) => &[home.index()],
+        Read(L::Register) => &servers[..=servers.len() / 2],
+        Read(L::Lease) => &[sites.leader],
+        _ => &[],
+    };
+    asked.iter().map(|server| sites.region_name(*server)).collect::<Vec<_>>().join(" + ")
+}
+
+/// Lays out the names of a route's strategies in lines of this `width`, in groups by guarantee.
+/// The read that `selection` uses is marked.
+fn list(bars: &[Bar], width: f32, selection: Option<&Params>) -> Vec<Word> {
+    let heading = |bar: &Bar| match bar.strategy {
+        Read(level) if !level.is_linearizable() => "May be stale:",
+        strategy if strategy.writes() => "Write:",
+        _ => "Never stale:",
+    };
+    let (mut words, mut x, mut y) = (Vec::new(), 0.0, 0.0);
+    let usual = bars[0].latency.as_ms_f64();
+    for group in bars.chunk_by(|a, b| heading(a) == heading(b)) {
+        for (index, bar) in group.iter().enumerate() {
+            let mut parts = vec![names::in_list(bar.strategy).to_owned()];
+            if (bar.latency.as_ms_f64() - usual).abs() > (usual * DEVIATION_MAX).max(0.5) {
+                parts.push(format!("({})", number::duration(bar.latency.as_us())));
+            }
+            if selection.is_some_and(|it| bar.strategy == Read(it.values.level)) {
+                parts.push("(selected)".to_owned());
+            }
+            let name = parts.join(" ") + if index + 1 < group.len() { "," } else { "" };
+            // A heading stays on the line of its first name.
+            let first = (index == 0).then(|| (heading(bar).to_owned(), None));
+            let texts: Vec<_> = first.into_iter().chain([(name, Some(*bar))]).collect();
+            let needed: f32 = texts.iter().map(|(text, _)| text_width(text, NOTE.font) + 4.0).sum();
+            if x > 0.0 && x + needed > width {
+                (x, y) = (0.0, y + LINE_HEIGHT);
+            }
+            for (text, bar) in texts {
+                let rect = Rect::new(x, y, text_width(&text, NOTE.font), LINE_HEIGHT);
+                x = rect.right() + 4.0;
+                words.push(Word { text, bar, rect });
+            }
+        }
+        x += 10.0;
+    }
+    words
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_strategy_has_one_route() {
+        for strategy in Strategy::all() {
+            let routes = ROUTES.iter().filter(|(.., members)| members.contains(&strategy));
+            assert_eq!(routes.count(), 1, "{strategy:?}");
+        }
+    }
 }

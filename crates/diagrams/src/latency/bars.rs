@@ -5,7 +5,7 @@
 
 use super::costs::{Costs, Strategy};
 use super::names;
-use super::params::Params;
+use super::params::{ConsistencyLevel, Params};
 use super::target::LatencyTarget;
 use crate::kit::parts::label::try_fit;
 use crate::kit::parts::pill::pill;
@@ -13,12 +13,12 @@ use crate::kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use machine::Time;
 use scene::metrics::text_width;
-use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The legend symbols that the diagram adds to those of the cluster and the map.
 pub const SYMBOLS: &[LegendSymbol] = &[
     symbol("measured", "measured median latency; green if it meets the target", |scene| {
-        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, Style::fill(Token::Gray));
+        scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, Style::fill(Token::Gray).alpha(BAR_ALPHA));
     }),
     symbol("predicted", "prediction, shown until a measurement exists", |scene| {
         scene.rect(Rect::around(MIDDLE, 9.0, 4.0), 0.0, Style::stroke(Token::Gray, 1.5));
@@ -32,10 +32,11 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 /// The height of the label below a line.
 pub const FOOTER_HEIGHT: f32 = 28.0;
 /// The style of the line at the time that light needs to reach the leader and return.
-pub const LIGHT: Style = Style::stroke(Token::Ink, 1.5).dashed();
+const LIGHT: Style = Style::stroke(Token::Ink, 1.5).dashed();
 const TARGET: Style = Style::stroke(Token::Ink, 2.0);
-const CHECK: Style = Style::stroke(Token::Green, 2.25);
-/// The distance between a bar or a line, and the value after it.
+/// The opacity of a bar, on which its value must be legible.
+const BAR_ALPHA: u8 = 105;
+/// The distance between a value and the edge of a bar, or a line.
 const GAP: f32 = 6.0;
 
 fn draw_sample(scene: &mut Scene, style: Style) {
@@ -85,6 +86,32 @@ impl Bar {
         let latency = strategy.predicted_latency(&params.values, sites, sites.own_client_index);
         Self { strategy, latency, source: Source::Formula, elapsed: Some(Time::ZERO) }
     }
+
+    /// Returns the hit region that selects the strategy.
+    pub fn hit(&self, params: &Params, rect: Rect) -> Hit {
+        let (name, target) = (self.strategy.label(), LatencyTarget::Strategy(self.strategy.id()));
+        let (symbol, source) = match self.source {
+            Source::Formula => ("predicted", "predicted from the round-trip times"),
+            Source::Auxiliary => ("measured", "measured in a run without faults"),
+            Source::Shown => ("measured", "measured in this run"),
+            Source::Failed => {
+                return Hit::new(target, format!("{name}: most reads failed in this run"), rect);
+            }
+        };
+        let verdict = match params.values.latency_target() {
+            None => "",
+            Some(target) if self.latency <= target => ", meets the target",
+            Some(_) => ", misses the target",
+        };
+        let [duration, age] =
+            [self.latency, params.values.age].map(|it| number::duration(it.as_us()));
+        let note = match self.strategy {
+            Strategy::Read(ConsistencyLevel::Bounded) => format!("At most {age} stale"),
+            strategy => names::explanations(strategy)[0].to_owned(),
+        };
+        Hit::new(target, format!("{name}: {duration}, {source}{verdict}. {note}"), rect)
+            .symbol(symbol)
+    }
 }
 
 /// The time scale of a column of bars.
@@ -95,46 +122,6 @@ pub struct Scale {
     /// The time at the right edge of that area.
     end: Time,
     target: Option<Time>,
-}
-
-/// The parts of one row.
-pub struct Row {
-    /// The whole row.
-    pub cell: Rect,
-    /// The room for the strategy's name.
-    pub name: Rect,
-    /// The room for the explanation of the name, if the row has one.
-    pub note: Option<Rect>,
-    /// The room for the value, if the bar is a thin strip below the texts. Otherwise, the value
-    /// follows the bar.
-    pub value: Option<Rect>,
-    /// True if the name is short, and true if its explanation is.
-    pub is_brief: [bool; 2],
-    /// The style of the name.
-    pub text: TextStyle,
-}
-
-impl Row {
-    /// Draws a strategy's name and explanation, and returns the full explanation.
-    fn draw_texts(&self, strategy: Strategy, params: &Params, scene: &mut Scene) -> String {
-        let mut style = self.text;
-        if strategy.is_used_by(&params.values) {
-            scene.rect(self.cell.inset(-4.0, 0.0), 4.0, Style::fill(Token::Gray).alpha(30));
-            // A name beside its value has no room for bold type.
-            style = if self.value.is_some() { style } else { style.bold() };
-        }
-        let [name, short_name, note, short_note] = names::of(strategy, &params.values);
-        let mut fit = |room, [long, short]: [&str; 2], is_brief, style| {
-            let first = if is_brief && !short.is_empty() { short } else { long };
-            scene.fit_text(room, &[first, short], style);
-        };
-        fit(self.name, [&name, &short_name], self.is_brief[0], style);
-        if let Some(room) = self.note {
-            let size = if self.is_brief[1] { 12.0 } else { 13.0 };
-            fit(room, [&note, &short_note], self.is_brief[1], TextStyle::new(size).muted());
-        }
-        note
-    }
 }
 
 impl Scale {
@@ -161,94 +148,39 @@ impl Scale {
         (line.contains(*first) || label.contains(*first)).then_some(milliseconds.max(1))
     }
 
-    /// Draws a strategy's name, bar and value. The bar is crossed by the target's line, or else by
-    /// the line at the time `light`.
-    pub fn draw(
-        &self,
-        bar: &Bar,
-        row: &Row,
-        light: Option<Time>,
-        params: &Params,
-        scene: &mut Scene,
-    ) {
-        let (cell, text, strategy) = (row.cell, row.text, bar.strategy);
-        let note = row.draw_texts(strategy, params, scene);
-        let (track, thickness) = match row.value {
-            Some(value) => {
-                let track = Rect::new(cell.x, value.bottom(), cell.w, 7.0);
-                scene.rect(track.inset(0.0, 2.0), 0.0, Style::fill(Token::Line).alpha(110));
-                (track, 3.0)
-            }
-            None => (cell, (cell.h * 0.8).min(17.0)),
-        };
-        let start = Point::new(self.area.x, track.center().y);
+    /// Draws a bar and its value in the row `cell`. The bar is crossed by the target's line, or
+    /// else by the line at the time `light`.
+    pub fn draw(&self, bar: &Bar, cell: Rect, light: Option<Time>, scene: &mut Scene) {
+        let (start, text) = (Point::new(self.area.x, cell.center().y), TextStyle::new(13.0).bold());
         if bar.source == Source::Failed {
-            let room = Rect::new(start.x, cell.y, cell.right() - start.x, cell.h);
-            scene.fit_text(room, &["Most reads fail"], text.bold().token(Token::Red));
-            let label = format!("{}: most reads failed in this run", strategy.label());
-            return scene.add_hit(Hit::new(LatencyTarget::Strategy(strategy.id()), label, cell));
+            let room = Rect { y: cell.y, h: cell.h, ..self.area };
+            scene.fit_text(room, &["Most reads fail"], text.token(Token::Red));
+            return;
         }
         let is_fast_enough = self.target.is_some_and(|target| bar.latency <= target);
         let token = if is_fast_enough { Token::Green } else { Token::Gray };
-        let width = (self.x(bar.latency) - start.x).max(2.0);
-        let rect = Rect::new(start.x, start.y - thickness / 2.0, width, thickness);
+        let (width, height) = ((self.x(bar.latency) - start.x).max(2.0), (cell.h * 0.82).min(22.0));
+        let rect = Rect::new(start.x, start.y - height / 2.0, width, height);
         let filled = bar.elapsed.map_or(width, |elapsed| (self.x(elapsed) - start.x).min(width));
         if filled < width {
             scene.rect(rect, 0.0, Style::stroke(token, 1.0));
         }
-        scene.rect(
-            Rect { w: filled, ..rect },
-            0.0,
-            Style::fill(token).alpha(if is_fast_enough && thickness.min(width) > GAP {
-                130
-            } else {
-                255
-            }),
-        );
-        let line = self.target.map(|it| (it, TARGET)).or(light.map(|it| (it, LIGHT)));
-        let line_x = line.map(|(time, style)| {
-            let x = self.x(time);
-            scene.line(Point::new(x, track.y), Point::new(x, track.bottom()), style);
-            x
-        });
+        let alpha = if width > GAP { BAR_ALPHA } else { u8::MAX };
+        scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(token).alpha(alpha));
         let duration = number::duration(bar.latency.as_us());
-        scene.add_hit(self.hit(bar, &note, cell));
         let value = if bar.source == Source::Formula { format!("~{duration}") } else { duration };
-        if let Some(room) = row.value {
-            scene.fit_text(room, &[&value], text.bold().end());
-            return;
+        // A value is inside its bar if there is room, and after a line that would cross it.
+        let reach = text_width(&value, text.font) + GAP;
+        let mut x = if reach <= width { rect.x } else { rect.right() };
+        if let Some((time, style)) =
+            self.target.map(|it| (it, TARGET)).or(light.map(|it| (it, LIGHT)))
+        {
+            let line_x = self.x(time);
+            scene.line(Point::new(line_x, cell.y), Point::new(line_x, cell.bottom()), style);
+            x = if (x..x + reach).contains(&line_x) { line_x } else { x };
         }
-        // A value that the line would cross goes inside its light bar, or else after the line.
-        let (x, text_width) = (rect.right() + GAP, text_width(&value, text.bold().font));
-        let x = match line_x.filter(|line_x| (x - GAP..x + text_width + GAP).contains(line_x)) {
-            Some(_) if is_fast_enough && text_width + GAP < width => {
-                rect.right() - text_width - GAP / 2.0
-            }
-            Some(line_x) if is_fast_enough && start.x + text_width + GAP < line_x => start.x + 2.0,
-            Some(line_x) => line_x + GAP,
-            None => x,
-        };
-        scene.text_middle(Point { x, ..start }, value, text.bold());
-        if is_fast_enough {
-            scene.mark(start.offset(-11.0, 0.0), Shape::Check, 4.5, CHECK);
-        }
-    }
-
-    /// Returns the hit region of a bar's row.
-    fn hit(&self, bar: &Bar, note: &str, cell: Rect) -> Hit {
-        let duration = number::duration(bar.latency.as_us());
-        let (symbol, source) = match bar.source {
-            Source::Formula => ("predicted", "predicted from the round-trip times"),
-            Source::Auxiliary => ("measured", "measured in a run without faults"),
-            Source::Shown | Source::Failed => ("measured", "measured in this run"),
-        };
-        let verdict = match self.target {
-            None => "",
-            Some(target) if bar.latency <= target => ", meets the target",
-            Some(_) => ", misses the target",
-        };
-        let label = format!("{}: {duration}, {source}{verdict}. {note}", bar.strategy.label());
-        Hit::new(LatencyTarget::Strategy(bar.strategy.id()), label, cell).symbol(symbol)
+        let x = x.min(self.area.right() - reach) + GAP;
+        scene.text_middle(Point { x, ..start }, value, text);
     }
 
     /// Labels the target's line below the last row, and the two sides of the line if there is room.
@@ -265,7 +197,7 @@ impl Scale {
         };
         let style = TextStyle::new(13.0).muted();
         try_fit(scene, footer, at.offset(-reach - GAP, 0.0), &["fast enough"], style.end());
-        try_fit(scene, footer, at.offset(reach + GAP, 0.0), &["too slow"], style);
+        try_fit(scene, scene.bounds(), at.offset(reach + GAP, 0.0), &["too slow"], style);
         let hit = Hit::pointer_only(
             LatencyTarget::Target,
             "The latency target. Drag it to change it.",

@@ -1,20 +1,22 @@
-//! Draws the lower part of the main picture: a bar for the read latency at each of five consistency
-//! levels, from the weakest to the strongest.
+//! Draws the lower part of the main picture: a bar for the read latency at each of a few
+//! consistency levels, from the weakest to the strongest.
 //!
 //! One line crosses the bars: the latency target, or without one the time that light needs. Two of
 //! the levels take part in a *race*, in which two reads start together on the map above.
 
-use super::bars::{Bar, FOOTER_HEIGHT, Row, Scale, Source};
+use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
 use super::measure::Median;
+use super::names;
 use super::params::{ConsistencyLevel, Params};
 use super::race::Race;
 use super::target::LatencyTarget;
+use crate::kit::parts::text::capitalize;
 use ConsistencyLevel as L;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
-use scene::{Hit, Rect, Scene, TextStyle, number};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The levels that share each row. A row shows the selected level, or else its first.
 const ROWS: [&[ConsistencyLevel]; 5] = [
@@ -24,8 +26,20 @@ const ROWS: [&[ConsistencyLevel]; 5] = [
     &[L::Lease, L::Primary],
     &[L::ReadIndex, L::Log, L::Register, L::EPaxos],
 ];
-/// The width above which the levels have their full names.
-const LARGE_WIDTH: f32 = 800.0;
+/// The rows of a narrow picture.
+const NARROW_ROWS: [&[ConsistencyLevel]; 3] = [
+    &[
+        L::Eventual,
+        L::Causal,
+        L::MonotonicReads,
+        L::ReadYourWrites,
+        L::Prefix,
+        L::Snapshot,
+        L::Sequential,
+    ],
+    &[L::Bounded],
+    &[L::ReadIndex, L::Lease, L::Primary, L::Log, L::Register, L::EPaxos],
+];
 const NOTE: TextStyle = TextStyle::new(13.0).muted();
 
 /// The data for the chart.
@@ -47,51 +61,38 @@ pub struct Curve<'a> {
 impl Curve<'_> {
     /// Returns the height of the chart in a picture that fills `area`.
     pub fn height(area: Rect) -> f32 {
-        (area.h * 0.42).clamp(140.0, 220.0)
+        (area.h * 0.39).clamp(144.0, 220.0)
     }
 
     /// Draws the chart into `area`, and returns its scale.
     pub fn draw(&self, area: Rect, scene: &mut Scene) -> Scale {
         let (settings, narrow) = (&self.params.values, area.is_narrow());
-        let is_large = area.w > LARGE_WIDTH;
-        let inner = area.inset(if narrow { 8.0 } else { 16.0 }, 0.0);
-        let spans = [Fixed(if narrow { 20.0 } else { 24.0 }), Share(1.0), Fixed(FOOTER_HEIGHT)];
-        let [title, body, footer] = inner.rows(spans, 0.0);
-        let spans = match narrow {
-            true => [Fixed(138.0), Fixed(0.0), Share(1.0), Fixed(46.0)],
-            false => {
-                [Fixed(if is_large { 204.0 } else { 140.0 }), Fixed(242.0), Share(1.0), Fixed(50.0)]
-            }
+        let inner = area.inset(if narrow { 10.0 } else { 16.0 }, 0.0);
+        let [header, body, footer] =
+            inner.rows([Fixed(22.0), Share(1.0), Fixed(FOOTER_HEIGHT)], 0.0);
+        let [names_width, notes_width] = match narrow {
+            true => [134.0, 0.0],
+            false => [if scene.print { 186.0 } else { 208.0 }, 228.0],
         };
-        let [names, notes, tracks, _] = body.columns(spans, 9.0);
-        let bars = ROWS.map(|levels| {
-            self.bar(if levels.contains(&settings.level) { settings.level } else { levels[0] })
-        });
-        self.draw_title(&bars, title, scene);
+        let [names, notes, tracks] =
+            body.columns([Fixed(names_width), Fixed(notes_width), Share(1.0)], 8.0);
+        let rows: &[_] = if narrow { &NARROW_ROWS } else { &ROWS };
+        let shown =
+            |row: &&[L]| if row.contains(&settings.level) { settings.level } else { row[0] };
+        let levels: Vec<L> = rows.iter().map(shown).collect();
+        let bars: Vec<Bar> = levels.iter().map(|level| self.bar(*level)).collect();
+        self.draw_header(&bars, header, [names, notes, tracks], scene);
         let scale = Scale::new(tracks, &bars, self.params);
         let light = self.params.texts.sites().light_round_trip();
         let light = light.filter(|it| *it > Time::ZERO && settings.latency_target().is_none());
-        for (index, bar) in bars.iter().enumerate() {
-            let part = |column: Rect| column.row(index, ROWS.len(), 0.0);
-            let line = |column| part(column).centered(column.w, 16.0);
-            let note = (!narrow).then(|| line(notes));
-            let text = TextStyle::new(if is_large { 14.0 } else { 13.0 });
-            let row = Row {
-                cell: part(body),
-                name: line(names),
-                note,
-                value: None,
-                is_brief: [!is_large, false],
-                text,
-            };
-            let asks_leader = matches!(
-                bar.strategy,
-                Strategy::Read(L::Primary | L::Lease | L::ReadIndex | L::Log)
-            );
+        for (index, (level, bar)) in levels.into_iter().zip(&bars).enumerate() {
+            let [cell, name, note] = [body, names, notes].map(|it| it.row(index, bars.len(), 0.0));
+            self.draw_texts(level, name, note, scene);
+            let asks_leader = matches!(level, L::Primary | L::Lease | L::ReadIndex | L::Log);
             // Faults affect only the chosen level's bar, and can move its leader to another region.
-            let may_have_moved = bar.strategy.is_used_by(settings) && settings.has_random_faults();
-            let light = light.filter(|_| asks_leader && !may_have_moved);
-            scale.draw(bar, &row, light, self.params, scene);
+            let may_have_moved = level == settings.level && settings.has_random_faults();
+            scale.draw(bar, cell, light.filter(|_| asks_leader && !may_have_moved), scene);
+            scene.add_hit(bar.hit(self.params, cell));
         }
         scale.label_target(body, scene);
         if let Some(light) = light {
@@ -100,22 +101,49 @@ impl Curve<'_> {
         scale
     }
 
-    fn draw_title(&self, bars: &[Bar], area: Rect, scene: &mut Scene) {
-        let region = self.params.texts.sites().own_region_name();
-        let (title, short_title) = if self.has_faults {
-            (
-                format!("Median read from {region} (faults in shaded row only)"),
-                "Median (faults in shaded row only)",
-            )
+    /// Draws a level's name and its explanation, which goes below the name if `note` has no width.
+    fn draw_texts(
+        &self,
+        level: ConsistencyLevel,
+        mut name: Rect,
+        mut note: Rect,
+        scene: &mut Scene,
+    ) {
+        let (is_selected, has_own_column) = (level == self.params.values.level, note.w > 0.0);
+        if !scene.print && has_own_column {
+            let button = Point::new(name.x + 6.0, name.center().y);
+            scene.circle(button, 5.5, Style::stroke(Token::Muted, 1.25));
+            if is_selected {
+                scene.circle(button, 3.0, Style::fill(Token::Ink));
+            }
+            name = name.split_left(19.0).1;
+        }
+        if !has_own_column {
+            [name, note] = name.centered(name.w, 30.0).rows([Share(1.0), Share(1.0)], 0.0);
+        }
+        let short = if level.is_linearizable() { "Linearizable" } else { "" };
+        let style = if is_selected { TextStyle::new(13.0).bold() } else { TextStyle::new(13.0) };
+        let line = |room: Rect| room.centered(room.w, 15.0);
+        scene.fit_text(line(name), &[&capitalize(level.label()), short], style);
+        let explanations = names::explanations(Strategy::Read(level));
+        scene.fit_text(line(note), &explanations[usize::from(!has_own_column)..], NOTE);
+    }
+
+    /// Draws the headings of the `columns`, or a caveat about the bars.
+    fn draw_header(&self, bars: &[Bar], area: Rect, columns: [Rect; 3], scene: &mut Scene) {
+        let [left, right] = [area.x, area.right()].map(|x| Point::new(x, area.bottom() - 1.0));
+        scene.line(left, right, Style::stroke(Token::Line, 1.0));
+        if self.has_faults {
+            scene.fit_text(area, &["Median read (faults in the bold row only)"], NOTE);
         } else if bars.iter().any(|bar| bar.source == Source::Formula) {
-            (
-                format!("Median read from {region} (~ marks a prediction)"),
-                "Median (~ marks a prediction)",
-            )
+            scene.fit_text(area, &["Median read (~ marks a prediction)"], NOTE);
         } else {
-            (format!("Median read from {region}, by consistency level"), "Median read by level")
-        };
-        scene.fit_text(area, &[&title, short_title], NOTE);
+            let wait = format!("Median wait in {}", self.params.texts.sites().own_region_name());
+            let headings = [["Consistency level", ""], ["Guarantee", ""], [&*wait, "Median wait"]];
+            for (column, heading) in columns.iter().zip(headings).filter(|(it, _)| it.w > 0.0) {
+                scene.fit_text(Rect { y: area.y, h: area.h, ..*column }, &heading, NOTE);
+            }
+        }
     }
 
     /// Returns a level's bar. The run on screen measures the selected level.

@@ -49,8 +49,8 @@ pub struct Latency {
     costs: Costs,
     map: Map,
     races: Races,
-    /// The scales of the bars in the last picture, on which the reader can drag the target.
-    scales: Vec<Scale>,
+    /// The scale of the bars in the last picture, on which the reader can drag the target.
+    scale: Option<Scale>,
 }
 
 /// The simulated store: a leader-based store at the selected level, a leaderless register, or
@@ -242,7 +242,7 @@ impl ClusterDiagram for Latency {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let costs = &*self.costs.update(params);
         scene.rect(area, 0.0, Style::fill(Token::Surface));
-        self.scales.clear();
+        self.scale = None;
         match ViewId::of(frame) {
             Some(ViewId::TradeOff) => {
                 let monitor = &*context.monitor;
@@ -255,11 +255,13 @@ impl ClusterDiagram for Latency {
                     || report.was_partitioned()
                     || report.has_crash_or_pause();
                 let curve = Curve { params, costs, median, race, now, has_faults };
-                self.scales.push(curve.draw(chart, scene));
+                self.scale = Some(curve.draw(chart, scene));
                 let newest = newest_value(report.operations(), now);
                 Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);
             }
-            Some(ViewId::AllLevels) => self.scales = all_levels::draw(params, costs, area, scene),
+            Some(ViewId::AllLevels) => {
+                self.scale = Some(all_levels::draw(params, costs, area, scene));
+            }
             Some(ViewId::Map) => draw_map(&mut context, &self.map, None, (area, frame.zoom), scene),
             Some(ViewId::Messages) => {
                 context.monitor.draw_view(run, (shared_view::MESSAGES, area, frame.zoom), scene);
@@ -275,7 +277,7 @@ impl ClusterDiagram for Latency {
 
     /// Dragging the target's line changes the target.
     fn drag_action(&self, _: &Params, trail: &[Point]) -> Option<Action> {
-        let milliseconds = self.scales.iter().find_map(|scale| scale.dragged(trail))?;
+        let milliseconds = self.scale?.dragged(trail)?;
         Some(Action::Set(format!("sla={milliseconds}ms")))
     }
 

@@ -92,6 +92,18 @@ impl Journey {
         links.into_iter().map(|(ends, count, total)| (ends, count, total / count)).collect()
     }
 
+    /// Returns the latency as a sum of milliseconds, such as `= 1 + 225 + 69`, if the read has
+    /// ended by `now` and its round trips explain all of it.
+    pub fn sum_of_round_trips(&self, now: Time) -> Option<String> {
+        let rounded = |time: Time| (time.as_us() + 500) / 1_000;
+        let trips = self.round_trips(now).into_iter().rev();
+        let terms: Vec<u64> = trips.map(|(_, count, time)| count * rounded(time)).collect();
+        let is_exact = self.ended <= now && terms.iter().sum::<u64>() == rounded(self.latency());
+        (is_exact && terms.len() > 1 && !terms.contains(&0)).then(|| {
+            format!("= {}", terms.iter().map(u64::to_string).collect::<Vec<_>>().join(" + "))
+        })
+    }
+
     /// Returns the same journey with its start moved to `start`.
     pub fn starting_at(&self, start: Time) -> Self {
         let moved = |time: Time| start + (time - self.invoked);

@@ -4,15 +4,16 @@
 //! Each *racer* has a stopwatch next to the map. On the map, it leaves a trail along its *hops*,
 //! which are the messages that it waits for.
 
+use super::costs::Strategy;
 use super::diagram::Store;
 use super::journey::Hop;
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
 use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
 use crate::kit::geography::{Map, Pins, Projection, ROUTE};
+use crate::kit::parts::label::try_fit;
 use crate::kit::parts::replica::{self, Look};
 use crate::kit::parts::text::capitalize;
 use crate::kit::parts::traveller::{progress, traveller};
@@ -24,6 +25,8 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// Regions that are all within this distance of the first are too close together for a map.
 const MAP_SPREAD_MIN: f32 = 50.0;
+/// The height that the headline, the stopwatches and the map need together.
+const HEADLINE_ROOM_MIN: f32 = 200.0;
 /// The distance between a link and the lane for each of its directions.
 const LANE_OFFSET: f32 = 3.5;
 
@@ -47,12 +50,25 @@ impl Track<'_> {
     /// Draws the stopwatches and the map into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let narrow = area.is_narrow();
+        // On a phone, the map needs the headline's room.
+        let (headline, area) = area.split_top(if area.h < HEADLINE_ROOM_MIN { 0.0 } else { 30.0 });
+        if headline.h > 0.0 {
+            let (margin, size) = if narrow { (10.0, 16.0) } else { (16.0, 17.0) };
+            scene.fit_text(
+                headline.inset(margin, 2.0),
+                self.finding(),
+                TextStyle::new(size).bold(),
+            );
+        }
         let [stopwatches, map_area] = match narrow {
             true => area.rows([Fixed(52.0), Share(1.0)], 0.0),
-            false => area.columns([Fixed((area.w * 0.22).max(166.0)), Share(1.0)], 0.0),
+            false => area.columns([Fixed(206.0), Share(1.0)], 0.0),
         };
-        let stopwatches =
-            if narrow { stopwatches.inset(8.0, 3.0) } else { stopwatches.inset(16.0, 8.0) };
+        let stopwatches = if narrow {
+            stopwatches.inset(10.0, 3.0)
+        } else {
+            stopwatches.inset(0.0, 4.0).split_left(16.0).1
+        };
         for (index, level) in race::levels(self.params.values.level).into_iter().enumerate() {
             let racer = self.race.map(|race| &race.reads[index]);
             self.draw_stopwatch(level, racer, stopwatches.row(index, 2, 2.0), scene);
@@ -76,6 +92,27 @@ impl Track<'_> {
             }
         }
         self.draw_writes(&pins, scene);
+    }
+
+    /// Returns the wordings of the headline. It compares closed forms, so that it holds still.
+    fn finding(&self) -> &'static [&'static str] {
+        let (settings, sites) = (&self.params.values, self.params.texts.sites());
+        let [weak, strong] = race::levels(settings.level).map(|level| {
+            Strategy::Read(level).predicted_latency(settings, sites, sites.own_client_index)
+        });
+        if strong <= weak {
+            &[
+                "Here, the stronger read needs no extra round trip",
+                "The stronger read is no slower here",
+            ]
+        } else if settings.level == ConsistencyLevel::Primary {
+            &["Asking the leader takes longer"]
+        } else {
+            &[
+                "Fast reads can be stale. Reads that are never stale take longer.",
+                "A read that is never stale takes longer",
+            ]
+        }
     }
 
     fn now(&self) -> Time {
@@ -129,16 +166,20 @@ impl Track<'_> {
             let spans = [Fixed(126.0), Fixed(66.0), Share(1.0)];
             (area.columns(spans, 8.0), text, TextStyle::new(15.0).end())
         } else {
-            let spans = [Fixed(18.0), Fixed(33.0), Fixed(24.0)];
-            let size = (area.h * 0.3).clamp(13.0, 28.0);
+            let spans = [Fixed(18.0), Fixed(29.0), Fixed(23.0)];
+            let size = (area.h * 0.3).clamp(13.0, 26.0);
             (
-                area.centered(area.w, 79.0).rows(spans, 2.0),
+                area.centered(area.w, 74.0).rows(spans, 2.0),
                 TextStyle::new(15.0),
                 TextStyle::new(size),
             )
         };
         scene.fit_text(name_area, &[&capitalize(race::name(level))], name_style.bold());
-        scene.fit_text(time_area, &[&time], time_style.bold());
+        let drawn = scene.fit_text(time_area, &[&time], time_style.bold());
+        if let Some(sum) = racer.and_then(|racer| racer.read.sum_of_round_trips(self.now())) {
+            let at = Point::new(drawn.right() + 6.0, drawn.center().y + 4.0);
+            try_fit(scene, time_area, at, &[&sum], TextStyle::new(13.0).token(ROUTE));
+        }
         let (outcome, look) = self.outcome(racer);
         let (style, ink) = look.styles();
         let badge = Rect { w: badge.w.min(text_width(&outcome, text.font) + 20.0), ..badge };
@@ -155,10 +196,11 @@ impl Track<'_> {
         if !regions.contains(&own_region) {
             regions.push(own_region);
         }
-        let radius = if area.h < 180.0 { 12.0 } else { replica::radius(scene, 24.0) };
+        let radius =
+            if area.h < 180.0 || scene.is_narrow() { 12.0 } else { replica::radius(scene, 22.0) };
         // The margin on the right is for the client, and the one below is for a name.
-        let inner = Rect { w: area.w - 2.0 * radius - 16.0, h: area.h - 32.0, ..area };
-        let inner = inner.inset(radius + 6.0, radius);
+        let inner = Rect { w: area.w - radius - 38.0, h: area.h - 38.0, ..area };
+        let inner = inner.inset(17.0, radius);
         let location = |region: &usize| sites.matrix.regions()[*region].coordinates;
         let locations: Vec<_> = regions.iter().filter_map(location).collect();
         let projection = Projection::of(&locations, inner);
@@ -179,10 +221,11 @@ impl Track<'_> {
         Pins::new(sites, area, radius, &|region| points[index(region)])
     }
 
-    /// Returns the point that a message has reached. A lost message stops halfway.
+    /// Returns the point that a message has reached. A lost message stops on its way.
     fn position(&self, hop: &Hop, pins: &Pins<'_>) -> Point {
-        let share = progress(hop.sent, hop.ended, self.now()) * if hop.is_lost { 0.5 } else { 1.0 };
-        pins.of(hop.from).lerp(pins.of(hop.to), share)
+        let end =
+            if hop.is_lost { pins.stop(self.monitor, (hop.from, hop.to)) } else { pins.of(hop.to) };
+        pins.of(hop.from).lerp(end, progress(hop.sent, hop.ended, self.now()))
     }
 
     /// Draws the path of a read so far. Each direction of a link has a lane of its own.
@@ -208,16 +251,14 @@ impl Track<'_> {
     /// Explains why a replica has another value than the stale one that it returned in the race.
     fn late_value(&self, server: usize) -> Option<String> {
         let value = self.monitor.snapshot().nodes[server].server.value;
-        let was_too_early = |RacingRead { read, is_simultaneous, .. }: &RacingRead| {
-            *is_simultaneous
+        let was_too_early = |RacingRead { read, .. }: &&RacingRead| {
+            self.params.values.clients.pace == Pace::Manual
                 && read.ended <= self.now()
                 && (read.key, read.is_stale) == (SHOWN_KEY, true)
                 && read.value != Some(value)
                 && read.hops.last().is_some_and(|response| response.from.index() == server)
         };
-        let is_late =
-            self.params.values.clients.pace == Pace::Manual && self.racers().any(was_too_early);
-        is_late.then(|| format!("got {} too late", assignment(SHOWN_KEY, value)))
+        Some(format!("had {} when read", self.racers().find(was_too_early)?.value()?))
     }
 
     /// Draws the message that a read is waiting for.

@@ -328,7 +328,8 @@ fn the_labels_of_a_race_agree_with_each_other() {
         let texts = crate::first_screen::main_texts(figure.as_mut());
         texts.iter().filter(|text| text.contains(fragment)).count()
     };
-    assert_eq!(count("level=index", "got x = 2 too late"), 1, "Singapore has caught up");
+    assert_eq!(count("level=index", "had x = 1 when read"), 1, "Singapore has caught up");
+    assert_eq!(count("level=index", "= 1 + 225 + 69"), 1, "the read takes 295 ms");
     assert_eq!(count("level=index", "~ marks a prediction"), 1);
     assert_eq!(count("level=epaxos", "2 round trips of 166"), 1, "the read takes 332 ms");
     assert_eq!(count("level=bounded&refuse=on", "refused"), 1);

@@ -11,8 +11,6 @@ use scene::{Point, Rect, Style, Token};
 /// The room that a label needs inside a region.
 const LABEL_WIDTH: f32 = 120.0;
 const LABEL_HEIGHT: f32 = 60.0;
-/// The plot width above which the bound on latency has its long explanation.
-const WIDE_PLOT: f32 = 400.0;
 
 /// A region, in pixels.
 #[derive(Clone, Copy)]
@@ -61,20 +59,21 @@ impl Canvas<'_> {
     pub(super) fn label_impossible(&mut self, Outline { label, edge, inside }: Outline) {
         let bound = latency_bound_ms(self.chart.params) as u64;
         let title = "Impossible without stale reads";
-        let long = format!("{title}\na message between the farthest users takes {bound} ms");
         let short = format!("{title}\nread + write under {bound} ms");
-        let wordings: &[&str] = if label.is_empty() {
-            &[if self.plot.rect.w > WIDE_PLOT { &long } else { &short }, title, "Impossible"]
-        } else {
-            &[label, "Impossible"]
-        };
+        let wordings: &[&str] =
+            if label.is_empty() { &[&short, title, "Impossible"] } else { &[label, "Impossible"] };
         let is_large = !label.is_empty() && inside.w > LABEL_WIDTH && inside.h > LABEL_HEIGHT;
         let top = [inside.center().offset(0.0, -LABEL_HEIGHT / 4.0)];
         let (text, down) = ((label, Token::Red), Point::new(0.0, 1.0));
         if !is_large || self.plot.draw_label(self.scene, text, &top, down).is_none() {
-            let anchors = [0.2, 0.5].map(|share| edge[0].lerp(edge[1], share));
-            let toward =
-                if label.is_empty() { Point::new(24.0, 0.0) } else { Point::new(-8.0, 8.0) };
+            let (anchors, toward) = if label.is_empty() {
+                // The label stands on the horizontal axis, to the right of the triangle.
+                let share = (LABEL_HEIGHT * 0.4 / (edge[0].y - edge[1].y).max(1.0)).min(0.8);
+                let at = edge[0].lerp(edge[1], share);
+                ([at, edge[0]], Point::new(edge[0].x - at.x + 5.0, 0.0))
+            } else {
+                ([0.2, 0.5].map(|share| edge[0].lerp(edge[1], share)), Point::new(-8.0, 8.0))
+            };
             // The fastest design is at the origin, and its mark is drawn later.
             self.plot.occupied.push(Rect::around(self.plot.point(0.0, 0.0), 12.0, 12.0));
             self.label(wordings, Token::Red, &anchors, toward);

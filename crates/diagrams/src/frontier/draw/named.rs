@@ -2,12 +2,13 @@
 //! real systems.
 //!
 //! The models use the user's regions, so several often have the same result. They then form a
-//! *group* with one mark. A wide chart names the groups in its margin, where they cover no dot.
+//! *group* with one mark. A wide chart lists the models and their sources in a footer.
 
-use super::{Canvas, Chart, NOT_LINEARIZABLE, POINTER, PREVIOUS, PRODUCT, UNBEATEN, USER};
+use super::{Canvas, Chart, PREVIOUS, PRODUCT, UNBEATEN, USER, is_sparse, user_name};
 use crate::frontier::measurement::Measurement;
 use crate::frontier::params::Axis;
-use crate::frontier::plans::{self, Product};
+use crate::frontier::plans::{self, Plan, Product};
+use crate::frontier::ranking::Rank;
 use crate::frontier::target::FrontierTarget;
 use scene::chart::format_short;
 use scene::{Point, Rect, Shape, Style, TextStyle, Token};
@@ -16,62 +17,42 @@ use scene::{Point, Rect, Shape, Style, TextStyle, Token};
 const GROUP_RADIUS: f32 = 12.0;
 /// The distance between two designs above which an arrow fits between them.
 const ARROW_LENGTH_MIN: f32 = 30.0;
-/// The plot widths from which a better design has each of its three longest labels.
-const PLOT_WIDTHS: [f32; 3] = [580.0, 400.0, 320.0];
-const TEXT: TextStyle = TextStyle::new(13.0);
-const LINE_HEIGHT: f32 = 17.0;
-const GROUP_GAP: f32 = 14.0;
 
 /// Designs that share a mark.
 struct Group {
     at: Point,
-    /// The lines about the user's design, if it is in the group.
-    user: Vec<String>,
+    has_user: bool,
     products: Vec<&'static Product>,
 }
 
-impl Group {
-    /// Returns the height of the group's text in the margin, with its gaps.
-    fn height(&self) -> f32 {
-        let has_heading = !self.products.is_empty();
-        (self.user.len() + usize::from(has_heading) + self.products.len()) as f32 * LINE_HEIGHT
-            + 1.5 * GROUP_GAP
-    }
-}
-
 impl Canvas<'_> {
-    /// Draws the single designs. The groups are named in `margin`, unless it has no width.
-    pub(super) fn draw_named_designs(&mut self, margin: Rect) {
+    /// Draws the single designs, and lists the models in `footer` if it has a height.
+    pub(super) fn draw_named_designs(&mut self, rank: Rank<'_>, footer: Rect) {
         let Chart { designs, user_values, is_detailed, .. } = *self.chart;
         let previous = designs.previous().filter(|design| design.is_plottable(self.axes));
         let previous =
             previous.map(|design| self.add_design(design, "Previous design", "previous"));
         let user = user_values[0].zip(user_values[1]).map(|(x, y)| self.point([x, y]));
         let mut groups = self.groups(user);
-        let better = designs.better(self.axes).filter(|_| !is_detailed);
-        if let Some((at, better)) = user.zip(better) {
+        if is_sparse(self.axes) {
+            // The highest mark has the least room, so its label is placed first.
+            machine::sort_by_key(&mut groups, |group| group.at.y as u32);
+        }
+        if let (Some(at), Rank::Behind(_, better), false) = (user, rank, is_detailed) {
             self.draw_better(at, better);
         }
-        // Of two groups at one height, the right one comes later, so that their lines do not cross.
-        machine::sort_by_key(&mut groups, |it| (it.at.y + 0.15 * it.at.x) as u32);
-        // A line from the left part of the plot to the margin would cross other labels.
-        let margin_start = self.plot.point(0.3, 0.0).x;
-        let (in_margin, in_plot): (Vec<&Group>, Vec<&Group>) =
-            groups.iter().partition(|group| margin.w > 0.0 && group.at.x > margin_start);
-        if margin.w > 0.0 {
-            self.name_in_margin(&in_margin, margin);
-        }
-        for (index, group) in in_plot.into_iter().rev().enumerate() {
-            self.name_in_plot(group, index == 0);
+        groups.iter().for_each(|group| self.name(group));
+        if footer.h > 0.0 {
+            self.list_models(&groups, footer);
         }
         if let Some(at) = previous {
             self.label(&["Previous design", "Before"], Token::Blue, &[at], Point::new(-14.0, -8.0));
             self.scene.mark(at, Shape::Diamond, 11.0, PREVIOUS);
         }
         for group in &groups {
-            match group.user.is_empty() {
-                true => self.scene.mark(group.at, Shape::Triangle, 7.0, PRODUCT),
-                false => self.scene.mark(group.at, Shape::Diamond, 11.0, USER),
+            match group.has_user {
+                true => self.scene.mark(group.at, Shape::Diamond, 11.0, USER),
+                false => self.scene.mark(group.at, Shape::Triangle, 7.0, PRODUCT),
             }
         }
         if user.is_none() && designs.user_design().is_some() {
@@ -82,21 +63,12 @@ impl Canvas<'_> {
 
     /// Makes the models and the user's design at `user` selectable, and returns their groups.
     fn groups(&mut self, user: Option<Point>) -> Vec<Group> {
-        let Chart { params, designs, .. } = *self.chart;
+        let designs = self.chart.designs;
         let mut groups = Vec::new();
-        if let Some(at) = user {
-            let (plan, sites) = (plans::user_design(params), params.texts.sites());
-            let name = if self.scene.print { "This design" } else { "Your design" };
-            let mut lines = vec![name.to_owned()];
-            lines.extend(designs.user_design().and_then(|design| self.latencies(design)));
-            lines.push(match plan.store.has_leader() {
-                true => format!("leader in {}", sites.region_name(sites.leader)),
-                false => plan.store.label().to_owned(),
-            });
-            groups.push(Group { at, user: lines, products: Vec::new() });
-        }
-        // The green dots leave the main picture no room for the models.
-        let has_room = self.chart.is_detailed || !self.shows_all;
+        groups.extend(user.map(|at| Group { at, has_user: true, products: Vec::new() }));
+        // Among green dots or in a narrow cloud, the main picture has no room for the models.
+        let is_crowded = self.shows_all || (self.scene.is_narrow() && !is_sparse(self.axes));
+        let has_room = self.chart.is_detailed || !is_crowded;
         let has_only_times = self.axes.iter().all(|axis| axis.is_time());
         for (product, design) in designs.products() {
             if has_room && self.is_visible(design) && (has_only_times || !product.models_only_times)
@@ -105,7 +77,7 @@ impl Canvas<'_> {
                 let at = self.add_design(design, &name, "named");
                 match groups.iter_mut().find(|group| group.at.distance(at) <= GROUP_RADIUS) {
                     Some(group) => group.products.push(product),
-                    None => groups.push(Group { at, user: Vec::new(), products: vec![product] }),
+                    None => groups.push(Group { at, has_user: false, products: vec![product] }),
                 }
             }
         }
@@ -120,15 +92,25 @@ impl Canvas<'_> {
         groups
     }
 
-    /// Returns the latencies of a design as a line of text, if both axes show latencies.
+    /// Returns the latencies of a design, after a line break, if both axes show them.
     fn latencies(&self, design: &Measurement) -> Option<String> {
         let text = |axis| {
             let qualifier = if design.is_lower_bound(axis) { "≥ " } else { "" };
             Some(format!("{qualifier}{}", format_short(design.value_or_bound(axis)?)))
         };
         let (read, write) = (text(Axis::Read)?, text(Axis::Write)?);
+        let separator = if self.scene.is_narrow() { "\n" } else { ", " };
         let has_latencies = self.axes.iter().all(|axis| axis.is_latency());
-        has_latencies.then(|| format!("read {read} ms, write {write} ms"))
+        has_latencies.then(|| format!("\nread {read} ms{separator}write {write} ms"))
+    }
+
+    /// Returns the region of a design's leader, or else its store.
+    fn summary(&self, plan: &Plan) -> String {
+        let regions = self.chart.params.texts.sites().matrix.regions();
+        match plan.store.has_leader() {
+            true => format!("leader in {}", regions[plan.regions[0]].name),
+            false => plan.store.label().to_owned(),
+        }
     }
 
     /// Draws an arrow from the user's design at `from` to a better design, and explains the change.
@@ -143,91 +125,66 @@ impl Canvas<'_> {
         }
         let params = self.chart.params;
         let advice = better.plan.advice(&plans::user_design(params), &params.texts.sites().matrix);
-        let latencies = self.latencies(better).map(|line| line + "\n").unwrap_or_default();
-        let full = format!("A better design\n{latencies}{advice}");
-        let last_step = advice.lines().next_back().unwrap_or_default();
-        let brief = format!("A better design\n{latencies}{last_step}");
-        let step = format!("A better design\n{last_step}");
-        let wordings = [&full, &brief, &step, "A better design", "Better"];
-        let skipped = PLOT_WIDTHS.iter().filter(|width| self.plot.rect.w < **width).count();
-        self.label(&wordings[skipped..], Token::Ink, &[to], Point::new(-14.0, 0.0));
+        let brief = format!("A better design{}", self.latencies(better).unwrap_or_default());
+        let [full, short] = [advice, self.summary(&better.plan)].map(|it| format!("{brief}\n{it}"));
+        let wordings = [&full, &short, &brief, "A better design", "Better"];
+        let skipped = usize::from(self.scene.is_narrow());
+        self.label(&wordings[skipped..], Token::Ink, &[to], Point::new(-10.0, 0.0));
         self.scene.circle(to, 6.5, UNBEATEN);
     }
 
-    fn name_in_plot(&mut self, group: &Group, is_lowest: bool) {
-        let narrow = self.scene.is_narrow();
-        let products = group.products.iter().map(|Product { name, source, .. }| match narrow {
-            true => format!("like {name}"),
-            false => format!("like {name}\n({source})"),
-        });
-        let lines: Vec<String> = group.user.iter().take(1).cloned().chain(products).collect();
-        let token = if group.user.is_empty() { Token::Ink } else { Token::Blue };
-        let toward = match self.axes.iter().any(|axis| axis.is_time()) {
-            true if group.user.is_empty() => Point::new(0.0, 16.0),
-            true => Point::new(-16.0, -6.0),
-            false if is_lowest => Point::new(16.0, 6.0),
-            false => Point::new(12.0, -12.0),
+    /// Labels a group next to its mark.
+    fn name(&mut self, group: &Group) {
+        let Chart { params, designs, .. } = *self.chart;
+        let (is_sparse, narrow) = (is_sparse(self.axes), self.scene.is_narrow());
+        let mut lines = Vec::new();
+        lines.extend(group.has_user.then(|| user_name(self.scene).to_owned()));
+        if group.has_user && !is_sparse {
+            let latencies = designs.user_design().and_then(|design| self.latencies(design));
+            lines[0].push_str(&latencies.unwrap_or_default());
+            lines.push(self.summary(&plans::user_design(params)));
+        } else {
+            let has_source = is_sparse && !narrow;
+            lines.extend(group.products.iter().map(
+                |Product { name, source, .. }| match has_source {
+                    true => format!("{name} model\n({source})"),
+                    false => format!("{name} model"),
+                },
+            ));
+        }
+        let (token, name) = match group.has_user {
+            true => (Token::Blue, user_name(self.scene)),
+            false => (Token::Ink, group.products[0].name),
         };
-        let first_name = group.user.first().map_or_else(|| group.products[0].name, String::as_str);
-        let shortest = first_name.replace(' ', "\n");
-        self.label(
-            &[&lines.join("\n"), &lines[0], first_name, &shortest],
-            token,
-            &[group.at],
-            toward,
-        );
+        let toward = match (is_sparse, group.has_user) {
+            (true, true) => Point::new(10.0, 10.0),
+            (true, false) => Point::new(12.0, -12.0),
+            (false, true) if self.shows_all => Point::new(7.0, -14.0),
+            (false, true) => Point::new(0.0, -16.0),
+            (false, false) => Point::new(0.0, 13.0),
+        };
+        let wordings = [&lines.join("\n"), &lines[0], name, &name.replace(' ', "\n")];
+        let is_brief = narrow && !group.has_user && group.products.len() == 1;
+        self.label(&wordings[if is_brief { 2 } else { 0 }..], token, &[group.at], toward);
     }
 
-    /// Names the groups from top to bottom, and joins each to its mark.
-    fn name_in_margin(&mut self, groups: &[&Group], margin: Rect) {
-        let mut line = Rect::new(margin.x - 6.0, margin.y + 8.0, margin.w + 2.0, LINE_HEIGHT);
-        if self.shows_all {
-            self.scene.circle(Point::new(line.x + 4.0, line.center().y), 4.0, NOT_LINEARIZABLE);
-            self.scene.fit_text(line.split_left(14.0).1, &["Reads can be stale"], TEXT);
-            line.y += LINE_HEIGHT + GROUP_GAP;
-        }
-        // Lines to the lowest part of the margin would cross the label of the impossible region.
-        let bottom = self.plot.point(0.0, 0.12).y;
-        let mut remaining: f32 = groups.iter().map(|group| group.height()).sum();
-        for group in groups {
-            // A group starts above its mark, but must leave room for the groups after it.
-            line.y = (group.at.y - 3.0 * LINE_HEIGHT)
-                .max(self.plot.rect.y)
-                .min(bottom - remaining)
-                .max(line.y);
-            remaining -= group.height();
-            // The line leads to the first name.
-            let first_name =
-                line.center().y + if group.user.is_empty() { LINE_HEIGHT } else { 0.0 };
-            let pointer =
-                if group.user.is_empty() { POINTER } else { Style::stroke(Token::Blue, 1.0) };
-            self.plot.draw_line(
-                self.scene,
-                &[group.at, Point::new(line.x - 4.0, first_name)],
-                pointer,
-            );
-            for (index, text) in group.user.iter().enumerate() {
-                let style =
-                    if index == 0 { TextStyle::new(15.0).bold().token(Token::Blue) } else { TEXT };
-                self.scene.fit_text(line, &[text], style);
-                line.y += LINE_HEIGHT;
+    /// Lists the models with their sources, and states which mark stands for them.
+    fn list_models(&mut self, groups: &[Group], footer: Rect) {
+        let list = |is_listed: fn(&&Group) -> bool| {
+            let products = groups.iter().filter(is_listed).flat_map(|group| &group.products);
+            products.map(|it| format!("{} ({})", it.name, it.source)).collect::<Vec<_>>().join(", ")
+        };
+        let (near, apart) = (list(|it| it.has_user), list(|it| !it.has_user));
+        let user = user_name(self.scene).to_lowercase();
+        let text = match (near.is_empty(), apart.is_empty()) {
+            (true, true) => return,
+            (true, false) => format!("Triangles are simulated models of real systems: {apart}."),
+            (false, true) => format!("Simulated models that perform like {user}: {near}."),
+            (false, false) => {
+                format!("Simulated models that perform like {user}: {near}. Triangle: {apart}.")
             }
-            if !group.products.is_empty() {
-                line.y += if group.user.is_empty() { 0.0 } else { GROUP_GAP / 2.0 };
-                let heading = match group.user.is_empty() {
-                    true => ["Model in the same regions:", "Model:"],
-                    false => ["Models with a similar result:", "Similar models:"],
-                };
-                self.scene.fit_text(line, &heading, TEXT.muted());
-                line.y += LINE_HEIGHT;
-            }
-            for Product { name, source, .. } in &group.products {
-                let name = self.scene.fit_text(line, &[name], TEXT.bold());
-                let rest = line.split_left(name.w + 5.0).1;
-                self.scene.fit_text(rest, &[&format!("({source})")], TEXT.muted());
-                line.y += LINE_HEIGHT;
-            }
-            line.y += GROUP_GAP;
-        }
+        };
+        let short = format!("Simulated models: {}.", list(|_| true));
+        self.scene.fit_text(footer, &[&text, &short], TextStyle::new(13.0).muted());
     }
 }
