@@ -29,12 +29,13 @@ fn only_a_pc_store_fails_requests_to_stay_consistent() {
 }
 
 #[test]
-fn fewer_failures_on_a_slow_network_and_a_read_over_a_cut_route_are_explained() {
+fn fewer_failures_on_a_slow_network_and_a_request_without_a_leader_are_explained() {
     let mut figure = after_change("pacelc", "scale", "400%");
     assert!(explanation(figure.as_ref()).contains("They send fewer requests"));
-    for (seconds, is_cut) in [(3, false), (7, true)] {
-        figure.seek(machine::Time::s(seconds));
-        assert_eq!(picture(figure.as_mut(), "map").contains("before the partition"), is_cut);
+    for (ms, is_cut) in [(3_900, false), (7_000, true)] {
+        figure.seek(machine::Time::ms(ms));
+        assert_eq!(picture(figure.as_mut(), "map").contains("cannot reach the leader"), is_cut);
+        assert_eq!(picture(figure.as_mut(), "map").contains(" took "), !is_cut);
     }
 }
 

@@ -1,6 +1,7 @@
 //! The layout that puts a diagram's own chart next to the world map and a view of the cluster.
 
 use super::{Map, MapView, Regions};
+use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterDiagram, DrawContext, shared_view};
 use figure::{Frame, View};
 use params::WithTexts;
@@ -8,7 +9,7 @@ use scene::{Point, Rect, Scene, Style, Token};
 
 /// The tab of the world map.
 pub const MAP_VIEW: View = View::new("map", "Map").with_tab().about(
-    "The bold links carried the messages that your last request waited for. Click a region to move a replica, the leader or your client.",
+    "The arrows are the messages that your last request waited for. Click a region to move a replica, the leader or your client.",
 );
 
 /// The tab of the messages.
@@ -44,7 +45,9 @@ pub fn draw_map<S, C: ClusterDiagram<Params = WithTexts<S, Regions>>>(
 ) {
     let (sites, run, monitor) = (context.params.texts.sites(), context.run, &*context.monitor);
     let shows_latency = C::MAP_SHOWS_LATENCY;
-    if !(MapView { sites, run, monitor, map, shows_latency, better_leader }).draw(area, scene) {
+    let is_scripted = C::config(context.params).clients.pace == Pace::Manual;
+    let view = MapView { sites, run, monitor, map, shows_latency, is_scripted, better_leader };
+    if !view.draw(area, scene) {
         context.monitor.draw_view(run, (shared_view::CLUSTER, area, zoom), scene);
     }
 }

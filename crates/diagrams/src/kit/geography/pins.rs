@@ -46,9 +46,11 @@ impl<'a> Pins<'a> {
         let is_free = |at: &Point| {
             area.inset(CLIENT_REACH.0 + 2.0, CLIENT_REACH.1).contains(*at)
                 && servers.iter().all(|server| server.distance(*at) > clearance)
+                && (*at == home
+                    || servers.iter().all(|it| at.distance_to_line(home, *it) > radius + 8.0))
         };
         // The client takes the first free position at or near its region.
-        let offsets = [(0.0, 0.0), (1.4, 0.0), (1.1, 0.0), (-1.4, 0.0), (0.0, 1.1), (0.0, -1.1)];
+        let offsets = [(0.0, 0.0), (1.4, 0.0), (1.1, 0.0), (-1.4, 0.0), (0.0, -1.2), (0.0, 1.2)];
         let candidates = offsets.map(|(x, y)| home.offset(x * clearance, y * clearance));
         let client = candidates.into_iter().find(is_free);
         let client = client.unwrap_or(area.inset(24.0, 14.0).nearest(home.offset(0.0, clearance)));
@@ -64,26 +66,61 @@ impl<'a> Pins<'a> {
         }
     }
 
-    /// Draws the blocked links, the replicas and the client.
+    /// Returns the room of the line that separates the sides of a partition, if one side lies to
+    /// the west of the other.
+    pub fn boundary(&self, monitor: &ClusterMonitor) -> Option<Rect> {
+        let blocked = &monitor.snapshot().blocked_links;
+        let is_cut = |(a, b)| blocked.is_blocked(a, b) || blocked.is_blocked(b, a);
+        let (mut west, mut east) = (f32::MIN, f32::MAX);
+        for (a, b) in self.links().filter(|link| is_cut(*link)) {
+            let (a, b) = (self.of(a).x, self.of(b).x);
+            (west, east) = (west.max(a.min(b)), east.min(a.max(b)));
+        }
+        if !self.links().any(is_cut) || east - west < 2.0 * (self.radius + RING) + 12.0 {
+            return None;
+        }
+        let x = west.midpoint(east);
+        let crosses = |(a, b)| (self.of(a).x < x) != (self.of(b).x < x);
+        let line = Rect::new(x - 4.0, self.area.y + 24.0, 8.0, (self.area.h - 30.0).max(1.0));
+        self.links().all(|link| crosses(link) == is_cut(link)).then_some(line)
+    }
+
+    /// Returns the point at which a lost message stops: at the boundary, or else halfway.
+    pub fn stop(&self, monitor: &ClusterMonitor, (from, to): (NodeId, NodeId)) -> Point {
+        let (from, to) = (self.of(from), self.of(to));
+        let share = self.boundary(monitor).map(|line| (line.center().x - from.x) / (to.x - from.x));
+        from.lerp(to, share.filter(|share| (0.0..1.0).contains(share)).unwrap_or(0.5))
+    }
+
+    /// Draws the boundary of a partition, or else a mark on each blocked link.
+    fn draw_partition(&self, monitor: &ClusterMonitor, scene: &mut Scene) {
+        let label = "Messages between these regions are lost.";
+        let hit = |rect| Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut");
+        if let Some(line) = self.boundary(monitor) {
+            draw_zigzag(line, scene);
+            scene.add_hit(hit(line));
+            return;
+        }
+        let blocked = &monitor.snapshot().blocked_links;
+        for (a, b) in self.links() {
+            if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
+                let (from, to) = (self.of(a), self.of(b));
+                let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
+                scene.line(from, to, Style::stroke(Token::Red, 1.0).dashed());
+                draw_partition_mark(scene, rect.center());
+                scene.add_hit(hit(rect));
+            }
+        }
+    }
+
+    /// Draws the partition, the replicas and the client.
     pub fn draw<S: ObservableStore>(
         &self,
         run: &Run<S>,
         monitor: &ClusterMonitor,
         scene: &mut Scene,
     ) {
-        let blocked = &monitor.snapshot().blocked_links;
-        for (a, b) in self.links() {
-            if blocked.is_blocked(a, b) || blocked.is_blocked(b, a) {
-                let (from, to) = (self.of(a), self.of(b));
-                scene.line(from, to, Style::stroke(Token::Red, 1.0).dashed());
-                draw_partition_mark(scene, from.lerp(to, 0.5));
-                let label = "Messages between these regions are lost.";
-                let rect = Rect::around(from.lerp(to, 0.5), 6.0, 8.0);
-                scene.add_hit(
-                    Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"),
-                );
-            }
-        }
+        self.draw_partition(monitor, scene);
         let home = self.of(self.sites.home(self.sites.own_client_index));
         scene.line(self.client, home, Style::stroke(ROUTE, 2.0));
         monitor.draw_servers(run, &self.servers, self.radius, scene);
@@ -115,13 +152,20 @@ impl<'a> Pins<'a> {
         let hub =
             self.servers[leader.unwrap_or(self.sites.home(self.sites.own_client_index).index())];
         self.servers.iter().for_each(|at| room.keep_clear(hub, *at));
+        let boundary = self.boundary(monitor);
+        room.occupied.extend(boundary);
+        if let Some(line) = boundary {
+            let home = self.of(self.sites.home(self.sites.own_client_index));
+            let same_side = self.servers.iter().filter(|at| (at.x < line.x) == (home.x < line.x));
+            same_side.for_each(|at| room.keep_clear(home, *at));
+        }
         let links = pin_count..room.occupied.len();
         for (index, at) in self.servers.iter().enumerate() {
             let region = self.sites.region_name(index);
             let name =
                 if is_leader(index) { format!("{region}\nleader") } else { region.to_owned() };
             let full = note(index).map_or_else(|| name.clone(), |note| format!("{name}\n{note}"));
-            let is_highest = self.servers.iter().all(|other| other.y >= at.y);
+            let is_highest = self.servers.iter().all(|other| other.y >= at.y - self.radius);
             let toward = Point::new(0.0, if is_highest { -reach } else { reach });
             let mut draw = |room: &mut Plot, text: &str| {
                 let rect = room.draw_label(scene, (text, Token::Ink), &[*at], toward);
@@ -142,6 +186,11 @@ impl<'a> Pins<'a> {
                     scene.report_dropped(&[region]);
                 }
             }
+        }
+        if let Some(line) = boundary {
+            let anchors =
+                [0.0, 0.3, 1.0].map(|it| Point::new(line.center().x, line.y + it * line.h));
+            room.draw_label(scene, ("partition", Token::Red), &anchors, Point::new(0.0, -3.0));
         }
         room
     }
@@ -168,6 +217,16 @@ impl<'a> Pins<'a> {
     fn links(&self) -> impl Iterator<Item = (NodeId, NodeId)> {
         (0..self.servers.len() as u8).flat_map(|b| (0..b).map(move |a| (NodeId(a), NodeId(b))))
     }
+}
+
+/// Draws the zigzag of a partition from the top of `rect` to its bottom.
+pub fn draw_zigzag(rect: Rect, scene: &mut Scene) {
+    let steps = ((rect.h / 9.0) as u16).max(4);
+    let corner = |step: u16| {
+        let (across, down) = (f32::from(step % 2), f32::from(step) / f32::from(steps));
+        Point::new(rect.x + rect.w * across, rect.y + rect.h * down)
+    };
+    scene.path().polyline((0..=steps).map(corner)).draw(Style::stroke(Token::Red, 2.5));
 }
 
 /// Separates points that are closer than `min_distance`.

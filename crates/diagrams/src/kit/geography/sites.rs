@@ -183,6 +183,11 @@ impl Sites {
         self.servers.get(node.index()).copied().unwrap_or_else(client)
     }
 
+    /// Returns true if two nodes are in different regions.
+    pub fn is_between_regions(&self, (a, b): (NodeId, NodeId)) -> bool {
+        self.region_of(a) != self.region_of(b)
+    }
+
     /// Returns the name of a replica's region.
     pub fn region_name(&self, server: usize) -> &str {
         &self.matrix.regions()[self.servers[server]].name

@@ -1,0 +1,222 @@
+//! The latest request of the reader's client, and the texts that the map says about it.
+//!
+//! The *critical path* of a request is the chain of messages that its response waited for. A *leg*
+//! is the part of that chain on one link between two regions.
+
+use super::{ROUTE, Sites};
+use crate::kit::cluster::{
+    ClientOperation, ClusterMonitor, EndedMessage, MessageKind, ObservableStore, Role, Run,
+};
+use machine::{NodeId, Time};
+use protocols::store::client::{Op, Outcome};
+use scene::layout::Span::{Fixed, Share};
+use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
+
+/// The largest number of legs that have a number and a description.
+pub const LEGS_MAX: usize = 3;
+/// The radius of the circle around a leg's number.
+pub const BADGE_RADIUS: f32 = 9.0;
+
+/// The messages of a critical path on one link.
+pub struct Leg {
+    /// The first message.
+    pub first: EndedMessage,
+    /// The number of messages, in both directions.
+    pub messages: u64,
+    time: Time,
+}
+
+impl Leg {
+    /// Returns true if the leg is on the link between these nodes.
+    pub fn joins(&self, (a, b): (NodeId, NodeId)) -> bool {
+        self.first.ends == (a, b) || self.first.ends == (b, a)
+    }
+}
+
+/// One term of the sum below the map.
+pub struct Term {
+    /// The number of its leg, if it has one.
+    pub number: Option<usize>,
+    /// Its time.
+    pub time: Time,
+    /// The wordings of its description.
+    pub wordings: [String; 2],
+}
+
+/// The latest request that has ended.
+pub struct Trip<'a> {
+    sites: &'a Sites,
+    monitor: &'a ClusterMonitor,
+    /// The request, unless it took a link that has been cut since.
+    request: Option<ClientOperation>,
+    /// The legs of the request, in the order of their first messages.
+    pub legs: Vec<Leg>,
+    /// True if the critical path reaches back to the client, so that it explains all waiting.
+    is_complete: bool,
+}
+
+impl<'a> Trip<'a> {
+    /// Finds the request at the playhead.
+    pub fn latest<S: ObservableStore>(
+        sites: &'a Sites,
+        run: &Run<S>,
+        monitor: &'a ClusterMonitor,
+    ) -> Self {
+        let (snapshot, client) = (monitor.snapshot(), sites.own_client());
+        let has_ended =
+            |it: &&ClientOperation| it.id.client == client && it.ended_by(snapshot.at).is_some();
+        let report = monitor.report(run, snapshot.at);
+        let mut request = report.operations().iter().rfind(has_ended);
+        let answered = request.filter(|it| it.answered_by(snapshot.at));
+        let mut path = answered.map(|it| monitor.critical_path(run, it)).unwrap_or_default();
+        if path.iter().any(|it| snapshot.blocked_links.is_blocked(it.ends.0, it.ends.1)) {
+            (request, path) = (None, Vec::new());
+        }
+        let is_complete = path.first().is_some_and(|first| first.ends.0 == client);
+        let mut legs: Vec<Leg> = Vec::new();
+        for first in path.into_iter().filter(|it| sites.is_between_regions(it.ends)) {
+            let time = first.ended - first.sent;
+            match legs.iter_mut().find(|leg| leg.joins(first.ends)) {
+                Some(leg) => (leg.messages, leg.time) = (leg.messages + 1, leg.time + time),
+                None => legs.push(Leg { first, messages: 1, time }),
+            }
+        }
+        Self { sites, monitor, request: request.cloned(), legs, is_complete }
+    }
+
+    fn is_leader(&self, node: NodeId) -> bool {
+        self.monitor.snapshot().nodes[node.index()].server.role == Role::Leader
+    }
+
+    /// Returns true if the request has failed.
+    pub fn has_failed(&self) -> bool {
+        self.request.as_ref().is_some_and(|it| !it.answered_by(self.monitor.snapshot().at))
+    }
+
+    /// Returns the leader, if the request has failed and its replica can reach no leader.
+    pub fn unreachable_leader(&self) -> Option<NodeId> {
+        let home = self.sites.home(self.sites.own_client_index);
+        let leaders =
+            || self.monitor.snapshot().all_servers().iter().filter(|it| self.is_leader(*it));
+        let is_cut_off =
+            leaders().all(|it| self.monitor.snapshot().blocked_links.is_blocked(home, it));
+        leaders().next().filter(|_| is_cut_off && self.has_failed())
+    }
+
+    fn time(&self) -> Time {
+        self.request.as_ref().and_then(|it| Some(it.ended? - it.invoked)).unwrap_or_default()
+    }
+
+    /// Returns the title and the line below it. The title has the total time if `is_timed`.
+    pub fn heading(&self, is_timed: bool) -> [String; 2] {
+        let region = self.sites.own_region_name();
+        let Some(request) = &self.request else {
+            let note = match self.monitor.snapshot().blocked_links.any() {
+                true => "No request from there has ended since the partition.",
+                false => "No request from there has ended yet.",
+            };
+            return [format!("You are in {region}"), note.to_owned()];
+        };
+        let kind = if matches!(request.op, Op::Read(_)) { "read" } else { "write" };
+        if self.has_failed() {
+            let note = match self.unreachable_leader().map(|it| self.sites.region_name_of(it)) {
+                Some(leader) => format!("It cannot reach the leader in {leader}."),
+                None if request.outcome == Some(Outcome::Refused) => "It was refused.".to_owned(),
+                None => "It timed out.".to_owned(),
+            };
+            return [format!("The last {kind} from {region} failed"), note];
+        }
+        let time = number::duration(self.time().as_us());
+        let title = match self.legs.first().map(|leg| self.sites.region_name_of(leg.first.ends.1)) {
+            _ if is_timed => format!("The last {kind} from {region} took {time}"),
+            Some(other) => format!("The last {kind} from {region} waited for {other}"),
+            None => format!("The last {kind} came from {region}"),
+        };
+        let note = match self.legs.iter().map(|leg| leg.messages).sum::<u64>() {
+            _ if request.stale.is_some() => "It returned a stale value.".to_owned(),
+            0 if self.is_complete => "It did not wait for any other region.".to_owned(),
+            0 => String::new(),
+            _ if !is_timed => "The times are usual round trips, not the slowest.".to_owned(),
+            2 => "It waited for one round trip between regions.".to_owned(),
+            count if count % 2 == 0 => {
+                format!("It waited for {} round trips between regions.", count / 2)
+            }
+            _ => "It waited for messages between regions.".to_owned(),
+        };
+        [title, note]
+    }
+
+    /// Returns a term for each leg. If `is_timed`, they have the request's own times, and add up to
+    /// its total. Otherwise, they have the usual times of their links.
+    pub fn terms(&self, is_timed: bool) -> Vec<Term> {
+        // The running sum is rounded, so that the rounded terms add up to the rounded total.
+        let unit = if self.time() < Time::ms(10) { 100 } else { 1_000 };
+        let round = |time: Time| Time::us((time.as_us() + unit / 2) / unit * unit);
+        let (mut terms, mut sum) = (Vec::new(), Time::ZERO);
+        for (index, leg) in self.legs.iter().take(LEGS_MAX).enumerate() {
+            let [from, to] = <[NodeId; 2]>::from(leg.first.ends).map(|it| self.sites.region_of(it));
+            let usual = self.sites.region_round_trip(from, to) * leg.messages / 2;
+            let time = if is_timed { round(sum + leg.time) - round(sum) } else { usual };
+            terms.push(Term { number: Some(index + 1), time, wordings: self.describe(leg) });
+            sum += leg.time;
+        }
+        let time = round(self.time()).saturating_sub(round(sum));
+        if is_timed && !terms.is_empty() && time > Time::ZERO {
+            let wordings = match self.is_complete && self.legs.len() <= LEGS_MAX {
+                true => [format!("Within {}", self.sites.own_region_name()), "Local".to_owned()],
+                false => ["Other waiting", "Other"].map(str::to_owned),
+            };
+            terms.push(Term { number: None, time, wordings });
+        }
+        terms
+    }
+
+    fn describe(&self, leg: &Leg) -> [String; 2] {
+        let (sender, receiver) = leg.first.ends;
+        let [from, to] = [sender, receiver].map(|node| self.sites.region_name_of(node));
+        let text = match leg.messages {
+            1 => format!("One way from {from} to {to}"),
+            4 => format!("{from} asks {to} twice"),
+            _ if self.is_leader(receiver) => format!("{from} asks the leader in {to}"),
+            _ if !self.is_leader(sender) => format!("{from} asks {to}"),
+            _ if leg.first.kind == MessageKind::Heartbeat => {
+                format!("{to} confirms that {from} still leads")
+            }
+            _ => format!("The leader waits for {to} to confirm"),
+        };
+        [text, format!("To {to}")]
+    }
+}
+
+/// Draws the number of a leg in a circle.
+pub fn draw_badge(number: usize, at: Point, scene: &mut Scene) {
+    scene.circle(at, BADGE_RADIUS, Style::fill(ROUTE));
+    let style = TextStyle::new(13.0).bold().middle().token(Token::Surface);
+    scene.text_middle(at, number.to_string(), style);
+}
+
+/// Draws the terms side by side, or as a list if `area` is narrow.
+pub fn draw_terms(terms: &[Term], area: Rect, scene: &mut Scene) {
+    let count = terms.len().max(LEGS_MAX);
+    for (index, term) in terms.iter().enumerate() {
+        let (badge, time, text, style) = if area.is_narrow() {
+            let spans = [Fixed(2.0 * BADGE_RADIUS), Share(1.0), Fixed(58.0)];
+            let [badge, text, time] = area.row(index, count, 0.0).columns(spans, 5.0);
+            (badge, time, text, TextStyle::new(13.0).end())
+        } else {
+            // A term without a leg has a short description.
+            let width = area.w / (terms.len().max(LEGS_MAX) as f32 - 0.5);
+            let cell = area.split_left(width * index as f32).1.split_left(width - 8.0).0;
+            let [top, text] = cell.rows([Share(1.0), Fixed(18.0)], 0.0);
+            let indent = if term.number.is_some() { 2.0 * BADGE_RADIUS + 6.0 } else { 0.0 };
+            let (badge, time) = top.split_left(indent);
+            (badge, time, text, TextStyle::new(17.0))
+        };
+        if let Some(number) = term.number {
+            draw_badge(number, Point::new(badge.x + BADGE_RADIUS, badge.center().y), scene);
+        }
+        let token = if term.number.is_some() { ROUTE } else { Token::Ink };
+        scene.fit_text(time, &[&number::duration(term.time.as_us())], style.bold().token(token));
+        scene.fit_text(text, &term.wordings.each_ref().map(String::as_str), TextStyle::new(13.0));
+    }
+}
