@@ -17,7 +17,7 @@ use sim::ProcessState;
 /// The legend symbols that this view adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] =
     &[symbol("in-sync", "member of the in-sync replica set", |scene| {
-        _ = draw_badge(MIDDLE, scene)
+        _ = draw_badge(MIDDLE, scene);
     })];
 
 const BADGE_RADIUS: f32 = 8.0;

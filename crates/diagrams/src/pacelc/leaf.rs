@@ -31,7 +31,8 @@ pub struct Leaf {
     products: [Setup; 2],
 }
 
-/// The least height of a card that also shows the behaviour and the products.
+/// The least heights of a card that shows the behaviour, and of one that also shows the products.
+const BEHAVIOUR_HEIGHT: f32 = 108.0;
 const FULL_HEIGHT: f32 = 132.0;
 const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
 
@@ -130,12 +131,13 @@ impl Card {
             Source::Outdated => (UNCHOSEN, "Still measuring with the present settings"),
         };
         scene.rect(area, 8.0, outline.filled(Token::Surface));
-        let is_full = area.h >= FULL_HEIGHT;
+        let (has_behaviour, is_full) = (area.h >= BEHAVIOUR_HEIGHT, area.h >= FULL_HEIGHT);
         let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
         let line = |is_shown: bool| Fixed(if is_shown { text.font.size + 5.0 } else { 0.0 });
-        let inner = if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, 5.0) };
+        let inner =
+            if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, area.h * 0.06) };
         let [title, behaviour, meters, products] =
-            inner.rows([line(true), line(is_full), Share(1.0), line(is_full)], 0.0);
+            inner.rows([line(true), line(has_behaviour), Share(1.0), line(is_full)], 0.0);
         scene.fit_text(title, &[leaf.title], text.bold());
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = leaf.partitioned && self.class == PC_EL;
@@ -160,8 +162,10 @@ impl Card {
                 quantity.draw(area, tally, source == Source::Outdated, scene);
             }
         }
-        if is_full {
+        if has_behaviour {
             scene.fit_text(behaviour, &leaf.behaviour, text);
+        }
+        if is_full {
             self.draw_products(products, selected, scene);
         }
         meters[0]

@@ -7,7 +7,7 @@ use super::tree::draw_decision;
 use crate::kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
 };
-use crate::kit::geography::Sites;
+use crate::kit::geography::{Sites, draw_zigzag};
 use crate::kit::parts::replica::{self, Look, Replica};
 use crate::kit::setups::AnyStore;
 use crate::kit::target::ClusterTarget;
@@ -19,8 +19,6 @@ use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;
-/// The smallest radius at which a replica shows its value. A smaller one says how old the value is.
-const VALUE_RADIUS_MIN: f32 = 26.0;
 
 /// The replicas at the playhead.
 pub struct Network<'a> {
@@ -40,7 +38,7 @@ impl Network<'_> {
         let wordings = ["Is the network partitioned?", "Partition?"];
         draw_decision(area, 7.0, wordings[0], scene);
         let [question, row] = match scene.is_narrow() {
-            true => area.inset(9.0, 3.0).columns([Fixed(98.0), Share(1.0)], 2.0),
+            true => area.inset(9.0, 3.0).columns([Fixed(96.0), Share(1.0)], 0.0),
             false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
         };
         scene.fit_text(question, &wordings, text.bold().middle());
@@ -76,13 +74,7 @@ impl Network<'_> {
             return scene.line(from, to, Style::stroke(Token::Ink, 1.5));
         }
         let rect = Rect::around(from.lerp(to, 0.5), 3.5, height / 2.0);
-        let corner = |step: u8| {
-            Point::new(
-                rect.x + rect.w * f32::from(step % 2),
-                rect.y + rect.h * f32::from(step) / 6.0,
-            )
-        };
-        scene.path().polyline((0..=6).map(corner)).draw(Style::stroke(Token::Red, 2.5));
+        draw_zigzag(rect, scene);
         let label = "Messages between these replicas are lost.";
         scene.add_hit(Hit::pointer_only(ClusterTarget::Partition, label, rect).symbol("cut"));
     }
@@ -110,8 +102,7 @@ impl Network<'_> {
             Look::Solid(_) => "new",
             _ => "old",
         };
-        let details = &[&state, age][usize::from(radius < VALUE_RADIUS_MIN)..];
-        let rect = Replica { name: &name, details, look }.draw(scene, at, radius);
+        let rect = Replica { name: &name, details: &[age], look }.draw(scene, at, radius);
         let suffix = self.monitor.label_suffix(self.run, id);
         let label = match node.server.special_role {
             "" => format!("Replica {name}, {state}{suffix}"),

@@ -7,6 +7,7 @@ use super::measurements::Measurement;
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
+use crate::kit::parts::replica::fills_page;
 use crate::kit::setups::Setup;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
@@ -14,18 +15,22 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The wordings of each column's heading, and the colour of its bars.
 const COLUMNS: [([&str; 2], Token); 4] = [
-    (["Median latency", "Time"], Token::Orange),
+    (["Time per request", "Time"], Token::Orange),
     (["Failed requests", "Failed"], Token::Red),
     (["Stale reads", "Stale"], Token::Red),
-    (["Cost per year", "Cost"], Token::Gray),
+    (["Harm per year", "Harm"], Token::Gray),
 ];
 
 /// The wordings of the headings above those, each with its first and its last column.
 const CONDITIONS: [(&[&str], usize, usize); 3] = [
     (&["Without a partition", "No partition", "Normally", "Else"], 0, 0),
-    (&["During a partition that cuts off the leader", "During a partition", "Partition"], 1, 2),
+    (&["During the partition", "Partition"], 1, 2),
     (&["At example prices", "Example prices", "Yearly"], 3, 3),
 ];
+
+/// The stores that stand for their classes in a chart that is smaller than a page.
+const TYPICAL: [Setup; 6] =
+    [Setup::Log, Setup::Spanner, Setup::Cosmos, Setup::Leader, Setup::CassandraOne, Setup::Dynamo];
 
 /// The row height below which the headings of the classes are left out.
 const ROW_HEIGHT_MIN: f32 = 14.0;
@@ -63,31 +68,50 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
     // The two shares have one scale.
     let share = longest[1].max(longest[2]);
     let scales = [longest[0], share, share, longest[3]];
-    let inner = area.inset(if area.is_narrow() { 4.0 } else { 12.0 }, 5.0);
-    let [header, body] = inner.rows([Fixed(36.0), Share(1.0)], 2.0);
-    let has_headings = body.h >= ROW_HEIGHT_MIN * (rows.len() + LEAVES.len()) as f32;
-    let count = rows.len() + if has_headings { LEAVES.len() } else { 0 };
+    // A reader who changes the prices must see which store they make the cheapest.
+    let cost = |row: &&Row<'_>| row.cells.as_ref().map_or(f64::MAX, |cells| cells[3].0);
+    let has_own_prices = settings.without_prices() != *settings;
+    let priced = rows.iter().filter(|row| has_own_prices && cost(row) > 0.0);
+    let cheapest = priced.min_by(|a, b| cost(a).total_cmp(&cost(b))).map(|row| row.store);
+    let has_all = fills_page(scene) && !scene.print;
+    let is_shown = |row: &&Row<'_>| {
+        has_all
+            || TYPICAL.contains(&row.store)
+            || [Some(settings.store), cheapest].contains(&Some(row.store))
+    };
+    let inner = area.inset(if area.is_narrow() { 8.0 } else { 12.0 }, 6.0);
+    let body = draw_header(inner, scene);
+    let shown = rows.iter().filter(is_shown).count();
+    let has_headings = body.h >= ROW_HEIGHT_MIN * (shown + LEAVES.len()) as f32;
+    let count = shown + if has_headings { LEAVES.len() } else { 0 };
     let text = TextStyle::new(if body.h / count as f32 >= 18.0 { 13.0 } else { 12.0 });
-    draw_header(header, text, scene);
     let mut lines = (0..count).map(|index| body.row(index, count, 0.0));
     for class in LEAVES {
+        let members = || rows.iter().filter(|row| row.class == class);
         if has_headings && let Some(line) = lines.next() {
+            let line = line.split_top((line.h - 22.0).max(0.0) * 0.6).1;
             let rule = Point::new(line.x, line.y + 1.0);
             scene.line(rule, rule.offset(line.w, 0.0), Style::stroke(Token::Line, 1.0));
-            scene.fit_text(Rect { y: line.y + 1.5, ..line }, &[heading(class)], text.bold());
+            let room = Rect { y: line.y + 2.0, h: line.h.min(24.0), ..line };
+            scene.fit_text(room, &heading(class), text.bold());
         }
-        for (row, line) in rows.iter().filter(|row| row.class == class).zip(&mut lines) {
+        let placed: Vec<_> = members().filter(is_shown).zip(&mut lines).collect();
+        // The rows of a class stand for its other stores, whose targets lie beneath them.
+        if let Some(group) = placed.iter().map(|(_, line)| *line).reduce(Rect::union) {
+            for row in members().filter(|row| !is_shown(row)) {
+                let target = PacelcTarget::Store(row.store.id());
+                scene.add_hit(Hit::pointer_only(target, row.store.label(), group));
+            }
+        }
+        for (row, line) in placed {
             if row.store == settings.store && !scene.print {
-                scene.rect(line, 3.0, Style::fill(Token::Gray).alpha(36));
+                scene.rect(line.centered(line.w, 24.0), 3.0, Style::fill(Token::Gray).alpha(36));
             }
             row.draw(line, scales, text, scene);
             let details =
                 row.measurement.filter(|_| row.is_current).map(|it| describe(it, settings));
-            let label = format!(
-                "{}: {}",
-                row.store.label(),
-                details.as_deref().unwrap_or("being measured")
-            );
+            let details = details.as_deref().unwrap_or("being measured");
+            let label = format!("{}: {details}", row.store.label());
             scene.add_hit(Hit::new(PacelcTarget::Store(row.store.id()), label, line));
         }
     }
@@ -97,44 +121,70 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
 fn divide(line: Rect) -> (Rect, [Rect; 4]) {
     // In a narrow line, the cost has only its number.
     let (name, cost, gap) = match line.is_narrow() {
-        true => (Share(2.35), Share(0.64), 4.0),
-        false => (Share(1.5), Share(1.0), 12.0),
+        true => (Share(1.4), Share(0.64), 4.0),
+        false => (Share(1.25), Share(1.0), 12.0),
     };
     let [name, columns @ ..] = line.columns([name, Share(1.0), Share(1.0), Share(1.0), cost], gap);
     (name, columns)
 }
 
-fn draw_header(area: Rect, text: TextStyle, scene: &mut Scene) {
-    let [(title, upper), (note, lower)] = [0, 1].map(|index| divide(area.row(index, 2, 0.0)));
-    let style = TextStyle::new(if area.is_narrow() { text.font.size } else { 15.0 }).bold();
-    scene.fit_text(title, &["Every design has a price", "No design is free", "Prices"], style);
-    scene.fit_text(note, &["Simulated models"], text.muted());
+/// Draws the title, if `area` is high enough, and the columns' headings. Returns the rest.
+fn draw_header(mut area: Rect, scene: &mut Scene) -> Rect {
+    let text = TextStyle::new(13.0);
+    if area.h >= 300.0 {
+        let [title, note, _, rest] =
+            area.rows([Fixed(20.0), Fixed(18.0), Fixed(area.h * 0.02), Share(1.0)], 0.0);
+        let titles = ["Every store pays: in time, failures or stale reads", "Every store pays"];
+        let style = TextStyle::new(if area.is_narrow() { 14.0 } else { 17.0 }).bold();
+        scene.fit_text(title, &titles, style);
+        let notes = [
+            "Simulated in a test of their own, with reads and writes, and a partition that cuts off the leader",
+            "Simulated in another test, which cuts off the leader",
+            "Simulated, with the leader cut off",
+        ];
+        scene.fit_text(note, &notes, text.muted());
+        area = rest;
+    }
+    let (header, body) = area.split_top(36.0);
+    let [(_, upper), (_, lower)] = [0, 1].map(|index| divide(header.row(index, 2, 0.0)));
     for (wordings, first, last) in CONDITIONS {
         scene.fit_text(upper[first].union(upper[last]), wordings, text.muted());
     }
     for ((wordings, _), room) in COLUMNS.into_iter().zip(lower) {
         scene.fit_text(room, &wordings, text.bold());
     }
+    body
 }
 
 impl Row<'_> {
     /// Draws the name and the bars. A value in `scales` fills its column.
     fn draw(&self, line: Rect, scales: [f64; 4], text: TextStyle, scene: &mut Scene) {
         let (room, columns) = divide(line);
-        scene.fit_text(room.split_left(8.0).1, &[class::store_name(self.store)], text);
+        // A narrow line has room only for the product, or for the first word of another name.
+        let first_word = class::store_name(self.store).split(' ').next().unwrap_or_default();
+        let product = class::product(self.store).unwrap_or(first_word);
+        scene.fit_text(
+            room.centered(room.w, 16.0).split_left(4.0).1,
+            &[class::store_name(self.store), product],
+            text,
+        );
         let Some(cells) = &self.cells else {
             scene.fit_text(columns[0].union(columns[3]), &["being measured"], text.muted());
             return;
         };
         for (index, (value, label)) in cells.iter().enumerate() {
             let (column, (_, token)) = (columns[index], COLUMNS[index]);
-            let (widest, gap) = if line.is_narrow() { ("00 ms", 2.0) } else { ("000 ms", 5.0) };
+            let (widest, gap) = if line.is_narrow() { ("00 ms", 3.0) } else { ("000 ms", 5.0) };
             let reserved = text_width(widest, text.font).max(text_width(label, text.font)) + gap;
             let mut room = column;
             if *value > 0.0 && column.w - reserved >= BAR_ROOM_MIN {
                 let w = ((column.w - reserved) * (value / scales[index]) as f32).max(1.5);
                 let style = Style::fill(token).alpha(if self.is_current { 255 } else { 80 });
-                scene.rect(Rect { w, ..column.centered(column.w, line.h * 0.55) }, 0.0, style);
+                scene.rect(
+                    Rect { w, ..column.centered(column.w, line.h.min(26.0) * 0.55) },
+                    0.0,
+                    style,
+                );
                 room = column.split_left(w + gap).1;
             }
             let is_strong = *value > 0.0 && self.is_current;
@@ -143,13 +193,21 @@ impl Row<'_> {
     }
 }
 
-/// Returns the heading of the stores of a class.
-fn heading(class: PacelcClass) -> &'static str {
+/// Returns the wordings of the heading of the stores of a class.
+fn heading(class: PacelcClass) -> [&'static str; 2] {
     match class {
-        PC_EC => "Consistency first (PC/EC)",
-        PC_EL => "Fast reads that can be stale (PC/EL)",
-        PA_EC => "Consistent until a partition (PA/EC)",
-        PA_EL => "Availability first (PA/EL)",
+        PC_EC => {
+            ["Always consistent: they wait, and refuse when cut off (PC/EC)", "Always consistent"]
+        }
+        PC_EL => [
+            "Fast reads that can be stale, but they refuse writes when cut off (PC/EL)",
+            "Fast reads that can be stale",
+        ],
+        PA_EC => [
+            "Consistent until a partition, which can make them lose writes (PA/EC)",
+            "Consistent until a partition",
+        ],
+        PA_EL => ["Always available: they answer even with stale data (PA/EL)", "Always available"],
     }
 }
 

@@ -5,13 +5,13 @@
 //! *followed* request, which the narration describes, travels from the root to its branch.
 
 use super::auxiliary::Auxiliary;
-use super::followed;
 use super::leaf::{self, Card, Source};
 use super::meter::GOOD_REQUEST;
 use super::network::Network;
 use super::params::Settings;
 use super::requests::{Phase, Phases, Request, Tally};
 use super::target::PacelcTarget;
+use super::{class, followed};
 use crate::kit::cluster::ClientOperation;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::traveller::progress;
@@ -51,12 +51,12 @@ struct Branch {
 /// Returns the positions of the root and the branches. A narrow picture stacks the branches.
 fn layout(area: Rect) -> (Rect, [Branch; 2]) {
     if area.is_narrow() {
-        let (trunk, inner) = area.inset(4.0, 3.0).split_left(10.0);
-        let [root, body] = inner.rows([Share(1.0), Share(5.2)], 8.0);
+        let (trunk, inner) = area.inset(4.0, 3.0).split_left(16.0);
+        let [root, body] = inner.rows([Share(1.0), Share(5.3)], area.h * 0.025);
         let branch = |index| {
             let spans = [Fixed(24.0), Fixed(18.0), Share(1.0)];
-            let [decision, _, cards] = body.row(index, 2, 8.0).rows(spans, 0.0);
-            let decision = decision.inset(8.0, 0.0);
+            let [decision, _, cards] = body.row(index, 2, area.h * 0.025).rows(spans, 0.0);
+            let decision = decision.inset(4.0, 0.0);
             let (top, y) = (root.center().y, decision.center().y);
             let corners = [(root.x, top), (trunk.x, top), (trunk.x, y), (decision.x, y)];
             let edge = corners.map(|(x, y)| Point::new(x, y)).to_vec();
@@ -117,6 +117,8 @@ impl Tree<'_> {
         let text = TextStyle::new(if branches[0].decision.h >= 48.0 { 15.0 } else { 13.0 });
         self.network.draw(root, text, scene);
         let main_requests = self.phases.requests(self.network.operations);
+        let product = class::product(self.settings.store).unwrap_or("this store");
+        let chooser = format!("{product} chooses");
         for (index, branch) in branches.iter().enumerate() {
             let cards = [0, 1].map(|it| self.card(&leaf::ALL[2 * index + it], &main_requests));
             self.draw_edge(index, branch, text, scene);
@@ -130,12 +132,10 @@ impl Tree<'_> {
                 let meter =
                     card.draw(rect, slowest.unwrap_or_default(), self.settings.store, scene);
                 if is_chosen {
-                    let room = Rect::around(line[0].lerp(line[1], 0.45), rect.w / 2.0, 7.0);
-                    scene.fit_text(
-                        room.split_left(rect.w / 2.0 + 9.0).1,
-                        &["chosen"],
-                        TextStyle::new(13.0),
-                    );
+                    let at = line[0].lerp(line[1], 0.45);
+                    let width = (rect.w - 8.0).min(area.right() - at.x - 10.0);
+                    let room = Rect::new(at.x + 9.0, at.y - 7.0, width, 14.0);
+                    scene.fit_text(room, &[&chooser, "chosen"], TextStyle::new(13.0));
                     self.draw_followed(index, branch, meter, scene);
                 }
             }
@@ -173,11 +173,11 @@ impl Tree<'_> {
         draw_arrow(&branch.edge, is_current, scene);
         let Some(margin) = branch.margin else { return };
         let (answer, style) = match index {
-            PARTITIONED => ("Yes (P)", text.end()),
-            _ => ("No, else (E)", text),
+            PARTITIONED => (["Yes, partition (P)", "Yes (P)"], text.end()),
+            _ => (["No, else (E)", "No"], text),
         };
         let room = Rect { y: branch.edge[1].y - 14.0, h: 18.0, ..margin };
-        scene.fit_text(room, &[answer], if is_current { style.bold() } else { style });
+        scene.fit_text(room, &answer, if is_current { style.bold() } else { style });
     }
 
     /// Draws the latest followed request, of those that took this branch. It travels along the
@@ -221,30 +221,24 @@ fn draw_finding(index: usize, area: Rect, cards: &[Card; 2], text: TextStyle, sc
     let [consistent, other] = cards.each_ref().map(|card| card.tally);
     let fails_more = consistent.failed * other.requests > other.failed * consistent.requests;
     let is_slower = other.median_read.is_some() && consistent.median_read > other.median_read;
-    // The sentence in two lines, and in one.
+    // The sentence in two lines, and in one line that also answers the first question.
     let [condition, finding, sentence] = match index {
         PARTITIONED if fails_more => [
             "During a partition,",
             "consistency costs failed requests",
-            "In a partition, consistency fails requests",
+            "Yes: consistency costs failed requests",
         ],
-        PARTITIONED => [
-            "During a partition,",
-            "consistent or available?",
-            "In a partition, consistent or available?",
-        ],
+        PARTITIONED => {
+            ["During a partition,", "consistent or available?", "Yes: consistent or available?"]
+        }
         _ if is_slower => [
             "Even without a partition,",
             "consistency costs time",
-            "With no partition, consistency costs time",
+            "No: consistency still costs time",
         ],
-        _ => [
-            "Without a partition,",
-            "consistent or fast?",
-            "With no partition, consistent or fast?",
-        ],
+        _ => ["Without a partition,", "consistent or fast?", "No: consistent or fast?"],
     };
-    draw_decision(area, area.h * 0.4, sentence, scene);
+    draw_decision(area, area.h * 0.4, &format!("{condition} {finding}"), scene);
     let strong = TextStyle::new(if area.w >= 340.0 { 17.0 } else { 15.0 }).bold().middle();
     let lines = area.centered(area.w - area.h * 0.6, 2.0 * strong.font.size + 4.0);
     if scene.is_narrow() {
