@@ -23,7 +23,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
         rankings::draw_real_system_mark(scene, MIDDLE);
     }),
     symbol("sketch", "crash of the holder, in a sketch", |scene| {
-        sketches::draw_crash(scene, MIDDLE)
+        sketches::draw_crash(scene, MIDDLE);
     }),
 ];
 

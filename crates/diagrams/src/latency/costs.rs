@@ -111,18 +111,6 @@ impl Strategy {
         !matches!(self, Self::Read(_) | Self::Transaction { writes: false })
     }
 
-    /// Returns true if a run with these settings uses the strategy.
-    pub fn is_used_by(self, settings: &Settings) -> bool {
-        match self {
-            Self::Read(level) => settings.level == level,
-            Self::Write(acknowledge) => {
-                settings.acknowledge == acknowledge && settings.level.has_leader()
-            }
-            Self::WriteRegister | Self::WriteEPaxos => self.measured_with().is_used_by(settings),
-            Self::Transaction { .. } => false,
-        }
-    }
-
     /// Returns the settings of the strategy's auxiliary run.
     fn settings(self, settings: &Settings) -> Settings {
         let (mut level, mut acknowledge) = (ConsistencyLevel::Eventual, settings.acknowledge);

@@ -5,7 +5,7 @@ mod event_log;
 mod targets;
 mod views;
 
-use super::analysis::{ClientOperation, HistoryAnalysis};
+use super::analysis::HistoryAnalysis;
 use super::config::{Run, names};
 use super::draw::Layout;
 use super::menu;
@@ -13,7 +13,7 @@ use super::report::ClusterReport;
 use super::snapshot::Snapshot;
 use super::store::ObservableStore;
 use figure::{Action, MenuItem, TextAlternative};
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeSet, Time};
 use scene::{Point, Target};
 
 pub use views::{VIEWS, zoom_for_window};
@@ -109,12 +109,6 @@ impl ClusterMonitor {
     /// Returns the latest snapshot.
     pub fn snapshot(&self) -> &Snapshot {
         &self.snapshot
-    }
-
-    /// Returns a client's last successful operation as of the latest snapshot.
-    pub fn last_answered(&self, client: NodeId) -> Option<&ClientOperation> {
-        let mut newest_first = self.analysis.operations().iter().rev();
-        newest_first.find(|op| op.id.client == client && op.answered_by(self.snapshot.at))
     }
 
     /// Returns the report on a run as of `now`.
