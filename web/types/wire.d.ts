@@ -725,7 +725,7 @@ earlier_outcome?: number,
 /**
  * The values that have a colour in the picture.
  */
-values?: Array<{ text: string, role: "newest" | "stale" }>,
+values?: Array<ColoredValue>,
 /**
  * The verdicts.
  */
@@ -742,6 +742,24 @@ tasks: Array<[string, boolean]>,
  * The timeline marks for the whole computed part of the run.
  */
 marks: Array<Mark>, };
+
+/**
+ * A value that has a colour in the picture, which the caption repeats.
+ */
+export type ColoredValue = {
+/**
+ * The value as a sentence has it, such as `x = 2`.
+ */
+text: string,
+/**
+ * The meaning of its colour.
+ */
+role: ValueRole, };
+
+/**
+ * The reason why the picture gives a value a colour.
+ */
+export type ValueRole = "newest" | "stale";
 
 /**
  * The result of checking one property, with an explanation. The page shows it as a chip.

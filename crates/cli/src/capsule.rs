@@ -21,7 +21,7 @@ pub struct Args {
     /// A file with one or more capsules, each a JSON object; - reads standard input
     file: String,
 
-    /// Also check that no evidence has expired by this time, such as 2025-10-01T12:00:00Z
+    /// Check that no evidence has expired by this time, such as 2025-10-01T12:00:00Z
     #[arg(long, value_name = "TIME", value_parser = claim::parse_time)]
     at: Option<OffsetDateTime>,
 }

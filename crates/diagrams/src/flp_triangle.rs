@@ -67,5 +67,5 @@ pub static ENTRY: Entry = Entry {
 
 views! {
     Triangle => View::new("triangle", "Triangle"),
-    Messages => View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. A decision is blue. A round that repeats is drawn once, with the four messages that matter; zoom out to see all messages."),
+    Messages => View::new("run", "Messages").with_tab().about("Time runs from left to right, and each arrow is a message. If a round repeats, it is drawn once. Zoom out to see all messages."),
 }

@@ -66,7 +66,7 @@ pub static ENTRY: Entry = Entry {
 views! {
     Tree => View::new("tree", "Decision tree"),
     Stores => View::new("costs", "Real stores").with_tab().timeless().about(
-        "Each row is a simulated model, tested separately with its leader cut off. The last column prices delays and errors. A small picture has only typical stores. Click a row to run it.",
+        "Each row is a simulated model, tested separately with its leader cut off. The last column prices its delays and errors. Click a row to run it.",
     ),
     Map => geography::MAP_VIEW,
     Messages => geography::MESSAGES_VIEW,

@@ -62,7 +62,7 @@ pub fn gist(node: &MapNode) -> &'static str {
         "f-rounds" => "Each fault can cost a round",
         "messages" => "Lies cost extra messages",
         "liars" => "Liars must be under a third",
-        "silence" => "A silent node may be alive",
+        "silence" => "Silent nodes may be alive",
         "waiting" => "Reads or writes must wait",
         "light" => "Distance costs time",
         "generals" => "No sure agreement in time",

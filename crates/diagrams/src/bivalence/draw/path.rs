@@ -256,7 +256,9 @@ impl PathView<'_> {
         let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
         scene.add_hit(hit.along(from, tip).symbol("avoided"));
         draw_node(scene, to, state_graph.status(state), radius);
-        if step == self.picture.snapshot.step {
+        // A page on a phone needs the room of the lower note for the invitation to click.
+        let has_note = valency == Valency::Zero || scene.height >= 350.0;
+        if step == self.picture.snapshot.step && has_note {
             let y = if valency == Valency::Zero { band.y + 4.0 } else { band.bottom() - 36.0 };
             let (value, width) = (glyph::of(valency).2, (self.pitch - 14.0).min(86.0));
             let note = match length {

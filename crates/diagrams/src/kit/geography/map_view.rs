@@ -227,6 +227,8 @@ impl<S: ObservableStore> MapView<'_, S> {
             scene.line(from, cross.toward(from, 18.0), red);
             scene.arrow_head(from, cross.toward(from, 11.0), 6.5, Style::fill(Token::Red));
             scene.mark(cross, Shape::Cross, 6.0, red);
+            let label = "The request cannot reach the leader.";
+            scene.add_hit(link_hit(MapTarget::AwaitedRoute, label, from, cross));
             marks.extend((1..=8_u8).map(|step| from.lerp(cross, f32::from(step) / 8.0)));
         }
         marks
