@@ -13,8 +13,9 @@
  * @returns {number[]}
  */
 export function occurrences(sentence, value) {
+  if (!value) return [];
   const starts = [];
-  for (let at = sentence.indexOf(value); value && at >= 0; at = sentence.indexOf(value, at + value.length)) {
+  for (let at = sentence.indexOf(value); at >= 0; at = sentence.indexOf(value, at + value.length)) {
     const isInside = /[A-Za-z\d]$/.test(sentence.slice(0, at)) || /^(?:[A-Za-z]|[.,]?\d)/.test(sentence.slice(at + value.length));
     if (!isInside) starts.push(at);
   }
