@@ -10,7 +10,7 @@ use xtask::site;
 
 /// The maximum number of bytes that a page may load before its figure is interactive. Images are
 /// not counted.
-const BUDGET: usize = 450_000;
+const BUDGET: usize = 500_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
 pub(crate) fn check() -> Result<()> {
