@@ -156,7 +156,7 @@ fn playback_moves_nothing_below_the_figure() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_caption_repeats_the_colours_of_the_values() {
-    let reader = Reader::on_desktop("cap/");
+    let reader = Reader::on_desktop(&format!("cap/?{}", lessons::opening_link("cap").query()));
     for (role, value) in [("newest", "x = 2"), ("stale", "x = 1")] {
         let ranges = format!("[...CSS.highlights.get('bivalent-{role}') ?? []]");
         reader.wait_for(role, &format!("return {ranges}.join() === '{value}'"));

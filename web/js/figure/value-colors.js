@@ -37,7 +37,10 @@ export class ValueColors {
     this.#caption = caption;
     const changes = new MutationObserver(() => this.show(this.#values));
     changes.observe(caption, { childList: true, characterData: true, subtree: true });
-    signal.addEventListener("abort", () => this.show([]));
+    signal.addEventListener("abort", () => {
+      changes.disconnect();
+      this.show([]);
+    });
   }
 
   /** @param {Values} values */

@@ -248,7 +248,7 @@ pub fn choice(choice: UserChoice) -> String {
             None => format!("deliver {}", event(to, from)),
         },
         UserChoice::Play(Player::Adversary) => "let the adversary play".to_owned(),
-        UserChoice::Play(Player::Random) => "continue in random order".to_owned(),
+        UserChoice::Play(Player::Random) => "deliver the rest in random order".to_owned(),
         UserChoice::Play(Player::User) => "choose each delivery yourself".to_owned(),
         UserChoice::Decide(value) => format!("take the shortest path to deciding {value}"),
     }

@@ -133,27 +133,16 @@ impl Lanes<'_> {
         let composition = &self.canvas.composed[0];
         let offered = composition.offered.0.iter().filter(|value| **value > 0).count();
         let kept = result::count_kept(self.diagram, composition, self.report);
-        let [long, medium] = match kept {
-            _ if kept == offered => {
-                [format!("All {offered} guarantees reach the client intact"), String::new()]
-            }
-            0 => [format!("None of the {offered} guarantees arrives intact"), String::new()],
-            1 => [
-                format!("Only 1 of the store's {offered} guarantees arrives intact"),
-                String::new(),
-            ],
-            _ => [
-                format!("{offered} guarantees leave the store, but only {kept} arrive intact"),
-                format!("{offered} guarantees start, but only {kept} arrive intact"),
-            ],
+        // The result counts all seven guarantees, so a second total would seem to contradict it.
+        let long = match kept {
+            _ if kept == offered => "The store's guarantees all arrive intact".to_owned(),
+            0 => "No guarantee of the store arrives intact".to_owned(),
+            1 => "Only 1 guarantee reaches the client intact".to_owned(),
+            _ => format!("Only {kept} guarantees reach the client intact"),
         };
-        let short = format!("Guarantees: {offered} offered, {kept} intact");
+        let short = format!("Intact guarantees: {kept}");
         let style = TextStyle::new(if scene.is_narrow() { 15.0 } else { 17.0 });
-        scene.fit_text(
-            room.centered(room.w, 22.0),
-            &[&long, &medium, &short],
-            style.bold().middle(),
-        );
+        scene.fit_text(room.centered(room.w, 22.0), &[&long, &short], style.bold().middle());
     }
 
     /// Returns the guarantees that get wide lanes, and the others. A lane is wide if the chain
