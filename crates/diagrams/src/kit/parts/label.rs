@@ -31,7 +31,7 @@ pub fn is_free(scene: &Scene, rect: Rect) -> bool {
     })
 }
 
-/// Draws a label that belongs at a point, as [`try_fit`] does. If no text fits, the scene records
+/// Draws a label that belongs at a point, as `try_fit` does. If no text fits, the scene records
 /// the label as dropped. A label that has a box needs [`Scene::fit_text`] instead.
 pub fn first_fit(
     scene: &mut Scene,
