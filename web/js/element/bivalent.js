@@ -163,12 +163,16 @@ class BivalentFigure extends HTMLElement {
   /** @param {number} seconds */
   async seek(seconds) {
     const figure = await this.#lead();
-    if (Number.isFinite(seconds)) figure?.seek(Math.round(seconds * 1e6));
+    if (!figure || !Number.isFinite(seconds)) return;
+    figure.stage.altText.leaveOpening();
+    figure.seek(Math.round(seconds * 1e6));
   }
 
   /** Moves one event forward or back. */
   async step(forward = true) {
-    (await this.#lead())?.step(forward);
+    const figure = await this.#lead();
+    figure?.stage.altText.leaveOpening();
+    figure?.step(forward);
   }
 
   /**

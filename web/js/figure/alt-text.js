@@ -30,6 +30,11 @@ export class AltText {
     this.#schedule();
   }
 
+  /** Keeps the author's text from a later moment, if a script moves the playhead before the opening is described. */
+  leaveOpening() {
+    this.#ownState ??= "";
+  }
+
   #schedule() {
     clearTimeout(this.#timer);
     const { playing, working, isChanged, entry } = this.#figure;
