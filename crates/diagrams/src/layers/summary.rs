@@ -61,7 +61,7 @@ pub fn gist(node: &MapNode) -> &'static str {
         "flp" => "Consensus may never finish",
         "f-rounds" => "Each fault can cost a round",
         "messages" => "Lies cost extra messages",
-        "liars" => "Liars must be under a third",
+        "liars" => "Under a third may be Byzantine",
         "silence" => "Silent nodes may be alive",
         "waiting" => "Reads or writes must wait",
         "light" => "Distance costs time",
