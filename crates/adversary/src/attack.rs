@@ -1,62 +1,113 @@
 //! The search for a run that breaks a script. It runs in slices, so that a page can show its
 //! progress.
 //!
-//! A *script* is a reader's protocol, which must meet the *goals* of a challenge. Two searches take
-//! turns, so that both do about the same work: the model checker tries every run within small
-//! [`Bounds`], and seeded runs sample longer ones. Each counterexample is shortened at once.
+//! A *script* is a reader's protocol, which must meet the *goals* of a challenge. Several searches
+//! take turns, each within its own budget of work. The model checker tries every run within small
+//! [`Bounds`], and seeded runs sample longer ones. Where FLP holds, a third search follows its
+//! proof. Each counterexample is shortened at once.
 
-use crate::challenge::{Challenge, Goal};
-use crate::execution::{Counterexample, Ending};
+use crate::ending::{Counterexample, Ending, Patience};
 use crate::exhaustive::{Bounds, Exhaustive};
+use crate::fair_order::FairOrder;
+use crate::procrastinator::Procrastinator;
 use crate::protocol::Protocol;
-use crate::random;
+use crate::random::Strategy;
 use crate::replay::Replay;
 use crate::report::{Coverage, Report};
 use crate::script::{Meter, ScriptError};
 use crate::shrink::shrink;
+use crate::stall::Stall;
+use crate::step::Step;
 use crate::world::World;
+use challenges::{Challenge, Goal, Theorem};
 use machine::Progress;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The work budget of the model checker, in the units of [`Protocol::work`].
-const EXHAUSTIVE_WORK: u64 = 30_000_000;
+const EXHAUSTIVE_WORK: u64 = 22_000_000;
 /// The work budget of the seeded runs.
-const RANDOM_WORK: u64 = 30_000_000;
-/// The largest number of seeded runs.
-const RANDOM_RUNS: u32 = 20_000;
+const RANDOM_WORK: u64 = 22_000_000;
+/// The work budget of the search that follows the proof of FLP.
+const PROOF_WORK: u64 = 8_000_000;
+/// The work that each turn of a search costs beside its steps.
+const TURN_COST: u64 = 20;
 /// The smallest number of seeded runs that a winning protocol has survived.
 const RANDOM_RUNS_MIN: u32 = 1_000;
+/// The factor by which the seeded runs of a slow script may exceed their budget to reach that
+/// number.
+const RANDOM_OVERTIME: u64 = 3;
+/// The number of attempts after which the search that follows the proof keeps its best run.
+const PROOF_ATTEMPTS: u32 = 12;
+/// The number of stalled runs of the other searches in which a period is sought.
+const STALLS_EXAMINED: u32 = 6;
 /// The work that follows the first counterexample, to find a shorter one and to test the other
 /// goals.
 const WORK_AFTER_COUNTEREXAMPLE: u64 = 1_000_000;
 
+/// One of the searches that take turns.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Searcher {
+    ModelChecker,
+    Seeded(Strategy),
+    Proof,
+}
+
+/// A searcher's budget, and the work that it has done.
+struct Account {
+    searcher: Searcher,
+    budget: u64,
+    work: u64,
+}
+
+impl Account {
+    fn share(&self) -> f64 {
+        self.work as f64 / self.budget as f64
+    }
+}
+
+/// The model checker's current search.
+struct ModelCheck {
+    bounds: Bounds,
+    search: Exhaustive,
+    /// The work of the model checker at which this search is given up.
+    work_limit: u64,
+}
+
 /// A search in progress.
 pub struct Attack {
+    challenge: Challenge,
     source: String,
     protocol: Rc<RefCell<Protocol>>,
     start: World,
-    /// The bounds that are not searched completely yet, smallest first.
+    accounts: Vec<Account>,
+    /// The bounds whose search has not begun.
     remaining_bounds: Vec<Bounds>,
-    /// The model checker's search of the first of those bounds, once it has begun.
-    model_check: Option<Exhaustive>,
-    exhaustive_work: u64,
-    random_work: u64,
+    /// The bounds that were searched completely, without those that others cover.
+    covered_bounds: Vec<Bounds>,
+    model_check: Option<ModelCheck>,
+    procrastinator: Procrastinator,
     coverage: Coverage,
     /// The shortest counterexample of each goal. The key `None` is for a run that ends in an error
     /// of the script.
     counterexamples: BTreeMap<Option<Goal>, Counterexample>,
+    /// The best stalled run, and true if it follows the proof of FLP.
+    stall: Option<(Stall, bool)>,
+    stalls_examined: u32,
     /// The total work at which the search ends, once it has a counterexample.
     work_limit: u64,
 }
 
 impl Attack {
+    /// The largest factor for [`Attack::with_budget`].
+    pub const BUDGET_MAX: u32 = 100;
+
     /// Compiles a script and starts its nodes.
     ///
     /// # Errors
     /// Fails if the script does not compile.
-    pub fn new(challenge: Challenge, source: &str) -> Result<Self, ScriptError> {
+    pub fn new(challenge: &Challenge, source: &str) -> Result<Self, ScriptError> {
         Self::with_deadline(challenge, source, || false)
     }
 
@@ -67,79 +118,121 @@ impl Attack {
     /// # Errors
     /// Fails if the script does not compile.
     pub fn with_deadline(
-        challenge: Challenge,
+        challenge: &Challenge,
         source: &str,
         has_passed: impl Fn() -> bool + 'static,
     ) -> Result<Self, ScriptError> {
-        let mut protocol = Protocol::compile(source, Meter::with_deadline(Box::new(has_passed)))?;
-        let start = World::new(challenge, &mut protocol);
+        let meter = Meter::with_deadline(Box::new(has_passed));
+        let mut protocol = Protocol::compile(source, challenge.model(), meter)?;
+        let start = World::new(&mut protocol);
         let error = start.violation.clone();
         let mut attack = Self {
+            challenge: challenge.clone(),
             source: source.to_owned(),
             protocol: Rc::new(RefCell::new(protocol)),
             start,
-            remaining_bounds: Bounds::of(challenge),
+            accounts: Vec::new(),
+            remaining_bounds: Vec::new(),
+            covered_bounds: Vec::new(),
             model_check: None,
-            exhaustive_work: 0,
-            random_work: 0,
+            procrastinator: Procrastinator::default(),
             coverage: Coverage::default(),
             counterexamples: BTreeMap::new(),
+            stall: None,
+            stalls_examined: 0,
             work_limit: u64::MAX,
         };
         if let Some(violation) = error {
-            attack.record_counterexample(Counterexample { steps: Vec::new(), violation });
+            let (steps, order) = (Vec::new(), FairOrder::PLAIN);
+            attack.record_counterexample(Counterexample { steps, violation, order });
         }
-        Ok(attack)
+        Ok(attack.with_budget(1))
     }
 
-    /// Searches one more state or one more seeded run.
+    /// Multiplies the work of a search that has not begun, by a factor from 1 to
+    /// [`Attack::BUDGET_MAX`].
+    #[must_use]
+    pub fn with_budget(self, factor: u32) -> Self {
+        let factor = factor.clamp(1, Self::BUDGET_MAX);
+        let account =
+            |searcher, work| Account { searcher, budget: work * u64::from(factor), work: 0 };
+        let shares = Strategy::shares(&self.start);
+        let total: u64 = shares.iter().map(|(_, share)| share).sum();
+        let mut accounts = vec![account(Searcher::ModelChecker, EXHAUSTIVE_WORK)];
+        for &(strategy, share) in shares {
+            accounts.push(account(Searcher::Seeded(strategy), RANDOM_WORK * share / total));
+        }
+        if self.start.model.theorem() == Some(Theorem::Flp) && !self.start.awaits_calm() {
+            accounts.push(account(Searcher::Proof, PROOF_WORK));
+        }
+        Self { accounts, remaining_bounds: Bounds::of(&self.start, factor), ..self }
+    }
+
+    /// Searches one more state, one more seeded run, or one more stage of the proof.
     pub fn work(&mut self) -> Progress {
         let work_before = self.total_work();
-        let has_states =
-            !self.remaining_bounds.is_empty() && self.exhaustive_work < EXHAUSTIVE_WORK;
-        let has_runs = self.random_work < RANDOM_WORK && self.coverage.runs < RANDOM_RUNS;
-        let is_exhausted = (!has_states && !has_runs) || self.is_interrupted();
-        if work_before >= self.work_limit || self.has_script_error() || is_exhausted {
-            self.end_model_check();
-            return Progress::Done;
+        let is_over =
+            work_before >= self.work_limit || self.has_script_error() || self.is_interrupted();
+        let Some(turn) = self.next_account().filter(|_| !is_over) else { return Progress::Done };
+        match self.accounts[turn].searcher {
+            Searcher::ModelChecker => self.search_state(turn),
+            Searcher::Seeded(strategy) => self.search_run(strategy),
+            Searcher::Proof => self.search_stage(),
         }
-        let is_checkers_turn = !has_runs || self.exhaustive_work <= self.random_work;
-        if has_states && is_checkers_turn {
-            self.search_state();
-            self.exhaustive_work += self.total_work() - work_before;
-        } else {
-            self.search_run();
-            self.random_work += self.total_work() - work_before;
-        }
+        self.accounts[turn].work += self.total_work() - work_before + TURN_COST;
         Progress::Working
     }
 
-    /// Returns the share of the seeded runs' budget that is used, from 0 to 1.
+    /// Returns the searcher that has work left, and has used the smallest share of its budget.
+    fn next_account(&self) -> Option<usize> {
+        let has_work = |account: &Account| match account.searcher {
+            Searcher::ModelChecker => {
+                self.model_check.is_some() || !self.remaining_bounds.is_empty()
+            }
+            Searcher::Seeded(_) if self.coverage.runs < RANDOM_RUNS_MIN => {
+                account.work < account.budget * RANDOM_OVERTIME
+            }
+            Searcher::Seeded(_) => account.work < account.budget,
+            Searcher::Proof => {
+                let has_run = matches!(self.stall, Some((Stall { period: 1.., .. }, true)));
+                let is_content = has_run && self.procrastinator.attempts > PROOF_ATTEMPTS;
+                account.work < account.budget && !is_content
+            }
+        };
+        let working = self.accounts.iter().enumerate().filter(|(_, account)| has_work(account));
+        working.min_by(|a, b| a.1.share().total_cmp(&b.1.share())).map(|(index, _)| index)
+    }
+
+    /// Returns the share of the budget that is used, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {
-        let by_runs = f64::from(self.coverage.runs) / f64::from(RANDOM_RUNS);
-        (self.random_work as f64 / RANDOM_WORK as f64).max(by_runs).min(1.0)
+        self.next_account().map_or(1.0, |index| self.accounts[index].share().min(1.0))
     }
 
     /// Returns the result, and a replay of each of its runs. An unfinished search never gives a
     /// win.
     #[must_use]
     pub fn finish(mut self) -> (Report, Vec<Replay>) {
+        let has_ended = self.next_account().is_none() && !self.is_interrupted();
         self.end_model_check();
-        let (challenge, source) = (self.start.challenge, &self.source);
+        let (challenge, source) = (&self.challenge, &self.source);
         // An error is reported alone. Its key `None` sorts first.
         let has_error = self.has_script_error();
         let runs = self.counterexamples.values().take(if has_error { 1 } else { usize::MAX });
         let replay = |run: &Counterexample| Replay::of(challenge, source, &run.steps);
-        let replays: Vec<Replay> = runs.filter_map(replay).collect();
+        let mut replays: Vec<Replay> = runs.filter_map(replay).collect();
         debug_assert!(
             has_error || replays.len() == self.counterexamples.len(),
             "every run replays"
         );
-        self.coverage.is_finished = self.counterexamples.is_empty()
-            && !self.is_interrupted()
-            && self.remaining_bounds.is_empty()
-            && self.progress() >= 1.0
+        if let Some((stall, _)) = self.stall.as_ref().filter(|_| replays.is_empty()) {
+            replays.extend(Replay::of_stall(challenge, source, stall));
+        }
+        let describe = |bounds: &Bounds| bounds.describe(self.start.model);
+        self.coverage.complete = self.covered_bounds.iter().map(describe).collect();
+        self.coverage.is_finished = has_ended
+            && self.counterexamples.is_empty()
+            && !self.covered_bounds.is_empty()
             && self.coverage.runs >= RANDOM_RUNS_MIN;
         (Report::of_search(challenge, &replays, self.coverage), replays)
     }
@@ -157,57 +250,99 @@ impl Attack {
         self.protocol.borrow().work()
     }
 
-    fn search_state(&mut self) {
-        let bounds = self.remaining_bounds[0];
-        let new_search = || Exhaustive::new(Rc::clone(&self.protocol), self.start.clone(), bounds);
-        let (counterexamples, is_working) = self.model_check.get_or_insert_with(new_search).work();
-        counterexamples.into_iter().for_each(|run| self.record_counterexample(run));
-        if !is_working {
+    fn patience(&self) -> Patience {
+        if self.coverage.has_stalled { Patience::Short } else { Patience::Full }
+    }
+
+    fn search_state(&mut self, turn: usize) {
+        let (Account { budget, work, .. }, patience) = (&self.accounts[turn], self.patience());
+        let check = self.model_check.get_or_insert_with(|| {
+            let bounds = self.remaining_bounds.remove(0);
+            // An endless search must leave work for the bounds that follow it.
+            let left = budget.saturating_sub(*work);
+            let allowance = if self.remaining_bounds.is_empty() { left } else { left * 2 / 3 };
+            let search = Exhaustive::new(Rc::clone(&self.protocol), self.start.clone(), bounds);
+            ModelCheck { bounds, search, work_limit: work + allowance }
+        });
+        let (endings, is_working) = check.search.work(patience);
+        let is_over = !is_working || *work >= check.work_limit;
+        endings.into_iter().for_each(|ending| self.record(ending));
+        if is_over {
             self.end_model_check();
         }
     }
 
     /// Ends the model checker's current search, and records what it has covered.
     fn end_model_check(&mut self) {
-        let Some(model_check) = self.model_check.take() else { return };
-        self.coverage.states += model_check.states();
+        let Some(ModelCheck { bounds, mut search, .. }) = self.model_check.take() else { return };
+        self.coverage.states += search.states();
         if self.is_interrupted() {
             return;
         }
-        self.coverage.is_unresolved |= model_check.is_unresolved();
-        if model_check.is_complete() {
-            self.coverage
-                .complete
-                .push(self.remaining_bounds.remove(0).describe(self.start.challenge));
+        if let Some(covered) = search.covered() {
+            self.remaining_bounds.retain(|other| !covered.covers(*other));
+            self.covered_bounds.retain(|other| !covered.covers(*other));
+            self.covered_bounds.push(covered);
         } else {
-            // Using up the budget keeps the model checker from starting the same bounds again.
-            self.exhaustive_work = EXHAUSTIVE_WORK;
+            self.remaining_bounds.retain(|other| !other.covers(bounds));
+            if self.coverage.unfinished.is_empty() {
+                self.coverage.advice = search.advice();
+            }
+            self.coverage.unfinished.push(bounds.describe(self.start.model));
         }
-        if let Some(run) = model_check.endless_run() {
-            self.record_counterexample(run);
+        if let Some(ending) = search.endless_run() {
+            self.record(ending);
         }
     }
 
-    fn search_run(&mut self) {
-        let seed = self.coverage.runs;
-        let ending = random::run(&mut self.protocol.borrow_mut(), &self.start, seed);
-        if self.is_interrupted() {
-            return;
+    fn search_run(&mut self, strategy: Strategy) {
+        let (seed, patience) = (self.coverage.runs, self.patience());
+        let ending = strategy.run(&mut self.protocol.borrow_mut(), &self.start, seed, patience);
+        self.coverage.runs += u32::from(!self.is_interrupted());
+        self.record(ending);
+    }
+
+    fn search_stage(&mut self) {
+        let steps = self.procrastinator.work(&mut self.protocol.borrow_mut(), &self.start);
+        if let Some(steps) = steps {
+            self.record_stall(&steps, true);
         }
-        self.coverage.runs += 1;
+    }
+
+    fn record(&mut self, ending: Ending) {
         match ending {
+            _ if self.is_interrupted() => {}
             Ending::Correct => {}
-            Ending::Unresolved => self.coverage.is_unresolved = true,
+            Ending::Abandoned => self.coverage.abandoned_runs += 1,
             Ending::Violated(run) => self.record_counterexample(run),
+            Ending::Stalled(steps) => {
+                self.stalls_examined += 1;
+                if self.stalls_examined <= STALLS_EXAMINED {
+                    self.record_stall(&steps, false);
+                }
+            }
         }
+    }
+
+    /// Keeps a stalled run, unless a better one is known. A run with a period is best, then one that
+    /// follows the proof, and then a short one.
+    fn record_stall(&mut self, steps: &[Step], follows_proof: bool) {
+        // With short patience, only a period shows that the run was not merely slow.
+        let is_certain = follows_proof || !self.coverage.has_stalled;
+        self.coverage.has_stalled = true;
+        let stall = Stall::of(&mut self.protocol.borrow_mut(), &self.start, steps);
+        let stall =
+            stall.filter(|stall| (is_certain || stall.period > 0) && !self.is_interrupted());
+        let rank = |(stall, follows_proof): &(Stall, bool)| {
+            (stall.period == 0, !follows_proof, stall.steps.len())
+        };
+        let new = stall.map(|stall| (stall, follows_proof));
+        self.stall = self.stall.take().into_iter().chain(new).min_by_key(rank);
     }
 
     /// Shortens and keeps a counterexample, unless a shorter one is known.
     fn record_counterexample(&mut self, run: Counterexample) {
-        if self.is_interrupted() {
-            return;
-        }
-        let goal = run.violation.goal(self.start.challenge);
+        let goal = run.violation.goal(self.start.model);
         if self.counterexamples.get(&goal).is_none_or(|known| run.steps.len() < known.steps.len()) {
             let run = shrink(&mut self.protocol.borrow_mut(), &self.start, run);
             self.counterexamples.insert(goal, run);

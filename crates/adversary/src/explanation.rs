@@ -1,7 +1,8 @@
 //! Explains why a run violates a goal, and which step of an impossibility proof it has followed.
 
-use crate::challenge::{Challenge, node_name};
+use crate::nodes::node_name;
 use crate::world::{Request, Violation, World};
+use challenges::{SystemModel, Theorem};
 use i18n::tr;
 
 /// Describes a request with its value: `write x = 1`.
@@ -35,6 +36,15 @@ pub fn cause(world: &World, violation: &Violation) -> String {
         Violation::Unwritten { read, value, line } => tr!(
             "Line {line} answers the read at {node} with x = {value}, which no client has written.",
             node = node_name(world.requests[read].node)
+        ),
+        Violation::Repeated { read, value, line } => tr!(
+            "Line {line} answers the read at {node} with a set that lists {value} twice.",
+            node = node_name(world.requests[read].node)
+        ),
+        Violation::Missing { read, write, line } => tr!(
+            "Line {line} answers the read at {node} with a set that lacks {value}.",
+            node = node_name(world.requests[read].node),
+            value = world.requests[write].value
         ),
         Violation::NotLinearizable { read, line } => {
             format!("{} {}", answer(read, line), contradiction(&world.requests, read))
@@ -127,38 +137,37 @@ fn contradiction(requests: &[Request], read: usize) -> String {
 }
 
 /// Relates a lost run to the proof of the challenge's theorem, if it has one.
-pub fn proof_step(challenge: Challenge, violation: &Violation) -> Option<&'static str> {
-    Some(match (challenge, violation) {
+pub fn proof_step(model: SystemModel, violation: &Violation) -> Option<&'static str> {
+    Some(match (model.theorem()?, violation) {
         (_, Violation::Error(_)) => return None,
-        (Challenge::Cap, Violation::Stuck { .. }) => {
+        (Theorem::Cap, Violation::Stuck { .. }) => {
             tr!("This is the first step of the proof of CAP. A node cannot know whether a \
                  partition will ever heal, so an available store must answer without the other \
                  side.")
         }
-        (Challenge::Cap, _) => {
+        (Theorem::Cap, _) => {
             tr!("This is the last step of the proof of CAP. A node that answers without hearing \
                  from the others cannot tell whether they have accepted a write, so its answer \
                  can be wrong.")
         }
-        (Challenge::Flp, Violation::Unproposed { .. }) => {
+        (Theorem::Flp, Violation::Unproposed { .. }) => {
             tr!("The proof of FLP first excludes protocols that ignore their inputs. Because the \
                  decision must depend on the inputs, some inputs allow both decisions.")
         }
-        (Challenge::Flp, Violation::Stuck { cycle: 0, .. }) => {
+        (Theorem::Flp, Violation::Stuck { cycle: 0, .. }) => {
             tr!("This is the first step of the proof of FLP. A protocol must decide without any \
                  one node, because that node may have crashed. This protocol waits instead. One \
                  that does not wait lets the order of messages pick the value, which the proof \
                  then exploits.")
         }
-        (Challenge::Flp, Violation::Stuck { .. }) => {
+        (Theorem::Flp, Violation::Stuck { .. }) => {
             tr!("This is the last step of the proof of FLP. The adversary delivers every message, \
                  but always at a moment when it settles nothing.")
         }
-        (Challenge::Flp, _) => {
+        (Theorem::Flp, _) => {
             tr!("This is the central step of the proof of FLP. A node cannot tell a slow node \
                  from a crashed one. If it decides without that node, the order of messages picks \
                  the value, and two nodes can see different orders.")
         }
-        _ => return None,
     })
 }

@@ -1,11 +1,12 @@
-//! Runs a reader's protocol on three nodes, and searches for a run that breaks it.
+//! Runs a reader's protocol on a few nodes, and searches for a run that breaks it.
 //!
 //! - `script` compiles and calls the protocol, which is written in Rhai, and `protocol` caches its
 //!   steps.
-//! - `world` applies the rules of a [`Challenge`] to one `step`. `execution` records a run, and
-//!   decides whether it can go on forever.
-//! - [`Attack`] searches. It alternates between the model checker (`exhaustive`) and seeded runs
-//!   (`random`), and shortens what it finds (`shrink`).
+//! - `world` applies the rules of a [`challenges::Challenge`] to one `step`. `execution` records a
+//!   run, and decides whether it can go on forever. `ending` finishes a run in a `fair_order`.
+//! - [`Attack`] searches. The model checker (`exhaustive`), seeded runs (`random`) and the strategy
+//!   of the proof of FLP (`procrastinator`, with its `lookahead`) take turns. `shrink` shortens a
+//!   counterexample, and `stall` finds the repeating part of a run that makes no progress.
 //! - [`Replay`] narrates and draws a run, [`Report`] states the result, and [`ScriptLink`] stores
 //!   both the script and the run.
 //!
@@ -13,25 +14,29 @@
 //! untrusted: [`limits`] bounds everything that it can do.
 
 mod attack;
-mod challenge;
+mod ending;
 mod execution;
 mod exhaustive;
 mod explanation;
+mod fair_order;
 pub mod limits;
 mod link;
+mod lookahead;
+mod nodes;
 mod picture;
+mod procrastinator;
 mod protocol;
 mod random;
 mod replay;
 mod report;
 mod script;
 mod shrink;
+mod stall;
 mod step;
 mod value;
 mod world;
 
 pub use attack::Attack;
-pub use challenge::{Challenge, Goal};
 pub use link::ScriptLink;
 pub use replay::{Moment, Replay};
 pub use report::{GoalResult, Report, RunReport, Status};

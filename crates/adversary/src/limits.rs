@@ -15,8 +15,10 @@ pub const ITEMS: usize = 1_000;
 pub const VALUE_DEPTH: usize = 16;
 /// The depth of nested arrays and maps in a variable.
 pub const VARIABLE_DEPTH: usize = 100;
-/// The calls of `send`, `reply`, `decide` and `set_timer` in one call of a handler.
+/// The calls of `send`, `reply`, `decide`, `set_timer` and `cancel_timer` in one call of a handler.
 pub const EFFECTS: usize = 50;
+/// The lines that one call of a handler prints. Further lines are dropped without an error.
+pub const PRINTS: usize = 20;
 /// The messages in flight and the running timers together.
 pub const PENDING: usize = 200;
 /// The duration of a timer, in milliseconds.

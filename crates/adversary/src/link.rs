@@ -3,15 +3,14 @@
 //! The script is compressed with zlib and written in base64url. The challenge comes last, so that
 //! the link ends in a letter, and a link that was cut short is recognised.
 
-use crate::challenge::Challenge;
 use crate::limits;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use challenges::Challenge;
 use i18n::tr;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use std::fmt::{self, Display, Formatter};
-use std::str::FromStr;
 
 const COMPRESSION_LEVEL: u8 = 9;
 
@@ -30,15 +29,16 @@ impl Display for ScriptLink {
     fn fmt(&self, out: &mut Formatter<'_>) -> fmt::Result {
         let script =
             URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(self.script.as_bytes(), COMPRESSION_LEVEL));
-        write!(out, "#v=1&script={script}&run={}&challenge={}", self.run, self.challenge.id())
+        write!(out, "#v=1&script={script}&run={}&challenge={}", self.run, self.challenge.id)
     }
 }
 
-impl FromStr for ScriptLink {
-    type Err = String;
-
+impl ScriptLink {
     /// Reads a fragment or a whole address. Unknown keys and final punctuation are ignored.
-    fn from_str(link: &str) -> Result<Self, String> {
+    ///
+    /// # Errors
+    /// Fails if the link is damaged.
+    pub fn parse(link: &str, built_in: &[Challenge]) -> Result<Self, String> {
         let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
         let fragment = fragment.trim_end_matches(|last: char| !last.is_alphanumeric());
         let pairs = || fragment.split('&').filter_map(|pair| pair.split_once('='));
@@ -51,7 +51,8 @@ impl FromStr for ScriptLink {
             let bytes =
                 decompress_to_vec_zlib_with_limit(&compressed, limits::SOURCE_BYTES).ok()?;
             let (script, run) = (String::from_utf8(bytes).ok()?, value("run")?.to_owned());
-            Some(Self { challenge: value("challenge")?.parse().ok()?, script, run })
+            let challenge = built_in.iter().find(|it| Some(&*it.id) == value("challenge"))?;
+            Some(Self { challenge: challenge.clone(), script, run })
         };
         read().ok_or_else(|| {
             tr!("This link is damaged or too large. Check that the whole link was copied.")

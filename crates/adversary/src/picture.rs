@@ -4,8 +4,8 @@
 //! on a lane, for a request, a proposal or a crash, and a *note* is a label above a lane. The
 //! picture shows the run up to `shown_step`, and `worlds[n]` is the system after step n.
 
-use crate::challenge::{NODES, node_name};
 use crate::explanation::{request_text, short_request_text};
+use crate::nodes::node_name;
 use crate::replay::{Arrow, Delivery, Replay};
 use crate::world::{Violation, World};
 use diagrams::kit::lanes::{MessageStyle, SpaceTime};
@@ -78,8 +78,8 @@ impl Replay {
         let visible_steps = fitting_steps.min(end + 1).max(VISIBLE_STEPS_MIN);
         let from = step_time((shown_step + 1).saturating_sub(visible_steps));
         let (from_us, to_us) = (from.as_us(), (from + step_time(visible_steps)).as_us());
-        let lanes = Lanes { rect, count: NODES.into(), from_us, to_us };
-        let lane_of = (0..usize::from(NODES)).map(Some).collect();
+        let lanes = Lanes { rect, count: self.link.challenge.nodes.into(), from_us, to_us };
+        let lane_of = (0..usize::from(self.link.challenge.nodes)).map(Some).collect();
         // The playhead is a little past the step, so that the step's messages are in flight.
         let plot = SpaceTime {
             steps: true,
@@ -100,7 +100,7 @@ impl Replay {
             tr!("Step"),
             TEXT.muted(),
         );
-        for node in 0..NODES {
+        for node in 0..self.link.challenge.nodes {
             let name = format!("{} ({node})", node_name(node));
             sequence.draw_lane(&mut scene, (node.into(), NAME_X, NAME_WIDTH), &name, false);
         }
@@ -154,10 +154,12 @@ impl Replay {
             Violation::Unwritten { read, .. }
             | Violation::NotLinearizable { read, .. }
             | Violation::Diverged { read, .. }
+            | Violation::Repeated { read, .. }
+            | Violation::Missing { read, .. }
             | Violation::Overwritten { read, .. } => Some(read),
             _ => None,
         };
-        let crash_step = self.first_step_where(shown_step, |world| world.crashed.is_some());
+        let crash_step = self.first_step_where(shown_step, |world| !world.crashed.is_empty());
         for (index, request) in world.requests.iter().enumerate() {
             let start = self
                 .first_step_where(shown_step, |world| world.requests.len() > index)
@@ -166,7 +168,7 @@ impl Replay {
                 world.requests.get(index).is_some_and(|request| request.is_answered)
             });
             let step_before_crash =
-                crash_step.filter(|_| world.crashed == Some(request.node)).map(|step| step - 1);
+                crash_step.filter(|_| world.crashed.contains(request.node)).map(|step| step - 1);
             let end = answer_step.or(step_before_crash).unwrap_or(shown_step);
             let token = if violating_request == Some(index) { Token::Red } else { Token::Cyan };
             let outline = Style::stroke(token, 1.5);
@@ -174,7 +176,7 @@ impl Replay {
             let texts = vec![request_text(request), short_request_text(request)];
             bands.push(band(request.node, (start, end), texts, outline));
         }
-        for (node, value) in (0..NODES).zip(world.proposals) {
+        for (node, value) in (0..self.link.challenge.nodes).zip(world.proposals) {
             let step = self
                 .first_step_where(shown_step, |world| world.proposals[usize::from(node)].is_some());
             let Some((step, value)) = step.zip(value) else { continue };
@@ -184,7 +186,7 @@ impl Replay {
         let outline = Style::stroke(Token::Gray, 1.5).dashed();
         let crashed =
             |(node, step)| band(node, (step, shown_step), vec![tr!("crashed").to_owned()], outline);
-        bands.extend(world.crashed.zip(crash_step).map(crashed));
+        bands.extend(world.crashed.iter().next().zip(crash_step).map(crashed));
         bands
     }
 
@@ -195,7 +197,7 @@ impl Replay {
             let end = start + period.len();
             let [left, right] =
                 [start, end].map(|step| lanes.x(step_time(step).as_us()).max(lanes.rect.x));
-            if let Some(node) = period[0].isolated.filter(|_| left < right) {
+            if let Some(node) = period[0].isolated.iter().next().filter(|_| left < right) {
                 let half_height = lanes.height() * PARTITION_HALF_SHARE;
                 let rect = Rect::new(
                     left,
@@ -242,12 +244,14 @@ impl Replay {
             Violation::Unwritten { read, .. }
             | Violation::NotLinearizable { read, .. }
             | Violation::Diverged { read, .. }
+            | Violation::Repeated { read, .. }
+            | Violation::Missing { read, .. }
             | Violation::Overwritten { read, .. } => {
                 note(end, requests[read].node, &tr!("line {line}"), Token::Red);
             }
             Violation::Error(_) => {}
         }
-        for (node, value) in (0..NODES).zip(self.worlds[shown_step].decisions) {
+        for (node, value) in (0..self.link.challenge.nodes).zip(self.worlds[shown_step].decisions) {
             let step = self
                 .first_step_where(shown_step, |world| world.decisions[usize::from(node)].is_some());
             if let Some((step, value)) = step.zip(value) {

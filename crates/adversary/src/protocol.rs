@@ -2,13 +2,22 @@
 
 use crate::script::{Effect, Effects, Meter, Script, ScriptError};
 use crate::value::Value;
+use challenges::SystemModel;
 use explore::Interner;
 use rhai::Dynamic;
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The cost of a step. The unit of work is the time of one operation of a script.
-const STEP_COST: u64 = 8;
+const STEP_COST: u64 = 5;
+
+/// The number of messages, timers and requests that add one unit to the cost of a step.
+const ITEMS_PER_UNIT: u64 = 2;
+
+/// The cost of entering and leaving the interpreter.
+const CALL_COST: u64 = 20;
+
+/// The field of a state that survives a restart.
+const DISK_FIELD: &str = "disk";
 
 /// The cost of each item of a value that a handler produces. It is high, so that the budget also
 /// bounds the memory.
@@ -26,6 +35,7 @@ pub enum Input {
     Propose(u8),
     Message { from: u8, message: ValueId },
     Timer(ValueId),
+    Restart,
 }
 
 impl Input {
@@ -38,7 +48,22 @@ impl Input {
             Self::Propose(_) => "on_propose",
             Self::Message { .. } => "on_message",
             Self::Timer(_) => "on_timer",
+            Self::Restart => "on_restart",
         }
+    }
+
+    /// Returns a different number for each input, below 2^40.
+    fn code(self) -> u64 {
+        let (kind, node, payload) = match self {
+            Self::Start => (0, 0, 0),
+            Self::Write { request, value } => (1, 0, u32::from(request) << 8 | u32::from(value)),
+            Self::Read { request } => (2, 0, request.into()),
+            Self::Propose(value) => (3, 0, value.into()),
+            Self::Message { from, message } => (4, from, message),
+            Self::Timer(name) => (5, 0, name),
+            Self::Restart => (6, 0, 0),
+        };
+        kind << 36 | u64::from(node) << 32 | u64::from(payload)
     }
 }
 
@@ -51,9 +76,16 @@ pub struct Transition {
 /// A compiled script with the steps that it has taken so far.
 pub struct Protocol {
     pub script: Script,
+    pub model: SystemModel,
     values: Interner<Value>,
-    /// The cached transitions, by state, node and input.
-    transitions: BTreeMap<(ValueId, u8, Input), Rc<Transition>>,
+    /// The shape of each value, once it has been needed.
+    shapes: Vec<Option<u32>>,
+    /// The state, the node and the input of each entry of `transitions`, packed into one number.
+    calls: Interner<u128>,
+    transitions: Vec<Result<Rc<Transition>, ScriptError>>,
+    /// The encoded history of each entry of `verdicts`.
+    histories: Interner<Vec<u32>>,
+    verdicts: Vec<bool>,
     /// The work outside the interpreter, for steps and values.
     cost: u64,
 }
@@ -62,16 +94,30 @@ impl Protocol {
     /// The state that a node has before `start`: an empty map.
     pub const EMPTY: ValueId = 0;
 
-    pub fn compile(source: &str, meter: Meter) -> Result<Self, ScriptError> {
+    pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
         let mut values = Interner::default();
         // The first interned value gets the id `EMPTY`.
         values.number(Value::Map(Vec::new()));
-        let script = Script::compile(source, meter)?;
-        Ok(Self { script, values, transitions: BTreeMap::new(), cost: 0 })
+        Ok(Self {
+            script: Script::compile(source, model, meter)?,
+            model,
+            values,
+            shapes: vec![None],
+            calls: Interner::default(),
+            transitions: Vec::new(),
+            histories: Interner::default(),
+            verdicts: Vec::new(),
+            cost: 0,
+        })
     }
 
     pub fn value(&self, id: ValueId) -> &Value {
         self.values.value(id)
+    }
+
+    /// Returns [`Value::shape`].
+    pub fn shape(&mut self, id: ValueId) -> u32 {
+        *self.shapes[id as usize].get_or_insert_with(|| self.values.value(id).shape())
     }
 
     /// Returns the work done so far. It is the same on every machine.
@@ -81,7 +127,27 @@ impl Protocol {
 
     /// Counts a step that handles `items` messages, timers and requests.
     pub fn count_step(&mut self, items: usize) {
-        self.cost += STEP_COST + items as u64;
+        self.cost += STEP_COST + items as u64 / ITEMS_PER_UNIT;
+    }
+
+    /// Returns true if some handler has sent a message to its own node.
+    pub fn has_sent_to_itself(&self) -> bool {
+        self.transitions.iter().zip(0..).any(|(transition, index)| {
+            let node = (self.calls.value(index) >> 40) as u8;
+            let mut effects = transition.iter().flat_map(|transition| &transition.effects);
+            effects.any(|(effect, _)| matches!(effect, Effect::Send { to, .. } if *to == node))
+        })
+    }
+
+    /// Returns the verdict of `check` on a history, which is computed only once.
+    pub fn check_history(&mut self, history: Vec<u32>, check: impl FnOnce() -> bool) -> bool {
+        let length = history.len() as u64;
+        let (index, is_new) = self.histories.number(history);
+        if is_new {
+            self.cost += ITEM_COST * length;
+            self.verdicts.push(check());
+        }
+        self.verdicts[index as usize]
     }
 
     /// Passes an input to a node in the given state.
@@ -91,10 +157,41 @@ impl Protocol {
         state: ValueId,
         input: Input,
     ) -> Result<Rc<Transition>, ScriptError> {
-        if let Some(cached) = self.transitions.get(&(state, node, input)) {
-            return Ok(Rc::clone(cached));
+        let call = u128::from(state) << 64 | u128::from(node) << 40 | u128::from(input.code());
+        let (index, is_new) = self.calls.number(call);
+        if is_new {
+            self.cost += CALL_COST;
+            let result = self.call(node, state, input, &mut Vec::new());
+            let transition = result.map(|(next, effects)| {
+                let intern = |(effect, line)| (self.intern_effect(effect), line);
+                let effects = effects.into_iter().map(intern).collect();
+                Rc::new(Transition { effects, state: self.intern(next) })
+            });
+            self.transitions.push(transition);
         }
+        self.transitions[index as usize].clone()
+    }
+
+    /// Returns the lines that a node prints when it handles an input, up to any error.
+    pub fn prints(&self, node: u8, state: ValueId, input: Input) -> Vec<String> {
+        let mut prints = Vec::new();
+        _ = self.call(node, state, input, &mut prints);
+        prints
+    }
+
+    fn call(
+        &self,
+        node: u8,
+        state: ValueId,
+        input: Input,
+        prints: &mut Vec<String>,
+    ) -> Result<(Value, Effects<Value>), ScriptError> {
         let number = |value: u8| Dynamic::from_int(value.into());
+        let mut call = |state: &Value, input: Input, arguments| {
+            let result = self.script.call((node, state), input.handler(), arguments);
+            prints.append(&mut self.script.take_prints());
+            result
+        };
         let arguments = match input {
             Input::Start => Vec::new(),
             Input::Write { request, value } => vec![number(request), number(value)],
@@ -103,19 +200,26 @@ impl Protocol {
                 vec![number(from), self.value(message).to_dynamic()]
             }
             Input::Timer(name) => vec![self.value(name).to_dynamic()],
+            Input::Restart => {
+                let (mut fresh, mut effects) =
+                    call(self.value(Self::EMPTY), Input::Start, Vec::new())?;
+                if let Some(disk) = self.value(state).field(DISK_FIELD) {
+                    fresh.set_field(DISK_FIELD, disk.clone());
+                }
+                let (next, later_effects) = call(&fresh, input, Vec::new())?;
+                effects.extend(later_effects);
+                return Ok((next, effects));
+            }
         };
-        let (next, effects) =
-            self.script.call((node, self.value(state)), input.handler(), arguments)?;
-        let effects = effects.into_iter().map(|(effect, line)| (self.intern_effect(effect), line));
-        let transition =
-            Rc::new(Transition { effects: effects.collect(), state: self.intern(next) });
-        self.transitions.insert((state, node, input), Rc::clone(&transition));
-        Ok(transition)
+        call(self.value(state), input, arguments)
     }
 
     fn intern(&mut self, value: Value) -> ValueId {
         self.cost += ITEM_COST * value.size() as u64;
-        let (id, _) = self.values.number(value);
+        let (id, is_new) = self.values.number(value);
+        if is_new {
+            self.shapes.push(None);
+        }
         id
     }
 
@@ -123,7 +227,10 @@ impl Protocol {
         match effect {
             Effect::Send { to, message } => Effect::Send { to, message: self.intern(message) },
             Effect::SetTimer { name, ms } => Effect::SetTimer { name: self.intern(name), ms },
-            Effect::Reply { request, value } => Effect::Reply { request, value },
+            Effect::CancelTimer { name } => Effect::CancelTimer { name: self.intern(name) },
+            Effect::Reply { request, value } => {
+                Effect::Reply { request, value: value.map(|value| self.intern(value)) }
+            }
             Effect::Decide(value) => Effect::Decide(value),
         }
     }

@@ -1,242 +1,179 @@
-//! Seeded runs, which are longer than those of the model checker. Each seed draws its own mix of
-//! requests, delays and faults, because different mistakes need different kinds of run.
+//! Seeded runs, which are longer than those of the model checker.
 //!
-//! Each step is drawn from the possible steps, by weight. A message is delayed by giving it a low
-//! weight, either for some steps (a *held* message) or for the whole run (on a *slow* link).
+//! Each [`Strategy`] takes the adversary's steps in its own way, and a fair order then finishes the
+//! run. The short strategies number requests and values 1, 2, 3 and so on. Their runs therefore
+//! share most transitions, which are computed only once.
 
-use crate::challenge::{Challenge, NODES};
-use crate::execution::{Ending, Execution};
+mod episodes;
+mod mixed;
+mod priorities;
+
+use crate::ending::{Ending, Patience};
+use crate::execution::Execution;
+use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
 use crate::step::Step;
-use crate::world::{Pending, World};
-use machine::hash_words;
+use crate::world::World;
+use challenges::{Goal, Theorem, Workload};
 use sim::Rng;
 
-/// The largest number of requests before the final reads.
-const REQUESTS_MAX: u32 = 22;
-/// The largest number of steps before the run is finished fairly.
-const STEPS_MAX: u32 = 400;
 /// The number of pending events above which no message is delayed, no timer expires and no request
-/// starts, so that holding messages back never makes a protocol exceed its limit.
+/// starts, so that holding messages back rarely makes a protocol exceed its limit.
 const CONGESTION_THRESHOLD: usize = 40;
-/// The weight of an ordinary delivery.
-const NORMAL_WEIGHT: u32 = 400;
-/// The weight of a message that is held or slow.
-const DELAYED_WEIGHT: u32 = 1;
-/// The number of different sets of directed links.
-const LINK_SETS: u32 = 1 << (NODES * NODES);
 
-/// One seed in this many withholds the replies to a first request.
-const STALE_REPLY_ODDS: u32 = 4;
+/// One run in this many is finished in a fair order, if its last steps can only test liveness.
+const FINISH_ODDS: u32 = 4;
 
-/// A run in which one client sends many requests, and the replies that one peer sent to the first
-/// request arrive during a later one. It exposes protocols that confuse the replies of two
-/// requests.
-#[derive(Clone, Copy)]
-struct StaleReplies {
-    node: u8,
-    peer: u8,
-    /// The number of the request during which the replies arrive, counted from 1.
-    target_request: usize,
-    /// The step in which the second request began. The withheld replies were sent before it.
-    second_request_step: u32,
+/// A way to draw the adversary's steps.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Strategy {
+    Mixed,
+    Episodes,
+    Priorities,
 }
 
-impl StaleReplies {
-    fn new(rng: &mut Rng) -> Self {
-        let node = rng.below(NODES.into()) as u8;
-        let peer = other_node(rng, node);
-        let target_range = pick(rng, &[4, REQUESTS_MAX - 3]);
-        Self {
-            node,
-            peer,
-            target_request: 2 + rng.below(target_range) as usize,
-            second_request_step: u32::MAX,
+impl Strategy {
+    /// Returns the strategies that suit a challenge, each with its share of the work.
+    pub fn shares(start: &World) -> &'static [(Self, u64)] {
+        match start.has_clocks() {
+            // The other strategies hold messages back without a bound.
+            true => &[(Self::Mixed, 1)],
+            false => &[(Self::Episodes, 2), (Self::Priorities, 1), (Self::Mixed, 2)],
         }
     }
 
-    /// Returns the weight of a message that was sent in the step `sent_step`. Once the target
-    /// request has begun, its node's own messages are slow, so only stale replies answer it.
-    fn weight(self, world: &World, (from, to): (u8, u8), sent_step: u32) -> u32 {
-        let has_begun = world.requests.len() >= self.target_request;
-        let is_stale = (from, to) == (self.peer, self.node) && sent_step < self.second_request_step;
-        match (has_begun, is_stale) {
-            (false, true) => 0,
-            (true, _) if from == self.node => DELAYED_WEIGHT,
-            _ => NORMAL_WEIGHT,
+    /// Performs the run of a seed.
+    pub fn run(
+        self,
+        protocol: &mut Protocol,
+        start: &World,
+        seed: u32,
+        patience: Patience,
+    ) -> Ending {
+        let mut dice = Dice(Rng::new(seed.into()));
+        let (loss_percent, duplicate_percent) = (dice.pick(&[0, 10, 40]), dice.pick(&[0, 10, 30]));
+        let run = Execution::new(start.clone());
+        let mut walk = Walk { protocol, run, dice, loss_percent, duplicate_percent };
+        if start.model.theorem() == Some(Theorem::Cap) {
+            let mut partitions = start.node_faults();
+            partitions.retain(|step| matches!(step, Step::Isolate(_)));
+            walk.dice.one_of(&partitions).map(|partition| walk.take(partition));
         }
+        match self {
+            Self::Mixed => mixed::run(&mut walk),
+            Self::Episodes => episodes::run(&mut walk),
+            Self::Priorities => priorities::run(&mut walk),
+        }
+        let world = &walk.run.world;
+        let needs_end = world.violation.is_some() || world.model.goals.contains(Goal::Converges);
+        if self != Self::Mixed && !needs_end && walk.dice.below(FINISH_ODDS) != 0 {
+            return Ending::Correct;
+        }
+        let order = FairOrder(walk.dice.pick(&[FairOrder::PLAIN.0, seed, seed, seed]));
+        walk.run.finish(walk.protocol, order, patience)
     }
 }
 
-/// The random scheduling policy of one run. A step's probability is proportional to its weight.
-struct Schedule {
-    rng: Rng,
-    stale_replies: Option<StaleReplies>,
-    seed: u32,
-    /// The number of requests in the run.
-    requests: usize,
-    write_percent: u32,
-    /// The probability that a request goes to the same node as the previous request.
-    burst_percent: u32,
-    /// The probability that a message is held.
-    held_percent: u32,
-    /// The largest number of steps for which a message is held.
-    hold_steps_max: u32,
-    /// The bit set of the links that are slow.
-    slow_links: u32,
-    /// The weight of a new request, and also of letting time pass.
-    request_weight: u32,
-    timer_weight: u32,
-    fault_weight: u32,
+fn is_congested(world: &World) -> bool {
+    world.pending.len() > CONGESTION_THRESHOLD * usize::from(world.model.nodes) / 3
 }
 
-/// Draws a node other than `node`.
-fn other_node(rng: &mut Rng, node: u8) -> u8 {
-    (node + 1 + rng.below(u32::from(NODES) - 1) as u8) % NODES
-}
+/// The random choices of one run.
+struct Dice(Rng);
 
-/// Draws one of the options. Listing an option twice doubles its probability.
-fn pick(rng: &mut Rng, options: &[u32]) -> u32 {
-    options[rng.below(options.len() as u32) as usize]
-}
-
-impl Schedule {
-    fn new(challenge: Challenge, seed: u32) -> Self {
-        let mut mixed = Self::mixed(seed);
-        if challenge.is_consensus() || seed % STALE_REPLY_ODDS != 1 {
-            return mixed;
-        }
-        let stale = StaleReplies::new(&mut mixed.rng);
-        Self {
-            stale_replies: Some(stale),
-            requests: stale.target_request + 1,
-            request_weight: 20,
-            timer_weight: 2,
-            fault_weight: 0,
-            write_percent: mixed.write_percent.max(50),
-            ..mixed
-        }
+impl Dice {
+    fn below(&mut self, bound: u32) -> u32 {
+        self.0.below(bound)
     }
 
-    fn mixed(seed: u32) -> Self {
-        let mut rng = Rng::new(seed.into());
-        let request_range = pick(&mut rng, &[3, 3, 6, 6, REQUESTS_MAX - 2]);
-        Self {
-            seed,
-            stale_replies: None,
-            requests: 2 + rng.below(request_range) as usize,
-            write_percent: pick(&mut rng, &[25, 50, 50, 90]),
-            burst_percent: pick(&mut rng, &[0, 0, 60, 92]),
-            held_percent: pick(&mut rng, &[0, 15, 30, 45]),
-            hold_steps_max: pick(&mut rng, &[15, 40, 100]),
-            // One bit for each of the nine links. In half of the runs, about a quarter are slow.
-            slow_links: pick(&mut rng, &[0, u32::MAX])
-                & rng.below(LINK_SETS)
-                & rng.below(LINK_SETS),
-            request_weight: pick(&mut rng, &[8, 60, 400]),
-            timer_weight: pick(&mut rng, &[2, 20, 200]),
-            fault_weight: pick(&mut rng, &[0, 2, 10, 100]),
-            rng,
-        }
+    fn percent(&mut self, percent: u32) -> bool {
+        self.below(100) < percent
     }
 
-    /// Returns the weight of delivering a message, or of letting a timer expire.
-    fn weight(&self, world: &World, pending: &Pending) -> u32 {
-        let is_congested = world.pending.len() > CONGESTION_THRESHOLD;
-        let Some(from) = pending.event.from else {
-            // Only a timer has no sender.
-            return if is_congested { 0 } else { self.timer_weight };
+    /// Draws one of the options. Listing an option twice doubles its probability.
+    fn pick<T: Copy>(&mut self, options: &[T]) -> T {
+        options[self.below(options.len() as u32) as usize]
+    }
+
+    fn one_of<T: Copy>(&mut self, options: &[T]) -> Option<T> {
+        (!options.is_empty()).then(|| self.pick(options))
+    }
+
+    fn node(&mut self, world: &World) -> u8 {
+        self.below(world.model.nodes.into()) as u8
+    }
+}
+
+/// The adversary's part of a seeded run.
+struct Walk<'a> {
+    protocol: &'a mut Protocol,
+    run: Execution,
+    dice: Dice,
+    /// The probability that a message is lost instead of delivered, if the challenge allows that.
+    loss_percent: u32,
+    /// The probability that a message is duplicated, if the challenge allows that.
+    duplicate_percent: u32,
+}
+
+impl Walk<'_> {
+    fn world(&self) -> &World {
+        &self.run.world
+    }
+
+    /// Takes a step if it is allowed. A delivery may become a loss or a duplicate.
+    fn take(&mut self, mut step: Step) -> bool {
+        if let Step::Deliver(origin) = step {
+            let faults = self.world().model.faults;
+            let fault = if faults.loss && self.dice.percent(self.loss_percent) {
+                Some(Step::Lose(origin))
+            } else {
+                let is_drawn = faults.duplication && self.dice.percent(self.duplicate_percent);
+                is_drawn.then_some(Step::Duplicate(origin))
+            };
+            step = fault.filter(|fault| self.run.allows(*fault)).unwrap_or(step);
+        }
+        self.run.allows(step).then(|| self.run.apply_outside_cycle(self.protocol, step)).is_some()
+    }
+
+    /// Gives the nodes their inputs, which seldom agree.
+    fn propose(&mut self) {
+        let mixed_inputs = (1 << self.world().model.nodes) - 2;
+        let inputs = match self.dice.below(16) {
+            0 => self.dice.pick(&[0, u32::MAX]),
+            _ => 1 + self.dice.below(mixed_inputs),
         };
-        let (sent_step, index) = (u32::from(pending.origin.step), u32::from(pending.origin.index));
-        if let Some(stale) = self.stale_replies.filter(|_| !is_congested) {
-            return stale.weight(world, (from, pending.event.to), sent_step);
-        }
-        // A hash, unlike the generator, gives a message the same two draws in every step.
-        let hash = hash_words(&[self.seed, sent_step, index]);
-        let (duration_draw, hold_draw) = ((hash >> 32) as u32, hash as u32);
-        let release_step = sent_step + duration_draw % self.hold_steps_max;
-        let is_held =
-            hold_draw % 100 < self.held_percent && u32::from(world.next.step) < release_step;
-        let link = from * NODES + pending.event.to;
-        let is_slow = self.slow_links & (1 << link) != 0;
-        if (is_held || is_slow) && !is_congested { DELAYED_WEIGHT } else { NORMAL_WEIGHT }
+        while let Some(node) = self.world().proposer()
+            && self.take(Step::Propose { node, value: (inputs >> node & 1) as u8 })
+        {}
     }
 
-    /// Draws a request. Ids and values come in no order, so that neither can serve as a clock.
-    fn request(&mut self, world: &World) -> Step {
-        let rng = &mut self.rng;
-        let previous = world.requests.last().filter(|_| rng.below(100) < self.burst_percent);
-        let node = previous.map_or_else(|| rng.below(NODES.into()) as u8, |request| request.node);
-        // With stale replies, all requests go to one node, except for the final read.
-        let node = match self.stale_replies {
-            Some(stale) if world.requests.len() < stale.target_request => stale.node,
-            Some(stale) => other_node(rng, stale.node),
-            None => node,
-        };
-        let (request, value) = (1 + rng.below(99) as u8, 1 + rng.below(99) as u8);
-        // The last request is a read, because only a read can reveal an earlier mistake.
-        if world.requests.len() + 1 < self.requests && rng.below(100) < self.write_percent {
-            Step::Write { node, request, value }
-        } else {
-            Step::Read { node, request }
-        }
+    /// Starts a request at a node, if its client is free. The first request is a write, because a
+    /// read needs something to miss.
+    fn request(&mut self, node: u8, write_percent: u32) -> bool {
+        let [write, read] = self.world().next_requests(node);
+        let is_set = self.world().model.workload == Workload::Set;
+        let is_write = self.world().requests.is_empty()
+            || self.dice.percent(write_percent.max(if is_set { 80 } else { 0 }));
+        (if is_write { write } else { read }).is_some_and(|step| self.take(step))
     }
 
-    /// Draws the next step, or returns `None` if the drawn candidates are all impossible.
-    fn next(&mut self, world: &World) -> Option<Step> {
-        // Until the second request has begun, the coming step may be the one that begins it.
-        if let Some(stale) = self.stale_replies.as_mut().filter(|_| world.requests.len() < 2) {
-            stale.second_request_step = u32::from(world.next.step) + 1;
-        }
-        let node = self.rng.below(NODES.into()) as u8;
-        let faults = [Step::Crash(node), Step::Isolate(node), Step::Heal];
-        let mut options = faults.map(|fault| (fault, self.fault_weight)).to_vec();
-        if let Some(node) = world.proposer() {
-            options.push((Step::Propose { node, value: self.rng.below(2) as u8 }, NORMAL_WEIGHT));
-        }
-        if world.pending.len() <= CONGESTION_THRESHOLD && world.requests.len() < self.requests {
-            options.push((self.request(world), self.request_weight));
-        }
-        let longest = world.longest_wait();
-        let random_wait = 1 + self.rng.below(longest.max(1));
-        options
-            .push((Step::Wait(pick(&mut self.rng, &[longest, random_wait])), self.request_weight));
-        options.retain(|(step, _)| world.allows(*step));
-        for pending in &world.pending {
-            if world.is_ready(pending) {
-                options.push((Step::Deliver(pending.origin), self.weight(world, pending)));
-            }
-            if world.may_lose(pending) {
-                options.push((Step::Lose(pending.origin), NORMAL_WEIGHT));
+    /// Causes a crash, a restart, a partition or a heal. The crash loses some messages.
+    fn fault(&mut self) {
+        let Some(fault) = self.dice.one_of(&self.run.world.node_faults()) else { return };
+        self.take(fault);
+        let (world, percent) = (&self.run.world, self.dice.pick(&[0, 50, 100]));
+        let unsent = world.pending.iter().filter(|pending| world.has_crashed_sender(pending));
+        for origin in unsent.map(|pending| pending.origin).collect::<Vec<_>>() {
+            if self.dice.percent(percent) {
+                self.take(Step::Lose(origin));
             }
         }
-        let total: u32 = options.iter().map(|(_, weight)| weight).sum();
-        let mut draw = self.rng.below(total.max(1));
-        options.into_iter().find_map(|(step, weight)| {
-            let is_drawn = draw < weight;
-            draw = draw.saturating_sub(weight);
-            is_drawn.then_some(step)
-        })
     }
-}
 
-/// Performs the run of a seed.
-pub fn run(protocol: &mut Protocol, start: &World, seed: u32) -> Ending {
-    let mut schedule = Schedule::new(start.challenge, seed);
-    let mut run = Execution::new(start.clone());
-    let requests = if start.challenge.is_consensus() { 0 } else { schedule.requests };
-    // Every run of `Cap` starts with a partition.
-    if start.challenge == Challenge::Cap {
-        run.apply(protocol, Step::Isolate((seed % u32::from(NODES)) as u8));
+    /// Returns true if the adversary has nothing left to do in this run.
+    fn is_over(&self) -> bool {
+        let world = self.world();
+        let has_decided = world.model.is_consensus() && world.waiting_node().is_none();
+        world.violation.is_some() || has_decided || is_congested(world)
     }
-    for _ in 0..STEPS_MAX {
-        let is_done = run.world.requests.len() >= requests && run.world.waiting_node().is_none();
-        if is_done || run.violation().is_some() {
-            break;
-        }
-        if let Some(step) = schedule.next(&run.world) {
-            run.apply(protocol, step);
-        }
-    }
-    run.finish(protocol)
 }

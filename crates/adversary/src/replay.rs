@@ -3,14 +3,16 @@
 //! A *script* is a reader's protocol, and a *run* is a list of the adversary's steps. A *line* is a
 //! line number in the script. An [`Origin`] identifies a message by the step that sent it.
 
-use crate::challenge::{Challenge, Goal, NODES, node_name};
 use crate::execution::Execution;
 use crate::explanation;
 use crate::link::ScriptLink;
+use crate::nodes::node_name;
 use crate::protocol::{Input, Protocol, Transition};
 use crate::script::{Effect, Meter, ScriptError};
+use crate::stall::Stall;
 use crate::step::{Origin, Step};
 use crate::world::{Event, Violation, World};
+use challenges::{Challenge, Goal, NODES_MAX};
 use i18n::tr;
 use serde::Serialize;
 
@@ -69,18 +71,27 @@ impl Replay {
     #[must_use]
     pub fn of_link(link: &ScriptLink) -> Option<Self> {
         let steps = link.run.split_terminator('.').map(Step::parse).collect::<Option<Vec<_>>>()?;
-        Self::of(link.challenge, &link.script, &steps)
+        Self::of(&link.challenge, &link.script, &steps)
+    }
+
+    /// Replays a stalled run.
+    pub(crate) fn of_stall(challenge: &Challenge, source: &str, stall: &Stall) -> Option<Self> {
+        let mut protocol = Protocol::compile(source, challenge.model(), Meter::default()).ok()?;
+        let start = World::new(&mut protocol);
+        let evidence = stall.check(&mut protocol, &start).map(|it| it.repetitions);
+        eprintln!("STALL steps {} period {} {evidence:?}", stall.steps.len(), stall.period);
+        None
     }
 
     /// Replays `steps`. Returns `None` unless they are legal and end in a violation.
-    pub(crate) fn of(challenge: Challenge, source: &str, steps: &[Step]) -> Option<Self> {
-        let mut protocol = Protocol::compile(source, Meter::default()).ok()?;
-        let mut run = Execution::new(World::new(challenge, &mut protocol));
+    pub(crate) fn of(challenge: &Challenge, source: &str, steps: &[Step]) -> Option<Self> {
+        let mut protocol = Protocol::compile(source, challenge.model(), Meter::default()).ok()?;
+        let mut run = Execution::new(World::new(&mut protocol));
         let mut recorder = Recorder::default();
         // `World::new` has started the nodes, but does not return their effects, so the same
         // transitions are looked up again. All three belong to step 0, and share one counter.
         let mut next_index = 0;
-        for node in 0..NODES {
+        for node in 0..challenge.nodes {
             let Ok(start) = protocol.step(node, Protocol::EMPTY, Input::Start) else { break };
             recorder.record_effects(&protocol, &run.world, (node, &start), &mut next_index);
         }
@@ -112,6 +123,8 @@ impl Replay {
             | Violation::Unwritten { line, .. }
             | Violation::NotLinearizable { line, .. }
             | Violation::Diverged { line, .. }
+            | Violation::Repeated { line, .. }
+            | Violation::Missing { line, .. }
             | Violation::Overwritten { line, .. }
             | Violation::Disagreement { line, .. }
             | Violation::Unproposed { line, .. } => line,
@@ -119,7 +132,11 @@ impl Replay {
         let run_text = steps.iter().map(Step::to_string).collect::<Vec<_>>().join(".");
         let Recorder { moments, worlds, arrows, timeouts, .. } = recorder;
         Some(Self {
-            link: ScriptLink { challenge, script: source.to_owned(), run: run_text },
+            link: ScriptLink {
+                challenge: challenge.clone(),
+                script: source.to_owned(),
+                run: run_text,
+            },
             cause: explanation::cause(&run.world, &violation),
             steps: run.steps,
             moments,
@@ -134,7 +151,7 @@ impl Replay {
     /// Returns the goal that the run violates, or `None` if it ends in an error of the script.
     #[must_use]
     pub fn goal(&self) -> Option<Goal> {
-        self.violation.goal(self.link.challenge)
+        self.violation.goal(self.link.challenge.model())
     }
 }
 
@@ -147,7 +164,7 @@ struct Recorder {
     /// The lines of the present step.
     lines: Vec<u32>,
     /// The latest line that each node has run.
-    last_lines: [Option<u32>; NODES as usize],
+    last_lines: [Option<u32>; NODES_MAX],
 }
 
 impl Recorder {
@@ -211,7 +228,16 @@ impl Recorder {
                     tr!("{name} sets the timer “{label}”.", label = protocol.value(timer).label())
                 }
                 Effect::Reply { request, value: Some(value) } => {
-                    tr!("{name} answers request {request} with {value}.")
+                    tr!(
+                        "{name} answers request {request} with {value}.",
+                        value = protocol.value(value)
+                    )
+                }
+                Effect::CancelTimer { name: timer } => {
+                    tr!(
+                        "{name} cancels the timer “{label}”.",
+                        label = protocol.value(timer).label()
+                    )
                 }
                 Effect::Reply { request, value: None } => {
                     tr!("{name} acknowledges request {request}.")
@@ -242,7 +268,7 @@ impl Recorder {
     fn record_moment(&mut self, protocol: &Protocol, world: &World, sentence: String) {
         let state = |node: u8| {
             let state = protocol.value(world.states[usize::from(node)]);
-            if world.crashed == Some(node) {
+            if world.crashed.contains(node) {
                 tr!("crashed with {state}")
             } else {
                 state.to_string()
@@ -258,7 +284,7 @@ impl Recorder {
         });
         self.lines.dedup();
         let lines = std::mem::take(&mut self.lines);
-        let states = (0..NODES).map(state).collect();
+        let states = world.nodes().map(state).collect();
         self.moments.push(Moment { sentence, lines, states, pending: pending.collect() });
         self.worlds.push(world.clone());
     }
@@ -280,7 +306,7 @@ fn describe(protocol: &Protocol, world: &World, step: Step) -> String {
         Step::Propose { node, value } => {
             tr!("Node {node} proposes {value}.", node = node_name(node))
         }
-        Step::Deliver(origin) | Step::Lose(origin) => {
+        Step::Deliver(origin) | Step::Lose(origin) | Step::Duplicate(origin) => {
             let Some(Event { to, from, content }) = event(origin) else { return String::new() };
             let (to, label) = (node_name(to), protocol.value(content).label());
             match (from.map(node_name), step) {
@@ -295,9 +321,12 @@ fn describe(protocol: &Protocol, world: &World, step: Step) -> String {
             }
         }
         Step::Crash(node) => tr!("Node {node} crashes.", node = node_name(node)),
-        Step::Isolate(node) => {
-            tr!("A partition separates {node} from the others.", node = node_name(node))
+        Step::Isolate(nodes) => {
+            let node: String = nodes.iter().map(node_name).collect();
+            tr!("A partition separates {node} from the others.")
         }
+        Step::Restart(node) => tr!("Node {node} restarts.", node = node_name(node)),
+        Step::Calm => tr!("The network becomes calm.").to_owned(),
         Step::Heal => tr!("The partition heals.").to_owned(),
         Step::Wait(ms) => tr!("Time advances by {ms} ms."),
         Step::Settle if world.pending.is_empty() => {

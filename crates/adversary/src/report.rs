@@ -3,12 +3,11 @@
 //! A reader writes a protocol (the *script*) for a challenge, and the *adversary* searches for a
 //! run that violates one of the challenge's goals. Winning and losing are from the reader's view.
 
-use crate::challenge::{Challenge, Goal};
-use crate::execution::FAIR_STEPS;
 use crate::explanation;
 use crate::replay::{Moment, Replay};
 use crate::script::ScriptError;
 use crate::world::Violation;
+use challenges::{Challenge, Goal};
 use i18n::tr;
 use serde::Serialize;
 
@@ -21,9 +20,16 @@ pub struct Coverage {
     pub runs: u32,
     /// The bounds within which every run has been examined.
     pub complete: Vec<String>,
-    /// True if some run ended without a verdict.
-    pub is_unresolved: bool,
-    /// True if all bounds and all seeded runs have been searched.
+    /// The bounds whose search the model checker has given up.
+    pub unfinished: Vec<String>,
+    /// The habits of the script that have enlarged the first of those searches.
+    pub advice: Vec<String>,
+    /// True if some fair run has neither met the goals nor repeated a state.
+    pub has_stalled: bool,
+    /// The number of runs without a verdict, in which the adversary's delays have made the script
+    /// exceed a limit.
+    pub abandoned_runs: u32,
+    /// True if the whole budget is used, and the model checker has covered its smallest bounds.
     pub is_finished: bool,
 }
 
@@ -75,7 +81,7 @@ pub struct RunReport {
 #[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "ChallengeReport"))]
 pub struct Report {
     /// The challenge.
-    pub challenge: Challenge,
+    pub challenge: String,
     /// The outcome.
     pub status: Status,
     /// The outcome in a few words.
@@ -90,6 +96,10 @@ pub struct Report {
     pub error: Option<ScriptError>,
     /// The bounds within which every run was examined.
     pub complete: Vec<String>,
+    /// The bounds whose search the model checker has given up.
+    pub unfinished: Vec<String>,
+    /// The habits of the script that enlarge the search.
+    pub advice: Vec<String>,
     /// The number of states that the model checker has searched.
     pub states: u32,
     /// The number of seeded runs.
@@ -99,7 +109,7 @@ pub struct Report {
 impl Report {
     /// Returns the result for a script that does not compile.
     #[must_use]
-    pub fn of_error(challenge: Challenge, error: ScriptError) -> Self {
+    pub fn of_error(challenge: &Challenge, error: ScriptError) -> Self {
         Self::of_search(challenge, &[], Coverage::default()).with_error(error)
     }
 
@@ -107,7 +117,7 @@ impl Report {
     #[must_use]
     pub fn of_replay(replay: &Replay) -> Self {
         let replays = std::slice::from_ref(replay);
-        let mut report = Self::of_search(replay.link.challenge, replays, Coverage::default());
+        let mut report = Self::of_search(&replay.link.challenge, replays, Coverage::default());
         if report.status == Status::Lost {
             tr!("The run in this link was replayed and checked.").clone_into(&mut report.summary);
         }
@@ -116,28 +126,30 @@ impl Report {
 
     /// Returns the result for the replays of a search's counterexamples. A run that ends in an
     /// error of the script must come first.
-    pub(crate) fn of_search(challenge: Challenge, replays: &[Replay], coverage: Coverage) -> Self {
+    pub(crate) fn of_search(challenge: &Challenge, replays: &[Replay], coverage: Coverage) -> Self {
         let (status, title, summary) = outcome(challenge, replays.first(), &coverage);
-        let goal = |&id: &Goal| {
+        let goal = |id: Goal| {
             let run = replays.iter().position(|replay| replay.goal() == Some(id));
             GoalResult { id, label: id.label(), run }
         };
         let run = |replay: &Replay| RunReport {
             cause: replay.cause.clone(),
             line: replay.line,
-            proof: explanation::proof_step(challenge, &replay.violation),
+            proof: explanation::proof_step(challenge.model(), &replay.violation),
             link: replay.link.to_string(),
             moments: replay.moments.clone(),
         };
         let report = Self {
-            challenge,
+            challenge: challenge.id.clone(),
             status,
             title,
             summary,
-            goals: challenge.goals().iter().map(goal).collect(),
+            goals: challenge.model().goals.iter().map(goal).collect(),
             runs: replays.iter().map(run).collect(),
             error: None,
             complete: coverage.complete,
+            unfinished: coverage.unfinished,
+            advice: coverage.advice,
             states: coverage.states,
             seeded_runs: coverage.runs,
         };
@@ -156,7 +168,7 @@ impl Report {
 
 /// Returns the status, the title and the summary of a report.
 fn outcome(
-    challenge: Challenge,
+    challenge: &Challenge,
     counterexample: Option<&Replay>,
     coverage: &Coverage,
 ) -> (Status, String, String) {
@@ -173,13 +185,12 @@ fn outcome(
             tr!("This is the shortest such run that it found in {states} and {runs}."),
         );
     }
-    let reason = if coverage.is_unresolved {
-        tr!(
-            "Some runs had not met the goal after {limit} fair steps, and never repeated a state. \
-             They may go on forever.",
-            limit = FAIR_STEPS
-        )
-    } else if challenge.is_impossible() {
+    let reason = if coverage.has_stalled {
+        tr!("Some fair runs never met the goal, and never repeated a state.").to_owned()
+    } else if coverage.abandoned_runs > coverage.runs / 2 {
+        tr!("Most runs have made the script exceed a limit before they could be checked.")
+            .to_owned()
+    } else if challenge.model().theorem().is_some() {
         tr!("The theorem says that such a run exists, but it may be too long for this search.")
             .to_owned()
     } else if !coverage.is_finished {

@@ -14,12 +14,14 @@ mod meter;
 mod sizes;
 
 pub use calls::{Effect, Effects};
+pub(crate) use errors::ErrorKind;
 pub use errors::ScriptError;
 pub use meter::Meter;
 
 use crate::limits;
 use crate::value::Value;
 use calls::Context;
+use challenges::SystemModel;
 use i18n::tr;
 use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, BasicMathPackage, CorePackage, LogicPackage,
@@ -30,13 +32,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 /// The handlers and their parameters.
-const HANDLERS: [(&str, &[&str]); 6] = [
+const HANDLERS: [(&str, &[&str]); 7] = [
     ("start", &[]),
     ("on_write", &["request", "value"]),
     ("on_read", &["request"]),
     ("on_propose", &["value"]),
     ("on_message", &["from", "message"]),
     ("on_timer", &["name"]),
+    ("on_restart", &[]),
 ];
 
 /// The result of a function that a script calls.
@@ -54,13 +57,13 @@ pub struct Script {
 
 impl Script {
     /// Compiles a script, and checks the names and parameters of its handlers.
-    pub fn compile(source: &str, meter: Meter) -> Result<Self, ScriptError> {
+    pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
         if source.len() > limits::SOURCE_BYTES {
             let limit = limits::SOURCE_BYTES;
             return Err(ScriptError::new(1, tr!("The script exceeds the limit of {limit} bytes.")));
         }
         let (context, meter) = (Rc::default(), Rc::new(meter));
-        let engine = engine(&context, &meter);
+        let engine = engine(&context, &meter, model);
         let ast =
             engine.compile(source).map_err(|error| errors::from_parse_error(&error, source))?;
         let script = Self { source: source.to_owned(), engine, ast, context, meter };
@@ -119,10 +122,10 @@ impl Script {
         handler: &str,
         arguments: Vec<Dynamic>,
     ) -> Result<(Value, Effects<Value>), ScriptError> {
+        self.context.replace(Context { node, ..Context::default() });
         if !self.ast.iter_functions().any(|function| function.name == handler) {
             return Ok((state.clone(), Vec::new()));
         }
-        self.context.replace(Context { node, effects: Vec::new() });
         self.meter.start_handler();
         let mut this = state.to_dynamic();
         let options = CallFnOptions::new().eval_ast(false).bind_this_ptr(&mut this);
@@ -132,16 +135,25 @@ impl Script {
             .call_fn_with_options(options, scope, &self.ast, handler, arguments)
             .map_err(|error| {
                 errors::from_call_error(&error, self.line_of(handler), &self.source)
+                    .of(ErrorKind::of(&error, state.size()))
             })?;
         // `start` may return the initial state instead of assigning it to `this`.
         let next = if handler == "start" && !result.is_unit() { result } else { this };
-        let next = Value::of(&next, tr!(const "The node's state"))
-            .map_err(|message| ScriptError::new(self.line_of(handler), message))?;
-        Ok((next, self.context.take().effects))
+        let next = Value::of(&next, tr!(const "The node's state")).map_err(|message| {
+            let is_large = state.size() > limits::ITEMS / 2;
+            let kind = if is_large { ErrorKind::Growth } else { ErrorKind::Mistake };
+            ScriptError::new(self.line_of(handler), message).of(kind)
+        })?;
+        Ok((next, std::mem::take(&mut self.context.borrow_mut().effects)))
+    }
+
+    /// Returns the output of the latest call, even if that call has failed.
+    pub fn take_prints(&self) -> Vec<String> {
+        std::mem::take(&mut self.context.borrow_mut().prints)
     }
 }
 
-fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>) -> Engine {
+fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>, model: SystemModel) -> Engine {
     let mut engine = engine_without_functions();
     CorePackage::new().register_into_engine(&mut engine);
     LogicPackage::new().register_into_engine(&mut engine);
@@ -152,7 +164,7 @@ fn engine(context: &Rc<RefCell<Context>>, meter: &Rc<Meter>) -> Engine {
     // The interpreter calls this once per operation. Returning `None` lets the script continue.
     let shared = Rc::clone(meter);
     engine.on_progress(move |count| (!shared.record(count)).then_some(Dynamic::UNIT));
-    calls::register(&mut engine, context);
+    calls::register(&mut engine, context, model);
     collections::register(&mut engine, meter);
     sizes::register(&mut engine, meter);
 

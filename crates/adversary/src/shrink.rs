@@ -1,11 +1,13 @@
 //! Shortens a counterexample by delta debugging: it removes ever smaller stretches of steps while
 //! the same goal still fails.
 
-use crate::challenge::Challenge;
-use crate::execution::{Counterexample, Ending, Execution};
+use crate::ending::{Counterexample, Ending, Patience};
+use crate::execution::Execution;
+use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
 use crate::step::{Origin, Step};
 use crate::world::World;
+use challenges::Theorem;
 use std::ops::Range;
 
 /// The work budget for shrinking one counterexample.
@@ -14,15 +16,15 @@ const WORK_MAX: u64 = 6_000_000;
 /// Returns the shortest run that it finds, with its requests and values numbered in order if
 /// possible.
 pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) -> Counterexample {
-    let goal = best.violation.goal(start.challenge);
+    let goal = best.violation.goal(start.model);
     let work_limit = protocol.work() + WORK_MAX;
-    let violates_same_goal = |run: &Counterexample| run.violation.goal(start.challenge) == goal;
+    let violates_same_goal = |run: &Counterexample| run.violation.goal(start.model) == goal;
     let mut chunk_size = best.steps.len().div_ceil(2);
     while chunk_size > 0 {
         let length_before = best.steps.len();
         let mut from = 0;
         while from < best.steps.len() && protocol.work() < work_limit {
-            match replay(protocol, start, &best.steps, from..from + chunk_size)
+            match replay(protocol, start, (&best.steps, best.order), from..from + chunk_size)
                 .filter(violates_same_goal)
             {
                 Some(run) if run.steps.len() < best.steps.len() => best = run,
@@ -34,8 +36,8 @@ pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) 
             chunk_size /= 2;
         }
     }
-    let ordered =
-        replay(protocol, start, &numbered_in_order(&best.steps), 0..0).filter(violates_same_goal);
+    let ordered = replay(protocol, start, (&numbered_in_order(&best.steps), best.order), 0..0)
+        .filter(violates_same_goal);
     ordered.filter(|run| run.steps.len() <= best.steps.len()).unwrap_or(best)
 }
 
@@ -43,7 +45,7 @@ pub fn shrink(protocol: &mut Protocol, start: &World, mut best: Counterexample) 
 fn replay(
     protocol: &mut Protocol,
     start: &World,
-    steps: &[Step],
+    (steps, order): (&[Step], FairOrder),
     removed: Range<usize>,
 ) -> Option<Counterexample> {
     let mut run = Execution::new(start.clone());
@@ -58,11 +60,13 @@ fn replay(
         let step = match *step {
             Step::Deliver(origin) => renumber(origin).map(Step::Deliver),
             Step::Lose(origin) => renumber(origin).map(Step::Lose),
+            Step::Duplicate(origin) => renumber(origin).map(Step::Duplicate),
             Step::Wait(ms) => Some(Step::Wait(ms.min(run.world.longest_wait()))),
             other => Some(other),
         };
-        // The partition is the point of the challenge `cap`.
-        let is_needed = start.challenge == Challenge::Cap && matches!(step, Some(Step::Isolate(_)));
+        // The partition is the point of the CAP theorem.
+        let is_needed =
+            start.model.theorem() == Some(Theorem::Cap) && matches!(step, Some(Step::Isolate(_)));
         let is_kept = is_needed || !removed.contains(&index);
         let step = step.filter(|step| is_kept && run.allows(*step));
         new_numbers.push(step.map(|step| {
@@ -70,7 +74,7 @@ fn replay(
             run.world.next.step
         }));
     }
-    match run.finish(protocol) {
+    match run.finish(protocol, order, Patience::Short) {
         // After an interruption, the violation is an error that the script did not cause.
         Ending::Violated(counterexample) if !protocol.script.is_interrupted() => {
             Some(counterexample)

@@ -1,6 +1,7 @@
 //! The adversary's moves, and their text form in links.
 
-use crate::challenge::NODES;
+use crate::nodes::NodeSet;
+use challenges::NODES_MAX;
 use std::fmt::{self, Display, Formatter};
 
 /// The origin of a message or a timer, which identifies it whatever it contains.
@@ -30,12 +31,18 @@ pub enum Step {
     },
     /// A message arrives, or a timer expires.
     Deliver(Origin),
-    /// A message of the crashed node is lost.
+    /// A message is lost.
     Lose(Origin),
+    /// A copy of a message arrives, and the message stays in flight.
+    Duplicate(Origin),
     Crash(u8),
-    /// A partition separates the node from the others.
-    Isolate(u8),
+    /// A node starts again with only its disk. If it was running, it crashes in the same step.
+    Restart(u8),
+    /// A partition separates the nodes from the others.
+    Isolate(NodeSet),
     Heal,
+    /// The network becomes calm, and stays calm.
+    Calm,
     /// Time advances by a number of milliseconds.
     Wait(u32),
     /// The writes end. From here on, all reads must agree.
@@ -43,13 +50,21 @@ pub enum Step {
 }
 
 impl Step {
+    /// Returns the message or the timer that the step concerns.
+    pub fn origin(self) -> Option<Origin> {
+        match self {
+            Self::Deliver(origin) | Self::Lose(origin) | Self::Duplicate(origin) => Some(origin),
+            _ => None,
+        }
+    }
+
     /// Reads the text form of a step, such as `w0-1-1` or `d3-0`.
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_at_checked(1)?;
         let numbers = rest.split_terminator('-').map(|number| number.parse::<u32>().ok());
         let numbers: Vec<u32> = numbers.collect::<Option<_>>()?;
         let byte = |number: u32| u8::try_from(number).ok();
-        let node = |number: u32| byte(number).filter(|node| *node < NODES);
+        let node = |number: u32| byte(number).filter(|node| usize::from(*node) < NODES_MAX);
         let origin =
             |step, index| Some(Origin { step: u16::try_from(step).ok()?, index: byte(index)? });
         Some(match (kind, &numbers[..]) {
@@ -63,7 +78,13 @@ impl Step {
             ("d", &[step, index]) => Self::Deliver(origin(step, index)?),
             ("l", &[step, index]) => Self::Lose(origin(step, index)?),
             ("x", &[node_id]) => Self::Crash(node(node_id)?),
-            ("i", &[node_id]) => Self::Isolate(node(node_id)?),
+            ("c", &[step, index]) => Self::Duplicate(origin(step, index)?),
+            ("u", &[node_id]) => Self::Restart(node(node_id)?),
+            ("i", ids @ [_, ..]) => {
+                let add = |set: NodeSet, id: &u32| Some(set.with(node(*id)?));
+                Self::Isolate(ids.iter().try_fold(NodeSet::default(), add)?)
+            }
+            ("g", []) => Self::Calm,
             ("h", []) => Self::Heal,
             ("t", &[ms]) => Self::Wait(ms),
             ("s", []) => Self::Settle,
@@ -81,7 +102,13 @@ impl Display for Step {
             Self::Deliver(Origin { step, index }) => write!(out, "d{step}-{index}"),
             Self::Lose(Origin { step, index }) => write!(out, "l{step}-{index}"),
             Self::Crash(node) => write!(out, "x{node}"),
-            Self::Isolate(node) => write!(out, "i{node}"),
+            Self::Duplicate(Origin { step, index }) => write!(out, "c{step}-{index}"),
+            Self::Restart(node) => write!(out, "u{node}"),
+            Self::Isolate(nodes) => {
+                let ids: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
+                write!(out, "i{}", ids.join("-"))
+            }
+            Self::Calm => write!(out, "g"),
             Self::Heal => write!(out, "h"),
             Self::Wait(ms) => write!(out, "t{ms}"),
             Self::Settle => write!(out, "s"),

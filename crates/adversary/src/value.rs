@@ -2,7 +2,9 @@
 
 use crate::limits;
 use i18n::{tr, translate};
+use machine::stable_hash;
 use rhai::Dynamic;
+use std::collections::BTreeSet;
 use std::fmt::{self, Display, Formatter};
 
 /// The fields whose value names the kind of a message.
@@ -98,11 +100,48 @@ impl Value {
         }
     }
 
+    /// Returns a field of a map.
+    pub fn field(&self, name: &str) -> Option<&Self> {
+        let Self::Map(fields) = self else { return None };
+        fields.iter().find(|(key, _)| key == name).map(|(_, value)| value)
+    }
+
+    /// Sets a field of a map. Any other value stays as it is.
+    pub fn set_field(&mut self, name: &str, value: Self) {
+        let Self::Map(fields) = self else { return };
+        match fields.binary_search_by(|(key, _)| key.as_str().cmp(name)) {
+            Ok(index) => fields[index].1 = value,
+            Err(index) => fields.insert(index, (name.to_owned(), value)),
+        }
+    }
+
+    /// Calls `visit` with the value and with everything inside it.
+    pub fn walk<'a>(&'a self, visit: &mut dyn FnMut(&'a Self)) {
+        visit(self);
+        match self {
+            Self::List(items) => items.iter().for_each(|item| item.walk(visit)),
+            Self::Map(fields) => fields.iter().for_each(|(_, value)| value.walk(visit)),
+            _ => {}
+        }
+    }
+
+    /// Returns the *shape* of a message or of a timer's name: a hash of its words, without its
+    /// numbers and the lengths of its arrays. A retry usually has the shape of the first attempt.
+    pub fn shape(&self) -> u32 {
+        let mut words: BTreeSet<String> = BTreeSet::new();
+        let mut add = |text: &str| _ = words.insert(text.replace(char::is_numeric, ""));
+        self.walk(&mut |value| match value {
+            Self::Text(text) => add(text),
+            Self::Map(fields) => fields.iter().for_each(|(name, _)| add(name)),
+            _ => {}
+        });
+        stable_hash(&words) as u32
+    }
+
     /// Returns a short label for a message or a timer: its kind, and its field `value`.
     pub fn label(&self) -> String {
-        let Self::Map(fields) = self else { return self.to_string().replace('"', "") };
-        let field =
-            |name: &str| fields.iter().find(|(key, _)| key == name).map(|(_, value)| value.label());
+        let Self::Map(_) = self else { return self.to_string().replace('"', "") };
+        let field = |name: &str| self.field(name).map(Self::label);
         match (KIND_FIELDS.into_iter().find_map(field), field("value")) {
             (Some(kind), Some(value)) => format!("{kind} {value}"),
             (Some(label), None) | (None, Some(label)) => label,

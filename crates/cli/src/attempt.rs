@@ -6,8 +6,9 @@
 use crate::input_file::read_input;
 use crate::text::wrapped;
 use crate::{ExitStatus, parsers, terminal};
-use adversary::{Attack, Challenge, Report, Status};
+use adversary::{Attack, Report, Status};
 use anyhow::Result;
+use challenges::Challenge;
 use machine::{Progress, Time};
 use std::io::Write;
 use std::time::{Duration, Instant};
@@ -17,7 +18,8 @@ use std::time::{Duration, Instant};
 #[command(after_help = NOTES)]
 pub struct Args {
     /// The challenge: cap, flp, register, converge or rounds
-    challenge: Challenge,
+    #[arg(value_parser = built_in)]
+    challenge: &'static Challenge,
     /// The protocol, as a Rhai script; - reads standard input
     file: String,
     /// The time after which the search ends with an unknown result
@@ -38,6 +40,12 @@ Examples:
 
 /// The time after the timeout in which the search may still finish its current run.
 const GRACE_PERIOD: Duration = Duration::from_millis(500);
+
+fn built_in(id: &str) -> Result<&'static Challenge, String> {
+    let ids: Vec<&str> = lessons::challenges::CHALLENGES.iter().map(|it| &*it.id).collect();
+    lessons::challenges::built_in(id)
+        .ok_or_else(|| format!("the challenges are {}", ids.join(", ")))
+}
 
 /// Runs the search, and prints its result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {

@@ -27,10 +27,13 @@ fn declarations() -> String {
 
 fn challenge_types() -> String {
     [
-        declared::<lessons::challenges::ChallengeText>(),
-        declared::<lessons::challenges::StartingPoint>(),
-        declared::<adversary::Challenge>(),
-        declared::<adversary::Goal>(),
+        declared::<challenges::Challenge>(),
+        declared::<challenges::StartingPoint>(),
+        declared::<challenges::Goal>(),
+        declared::<challenges::Workload>(),
+        declared::<challenges::Faults>(),
+        declared::<challenges::Partitions>(),
+        declared::<challenges::Timing>(),
         declared::<adversary::Status>(),
         declared::<adversary::Report>(),
         declared::<adversary::GoalResult>(),

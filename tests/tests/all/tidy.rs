@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 19] = [
+const CORE: [(&str, &str); 20] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
@@ -24,8 +24,9 @@ const CORE: [(&str, &str); 19] = [
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
     ("diagrams", "check explore figure geo i18n machine models params protocols scene sim"),
-    ("lessons", "figure machine params scene svg"),
-    ("adversary", "check diagrams explore i18n machine scene sim"),
+    ("lessons", "challenges figure machine params scene svg"),
+    ("challenges", "i18n"),
+    ("adversary", "challenges check diagrams explore i18n machine scene sim"),
     ("histories", "check figure i18n input machine scene svg"),
     ("lab", "check diagrams explore figure histories i18n input machine models params scene svg"),
 ];
@@ -38,14 +39,14 @@ const PROGRAMS: [(&str, &str); 10] = [
     ),
     (
         "bivalent",
-        "adversary check diagrams explore figure geo histories input lab lessons machine \
+        "adversary challenges check diagrams explore figure geo histories input lab lessons machine \
          models params protocols reference scene server sim site svg",
     ),
     ("mdbook-bivalent", "diagrams figure input lessons machine params reference svg"),
     (
         "bivalent_web",
-        "adversary check diagrams figure geo histories i18n input lab machine models params scene \
-         svg",
+        "adversary challenges check diagrams figure geo histories i18n input lab machine models \
+         params scene svg",
     ),
     ("i18n-macro", ""),
     ("server", ""),
@@ -54,7 +55,7 @@ const PROGRAMS: [(&str, &str); 10] = [
     ("bindgen-command", ""),
     (
         "suite",
-        "adversary check diagrams explore figure histories lab lessons machine \
+        "adversary challenges check diagrams explore figure histories lab lessons machine \
          models params protocols reference scene seeds sim site svg xtask",
     ),
 ];

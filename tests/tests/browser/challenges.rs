@@ -1,12 +1,16 @@
 //! The page `try/`, where an adversary searches for a run that breaks the reader's own protocol.
 
 use crate::reader::Reader;
-use adversary::{Challenge, ScriptLink};
+use adversary::ScriptLink;
 use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
 const SEARCH: &str = "Find a run that breaks it";
 const EDITOR: &str = "document.getElementById('editor').shadowRoot";
+
+fn challenge(id: &str) -> &'static challenges::Challenge {
+    lessons::challenges::built_in(id).expect(id)
+}
 
 fn open(screen: Screen, fragment: &str) -> Reader {
     let reader = Reader::blank(&BrowserConfig::new(screen, Theme::Light));
@@ -87,7 +91,7 @@ fn a_search_never_replaces_a_known_counterexample_with_a_win() {
     let trap = "if value == 200 { reply(request); return; } this.open = request;";
     let script = solution.replace("this.open = request;", trap);
     let run = "w0-1-200.r1-2.d2-0.d3-0.d4-0.d5-0".to_owned();
-    let link = ScriptLink { challenge: Challenge::Register, script, run };
+    let link = ScriptLink { challenge: challenge("register").clone(), script, run };
     let reader = open(Screen::DESKTOP, &link.to_string());
     reader.wait_for_text("#headline", "replayed and checked");
     reader.press_named(SEARCH);
@@ -98,7 +102,8 @@ fn a_search_never_replaces_a_known_counterexample_with_a_win() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_script_from_a_link_stays_text_and_a_damaged_link_is_reported() {
     let script = r#"fn on_write(request, value) { broadcast("<img src=x>"); }"#.to_owned();
-    let link = ScriptLink { challenge: Challenge::Cap, script, run: "i0.w0-1-1".to_owned() };
+    let link =
+        ScriptLink { challenge: challenge("cap").clone(), script, run: "i0.w0-1-1".to_owned() };
     let reader = open(Screen::DESKTOP, &link.to_string());
     reader.wait_for_text("#sentence", "<img src=x>");
     assert_eq!(reader.count(".attack img"), 0);

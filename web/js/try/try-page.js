@@ -105,10 +105,10 @@ async function search() {
   part("progress").removeAttribute("value");
   part("headline").scrollIntoView({ block: "nearest" });
   try {
-    await worker.ask("start", challenge.id, editor.text);
+    await worker.ask("start", JSON.stringify(challenge), editor.text);
     for (let share; (share = await worker.ask("advance")) != null;) part("progress").value = share;
     let report = await worker.ask("finish");
-    if (knownRun && !report?.runs.length) report = (await worker.ask("open", knownRun)) && (await replayOpenedRun());
+    if (knownRun && !report?.runs.length) report = (await worker.ask("open", knownRun, JSON.stringify(CHALLENGES))) && (await replayOpenedRun());
     setSearching(false);
     if (report) showReport(report, 0);
   } catch (error) {
@@ -145,7 +145,7 @@ async function openAddress() {
   openChallenge(hash.slice(1));
   if (!hash.includes("=")) return;
   try {
-    const [id, script, run] = await job.ask("open", hash);
+    const [id, script, run] = await job.ask("open", hash, JSON.stringify(CHALLENGES));
     openChallenge(id, script);
     if (script === stored.get(draftKey())) text(part("saved"), tr("Saved in this browser"));
     if (!run) return;
@@ -160,7 +160,7 @@ async function openAddress() {
 
 async function copyLink() {
   try {
-    const hash = runLink || (await (job.ended ? idleJob() : job).ask("link", challenge.id, editor.text));
+    const hash = runLink || (await (job.ended ? idleJob() : job).ask("link", JSON.stringify(challenge), editor.text));
     history.replaceState(null, "", hash);
     const copied = navigator.clipboard?.writeText(location.href).then(() => true);
     text(part("saved"), (await copied?.catch(() => false)) ? tr("The link is copied.") : tr("The link is in the address bar."));

@@ -5,7 +5,8 @@
 //! that breaks it. The page calls `start`, `advance` repeatedly, and `finish`. For a shared link,
 //! which can hold a run, it calls `open`, `replay` and `finish`.
 
-use adversary::{Attack, Challenge, Replay, Report, ScriptLink};
+use adversary::{Attack, Replay, Report, ScriptLink};
+use challenges::Challenge;
 use i18n::tr;
 use js_sys::Date;
 use machine::Progress;
@@ -33,6 +34,10 @@ pub struct Attempt {
     replays: Vec<Replay>,
 }
 
+fn parse<T: serde::de::DeserializeOwned>(json: &str) -> Result<T, JsError> {
+    serde_json::from_str(json).map_err(|error| invalid(error.to_string()))
+}
+
 fn invalid(message: impl AsRef<str>) -> JsError {
     JsError::new(message.as_ref())
 }
@@ -51,11 +56,11 @@ impl Attempt {
     /// # Errors
     /// Fails if the challenge is unknown.
     pub fn start(&mut self, challenge: &str, script: &str) -> Result<(), JsError> {
-        let challenge: Challenge = challenge.parse().map_err(invalid)?;
+        let challenge: Challenge = parse(challenge)?;
         *self = Self::default();
-        match Attack::new(challenge, script) {
+        match Attack::new(&challenge, script) {
             Ok(attack) => self.attack = Some(attack),
-            Err(error) => self.report = Some(Report::of_error(challenge, error)),
+            Err(error) => self.report = Some(Report::of_error(&challenge, error)),
         }
         Ok(())
     }
@@ -85,9 +90,9 @@ impl Attempt {
     ///
     /// # Errors
     /// Fails if the link is damaged.
-    pub fn open(&mut self, fragment: &str) -> Result<Vec<String>, JsError> {
-        let link: ScriptLink = fragment.parse().map_err(invalid)?;
-        let parts = vec![link.challenge.id().to_owned(), link.script.clone(), link.run.clone()];
+    pub fn open(&mut self, fragment: &str, built_in: &str) -> Result<Vec<String>, JsError> {
+        let link = ScriptLink::parse(fragment, &parse::<Vec<Challenge>>(built_in)?).map_err(invalid)?;
+        let parts = vec![link.challenge.id.clone(), link.script.clone(), link.run.clone()];
         *self = Self { link: Some(link), ..Self::default() };
         Ok(parts)
     }
@@ -104,7 +109,7 @@ impl Attempt {
     /// # Errors
     /// Fails if the challenge is unknown, or if the script is too long for a link.
     pub fn link(&self, challenge: &str, script: String) -> Result<String, JsError> {
-        let challenge = challenge.parse().map_err(invalid)?;
+        let challenge = Challenge { is_built_in: true, ..parse(challenge)? };
         if script.len() > adversary::limits::SOURCE_BYTES {
             return Err(invalid(tr!("The script is too long for a link.")));
         }

@@ -1,7 +1,8 @@
 //! The functions of Rhai's library: the replaced ones agree with the originals, and none evades a
 //! limit, hides an error or panics.
 
-use adversary::{Attack, Challenge, ScriptError, Status};
+use crate::challenge;
+use adversary::{Attack, ScriptError, Status};
 use machine::Progress;
 use std::cell::Cell;
 
@@ -24,7 +25,7 @@ const HELPERS: &str = "fn odd(x) { x % 2 != 0 } fn add(a, b) { (a ?? 0) + b } \
 /// Runs statements, which start in line 2, as the handler `start`. Returns their error, if any.
 fn run(body: &str) -> Option<ScriptError> {
     let script = format!("fn start() {{\n{body};\n}}\n{HELPERS}");
-    Attack::new(Challenge::Register, &script).map_or_else(Some, |attack| attack.finish().0.error)
+    Attack::new(challenge("register"), &script).map_or_else(Some, |attack| attack.finish().0.error)
 }
 
 fn assert_errors<'a>(cases: impl IntoIterator<Item = &'a str>, line: u32, expected: &str) {
@@ -233,7 +234,7 @@ fn a_deadline_interrupts_a_handler_and_gives_no_verdict() {
         let questions = Cell::new(0);
         let has_passed = move || questions.replace(questions.get() + 1) >= 10;
         let mut attack =
-            Attack::with_deadline(Challenge::Register, &script, has_passed).expect("a script");
+            Attack::with_deadline(challenge("register"), &script, has_passed).expect("a script");
         while attack.work() == Progress::Working {}
         let (report, _) = attack.finish();
         assert_eq!((report.status, report.complete.len()), (Status::Unknown, 0), "{report:?}");

@@ -1,13 +1,18 @@
 //! Script links, which are a stored format.
 
-use crate::start;
-use adversary::{Challenge, Replay, ScriptLink};
+use crate::{challenge, start};
+use adversary::{Replay, ScriptLink};
+use lessons::challenges::CHALLENGES;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
 fn link(run: &str) -> ScriptLink {
-    let script = start(Challenge::Cap, "local-reads").to_owned();
-    ScriptLink { challenge: Challenge::Cap, script, run: run.to_owned() }
+    let script = start("cap", "local-reads").to_owned();
+    ScriptLink { challenge: challenge("cap").clone(), script, run: run.to_owned() }
+}
+
+fn parse(link: &str) -> Result<ScriptLink, String> {
+    ScriptLink::parse(link, &*CHALLENGES)
 }
 
 const STALE: &str = "i2.w0-1-1.d2-0.d3-0.r2-2";
@@ -16,12 +21,12 @@ const STALE: &str = "i2.w0-1-1.d2-0.d3-0.r2-2";
 fn a_link_survives_punctuation_and_reports_damage() {
     let text = format!("https://example.org/try/{}", link(STALE));
     for ending in ["", ").", "&utm_source=chat"] {
-        assert_eq!(format!("{text}{ending}").parse(), Ok(link(STALE)));
+        assert_eq!(parse(&format!("{text}{ending}")), Ok(link(STALE)));
     }
     for length in 1..text.len() {
-        assert!(text[..length].parse::<ScriptLink>().is_err(), "{length}");
+        assert!(parse(&text[..length]).is_err(), "{length}");
     }
-    let newer = text.replace("v=1", "v=2").parse::<ScriptLink>();
+    let newer = parse(&text.replace("v=1", "v=2"));
     assert!(newer.is_err_and(|error| error.contains("newer release")));
 }
 
@@ -40,11 +45,11 @@ fn stored_links_replay_the_same_runs() {
         let [goal, script_line, link] = line.split(' ').collect::<Vec<_>>()[..] else {
             panic!("{line}")
         };
-        let replay = Replay::of_link(&link.parse().expect("a link")).expect(line);
+        let replay = Replay::of_link(&parse(link).expect("a link")).expect(line);
         assert_eq!(format!("{:?}", replay.goal().expect("a goal")).to_lowercase(), goal);
         assert_eq!(replay.line.to_string(), script_line);
     }
-    assert!(stored.lines().count() >= Challenge::ALL.len());
+    assert!(stored.lines().count() >= CHALLENGES.len());
 }
 
 proptest! {

@@ -1,17 +1,22 @@
 //! The adversary, through its public interface.
 
-mod challenges;
 mod library;
 mod links;
 mod scripts;
+mod verdicts;
 
-use adversary::{Attack, Challenge, Replay, Report};
-use lessons::challenges::{CHALLENGES, ChallengeText};
+use adversary::{Attack, Replay, Report};
+use challenges::Challenge;
 use machine::Progress;
 
-fn attack(challenge: Challenge, script: &str) -> (Report, Vec<Replay>) {
+fn attack(id: &str, script: &str) -> (Report, Vec<Replay>) {
+    attack_with_budget(challenge(id), script, 1)
+}
+
+fn attack_with_budget(challenge: &Challenge, script: &str, budget: u32) -> (Report, Vec<Replay>) {
     match Attack::new(challenge, script) {
-        Ok(mut attack) => {
+        Ok(attack) => {
+            let mut attack = attack.with_budget(budget);
             while attack.work() == Progress::Working {}
             attack.finish()
         }
@@ -19,10 +24,10 @@ fn attack(challenge: Challenge, script: &str) -> (Report, Vec<Replay>) {
     }
 }
 
-fn text(challenge: Challenge) -> &'static ChallengeText {
-    CHALLENGES.iter().find(|text| text.id == challenge.id()).expect("a text")
+fn challenge(id: &str) -> &'static Challenge {
+    lessons::challenges::built_in(id).expect(id)
 }
 
-fn start(challenge: Challenge, id: &str) -> &'static str {
-    &text(challenge).starts.iter().find(|start| start.id == id).expect(id).script
+fn start(challenge_id: &str, id: &str) -> &'static str {
+    &challenge(challenge_id).starts.iter().find(|start| start.id == id).expect(id).script
 }

@@ -1,7 +1,7 @@
 //! Mistakes and limits of scripts.
 
 use crate::attack;
-use adversary::{Attack, Challenge, ScriptError, Status};
+use adversary::{Attack, ScriptError, Status};
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 
@@ -11,7 +11,7 @@ fn error(body: &str) -> ScriptError {
         "fn on_read(request) {{\n{body}\n}}\nfn deep(n) {{ deep(n + 1) }}\nfn get() {{ this.x }}\n\
          fn on_message(from, message) {{ broadcast(message); }}"
     );
-    let (report, _) = attack(Challenge::Register, &script);
+    let (report, _) = attack("register", &script);
     assert_eq!(report.status, Status::Invalid, "{body}");
     report.error.expect("an error")
 }
@@ -57,7 +57,7 @@ fn a_mistake_gets_its_line_and_advice() {
         ("send(3, 1);", 2, "no node 3"),
         ("decide(1);", 2, "no decisions"),
     ]);
-    let message = |script| attack(Challenge::Flp, script).0.summary;
+    let message = |script| attack("flp", script).0.summary;
     assert_eq!(message("fn on_propose() {}"), "Write this handler as fn on_propose(value).");
     assert!(message("fn on_proposal(value) {}").starts_with("Nothing calls on_proposal."));
     assert_eq!(message("fn start() { set_timer(0, 1); }"), "This challenge has no timers.");
@@ -86,7 +86,7 @@ proptest! {
     #[test]
     #[ignore = "slow: cargo xtask test"]
     fn any_script_gives_the_same_drawable_result_twice(
-        challenge in prop::sample::select(&Challenge::ALL[..]),
+        challenge in prop::sample::select(lessons::challenges::CHALLENGES.iter().collect::<Vec<_>>()),
         bodies in prop::collection::vec(prop::collection::vec(prop::sample::select(&STATEMENTS[..]), 0..3), 5),
     ) {
         let signatures = ["on_write(a, b)", "on_read(a)", "on_propose(a)", "on_message(a, b)", "on_timer(a)"];

@@ -1,13 +1,15 @@
 //! Wrong protocols lose, and right ones win.
 
-use crate::{attack, start, text};
-use adversary::{Attack, Challenge, Goal, Replay, Status};
+use crate::{attack, challenge, start};
+use adversary::{Attack, Replay, ScriptLink, Status};
+use challenges::Goal;
+use lessons::challenges::CHALLENGES;
 
-fn solution(challenge: Challenge) -> &'static str {
-    text(challenge).solution.as_deref().expect("a solution")
+fn solution(challenge: &str) -> &'static str {
+    crate::challenge(challenge).solution.as_deref().expect("a solution")
 }
 
-fn goals(challenge: Challenge, script: &str) -> Vec<Goal> {
+fn goals(challenge: &str, script: &str) -> Vec<Goal> {
     let (report, replays) = attack(challenge, script);
     assert_eq!(report.status, Status::Lost, "{}\n{script}", report.summary);
     replays.iter().filter_map(Replay::goal).collect()
@@ -16,16 +18,17 @@ fn goals(challenge: Challenge, script: &str) -> Vec<Goal> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_starting_point_is_short_and_loses_in_a_legible_run_that_replays() {
-    for challenge in Challenge::ALL {
-        assert!((2..=3).contains(&text(challenge).starts.len()));
-        for start in &text(challenge).starts {
-            let name = format!("{}, {}", challenge.id(), start.id);
+    for challenge in CHALLENGES.iter().map(|it| &*it.id) {
+        assert!((2..=3).contains(&crate::challenge(challenge).starts.len()));
+        for start in &crate::challenge(challenge).starts {
+            let name = format!("{}, {}", challenge, start.id);
             assert!(start.script.lines().count() <= 30, "{name}");
             let (report, replays) = attack(challenge, &start.script);
             assert_eq!(report.status, Status::Lost, "{name}: {}", report.summary);
-            assert_eq!(report.runs[0].proof.is_some(), text(challenge).proof.is_some());
+            assert_eq!(report.runs[0].proof.is_some(), crate::challenge(challenge).proof.is_some());
             for replay in replays {
-                let link = replay.link.to_string().parse().expect("a link");
+                let link =
+                    ScriptLink::parse(&replay.link.to_string(), &*CHALLENGES).expect("a link");
                 let repeated = Replay::of_link(&link).expect("the same run");
                 assert_eq!((&repeated.moments, &repeated.cause), (&replay.moments, &replay.cause));
                 for step in 0..replay.moments.len() {
@@ -42,7 +45,7 @@ fn every_starting_point_is_short_and_loses_in_a_legible_run_that_replays() {
 
 #[test]
 fn local_reads_lose_by_the_proof_of_cap() {
-    let (report, replays) = attack(Challenge::Cap, start(Challenge::Cap, "local-reads"));
+    let (report, replays) = attack("cap", start("cap", "local-reads"));
     assert_eq!(report.title, "The adversary wins in 5 steps");
     assert_eq!(
         replays[0].cause,
@@ -58,18 +61,18 @@ fn a_run_that_never_ends_is_shown_as_a_fair_cycle() {
     let retries = r#"fn on_write(request, value) { on_timer(0); }
         fn on_read(request) { reply(request, 0); }
         fn on_timer(name) { broadcast("again"); set_timer(0, 50); }"#;
-    let (_, replays) = attack(Challenge::Cap, retries);
+    let (_, replays) = attack("cap", retries);
     assert!(replays[0].cause.contains("can repeat forever"), "{}", replays[0].cause);
     let ping_pong =
         "fn on_propose(value) { broadcast(0); } fn on_message(from, it) { send(from, it); }";
-    let (report, replays) = attack(Challenge::Flp, ping_pong);
+    let (report, replays) = attack("flp", ping_pong);
     assert_eq!(replays[0].goal(), Some(Goal::Termination), "{report:?}");
 }
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_solution_wins_and_names_its_complete_bounds() {
-    for challenge in [Challenge::Register, Challenge::Converge, Challenge::Rounds] {
+    for challenge in ["register", "converge", "rounds"] {
         let (report, _) = attack(challenge, solution(challenge));
         assert_eq!(report.status, Status::Won, "{report:?}");
         assert!(!report.complete.is_empty() && report.summary.contains("not a proof"));
@@ -79,25 +82,24 @@ fn every_solution_wins_and_names_its_complete_bounds() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_solution_with_one_mistake_loses() {
-    use Challenge::{Converge, Register, Rounds};
     let version = "(this.version / 3 + 1) * 3 + me()";
     let mistakes = [
-        (Register, version, "this.version + 1", Goal::Linearizable),
-        (Register, version, "this.value", Goal::Linearizable),
-        (Register, version, "m.id", Goal::Linearizable),
-        (Register, "m.id != this.open ||", "this.open == () ||", Goal::Linearizable),
-        (Register, " && m.version > this.version", "", Goal::Linearizable),
+        ("register", version, "this.version + 1", Goal::Linearizable),
+        ("register", version, "this.value", Goal::Linearizable),
+        ("register", version, "m.id", Goal::Linearizable),
+        ("register", "m.id != this.open ||", "this.open == () ||", Goal::Linearizable),
+        ("register", " && m.version > this.version", "", Goal::Linearizable),
         (
-            Register,
+            "register",
             "broadcast(#{ type: \"query\"",
             "send((me() + 1) % 3, #{ type: \"query\"",
             Goal::Answers,
         ),
-        (Converge, version, "value", Goal::Converges),
-        (Converge, "reply(request, this.x)", "reply(request, 0)", Goal::Converges),
-        (Converge, "100);\n}\n\nfn on_message", "100);\n}\n\nfn unused", Goal::Converges),
-        (Rounds, "\"decide\", 100", "\"decide\", 90", Goal::Agreement),
-        (Rounds, "decide(this.smallest)", "decide(0)", Goal::Validity),
+        ("converge", version, "value", Goal::Converges),
+        ("converge", "reply(request, this.x)", "reply(request, 0)", Goal::Converges),
+        ("converge", "100);\n}\n\nfn on_message", "100);\n}\n\nfn unused", Goal::Converges),
+        ("rounds", "\"decide\", 100", "\"decide\", 90", Goal::Agreement),
+        ("rounds", "decide(this.smallest)", "decide(0)", Goal::Validity),
     ];
     for (challenge, right, wrong, goal) in mistakes {
         let script = solution(challenge)
@@ -107,7 +109,7 @@ fn a_solution_with_one_mistake_loses() {
             script.replace("this.open = request;", "this.open = request; this.last = request;");
         assert!(goals(challenge, &script).contains(&goal), "{wrong}");
     }
-    assert_eq!(goals(Challenge::Cap, solution(Register)), [Goal::Answers]);
+    assert_eq!(goals("cap", solution("register")), [Goal::Answers]);
 }
 
 #[test]
@@ -118,11 +120,11 @@ fn a_request_counter_that_wraps_around_loses() {
             "this.request = request; this.count = ((this.count ?? 0) + 1) % {modulus}; \
              this.open = this.count;"
         );
-        let script = solution(Challenge::Register)
+        let script = solution("register")
             .replace("this.open = request;", &counting)
             .replace("id: request", "id: this.open")
             .replace("reply(m.id,", "reply(this.request,");
-        assert_eq!(goals(Challenge::Register, &script), [Goal::Linearizable], "modulo {modulus}");
+        assert_eq!(goals("register", &script), [Goal::Linearizable], "modulo {modulus}");
     }
 }
 
@@ -133,9 +135,8 @@ fn a_search_without_a_verdict_is_never_a_win() {
         fn on_write(request, value) { set_timer(0, 1); }
         fn on_read(request) { set_timer(0, 1); }
         fn on_timer(name) { this.count += 1; set_timer(0, 1); }"#;
-    assert_eq!(attack(Challenge::Register, counts).0.status, Status::Unknown);
-    let mut stopped =
-        Attack::new(Challenge::Rounds, solution(Challenge::Rounds)).expect("a script");
+    assert_eq!(attack("register", counts).0.status, Status::Unknown);
+    let mut stopped = Attack::new(challenge("rounds"), solution("rounds")).expect("a script");
     (0..500).for_each(|_| _ = stopped.work());
     assert_eq!(stopped.finish().0.status, Status::Unknown);
 }
