@@ -40,4 +40,4 @@ pub use attack::Attack;
 pub use link::ScriptLink;
 pub use replay::{Moment, Replay};
 pub use report::{GoalResult, Report, RunReport, Status};
-pub use script::ScriptError;
+pub use script::{ScriptError, warnings};

@@ -23,6 +23,8 @@ pub struct ScriptLink {
     pub script: String,
     /// The steps, separated by full stops. It is empty if the link has no run.
     pub run: String,
+    /// For a stalled run, the number of last steps that repeat, or 0 if none were found to.
+    pub stall: Option<usize>,
 }
 
 impl Display for ScriptLink {
@@ -52,7 +54,7 @@ impl ScriptLink {
                 decompress_to_vec_zlib_with_limit(&compressed, limits::SOURCE_BYTES).ok()?;
             let (script, run) = (String::from_utf8(bytes).ok()?, value("run")?.to_owned());
             let challenge = built_in.iter().find(|it| Some(&*it.id) == value("challenge"))?;
-            Some(Self { challenge: challenge.clone(), script, run })
+            Some(Self { challenge: challenge.clone(), script, run, stall: None })
         };
         read().ok_or_else(|| {
             tr!("This link is damaged or too large. Check that the whole link was copied.")

@@ -135,7 +135,7 @@ impl Replay {
             link: ScriptLink {
                 challenge: challenge.clone(),
                 script: source.to_owned(),
-                run: run_text,
+                run: run_text, stall: None,
             },
             cause: explanation::cause(&run.world, &violation),
             steps: run.steps,

@@ -45,6 +45,12 @@ const HANDLERS: [(&str, &[&str]); 7] = [
 /// The result of a function that a script calls.
 type Outcome<T> = Result<T, Box<EvalAltResult>>;
 
+/// Returns the likely mistakes in a script that do not keep it from running.
+#[must_use]
+pub fn warnings(_source: &str, _model: SystemModel) -> Vec<ScriptError> {
+    Vec::new()
+}
+
 /// A compiled script.
 pub struct Script {
     source: String,

@@ -113,7 +113,7 @@ impl Attempt {
         if script.len() > adversary::limits::SOURCE_BYTES {
             return Err(invalid(tr!("The script is too long for a link.")));
         }
-        Ok(ScriptLink { challenge, script, run: String::new() }.to_string())
+        Ok(ScriptLink { challenge, script, run: String::new(), stall: None }.to_string())
     }
 
     /// Draws a run up to a step as SVG.

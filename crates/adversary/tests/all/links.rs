@@ -8,7 +8,7 @@ use proptest::test_runner::RngSeed;
 
 fn link(run: &str) -> ScriptLink {
     let script = start("cap", "local-reads").to_owned();
-    ScriptLink { challenge: challenge("cap").clone(), script, run: run.to_owned() }
+    ScriptLink { challenge: challenge("cap").clone(), script, run: run.to_owned(), stall: None }
 }
 
 fn parse(link: &str) -> Result<ScriptLink, String> {
