@@ -36,6 +36,13 @@ impl Display for ScriptLink {
 }
 
 impl ScriptLink {
+    /// Returns true if a fragment is meant as a script link, even a damaged one. The id of a
+    /// challenge, as in `#register`, is not a script link.
+    #[must_use]
+    pub fn is_link(fragment: &str) -> bool {
+        fragment.contains(['=', '%'])
+    }
+
     /// Reads a fragment or a whole address. Unknown keys and final punctuation are ignored.
     ///
     /// # Errors

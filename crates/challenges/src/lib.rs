@@ -4,9 +4,11 @@
 //! is stored as TOML in a file, which the crate `lessons` reads, and as JSON in a link.
 
 mod challenge;
+mod check;
 mod model;
 
 pub use challenge::{Challenge, StartingPoint};
+pub use check::{Mistake, SCRIPT_BYTES, TIMER_MS};
 pub use model::{
     Faults, Goal, Goals, NODES_MAX, Partitions, SystemModel, Theorem, Timing, Workload,
 };

@@ -14,13 +14,15 @@ macro_rules! challenge {
 }
 
 /// The challenges, in the order of their tabs.
-pub static CHALLENGES: LazyLock<[Challenge; 5]> = LazyLock::new(|| {
+pub static CHALLENGES: LazyLock<[Challenge; 7]> = LazyLock::new(|| {
     [
         challenge!("cap.toml"),
         challenge!("flp.toml"),
         challenge!("register.toml"),
         challenge!("converge.toml"),
         challenge!("rounds.toml"),
+        challenge!("consensus.toml"),
+        challenge!("gossip.toml"),
     ]
     .map(|challenge| Challenge { is_built_in: true, ..challenge })
 });
