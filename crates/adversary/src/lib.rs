@@ -14,6 +14,7 @@
 //! untrusted: [`limits`] bounds everything that it can do.
 
 mod attack;
+mod costs;
 mod ending;
 mod execution;
 mod exhaustive;
@@ -37,6 +38,7 @@ mod value;
 mod world;
 
 pub use attack::Attack;
+pub use costs::{Costs, Network, measure_costs};
 pub use link::ScriptLink;
 pub use replay::{Moment, Replay};
 pub use report::{GoalResult, Report, RunReport, Status};

@@ -40,6 +40,8 @@ fn challenge_types() -> String {
         declared::<adversary::RunReport>(),
         declared::<adversary::Moment>(),
         declared::<adversary::ScriptError>(),
+        declared::<adversary::Costs>(),
+        declared::<adversary::Network>(),
     ]
     .concat()
 }

@@ -1,5 +1,6 @@
 //! The adversary, through its public interface.
 
+mod costs;
 mod library;
 mod links;
 mod scripts;
