@@ -1,9 +1,67 @@
 //! Explains why a run violates a goal, and which step of an impossibility proof it has followed.
 
+mod stalled;
+
+pub use stalled::stall;
+
+use crate::execution::Execution;
 use crate::nodes::node_name;
+use crate::protocol::Protocol;
+use crate::recording::Recording;
+use crate::script::ScriptError;
+use crate::step::Origin;
 use crate::world::{Request, Violation, World};
 use challenges::{SystemModel, Theorem};
 use i18n::tr;
+
+/// The words about a whole run.
+#[derive(Default)]
+pub struct Explanation {
+    pub cause: String,
+    /// The line that is responsible, or 0.
+    pub line: u32,
+    /// The step of the impossibility proof that the run has followed.
+    pub proof: Option<&'static str>,
+    /// The messages and timers that the cause names.
+    pub decisive: Vec<Origin>,
+}
+
+/// Describes the end of a run that has broken nothing.
+pub fn played(run: &Execution) -> Explanation {
+    let count = run.world.pending.len();
+    let state = match run.world.proposer() {
+        Some(node) => tr!("Node {node} needs its proposal next.", node = node_name(node)),
+        None if count == 0 => tr!("No message is in flight and no timer is running.").to_owned(),
+        None => tr!("{count} message or timer is pending."
+            | "{count} messages or timers are pending." % count),
+    };
+    let cause = format!("{} {state}", tr!("This run has violated no goal so far."));
+    Explanation { cause, ..Explanation::default() }
+}
+
+/// Explains the violation in which a run ends.
+pub fn violation(
+    protocol: &mut Protocol,
+    recording: &Recording,
+    violation: &Violation,
+) -> Explanation {
+    let line = match *violation {
+        // No single line makes a node wait forever, so its latest line is shown.
+        Violation::Stuck { node, .. } => recording.last_lines[usize::from(node)].unwrap_or(1),
+        Violation::Error(ScriptError { line, .. })
+        | Violation::Unwritten { line, .. }
+        | Violation::NotLinearizable { line, .. }
+        | Violation::Diverged { line, .. }
+        | Violation::Repeated { line, .. }
+        | Violation::Missing { line, .. }
+        | Violation::Overwritten { line, .. }
+        | Violation::Disagreement { line, .. }
+        | Violation::Unproposed { line, .. } => line,
+    };
+    let (cause, proof) =
+        (cause(&recording.run.world, violation), proof_step(protocol.model, violation));
+    Explanation { cause, line, proof, decisive: Vec::new() }
+}
 
 /// Describes a request with its value: `write x = 1`.
 pub fn request_text(request: &Request) -> String {
@@ -24,7 +82,7 @@ pub fn short_request_text(request: &Request) -> String {
 }
 
 /// Explains the violation in which a run ends.
-pub fn cause(world: &World, violation: &Violation) -> String {
+fn cause(world: &World, violation: &Violation) -> String {
     let answer = |read: usize, line: u32| {
         let Request { node, value, .. } = world.requests[read];
         tr!("Line {line} answers the read at {node} with x = {value}.", node = node_name(node))
@@ -137,7 +195,7 @@ fn contradiction(requests: &[Request], read: usize) -> String {
 }
 
 /// Relates a lost run to the proof of the challenge's theorem, if it has one.
-pub fn proof_step(model: SystemModel, violation: &Violation) -> Option<&'static str> {
+fn proof_step(model: SystemModel, violation: &Violation) -> Option<&'static str> {
     Some(match (model.theorem()?, violation) {
         (_, Violation::Error(_)) => return None,
         (Theorem::Cap, Violation::Stuck { .. }) => {

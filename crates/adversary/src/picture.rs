@@ -6,7 +6,8 @@
 
 use crate::explanation::{request_text, short_request_text};
 use crate::nodes::node_name;
-use crate::replay::{Arrow, Delivery, Replay};
+use crate::recording::Flight;
+use crate::replay::Replay;
 use crate::world::{Violation, World};
 use diagrams::kit::lanes::{MessageStyle, SpaceTime};
 use diagrams::kit::sequence::{Band, Message, Sequence, TEXT};
@@ -15,6 +16,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Target, Token};
+use serde::Serialize;
 
 /// The smallest width of a step, in pixels. A longer run scrolls.
 const STEP_WIDTH_MIN: f32 = 62.0;
@@ -64,12 +66,37 @@ fn band(node: u8, (first, last): (usize, usize), texts: Vec<String>, outline: St
     Band { node: NodeId(node), period, texts, outline, hit }
 }
 
+/// The point of a picture at which a reader can deliver a message or fire a timer.
+#[derive(Clone, Debug, PartialEq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Handle {
+    /// The step, as a link writes it.
+    pub step: String,
+    /// The distance from the left edge, in CSS pixels.
+    pub x: f32,
+    /// The distance from the top edge, in CSS pixels.
+    pub y: f32,
+}
+
 impl Replay {
+    /// Returns the handles of the picture of the last step of a played run.
+    #[must_use]
+    pub fn handles(&self, (width, height): (f32, f32)) -> Vec<Handle> {
+        let deliveries = self.moves.iter().filter(|it| it.step.starts_with('d')).zip(0_u8..);
+        let rows = (height / 24.0).max(1.0) as u8;
+        let handle = |(next, index): (&crate::moves::Move, u8)| Handle {
+            step: next.step.clone(),
+            x: width - 12.0 - 24.0 * f32::from(index / rows),
+            y: 12.0 + 24.0 * f32::from(index % rows),
+        };
+        deliveries.map(handle).collect()
+    }
+
     /// Draws the run up to a step.
     #[must_use]
     pub fn draw(&self, shown_step: usize, (width, height): (f32, f32)) -> Scene {
         let mut scene = Scene::default();
-        let end = self.steps.len();
+        let end = self.recording.run.steps.len();
         let shown_step = shown_step.min(end);
         scene.clear(width, height);
         let plot_width = (width - (MARGIN_LEFT + MARGIN_RIGHT)).max(STEP_WIDTH_MIN);
@@ -85,7 +112,8 @@ impl Replay {
             steps: true,
             ..SpaceTime::new(lanes, lane_of, step_time(shown_step) + BAND_OVERHANG, 0)
         };
-        let arrows = self.arrows.iter().zip(0..).map(|(arrow, id)| self.message(arrow, id));
+        let arrows =
+            self.recording.flights.iter().zip(0..).map(|(arrow, id)| self.message(arrow, id));
         let is_visible = |message: &Message| {
             let (sender, receiver) = message.ends;
             message.sent <= step_time(shown_step) && message.until > from && sender != receiver
@@ -107,7 +135,7 @@ impl Replay {
         sequence.draw_arrows_and_bands(&mut scene);
         self.draw_notes(&mut scene, &sequence.plot.lanes, shown_step);
         sequence.draw_labels(&mut scene, Vec::new(), &|message| {
-            let label = &self.arrows[message.id as usize].label;
+            let label = &self.recording.flights[message.id as usize].label;
             match label.char_indices().nth(LABEL_MAX) {
                 Some((offset, _)) => format!("{}\u{2026}", &label[..offset]),
                 None => label.clone(),
@@ -117,17 +145,17 @@ impl Replay {
     }
 
     /// Returns the arrow of a message. The arrow of an undelivered message ends after the run.
-    fn message(&self, arrow: &Arrow, id: u32) -> Message {
+    fn message(&self, arrow: &Flight, id: u32) -> Message {
         let sent = step_time(arrow.origin.step.into());
-        let ends = (NodeId(arrow.from), NodeId(arrow.to));
-        let (until, lost, style) = match arrow.delivery {
-            Delivery::Arrived { step } => (step_time(step.into()), false, MESSAGE),
-            Delivery::Lost { step } => (step_time(step.into()) + BAND_OVERHANG, true, MESSAGE),
-            Delivery::InFlight => {
+        let ends = (NodeId(arrow.event.from.unwrap_or(arrow.event.to)), NodeId(arrow.event.to));
+        let (until, lost, style) = match (arrow.arrival, arrow.loss) {
+            (Some(step), _) => (step_time(step.into()), false, MESSAGE),
+            (_, Some(step)) => (step_time(step.into()) + BAND_OVERHANG, true, MESSAGE),
+            _ => {
                 let line = Style::stroke(Token::Gray, 1.25).dashed();
                 let head = (Shape::Circle, 3.0, Style::fill(Token::Gray));
                 // The message is only halfway when the picture ends.
-                let end = step_time(self.steps.len() + 1);
+                let end = step_time(self.recording.run.steps.len() + 1);
                 (end + (end - sent), false, MessageStyle { line, head, ..MESSAGE })
             }
         };
@@ -140,25 +168,27 @@ impl Replay {
         shown_step: usize,
         property: impl Fn(&World) -> bool,
     ) -> Option<usize> {
-        self.worlds[..=shown_step].iter().position(property)
+        self.recording.worlds[..=shown_step].iter().position(property)
     }
 
     /// Returns the bands of the requests, the proposals and the crash. An unanswered request is
     /// dashed, and at the end of the run the request that violates a goal is red.
     fn bands(&self, shown_step: usize) -> Vec<Band> {
-        let world = &self.worlds[shown_step];
+        let world = &self.recording.worlds[shown_step];
         let mut bands = Vec::new();
-        let violating_request = match self.violation {
-            _ if shown_step < self.steps.len() => None,
-            Violation::Stuck { node, .. } => world.open_request(node),
-            Violation::Unwritten { read, .. }
-            | Violation::NotLinearizable { read, .. }
-            | Violation::Diverged { read, .. }
-            | Violation::Repeated { read, .. }
-            | Violation::Missing { read, .. }
-            | Violation::Overwritten { read, .. } => Some(read),
-            _ => None,
-        };
+        let violating_request =
+            match self.violation().cloned().unwrap_or(Violation::Stuck { node: u8::MAX, cycle: 0 })
+            {
+                _ if shown_step < self.recording.run.steps.len() => None,
+                Violation::Stuck { node, .. } => world.open_request(node),
+                Violation::Unwritten { read, .. }
+                | Violation::NotLinearizable { read, .. }
+                | Violation::Diverged { read, .. }
+                | Violation::Repeated { read, .. }
+                | Violation::Missing { read, .. }
+                | Violation::Overwritten { read, .. } => Some(read),
+                _ => None,
+            };
         let crash_step = self.first_step_where(shown_step, |world| !world.crashed.is_empty());
         for (index, request) in world.requests.iter().enumerate() {
             let start = self
@@ -193,7 +223,8 @@ impl Replay {
     /// Shades the lane of a node while a partition isolates it.
     fn draw_partitions(&self, scene: &mut Scene, lanes: &Lanes, shown_step: usize) {
         let mut start = 0;
-        for period in self.worlds[..=shown_step].chunk_by(|a, b| a.isolated == b.isolated) {
+        for period in self.recording.worlds[..=shown_step].chunk_by(|a, b| a.isolated == b.isolated)
+        {
             let end = start + period.len();
             let [left, right] =
                 [start, end].map(|step| lanes.x(step_time(step).as_us()).max(lanes.rect.x));
@@ -230,38 +261,43 @@ impl Replay {
                 pill(scene, above(step, node), text, token, true);
             }
         };
-        let (end, line) = (self.steps.len(), self.line);
-        let requests = &self.worlds[end].requests;
-        match self.violation {
-            // The first two arms cannot be merged, because their values have different types.
-            Violation::Disagreement { node, value, .. } => {
-                note(end, node, &tr!("line {line}: decides {value}"), Token::Red);
+        let (end, line) = (self.recording.run.steps.len(), self.line);
+        let requests = &self.recording.worlds[end].requests;
+        if let Some(violation) = self.violation() {
+            match *violation {
+                // The first two arms cannot be merged, because their values have different types.
+                Violation::Disagreement { node, value, .. } => {
+                    note(end, node, &tr!("line {line}: decides {value}"), Token::Red);
+                }
+                Violation::Unproposed { node, value, .. } => {
+                    note(end, node, &tr!("line {line}: decides {value}"), Token::Red);
+                }
+                Violation::Stuck { node, .. } => note(end, node, tr!("waits forever"), Token::Red),
+                Violation::Unwritten { read, .. }
+                | Violation::NotLinearizable { read, .. }
+                | Violation::Diverged { read, .. }
+                | Violation::Repeated { read, .. }
+                | Violation::Missing { read, .. }
+                | Violation::Overwritten { read, .. } => {
+                    note(end, requests[read].node, &tr!("line {line}"), Token::Red);
+                }
+                Violation::Error(_) => {}
             }
-            Violation::Unproposed { node, value, .. } => {
-                note(end, node, &tr!("line {line}: decides {value}"), Token::Red);
-            }
-            Violation::Stuck { node, .. } => note(end, node, tr!("waits forever"), Token::Red),
-            Violation::Unwritten { read, .. }
-            | Violation::NotLinearizable { read, .. }
-            | Violation::Diverged { read, .. }
-            | Violation::Repeated { read, .. }
-            | Violation::Missing { read, .. }
-            | Violation::Overwritten { read, .. } => {
-                note(end, requests[read].node, &tr!("line {line}"), Token::Red);
-            }
-            Violation::Error(_) => {}
         }
-        for (node, value) in (0..self.link.challenge.nodes).zip(self.worlds[shown_step].decisions) {
+        for (node, value) in
+            (0..self.link.challenge.nodes).zip(self.recording.worlds[shown_step].decisions)
+        {
             let step = self
                 .first_step_where(shown_step, |world| world.decisions[usize::from(node)].is_some());
             if let Some((step, value)) = step.zip(value) {
                 note(step, node, &tr!("decides {value}"), Token::Ink);
             }
         }
-        for &(step, node) in &self.timeouts {
-            note(step.into(), node, tr!("timer"), Token::Gray);
+        for timer in self.recording.flights.iter().filter(|it| it.event.is_timer()) {
+            let Some(step) = timer.arrival else { continue };
+            note(step, timer.event.to, tr!("timer"), Token::Gray);
         }
-        if let Violation::Stuck { cycle: cycle @ 1.., .. } = self.violation
+        if let Some(&Violation::Stuck { cycle: cycle @ 1.., .. }) = self.violation()
             && shown_step == end
         {
             let x =

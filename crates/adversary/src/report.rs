@@ -3,9 +3,11 @@
 //! A reader writes a protocol (the *script*) for a challenge, and the *adversary* searches for a
 //! run that violates one of the challenge's goals. Winning and losing are from the reader's view.
 
-use crate::explanation;
-use crate::replay::{Moment, Replay};
-use crate::script::ScriptError;
+use crate::moves::Move;
+use crate::recording::Moment;
+use crate::replay::{Outcome, Replay};
+use crate::script::{ScriptError, warnings};
+use crate::step::Step;
 use crate::world::Violation;
 use challenges::{Challenge, Goal};
 use i18n::tr;
@@ -58,15 +60,34 @@ pub struct GoalResult {
     pub label: &'static str,
     /// The index of the run that violates it, if one was found.
     pub run: Option<usize>,
+    /// False if no search has tested the goal, as in a replayed link.
+    pub is_searched: bool,
 }
 
-/// A run that breaks the script, or that leads to an error.
+/// The way in which a run ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub enum RunKind {
+    /// The run violates a goal.
+    Violation,
+    /// The run leads to an error of the script.
+    Error,
+    /// The run makes no progress. It is evidence of a livelock, and not a proof.
+    Stall,
+    /// The run has broken nothing so far.
+    Played,
+}
+
+/// A run of the script.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RunReport {
-    /// The reason why the run is lost.
+    /// The way in which the run ends.
+    pub kind: RunKind,
+    /// The reason why the run is lost, or the state that it has reached.
     pub cause: String,
-    /// The line that is responsible.
+    /// The line that is responsible, or 0 if the run violates nothing.
     pub line: u32,
     /// The step of the impossibility proof that the run has followed.
     pub proof: Option<&'static str>,
@@ -74,6 +95,33 @@ pub struct RunReport {
     pub link: String,
     /// The start, and the system after each step.
     pub moments: Vec<Moment>,
+    /// The steps, as the link writes them.
+    pub steps: Vec<String>,
+    /// The number of the first step of the repeating part, counted from 1.
+    pub repeats_from: Option<usize>,
+    /// The legal steps after the last one. There are none after a violation or an error.
+    pub moves: Vec<Move>,
+}
+
+impl RunReport {
+    fn of(replay: &Replay) -> Self {
+        Self {
+            kind: match replay.outcome {
+                Outcome::Violated(Violation::Error(_)) => RunKind::Error,
+                Outcome::Violated(_) => RunKind::Violation,
+                Outcome::Stalled { .. } => RunKind::Stall,
+                Outcome::Played => RunKind::Played,
+            },
+            cause: replay.cause.clone(),
+            line: replay.line,
+            proof: replay.proof,
+            link: replay.link.to_string(),
+            moments: replay.moments.clone(),
+            steps: replay.recording.run.steps.iter().map(Step::to_string).collect(),
+            repeats_from: replay.repeats_from(),
+            moves: replay.moves.clone(),
+        }
+    }
 }
 
 /// The result of an attempt at a challenge.
@@ -90,10 +138,12 @@ pub struct Report {
     pub summary: String,
     /// The goals.
     pub goals: Vec<GoalResult>,
-    /// The shortest run that was found for each violated goal.
+    /// The shortest run that was found for each violated goal, or else a stalled run.
     pub runs: Vec<RunReport>,
     /// The mistake in the script.
     pub error: Option<ScriptError>,
+    /// The parts of the script that are legal, but probably mistakes.
+    pub warnings: Vec<ScriptError>,
     /// The bounds within which every run was examined.
     pub complete: Vec<String>,
     /// The bounds whose search the model checker has given up.
@@ -118,6 +168,7 @@ impl Report {
     pub fn of_replay(replay: &Replay) -> Self {
         let replays = std::slice::from_ref(replay);
         let mut report = Self::of_search(&replay.link.challenge, replays, Coverage::default());
+        report.goals.iter_mut().for_each(|goal| goal.is_searched = false);
         if report.status == Status::Lost {
             tr!("The run in this link was replayed and checked.").clone_into(&mut report.summary);
         }
@@ -130,14 +181,7 @@ impl Report {
         let (status, title, summary) = outcome(challenge, replays.first(), &coverage);
         let goal = |id: Goal| {
             let run = replays.iter().position(|replay| replay.goal() == Some(id));
-            GoalResult { id, label: id.label(), run }
-        };
-        let run = |replay: &Replay| RunReport {
-            cause: replay.cause.clone(),
-            line: replay.line,
-            proof: explanation::proof_step(challenge.model(), &replay.violation),
-            link: replay.link.to_string(),
-            moments: replay.moments.clone(),
+            GoalResult { id, label: id.label(), run, is_searched: true }
         };
         let report = Self {
             challenge: challenge.id.clone(),
@@ -145,21 +189,32 @@ impl Report {
             title,
             summary,
             goals: challenge.model().goals.iter().map(goal).collect(),
-            runs: replays.iter().map(run).collect(),
+            runs: replays.iter().map(RunReport::of).collect(),
             error: None,
+            warnings: Vec::new(),
             complete: coverage.complete,
             unfinished: coverage.unfinished,
             advice: coverage.advice,
             states: coverage.states,
             seeded_runs: coverage.runs,
         };
-        match replays.first().map(|replay| &replay.violation) {
+        let Some(replay) = replays.first() else { return report };
+        let report = report.with_warnings(challenge, &replay.link.script);
+        match replay.violation() {
             Some(Violation::Error(error)) => report.with_error(error.clone()),
             _ => report,
         }
     }
 
-    fn with_error(self, error: ScriptError) -> Self {
+    /// Adds the warnings about the script. A report with a run has them already.
+    #[must_use]
+    pub fn with_warnings(self, challenge: &Challenge, source: &str) -> Self {
+        Self { warnings: warnings(source, challenge.model()), ..self }
+    }
+
+    fn with_error(mut self, error: ScriptError) -> Self {
+        // An error ends the search.
+        self.goals.iter_mut().for_each(|goal| goal.is_searched = false);
         let (title, summary) =
             (tr!("Error in line {line}", line = error.line), error.message.clone());
         Self { status: Status::Invalid, title, summary, error: Some(error), ..self }
@@ -169,37 +224,50 @@ impl Report {
 /// Returns the status, the title and the summary of a report.
 fn outcome(
     challenge: &Challenge,
-    counterexample: Option<&Replay>,
+    replay: Option<&Replay>,
     coverage: &Coverage,
 ) -> (Status, String, String) {
     let states = tr!("{count} state" | "{count} states" % coverage.states);
     let runs = tr!("{count} random run" | "{count} random runs" % coverage.runs);
-    if let Some(replay) = counterexample {
-        let count = replay.steps.len();
-        let title =
-            tr!("The adversary wins in {count} step"
-                | "The adversary wins in {count} steps" % count);
-        return (
-            Status::Lost,
-            title,
-            tr!("This is the shortest such run that it found in {states} and {runs}."),
-        );
+    if let Some(replay) = replay {
+        let count = replay.recording.end();
+        return match &replay.outcome {
+            Outcome::Violated(_) => (
+                Status::Lost,
+                tr!("The adversary wins in {count} step"
+                    | "The adversary wins in {count} steps" % count),
+                tr!("This is the shortest such run that it found in {states} and {runs}."),
+            ),
+            Outcome::Stalled { evidence, .. } => (
+                Status::Unknown,
+                tr!("Unknown: a run stalls, which is evidence but not a proof").to_owned(),
+                stall_summary(count, evidence.repetitions),
+            ),
+            Outcome::Played => (
+                Status::Unknown,
+                tr!("No violation after {count} step" | "No violation after {count} steps" % count),
+                tr!("This is not a win: one run says nothing about the other runs.").to_owned(),
+            ),
+        };
     }
     let reason = if coverage.has_stalled {
-        tr!("Some fair runs never met the goal, and never repeated a state.").to_owned()
+        tr!("Some fair runs had not met a goal when the search stopped following them.")
     } else if coverage.abandoned_runs > coverage.runs / 2 {
-        tr!("Most runs have made the script exceed a limit before they could be checked.")
-            .to_owned()
+        tr!("In most runs, the adversary's delays made the script exceed a limit.")
     } else if challenge.model().theorem().is_some() {
         tr!("The theorem says that such a run exists, but it may be too long for this search.")
-            .to_owned()
     } else if !coverage.is_finished {
-        tr!("The search ended before it had covered its bounds.").to_owned()
+        tr!("The search ended before it had covered its bounds.")
     } else {
-        let summary = tr!(
+        let mut summary = tr!(
             "No run breaks the protocol in {states} and {runs}. This is strong evidence, but not \
              a proof: a mistake that needs a rare order of events can escape the search."
         );
+        if !coverage.unfinished.is_empty() {
+            let bounds = coverage.unfinished.join("; ");
+            let caveat = tr!("The model checker did not finish these bounds: {bounds}.");
+            summary = format!("{summary} {caveat}");
+        }
         return (Status::Won, tr!("You win").to_owned(), summary);
     };
     (
@@ -207,4 +275,18 @@ fn outcome(
         tr!("Unknown: no run found within the budget").to_owned(),
         format!("{} {reason}", tr!("This is not a win.")),
     )
+}
+
+fn stall_summary(steps: usize, repetitions: usize) -> String {
+    let finding = match repetitions {
+        0 => tr!("A goal is still not met after {count} step."
+            | "A goal is still not met after {count} steps." % steps),
+        _ => {
+            tr!("The adversary repeated the last part of this run {repetitions} more times, and a \
+             goal was still not met.")
+        }
+    };
+    let caveat = tr!("That is evidence of a livelock, but not a proof, because the run could \
+                      still make progress later.");
+    format!("{} {finding} {caveat}", tr!("This is not a win."))
 }

@@ -1,0 +1,74 @@
+//! Finds the decisions that are possible at each moment of a stalled run of consensus.
+
+use crate::lookahead::look_ahead;
+use crate::nodes::node_name;
+use crate::protocol::Protocol;
+use crate::recording::{Recording, Valency};
+use crate::step::Step;
+use crate::world::World;
+use i18n::tr;
+
+/// Returns, for 0 and for 1, true if the look-ahead finds a run to that decision.
+fn found_decisions(protocol: &mut Protocol, world: &World) -> [bool; 2] {
+    look_ahead(protocol, world).0.map(|run| run.is_some())
+}
+
+/// Gives each moment its valency, and explains the steps that pass over the oldest event. Returns
+/// the numbers of those steps.
+pub fn annotate(protocol: &mut Protocol, recording: &mut Recording) -> Vec<usize> {
+    // A decision that is possible later is possible earlier too.
+    let mut possible = [false; 2];
+    for (world, moment) in recording.worlds.iter().zip(&mut recording.moments).rev() {
+        let has_inputs = world.proposer().is_none();
+        if has_inputs && possible != [true; 2] {
+            let found = found_decisions(protocol, world);
+            possible = [0, 1].map(|value| possible[value] || found[value]);
+        }
+        moment.valency = match possible {
+            [true, true] => Some(Valency::Both),
+            [true, false] if has_inputs => Some(Valency::Zero),
+            [false, true] if has_inputs => Some(Valency::One),
+            _ => None,
+        };
+    }
+    let mut delays = Vec::new();
+    for number in 1..=recording.end() {
+        if let Some(reason) = reason_for_delay(protocol, recording, number) {
+            let sentence = &mut recording.moments[number].sentence;
+            *sentence = format!("{sentence} {reason}");
+            delays.push(number);
+        }
+    }
+    delays
+}
+
+/// Explains a step that keeps both decisions possible, while the oldest event would not.
+fn reason_for_delay(
+    protocol: &mut Protocol,
+    recording: &Recording,
+    number: usize,
+) -> Option<String> {
+    let mut world = recording.worlds[number - 1].clone();
+    let oldest = *world.pending.first()?;
+    let delivery = Step::Deliver(oldest.origin);
+    let is_delayed = matches!(recording.step(number), Step::Deliver(_))
+        && recording.worlds[number].find(oldest.origin).is_some()
+        && recording.moments[number].valency == Some(Valency::Both);
+    (is_delayed && world.allows(delivery)).then(|| world.apply(protocol, delivery))?;
+    let value = match found_decisions(protocol, &world) {
+        [true, false] => 0,
+        [false, true] => 1,
+        _ => return None,
+    };
+    let (to, label) = (node_name(oldest.event.to), protocol.value(oldest.event.content).label());
+    Some(match oldest.event.from.map(node_name) {
+        Some(from) => tr!(
+            "The adversary holds back “{label}” from {from} to {to}: had it arrived instead, the \
+             look-ahead would find only the decision {value}."
+        ),
+        None => tr!(
+            "The adversary holds back the timer “{label}” of {to}: had it expired instead, the \
+             look-ahead would find only the decision {value}."
+        ),
+    })
+}
