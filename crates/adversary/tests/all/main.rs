@@ -3,6 +3,7 @@
 mod costs;
 mod library;
 mod links;
+mod mutants;
 mod scripts;
 mod verdicts;
 
