@@ -5,13 +5,25 @@
 //!
 //! Some functions of Rhai's library evade its limits, so `collections` and `sizes` replace them.
 //! The test `library.rs` names the version of Rhai whose functions were checked.
+//!
+//! `paste` repairs copied code. `handlers` and `warnings` check the script's `outline`, which is
+//! built from its `tokens`. `messages` words the interpreter's errors, with advice from `habits`
+//! and `names`.
 
 mod callback;
 mod calls;
 mod collections;
 mod errors;
+mod habits;
+mod handlers;
+mod messages;
 mod meter;
+mod names;
+mod outline;
+mod paste;
 mod sizes;
+mod tokens;
+mod warnings;
 
 pub use calls::{Effect, Effects};
 pub(crate) use errors::ErrorKind;
@@ -23,6 +35,7 @@ use crate::value::Value;
 use calls::Context;
 use challenges::SystemModel;
 use i18n::tr;
+use outline::Outline;
 use rhai::packages::{
     BasicArrayPackage, BasicMapPackage, BasicMathPackage, CorePackage, LogicPackage,
     MoreStringPackage, Package,
@@ -31,24 +44,27 @@ use rhai::{AST, CallFnOptions, Dynamic, Engine, EvalAltResult, Scope};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The handlers and their parameters.
-const HANDLERS: [(&str, &[&str]); 7] = [
-    ("start", &[]),
-    ("on_write", &["request", "value"]),
-    ("on_read", &["request"]),
-    ("on_propose", &["value"]),
-    ("on_message", &["from", "message"]),
-    ("on_timer", &["name"]),
-    ("on_restart", &[]),
-];
-
 /// The result of a function that a script calls.
 type Outcome<T> = Result<T, Box<EvalAltResult>>;
 
-/// Returns the likely mistakes in a script that do not keep it from running.
+/// Returns the likely mistakes in a script that do not keep it from running, in the order of their
+/// lines. A script that does not compile has none.
 #[must_use]
-pub fn warnings(_source: &str, _model: SystemModel) -> Vec<ScriptError> {
-    Vec::new()
+pub fn warnings(source: &str, model: SystemModel) -> Vec<ScriptError> {
+    let find = |(source, _): (String, AST)| warnings::find(&Outline::of(&source), model);
+    parse(&engine_without_functions(), source, model).map(find).unwrap_or_default()
+}
+
+/// Parses a script and checks its handlers. Returns the text that was parsed, with its tree.
+fn parse(engine: &Engine, source: &str, model: SystemModel) -> Result<(String, AST), ScriptError> {
+    if source.len() > limits::SOURCE_BYTES {
+        let limit = limits::SOURCE_BYTES;
+        return Err(ScriptError::new(1, tr!("The script exceeds the limit of {limit} bytes.")));
+    }
+    let (source, ast) = paste::parse(engine, source);
+    let ast = ast.map_err(|error| messages::from_parse_error(&error, &source))?;
+    handlers::check(&Outline::of(&source), model)?;
+    Ok((source, ast))
 }
 
 /// A compiled script.
@@ -64,39 +80,10 @@ pub struct Script {
 impl Script {
     /// Compiles a script, and checks the names and parameters of its handlers.
     pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
-        if source.len() > limits::SOURCE_BYTES {
-            let limit = limits::SOURCE_BYTES;
-            return Err(ScriptError::new(1, tr!("The script exceeds the limit of {limit} bytes.")));
-        }
         let (context, meter) = (Rc::default(), Rc::new(meter));
         let engine = engine(&context, &meter, model);
-        let ast =
-            engine.compile(source).map_err(|error| errors::from_parse_error(&error, source))?;
-        let script = Self { source: source.to_owned(), engine, ast, context, meter };
-        script.check_handlers()?;
-        Ok(script)
-    }
-
-    fn check_handlers(&self) -> Result<(), ScriptError> {
-        for function in self.ast.iter_functions() {
-            let name = function.name;
-            let message = match HANDLERS.iter().find(|(handler, _)| *handler == name) {
-                Some((_, parameters)) if parameters.len() != function.params.len() => {
-                    tr!(
-                        "Write this handler as fn {name}({parameters}).",
-                        parameters = parameters.join(", ")
-                    )
-                }
-                // A name that occurs only in its definition is probably a misspelled handler.
-                None if name.starts_with("on_") && self.source.matches(name).count() == 1 => {
-                    let names = HANDLERS.map(|(name, _)| name).join(", ");
-                    tr!("Nothing calls {name}. The handlers are {names}.")
-                }
-                _ => continue,
-            };
-            return Err(ScriptError::new(self.line_of(name), message));
-        }
-        Ok(())
+        let (source, ast) = parse(&engine, source, model)?;
+        Ok(Self { source, engine, ast, context, meter })
     }
 
     /// Returns the line that defines a function, or 1 if there is none.
@@ -140,7 +127,7 @@ impl Script {
             .engine
             .call_fn_with_options(options, scope, &self.ast, handler, arguments)
             .map_err(|error| {
-                errors::from_call_error(&error, self.line_of(handler), &self.source)
+                messages::from_call_error(&error, self.line_of(handler), &self.source)
                     .of(ErrorKind::of(&error, state.size()))
             })?;
         // `start` may return the initial state instead of assigning it to `this`.

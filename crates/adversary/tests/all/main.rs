@@ -1,6 +1,7 @@
 //! The adversary, through its public interface.
 
 mod costs;
+mod diagnostics;
 mod library;
 mod links;
 mod mutants;
