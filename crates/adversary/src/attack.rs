@@ -69,7 +69,6 @@ impl Account {
 
 /// The model checker's current search.
 struct ModelCheck {
-    bounds: Bounds,
     search: Exhaustive,
     /// The work of the model checker at which this search is given up.
     work_limit: u64,
@@ -215,6 +214,10 @@ impl Attack {
     pub fn finish(mut self) -> (Report, Vec<Replay>) {
         let has_ended = self.next_account().is_none() && !self.is_interrupted();
         self.end_model_check();
+        if !self.counterexamples.is_empty() {
+            // The search has ended early because it has succeeded, not because it was too large.
+            (self.coverage.unfinished, self.coverage.advice) = (Vec::new(), Vec::new());
+        }
         let (challenge, source) = (&self.challenge, &self.source);
         // An error is reported alone. Its key `None` sorts first.
         let has_error = self.has_script_error();
@@ -262,7 +265,7 @@ impl Attack {
             let left = budget.saturating_sub(*work);
             let allowance = if self.remaining_bounds.is_empty() { left } else { left * 2 / 3 };
             let search = Exhaustive::new(Rc::clone(&self.protocol), self.start.clone(), bounds);
-            ModelCheck { bounds, search, work_limit: work + allowance }
+            ModelCheck { search, work_limit: work + allowance }
         });
         let (endings, is_working) = check.search.work(patience);
         let is_over = !is_working || *work >= check.work_limit;
@@ -274,7 +277,8 @@ impl Attack {
 
     /// Ends the model checker's current search, and records what it has covered.
     fn end_model_check(&mut self) {
-        let Some(ModelCheck { bounds, mut search, .. }) = self.model_check.take() else { return };
+        let Some(ModelCheck { mut search, .. }) = self.model_check.take() else { return };
+        let bounds = search.bounds();
         self.coverage.states += search.states();
         if self.is_interrupted() {
             return;

@@ -11,6 +11,7 @@ use crate::ending::{Ending, Patience};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
+use crate::step::Step;
 use crate::world::World;
 use bounds::UNBOUNDED;
 use explore::{Limits, Outcome, Search};
@@ -46,14 +47,20 @@ impl Exhaustive {
     /// lifted.
     pub fn covered(&self) -> Option<Bounds> {
         let ScriptModel { bounds, excluded, has_abandoned, .. } = *self.search.model();
-        let lift = |bound, excluded| if excluded == 0 { UNBOUNDED } else { bound };
+        let lift = |bound, excluded| if excluded { bound } else { UNBOUNDED };
         let lifted = Bounds {
             timeouts: lift(bounds.timeouts, excluded.timeouts),
             faults: lift(bounds.faults, excluded.faults),
-            ..bounds
+            ..self.bounds()
         };
         let is_ordered = bounds.extent > bounds::Extent::Inputs;
         (self.is_verified && !has_abandoned).then_some(if is_ordered { lifted } else { bounds })
+    }
+
+    /// Returns the bounds, without a restriction that has not applied to the script so far.
+    pub fn bounds(&self) -> Bounds {
+        let ScriptModel { bounds, excluded, .. } = *self.search.model();
+        Bounds { has_local_steps: excluded.local_steps, ..bounds }
     }
 
     /// Returns advice on the habits of the script that have enlarged this search.
@@ -125,10 +132,81 @@ impl Exhaustive {
             let step;
             (step, spent) = *model.steps(&before, spent).get(action as usize)?;
             run.apply(protocol, step);
-            for delivery in model.dead_deliveries(protocol, step, [&before, &run.world]) {
-                run.apply(protocol, delivery);
+            for origin in model.dead_after(protocol, step, [&before, &run.world]) {
+                let others = run.world.pending.len() - 1;
+                run.apply(protocol, Step::Deliver(origin));
+                // The replies to a dead message are ignored.
+                while let Some(reply) = run.world.pending.get(others) {
+                    run.apply(protocol, Step::Deliver(reply.origin));
+                }
             }
         }
         Some(run.finish(protocol, order, patience))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::script::Meter;
+    use crate::world::Violation;
+
+    /// Searches a script within the bounds for safety alone, and within those for all goals.
+    /// Returns the number of states of each search, or `None` if it has reached an error.
+    fn states(on_message: &str) -> [Option<u32>; 2] {
+        let script = format!(
+            r#"fn on_read(request) {{ send((me() + 1) % 3, "early"); send(2, "arm"); }}
+               fn on_write(request, value) {{ reply(request); }}
+               fn on_message(from, m) {{ {on_message} }}"#
+        );
+        let model = lessons::challenges::built_in("register").expect("a challenge").model();
+        [true, false].map(|is_safety_only| {
+            let mut protocol = Protocol::compile(&script, model, Meter::default()).expect("a script");
+            let start = World::new(&mut protocol);
+            let bounds = Bounds { is_safety_only, faults: 0, ..Bounds::of(&start, 1)[1] };
+            let mut search = Exhaustive::new(Rc::new(RefCell::new(protocol)), start, bounds);
+            loop {
+                let (endings, is_working) = search.work(Patience::Short);
+                let is_error = |ending: &Ending| {
+                    matches!(ending, Ending::Violated(run) if matches!(run.violation, Violation::Error(_)))
+                };
+                if endings.iter().any(is_error) {
+                    return None;
+                }
+                if !is_working {
+                    assert!(search.covered().is_some());
+                    return Some(search.states());
+                }
+            }
+        })
+    }
+
+    #[test]
+    fn a_message_that_is_ignored_only_at_first_is_still_delayed() {
+        let receiver =
+            r#"if m == "arm" { this.armed = true; } else if this.armed == true { throw 1; }"#;
+        assert_eq!(states(receiver), [None; 2]);
+    }
+
+    #[test]
+    fn a_reply_that_is_ignored_only_at_first_is_still_delayed() {
+        let sender = r#"switch m {
+            "early" => send(from, "late"),
+            "arm" => this.armed = true,
+            _ => if this.armed == true { throw 1; }
+        }"#;
+        assert_eq!(states(sender), [None; 2]);
+    }
+
+    #[test]
+    fn dead_messages_add_no_states() {
+        let [ignored, answered, stored] = [
+            "",
+            r#"if m != "late" { send(from, "late"); send(from, "late"); }"#,
+            "this[m] = true;",
+        ]
+        .map(states);
+        assert_eq!(ignored, answered);
+        assert!(ignored[0].is_some() && ignored[0] < stored[0] && ignored[1] < stored[1]);
     }
 }

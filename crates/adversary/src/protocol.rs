@@ -130,6 +130,11 @@ impl Protocol {
         self.cost += STEP_COST + items as u64 / ITEMS_PER_UNIT;
     }
 
+    /// Counts the use of a transition outside a step.
+    pub fn count_lookup(&mut self) {
+        self.cost += 1;
+    }
+
     /// Returns true if some handler has sent a message to its own node.
     pub fn has_sent_to_itself(&self) -> bool {
         self.transitions.iter().zip(0..).any(|(transition, index)| {

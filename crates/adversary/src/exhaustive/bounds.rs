@@ -1,7 +1,7 @@
 //! The sets of runs that the model checker searches completely.
 
 use crate::step::Step;
-use crate::world::World;
+use crate::world::{Request, World};
 use challenges::{Goal, SystemModel, Theorem};
 use i18n::tr;
 
@@ -24,7 +24,8 @@ pub enum Extent {
 pub enum Clients {
     /// This many requests of any kind, at any nodes and times.
     Any(u8),
-    /// A write and then two reads, of which the second begins after the first has been answered.
+    /// A write that is never answered, and then two reads, of which the second begins after the
+    /// first has been answered.
     WriteAndTwoReads,
 }
 
@@ -40,6 +41,8 @@ pub struct Bounds {
     /// True if only the goals are checked that a reply or a decision violates at once. A crash, a
     /// partition or a loss then has no effect that a long delay does not have too.
     pub is_safety_only: bool,
+    /// True if a node handles its messages to itself before anything else happens.
+    pub has_local_steps: bool,
 }
 
 impl Bounds {
@@ -52,24 +55,31 @@ impl Bounds {
             timeouts,
             faults,
             is_safety_only: false,
+            has_local_steps: false,
         };
         let safety =
             |requests, timeouts| Self { is_safety_only: true, ..all(requests, timeouts, 1) };
         let inputs = |requests| Self { extent: Extent::Inputs, ..all(requests, 0, 1) };
-        let three_requests = Self { clients: Clients::WriteAndTwoReads, ..safety(3, 0) };
+        let local = |bounds| Self { has_local_steps: true, ..bounds };
+        let three = Self { clients: Clients::WriteAndTwoReads, ..safety(3, 0) };
         let faults = model.faults.crashes.max(1);
         let whole = Self { extent: Extent::End, ..all(0, 2, faults) };
         let (mut usual, larger) = match model.is_consensus() {
-            true if start.has_clocks() || !model.timing.timers => {
-                (vec![inputs(0), whole, all(0, 2, faults), safety(0, 0)], vec![])
-            }
+            true if start.has_clocks() => (vec![inputs(0), whole, all(0, 2, faults)], vec![]),
+            true if !model.timing.timers => (vec![inputs(0), whole, local(safety(0, 0))], vec![]),
             true => (
-                vec![inputs(0), safety(0, 0), safety(0, 1), all(0, 1, 1), safety(0, 2)],
-                vec![safety(0, 3), whole],
+                [inputs(0)].into_iter().chain((0..=3).map(|it| local(safety(0, it)))).collect(),
+                vec![safety(0, 2), local(all(0, 2, 1)), local(safety(0, 4))],
             ),
             false if model.goals.contains(Goal::Linearizable) => (
-                vec![inputs(1), all(1, 2, 1), safety(2, 0), three_requests, all(2, 0, 1)],
-                vec![safety(2, 1), safety(3, 0), all(2, 2, 1)],
+                vec![
+                    inputs(1),
+                    all(1, 2, 1),
+                    local(three),
+                    local(safety(2, 1)),
+                    local(all(2, 0, 1)),
+                ],
+                vec![three, safety(2, 1), all(2, 0, 1), local(safety(3, 0)), all(2, 2, 1)],
             ),
             false => {
                 (vec![inputs(2), all(1, 2, 2), all(2, 1, 1)], vec![all(2, 2, 2), all(3, 1, 1)])
@@ -89,6 +99,20 @@ impl Bounds {
             Clients::Any(count) => count.into(),
             Clients::WriteAndTwoReads => 3,
         }
+    }
+
+    /// Returns true if a run has left the bounds, because the write that must stay open has ended.
+    pub fn excludes(self, world: &World) -> bool {
+        let is_write_answered = || world.requests.first().is_some_and(|write| write.is_answered);
+        self.clients == Clients::WriteAndTwoReads && is_write_answered()
+    }
+
+    /// Returns true if no further step can lead to a wrong answer.
+    pub fn has_no_reads_left(self, world: &World) -> bool {
+        let is_settled = |request: &Request| request.is_write || request.is_answered;
+        !world.model.is_consensus()
+            && world.requests.len() == self.requests()
+            && world.requests.iter().all(is_settled)
     }
 
     /// Returns true if a request may begin.
@@ -114,6 +138,7 @@ impl Bounds {
             && self.timeouts >= other.timeouts
             && self.faults >= other.faults
             && (other.is_safety_only || !self.is_safety_only)
+            && (other.has_local_steps || !self.has_local_steps)
     }
 
     /// Describes the runs as a noun phrase, with the bounds in parentheses.
@@ -142,7 +167,9 @@ impl Bounds {
             match self.clients {
                 Clients::Any(0) => None,
                 Clients::Any(count) => Some(tr!("{count} request" | "{count} requests" % count)),
-                Clients::WriteAndTwoReads => Some(tr!("a write and two consecutive reads").into()),
+                Clients::WriteAndTwoReads => {
+                    Some(tr!("an open write and two consecutive reads").into())
+                }
             },
             match self.faults {
                 _ if is_cap => Some(tr!("a partition from the start").to_owned()),
@@ -157,9 +184,16 @@ impl Bounds {
                     "at most {count} early timeout" | "at most {count} early timeouts" % count
                 )),
             },
+            // The deadline of a dead message would be one more time at which others can arrive.
             (has_clocks && is_ordered).then(|| {
-                tr!("time advancing until a timer expires or a message must arrive").to_owned()
+                tr!(
+                    "messages without an effect arriving at once, and time advancing until a timer \
+                     expires or another message must arrive"
+                )
+                .to_owned()
             }),
+            self.has_local_steps
+                .then(|| tr!("a node's messages to itself arriving at once").to_owned()),
             (model.timing.calm && is_ordered).then(|| tr!("before the network is calm").to_owned()),
         ];
         let limits = limits.into_iter().flatten().collect::<Vec<_>>().join("; ");

@@ -1,12 +1,14 @@
 //! Two reductions that spare the model checker equivalent orders. Both are sound: they hide no
 //! violation of the goals that are searched.
 //!
-//! - A *dead* message is one that its receiver ignores now and in every later state, such as a late
-//!   reply. Its time of arrival does not matter, so it arrives at once.
+//! - A *dead* message has no effect, now or later: its receiver ignores it, or only sends replies
+//!   that its sender ignores. A late reply is an example, and so is a late query. The time of its
+//!   arrival does not matter, so it arrives at once.
 //! - A configuration is *subsumed* by one that differs only by further messages in flight. The
 //!   adversary can hold those back forever, so only the larger one is searched for safety.
 
 use crate::protocol::{Protocol, ValueId};
+use crate::script::Effect;
 use crate::step::Origin;
 use crate::world::{Event, World};
 use explore::Interner;
@@ -33,30 +35,54 @@ impl LocalState {
     }
 }
 
+/// A message that is assumed to be dead.
+struct Assumption {
+    event: Event,
+    /// The states of its receiver in which it has been dead.
+    receivers: Vec<u32>,
+    /// The states of its sender in which the replies to it have been ignored.
+    senders: Vec<u32>,
+}
+
 /// Finds dead messages.
 ///
-/// The search assumes that a message is dead if its receiver ignores it now, and records how the
-/// nodes' states follow each other. Afterwards, [`DeadMessages::verify_next`] offers each such
-/// message to all those later states. If one reacts, the search must be repeated without that
+/// The search assumes that a message is dead if it has no effect now, and records how the nodes'
+/// states follow each other. Afterwards, [`DeadMessages::verify_next`] offers each such message to
+/// all those later states. If it has an effect in one, the search must be repeated without that
 /// assumption.
 #[derive(Default)]
 pub struct DeadMessages {
     states: Interner<LocalState>,
     /// The states that have followed each state, by their numbers.
     successors: Vec<Vec<u32>>,
-    /// The messages that are assumed to be dead, each with the states that have ignored it.
-    assumptions: Vec<(Event, Vec<u32>)>,
-    /// The number of each assumed message, and the pairs of such a number and a state.
-    assumed: (Interner<[u32; 3]>, Interner<u64>),
-    /// The messages whose assumption has failed.
+    /// The assumptions, in the order of their messages.
+    assumptions: Vec<Assumption>,
+    /// The messages whose assumption has failed, in order.
     live: Vec<Event>,
     has_failed: bool,
 }
 
+/// Returns the replies to a message, unless its receiver changes its state or does anything else.
+fn replies(protocol: &mut Protocol, state: ValueId, event: Event) -> Option<Vec<Event>> {
+    protocol.count_lookup();
+    let transition = protocol.step(event.to, state, event.input()).ok()?;
+    let reply = |(effect, _): &(Effect<ValueId>, u32)| match *effect {
+        Effect::Send { to, message } if Some(to) == event.from => {
+            Some(Event { to, from: Some(event.to), content: message })
+        }
+        _ => None,
+    };
+    (transition.state == state).then(|| transition.effects.iter().map(reply).collect())?
+}
+
 fn is_ignored(protocol: &mut Protocol, state: ValueId, event: Event) -> bool {
-    protocol.count_step(0);
-    let transition = protocol.step(event.to, state, event.input());
-    transition.is_ok_and(|transition| transition.state == state && transition.effects.is_empty())
+    replies(protocol, state, event).is_some_and(|replies| replies.is_empty())
+}
+
+fn insert_sorted<T: Ord>(items: &mut Vec<T>, item: T) {
+    if let Err(index) = items.binary_search(&item) {
+        items.insert(index, item);
+    }
 }
 
 impl DeadMessages {
@@ -79,54 +105,70 @@ impl DeadMessages {
         let [old, new] = [before, after].map(|world| LocalState::of(world, node));
         if old != new {
             let [old, new] = [old, new].map(|state| self.number(state));
-            let successors = &mut self.successors[old as usize];
-            if !successors.contains(&new) {
-                successors.push(new);
-            }
+            insert_sorted(&mut self.successors[old as usize], new);
         }
         let mut dead = Vec::new();
-        for pending in after.pending.iter().filter(|it| !it.event.is_timer() && after.is_ready(it))
-        {
-            let event = pending.event;
-            let is_affected =
-                pending.origin.step == after.next.step || (event.to == node && old != new);
-            if is_affected
-                && is_ignored(protocol, after.states[usize::from(event.to)], event)
+        for pending in after.pending.iter().filter(|pending| after.is_ready(pending)) {
+            let event @ Event { to, from: Some(from), .. } = pending.event else { continue };
+            let is_new = pending.origin.step == after.next.step;
+            if !(is_new || (old != new && (to == node || from == node))) {
+                continue;
+            }
+            let [receiver, sender] = [to, from].map(|node| LocalState::of(after, node));
+            let Some(replies) = replies(protocol, receiver.state(), event) else { continue };
+            if replies.iter().all(|reply| is_ignored(protocol, sender.state(), *reply))
                 && self.live.binary_search(&event).is_err()
             {
-                self.assume(event, LocalState::of(after, event.to));
+                self.assume(event, [receiver, sender]);
                 dead.push(pending.origin);
             }
         }
         dead
     }
 
-    fn assume(&mut self, event: Event, state: LocalState) {
-        let state = self.number(state);
-        let key = [event.to.into(), event.from.map_or(0, u32::from), event.content];
-        let (index, is_new) = self.assumed.0.number(key);
-        if is_new {
-            self.assumptions.push((event, Vec::new()));
+    fn assume(&mut self, event: Event, states: [LocalState; 2]) {
+        let [receiver, sender] = states.map(|state| self.number(state));
+        let index = self.assumptions.binary_search_by_key(&event, |assumption| assumption.event);
+        let index = index.unwrap_or_else(|index| {
+            let (receivers, senders) = (Vec::new(), Vec::new());
+            self.assumptions.insert(index, Assumption { event, receivers, senders });
+            index
+        });
+        insert_sorted(&mut self.assumptions[index].receivers, receiver);
+        insert_sorted(&mut self.assumptions[index].senders, sender);
+    }
+
+    /// Returns the given states, and all that have followed them.
+    fn later_states(&self, mut unvisited: Vec<u32>) -> Vec<ValueId> {
+        let (mut is_visited, mut states) = (vec![false; self.successors.len()], Vec::new());
+        while let Some(number) = unvisited.pop() {
+            if !std::mem::replace(&mut is_visited[number as usize], true) {
+                states.push(self.states.value(number).state());
+                unvisited.extend(&self.successors[number as usize]);
+            }
         }
-        if self.assumed.1.number(u64::from(index) << 32 | u64::from(state)).1 {
-            self.assumptions[index as usize].1.push(state);
-        }
+        states
     }
 
     /// Tests one assumption of a finished search. Returns false if none is left.
     pub fn verify_next(&mut self, protocol: &mut Protocol) -> bool {
-        let Some((event, mut unvisited)) = self.assumptions.pop() else { return false };
-        let mut is_visited = vec![false; self.successors.len()];
-        while let Some(number) = unvisited.pop() {
-            if std::mem::replace(&mut is_visited[number as usize], true) {
-                continue;
-            }
-            if !is_ignored(protocol, self.states.value(number).state(), event) {
-                self.live.insert(self.live.partition_point(|other| *other < event), event);
-                self.has_failed = true;
-                break;
-            }
-            unvisited.extend(&self.successors[number as usize]);
+        let Some(Assumption { event, receivers, senders }) = self.assumptions.pop() else {
+            return false;
+        };
+        let mut all_replies = Vec::new();
+        let only_replies = self.later_states(receivers).into_iter().all(|state| {
+            let replies = replies(protocol, state, event);
+            replies.iter().flatten().for_each(|reply| insert_sorted(&mut all_replies, *reply));
+            replies.is_some()
+        });
+        let senders = self.later_states(senders);
+        let is_dead = only_replies
+            && all_replies
+                .iter()
+                .all(|reply| senders.iter().all(|it| is_ignored(protocol, *it, *reply)));
+        if !is_dead {
+            insert_sorted(&mut self.live, event);
+            self.has_failed = true;
         }
         true
     }
@@ -159,7 +201,7 @@ impl Subsumption {
             self.members.push(Vec::new());
         }
         let members = &mut self.members[group as usize];
-        protocol.count_step(members.len());
+        protocol.count_step(members.len() / 2);
         let includes = |larger: &Vec<[u32; 3]>| {
             let mut larger = larger.iter();
             pending.iter().all(|event| larger.find(|other| *other >= event) == Some(event))

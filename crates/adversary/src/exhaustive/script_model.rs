@@ -13,14 +13,15 @@ use crate::ending::{Ending, Patience};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
-use crate::step::Step;
+use crate::step::{Origin, Step};
 use crate::world::World;
 use challenges::{Goal, Theorem};
 use explore::{Actor, Model, Property, PropertyKind, StateInfo, Successors};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The configuration that follows every violation, and that stands for every subsumed one.
+/// The configuration that follows every violation, and that stands for every one that need not be
+/// searched.
 const ENDED: [u32; 1] = [u32::MAX];
 
 /// The only property that the checker itself tests: every running node eventually decides.
@@ -31,6 +32,14 @@ const DECIDES: [Property; 1] = [Property { name: "decides", kind: PropertyKind::
 pub struct Spent {
     pub timeouts: u8,
     pub faults: u8,
+}
+
+/// The bounds that have excluded a step.
+#[derive(Clone, Copy, Default)]
+pub struct Excluded {
+    pub timeouts: bool,
+    pub faults: bool,
+    pub local_steps: bool,
 }
 
 /// The way in which a goal fails.
@@ -60,8 +69,7 @@ pub struct ScriptModel {
     /// The failures that have not been collected yet.
     pub failures: Vec<Failure>,
     failure_kinds: Vec<FailureKind>,
-    /// The number of steps that each bound has excluded, up to 1.
-    pub excluded: Spent,
+    pub excluded: Excluded,
     /// True if some run has ended without a verdict, because it has outgrown a limit.
     pub has_abandoned: bool,
     /// The number of runs that were finished in a fair order.
@@ -84,7 +92,7 @@ impl ScriptModel {
             subsumption: Subsumption::default(),
             failures: Vec::new(),
             failure_kinds: Vec::new(),
-            excluded: Spent::default(),
+            excluded: Excluded::default(),
             has_abandoned: false,
             finished: 0,
         }
@@ -95,13 +103,17 @@ impl ScriptModel {
         (World::decode(self.start.model, &encoding[1..]), Spent { timeouts, faults })
     }
 
-    /// Encodes a configuration, or returns [`ENDED`] if it is subsumed.
+    /// Encodes a configuration, or returns [`ENDED`] if it need not be searched.
     fn encode(&mut self, protocol: &mut Protocol, world: &World, spent: Spent) -> Vec<u32> {
+        let bounds = self.bounds;
+        if bounds.excludes(world) || (bounds.is_safety_only && bounds.has_no_reads_left(world)) {
+            return ENDED.to_vec();
+        }
         let mut words = Vec::with_capacity(64);
         words.push(u32::from_le_bytes([spent.timeouts, spent.faults, 0, 0]));
         world.encode_nodes(&mut words);
         let pending = world.encode_pending();
-        protocol.count_step(words.len() / 2 + 3 * pending.len());
+        protocol.count_step(2 * pending.len());
         if self.bounds.is_safety_only && !self.subsumption.insert(protocol, &words, &pending) {
             return ENDED.to_vec();
         }
@@ -124,8 +136,18 @@ impl ScriptModel {
         if is_over && self.has_all_inputs(world) {
             return Vec::new();
         }
+        let mut candidates = self.candidates(world);
+        candidates.retain(|step| world.allows(*step));
+        let is_local = |step: &Step| {
+            let Step::Deliver(origin) = step else { return false };
+            world.find(*origin).is_some_and(|it| it.event.from == Some(it.event.to))
+        };
+        if self.bounds.has_local_steps && candidates.iter().any(is_local) {
+            candidates.retain(is_local);
+            self.excluded.local_steps = true;
+        }
         let mut steps = Vec::new();
-        for step in self.candidates(world).into_iter().filter(|step| world.allows(*step)) {
+        for step in candidates {
             let is_fault = match step {
                 Step::Lose(origin) => {
                     !world.find(origin).is_some_and(|pending| world.has_crashed_sender(pending))
@@ -135,9 +157,9 @@ impl ScriptModel {
             };
             let is_early = !world.has_clocks() && world.is_timeout(step);
             if is_fault && spent.faults == self.bounds.faults {
-                self.excluded.faults = 1;
+                self.excluded.faults = true;
             } else if is_early && spent.timeouts == self.bounds.timeouts {
-                self.excluded.timeouts = 1;
+                self.excluded.timeouts = true;
             } else {
                 let timeouts = spent.timeouts + u8::from(is_early);
                 steps.push((step, Spent { timeouts, faults: spent.faults + u8::from(is_fault) }));
@@ -192,18 +214,17 @@ impl ScriptModel {
         steps
     }
 
-    /// Returns the deliveries of the messages that are dead after a step.
-    pub fn dead_deliveries(
+    /// Returns the messages that are dead after a step.
+    pub fn dead_after(
         &mut self,
         protocol: &mut Protocol,
         step: Step,
         [before, after]: [&World; 2],
-    ) -> Vec<Step> {
-        // With clocks, even an ignored message has a deadline, which divides the time.
-        let is_reduced = after.violation.is_none() && !after.has_clocks();
-        let Some((node, _)) = before.input(step).filter(|_| is_reduced) else { return Vec::new() };
-        let dead = self.dead_messages.after(protocol, node, [before, after]);
-        dead.into_iter().map(Step::Deliver).collect()
+    ) -> Vec<Origin> {
+        let Some((node, _)) = before.input(step).filter(|_| after.violation.is_none()) else {
+            return Vec::new();
+        };
+        self.dead_messages.after(protocol, node, [before, after])
     }
 
     fn record(&mut self, kind: FailureKind, failure: (&[u32], Option<u32>, FairOrder)) {
@@ -261,9 +282,8 @@ impl Model for ScriptModel {
                 out.push(&ENDED, Actor::ENVIRONMENT);
                 continue;
             }
-            for delivery in self.dead_deliveries(protocol, step, [&world, &next]) {
-                next.apply(protocol, delivery);
-            }
+            let dead = self.dead_after(protocol, step, [&world, &next]);
+            next.pending.retain(|pending| !dead.contains(&pending.origin));
             // Each link is an actor, so that a fair cycle starves no link.
             let delivered = match step {
                 Step::Deliver(origin) => world.find(origin).map(|pending| pending.event),
