@@ -19,7 +19,8 @@ pub struct Challenge {
     pub diagrams: Vec<String>,
     /// The anchor of the chapter's section that proves the challenge impossible.
     pub proof: Option<String>,
-    /// The rules of the network, the clients and the faults, as text.
+    /// The rules of the network, the clients and the faults, as text. A file or a link without
+    /// rules is read with [`SystemModel::standard_rules`].
     pub rules: Vec<String>,
     /// The hints, from a small nudge to the idea of the answer.
     pub hints: Vec<String>,

@@ -7,6 +7,8 @@ use std::fmt::{self, Display, Formatter};
 
 /// The length of the longest script, in bytes.
 pub const SCRIPT_BYTES: usize = 20_000;
+/// The total length of the texts and the scripts that a link carries, in bytes.
+pub const CHALLENGE_BYTES: usize = 60_000;
 /// The duration of the longest timer.
 pub const TIMER_MS: u32 = 1_000_000;
 
@@ -16,7 +18,7 @@ const NAME_CHARS: usize = 60;
 /// The longest task, rule or hint, in characters.
 const TEXT_CHARS: usize = 2_000;
 /// The largest number of entries in a list.
-const ENTRIES: usize = 20;
+const ENTRIES: usize = 30;
 
 /// A mistake in a challenge.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +58,7 @@ impl Challenge {
         checker.starts(self);
         checker.goals(self);
         checker.faults(self);
+        checker.size(self);
         checker.0
     }
 }
@@ -124,14 +127,26 @@ impl Checker {
             self.slug("proof", proof);
             if challenge.model().theorem().is_none() {
                 let message = tr!(
-                    "`proof` marks a challenge that cannot be won, but neither the CAP theorem nor \
-                     the FLP theorem applies to these rules. Remove `proof`."
+                    "`proof` links to the proof of the CAP theorem or of the FLP theorem, but \
+                     neither applies to these rules. Remove `proof`."
                 );
                 self.add("proof", message);
             }
         }
         if let Some(solution) = &challenge.solution {
             self.script("solution", solution);
+        }
+    }
+
+    fn size(&mut self, challenge: &Challenge) {
+        let scripts = challenge.starts.iter().map(|start| &start.script);
+        let texts = challenge.rules.iter().chain(&challenge.hints).chain([&challenge.goal]);
+        if scripts.chain(texts).map(String::len).sum::<usize>() > CHALLENGE_BYTES {
+            let message = tr!(
+                "The texts and the starting points together are longer than {limit} bytes.",
+                limit = CHALLENGE_BYTES
+            );
+            self.add("starts", message);
         }
     }
 
@@ -159,24 +174,18 @@ impl Checker {
         let (allowed, message): (&[Goal], _) = match workload {
             Workload::Register => (
                 &[Goal::Linearizable, Goal::Converges, Goal::Answers],
-                tr!(
-                    "The `goals` of a register must include \"linearizable\" or \"converges\". \
-                     The only other goal is \"answers\"."
-                ),
+                tr!("The `goals` of a register must include \"linearizable\" or \"converges\". \
+                     The only other goal is \"answers\"."),
             ),
             Workload::Set => (
                 &[Goal::Converges, Goal::Answers],
-                tr!(
-                    "The `goals` of a set must include \"converges\". The only other goal is \
-                     \"answers\"."
-                ),
+                tr!("The `goals` of a set must include \"converges\". The only other goal is \
+                     \"answers\"."),
             ),
             Workload::Consensus => (
                 &[Goal::Agreement, Goal::Validity, Goal::Termination],
-                tr!(
-                    "The `goals` of consensus must be one or more of \"agreement\", \"validity\" \
-                     and \"termination\"."
-                ),
+                tr!("The `goals` of consensus must be one or more of \"agreement\", \"validity\" \
+                     and \"termination\"."),
             ),
         };
         if let Some(index) = goals.iter().position(|goal| !allowed.contains(goal)) {
@@ -198,18 +207,16 @@ impl Checker {
             self.add("faults.crashes", message);
         }
         if faults.partitions == Partitions::Permanent && timing.calm {
-            let message = tr!(
-                "A permanent partition never heals, so the network cannot become calm. Set \
-                 `partitions` to \"temporary\", or remove `calm`."
-            );
+            let message =
+                tr!("A permanent partition never heals, so the network cannot become calm. Set \
+                 `partitions` to \"temporary\", or remove `calm`.");
             self.add("faults.partitions", message);
         } else if faults.partitions == Partitions::Permanent
             && challenge.goals.contains(&Goal::Converges)
         {
-            let message = tr!(
-                "A permanent partition never heals, so the replicas cannot converge. Set \
-                 `partitions` to \"temporary\"."
-            );
+            let message =
+                tr!("A permanent partition never heals, so the replicas cannot converge. Set \
+                 `partitions` to \"temporary\".");
             self.add("faults.partitions", message);
         }
         if timing.max_delay_ms.is_some_and(|ms| !(1..=TIMER_MS).contains(&ms)) {

@@ -6,9 +6,10 @@
 mod challenge;
 mod check;
 mod model;
+mod rules;
 
 pub use challenge::{Challenge, StartingPoint};
-pub use check::{Mistake, SCRIPT_BYTES, TIMER_MS};
+pub use check::{CHALLENGE_BYTES, Mistake, SCRIPT_BYTES, TIMER_MS};
 pub use model::{
     Faults, Goal, Goals, NODES_MAX, Partitions, SystemModel, Theorem, Timing, Workload,
 };

@@ -1,15 +1,18 @@
-//! The challenges on the page `try/`, from `content/challenges/`.
+//! Challenge files: those of the page `try/`, from `content/challenges/`, and a teacher's own.
+//!
+//! `keys` checks the keys of a file and the types of their values. `file` fills in the defaults,
+//! and finds the line of each mistake that [`Challenge::mistakes`] reports.
 
-use crate::parse;
+mod file;
+mod keys;
+
 use challenges::Challenge;
+use std::fmt;
 use std::sync::LazyLock;
 
 macro_rules! challenge {
     ($name:literal) => {
-        parse(
-            concat!("challenges/", $name),
-            include_str!(concat!("../../../content/challenges/", $name)),
-        )
+        ($name, include_str!(concat!("../../../content/challenges/", $name)))
     };
 }
 
@@ -24,11 +27,46 @@ pub static CHALLENGES: LazyLock<[Challenge; 7]> = LazyLock::new(|| {
         challenge!("consensus.toml"),
         challenge!("gossip.toml"),
     ]
-    .map(|challenge| Challenge { is_built_in: true, ..challenge })
+    .map(|(name, text)| match file::read(text, &[]) {
+        Ok(challenge) => Challenge { is_built_in: true, ..challenge },
+        Err(problems) => panic!("content/challenges/{name}: {problems:?}"),
+    })
 });
+
+/// A mistake on a line of a challenge file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The line number, starting at 1.
+    pub line: usize,
+    /// The description of the mistake.
+    pub message: String,
+}
+
+impl Problem {
+    /// Creates a problem at a byte offset of the file's text.
+    fn at(text: &str, offset: usize, message: impl Into<String>) -> Self {
+        let line = 1 + text.bytes().take(offset).filter(|byte| *byte == b'\n').count();
+        Self { line, message: message.into() }
+    }
+}
+
+/// Writes `LINE: MESSAGE`, to follow a file name and a colon.
+impl fmt::Display for Problem {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{}: {}", self.line, self.message)
+    }
+}
 
 /// Returns the built-in challenge with this id.
 #[must_use]
 pub fn built_in(id: &str) -> Option<&'static Challenge> {
     CHALLENGES.iter().find(|challenge| challenge.id == id)
+}
+
+/// Reads a challenge file. An unchanged copy of a built-in file gives that built-in challenge.
+///
+/// # Errors
+/// Returns at least one problem, in the order of their lines.
+pub fn parse(text: &str) -> Result<Challenge, Vec<Problem>> {
+    file::read(text, &*CHALLENGES)
 }
