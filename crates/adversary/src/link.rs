@@ -1,7 +1,8 @@
 //! Script links: the fragment `#v=1&script=…&run=…&challenge=cap` of the page `try/`.
 //!
-//! The script is compressed with zlib and written in base64url. The challenge comes last, so that
-//! the link ends in a letter, and a link that was cut short is recognised.
+//! The script is compressed with zlib and written in base64url. A stalled run adds `stall`. The
+//! id of the challenge comes last, so that the link ends in a letter or a digit, and a link that
+//! was cut short is recognised.
 
 use crate::limits;
 use base64::Engine;
@@ -10,14 +11,20 @@ use challenges::Challenge;
 use i18n::tr;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
+use percent_encoding::percent_decode_str;
 use std::fmt::{self, Display, Formatter};
 
 const COMPRESSION_LEVEL: u8 = 9;
 
+const KEYS: [&str; 6] = ["v", "script", "run", "stall", "definition", "challenge"];
+
+/// The number of times that a link may have been percent-encoded on its way.
+const ENCODINGS_MAX: usize = 3;
+
 /// A script for a challenge, and a run of it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ScriptLink {
-    /// The challenge.
+    /// The challenge. Unless it is built in, the link carries it without its solution.
     pub challenge: Challenge,
     /// The source of the script.
     pub script: String,
@@ -29,9 +36,11 @@ pub struct ScriptLink {
 
 impl Display for ScriptLink {
     fn fmt(&self, out: &mut Formatter<'_>) -> fmt::Result {
-        let script =
-            URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(self.script.as_bytes(), COMPRESSION_LEVEL));
-        write!(out, "#v=1&script={script}&run={}&challenge={}", self.run, self.challenge.id)
+        write!(out, "#v=1&script={}&run={}", pack(&self.script), self.run)?;
+        if let Some(stall) = self.stall {
+            write!(out, "&stall={stall}")?;
+        }
+        write!(out, "&challenge={}", self.challenge.id)
     }
 }
 
@@ -40,32 +49,76 @@ impl ScriptLink {
     /// challenge, as in `#register`, is not a script link.
     #[must_use]
     pub fn is_link(fragment: &str) -> bool {
-        fragment.contains(['=', '%'])
+        pairs(&repaired(fragment)).any(|(key, _)| KEYS.contains(&key))
     }
 
-    /// Reads a fragment or a whole address. Unknown keys and final punctuation are ignored.
+    /// Reads a fragment or a whole address. Unknown keys, final punctuation, line breaks,
+    /// percent-encoding and `&amp;` make no difference.
     ///
     /// # Errors
-    /// Fails if the link is damaged.
+    /// Fails if the link is damaged, or if its challenge is unknown or invalid.
     pub fn parse(link: &str, built_in: &[Challenge]) -> Result<Self, String> {
-        let fragment = link.split_once('#').map_or(link, |(_, fragment)| fragment);
-        let fragment = fragment.trim_end_matches(|last: char| !last.is_alphanumeric());
-        let pairs = || fragment.split('&').filter_map(|pair| pair.split_once('='));
-        let value = |key: &str| pairs().find(|(name, _)| *name == key).map(|(_, value)| value);
-        if value("v").is_some_and(|version| version != "1") {
+        let fragment = repaired(link);
+        let fragment = without_punctuation(&fragment);
+        let value = |key: &str| pairs(fragment).find(|(name, _)| *name == key).map(|pair| pair.1);
+        let version = value("v").map_or(Ok(1), str::parse::<u32>);
+        if version.as_ref().is_ok_and(|version| *version > 1) {
             return Err(tr!("This link needs a newer release of Bivalent.").to_owned());
         }
         let read = || {
-            let compressed = URL_SAFE_NO_PAD.decode(value("script")?).ok()?;
-            let bytes =
-                decompress_to_vec_zlib_with_limit(&compressed, limits::SOURCE_BYTES).ok()?;
-            let (script, run) = (String::from_utf8(bytes).ok()?, value("run")?.to_owned());
-            let challenge = built_in.iter().find(|it| Some(&*it.id) == value("challenge"))?;
-            Some(Self { challenge: challenge.clone(), script, run, stall: None })
+            let script = unpack(value("script")?, limits::SOURCE_BYTES)?;
+            let stall = value("stall").map(str::parse).transpose().ok()?;
+            let id = without_punctuation(value("challenge")?);
+            (version == Ok(1)).then_some((script, value("run")?.to_owned(), stall, id))
         };
-        read().ok_or_else(|| {
-            tr!("This link is damaged or too large. Check that the whole link was copied.")
-                .to_owned()
-        })
+        let (script, run, stall, id) = read().ok_or_else(damaged)?;
+        let challenge = built_in_challenge(id, built_in)?;
+        Ok(Self { challenge, script, run, stall })
     }
+}
+
+fn damaged() -> String {
+    tr!("This link is damaged or too large. Check that the whole link was copied.").to_owned()
+}
+
+fn built_in_challenge(id: &str, built_in: &[Challenge]) -> Result<Challenge, String> {
+    match built_in.iter().find(|challenge| challenge.id == id) {
+        Some(challenge) => Ok(Challenge { is_built_in: true, ..challenge.clone() }),
+        None if built_in.iter().any(|challenge| challenge.id.starts_with(id)) => Err(damaged()),
+        None => Err(tr!(
+            "This link names an unknown challenge. It is damaged, or it needs a newer release of \
+             Bivalent."
+        )
+        .to_owned()),
+    }
+}
+
+fn pack(text: &str) -> String {
+    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), COMPRESSION_LEVEL))
+}
+
+fn unpack(packed: &str, limit: usize) -> Option<String> {
+    let compressed = URL_SAFE_NO_PAD.decode(packed).ok()?;
+    String::from_utf8(decompress_to_vec_zlib_with_limit(&compressed, limit).ok()?).ok()
+}
+
+/// Returns the fragment of a link, without the changes that mail and chat programs make.
+fn repaired(link: &str) -> String {
+    let decode = |text: String, _| percent_decode_str(&text).decode_utf8_lossy().into_owned();
+    let link = (0..ENCODINGS_MAX).fold(link.to_owned(), decode);
+    let fragment = link.split_once('#').map_or(&*link, |(_, fragment)| fragment);
+    // A wrapped line may have a soft hyphen or a zero-width space, and a quoted line starts with
+    // `>`. Markdown escapes an underscore with a backslash.
+    let is_added = |it: char| it.is_whitespace() || ['\u{ad}', '\u{200b}', '>', '\\'].contains(&it);
+    fragment.replace(is_added, "")
+}
+
+/// Returns the keys and the values. Some programs append `?fbclid=…` even to a fragment.
+fn pairs(fragment: &str) -> impl Iterator<Item = (&str, &str)> {
+    let pieces = fragment.split(['&', '?', '#']);
+    pieces.filter_map(|piece| piece.trim_start_matches("amp;").split_once('='))
+}
+
+fn without_punctuation(text: &str) -> &str {
+    text.trim_end_matches(|last: char| !last.is_alphanumeric())
 }

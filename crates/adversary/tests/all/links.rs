@@ -2,6 +2,7 @@
 
 use crate::{challenge, start};
 use adversary::{Replay, ScriptLink};
+use challenges::Challenge;
 use lessons::challenges::CHALLENGES;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -31,9 +32,62 @@ fn a_link_survives_punctuation_and_reports_damage() {
 }
 
 #[test]
-fn only_a_legal_run_that_breaks_the_script_replays() {
+fn a_link_survives_mail_and_chat_programs() {
+    let text = link(STALE).to_string();
+    let encoded = text[1..].replace('=', "%3D").replace('&', "%26");
+    let lines: Vec<_> = text.as_bytes().chunks(60).map(String::from_utf8_lossy).collect();
+    for changed in [
+        format!("#{encoded}"),
+        format!("https://example.org/try/%23{}", encoded.replace('%', "%25")),
+        text.replace('&', "&amp;"),
+        text.replace('&', "&amp;amp;"),
+        text.replace('_', "\\_"),
+        format!("{text}?fbclid=abc"),
+        format!("{text}).?fbclid=abc"),
+        format!("{text}%29%E3%80%82"),
+        format!("https://example.org/try/?v=2{text}"),
+        lines.join("\r\n> "),
+        lines.join("%20"),
+    ] {
+        assert!(ScriptLink::is_link(&changed), "{changed}");
+        assert_eq!(parse(&changed), Ok(link(STALE)), "{changed}");
+    }
+    for length in 1..encoded.len() {
+        assert!(parse(&encoded[..length]).is_err_and(|it| it.contains("damaged")), "{length}");
+    }
+    for fragment in ["", "#", "#register", "#register?fbclid=abc", "#register%20"] {
+        assert!(!ScriptLink::is_link(fragment), "{fragment}");
+    }
+}
+
+#[test]
+fn a_link_to_a_built_in_challenge_is_written_as_released() {
+    let stored = include_str!("../../../../tests/compatibility/script-links.txt");
+    // The page receives the challenges as JSON, which does not mark them as built in.
+    let json = serde_json::to_string(&*CHALLENGES).expect("JSON");
+    let built_in: Vec<Challenge> = serde_json::from_str(&json).expect("challenges");
+    for text in stored.lines().filter_map(|line| line.rsplit(' ').next()) {
+        assert_eq!(ScriptLink::parse(text, &built_in).expect(text).to_string(), text);
+    }
+}
+
+#[test]
+fn a_link_marks_a_stalled_run() {
+    for period in [0, 12] {
+        let link = ScriptLink { stall: Some(period), ..link(STALE) };
+        assert!(link.to_string().ends_with(&format!("{STALE}&stall={period}&challenge=cap")));
+        assert_eq!(parse(&link.to_string()), Ok(link));
+    }
+    assert!(parse(&format!("{}&stall=-1", link(STALE))).is_err());
+}
+
+#[test]
+fn only_a_legal_run_replays() {
     assert_eq!(Replay::of_link(&link(STALE)).map(|replay| replay.line), Some(13));
-    for run in ["i2.w0-1-1.d2-0.d3-0", "i2.w0-1-1.d2-1", "x0", "i2.h", "i3", "i2.?", "w0-1-1"] {
+    for run in ["", "i2.w0-1-1.d2-0.d3-0", "w0-1-1"] {
+        assert_eq!(Replay::of_link(&link(run)).map(|replay| replay.goal()), Some(None), "{run}");
+    }
+    for run in ["i2.w0-1-1.d2-1", "x0", "i2.h", "i3", "i2.?"] {
         assert!(Replay::of_link(&link(run)).is_none(), "{run}");
     }
 }
