@@ -17,6 +17,7 @@ mod warnings;
 
 pub use incident::{Account, Date, Kind, Source};
 pub use playback::ReachedStep;
+pub use syntax::syntax_advice;
 
 use crate::{Example, Lesson, Question, Span, Step};
 use figure::names::Names;

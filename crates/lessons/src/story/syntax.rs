@@ -3,7 +3,7 @@
 //! In such a file, `[[examples]]` starts a story, and `[[examples.steps]]` starts one of its steps.
 //! Each helper recognizes some common mistakes, and returns `None` if it has no advice.
 
-use super::{Problem, line_at};
+use super::{BYTE_ORDER_MARK, Problem, line_at};
 use toml::de::{DeTable, Error};
 
 /// Describes an error. The parser's own message is the last resort.
@@ -18,6 +18,18 @@ pub(super) fn explain(text: &str, error: &Error) -> Problem {
         Err(_) => malformed(message, line.trim_matches([' ', '\t'])),
     });
     Problem::new(line_number, advice.unwrap_or_else(|| message.to_owned()))
+}
+
+/// Explains the first syntax error of any TOML file, if it is a common one such as a curly quote or
+/// a Markdown fence. The advice does not assume that the file is a story.
+#[must_use]
+pub fn syntax_advice(text: &str) -> Option<Problem> {
+    let text = text.trim_start_matches(BYTE_ORDER_MARK);
+    // The line of a repeated key is well-formed.
+    let error = DeTable::parse(text).err().filter(|error| error.message() != "duplicate key")?;
+    let line_number = line_at(text, error.span()?.start);
+    let line = text.lines().nth(line_number - 1)?.trim_matches([' ', '\t']);
+    Some(Problem::new(line_number, malformed_toml(error.message(), line)?))
 }
 
 /// Explains a misspelled heading of a story or a step.
@@ -78,24 +90,29 @@ fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
 const BACKSLASH_ADVICE: &str = "in double quotes, a backslash starts an escape; write \\\\ for a \
                          backslash, or put the text in single quotes";
 
-/// Explains a line that is not TOML.
+/// Explains a line of a story file that is not TOML.
 fn malformed(message: &str, line: &str) -> Option<String> {
+    if message == "duplicate key" {
+        return Some(
+            "this key is repeated; each step starts with the line [[examples.steps]]".to_owned(),
+        );
+    }
+    if line.starts_with('<') || line == "{" {
+        return Some("this is not TOML; a story file starts with the line [[examples]]".to_owned());
+    }
+    malformed_toml(message, line)
+}
+
+/// Explains a line of any file that is not TOML.
+fn malformed_toml(message: &str, line: &str) -> Option<String> {
     if line.starts_with("```") || line.starts_with("~~~") {
         return Some("this line is a Markdown fence; remove both fences from the file".to_owned());
     }
     if message.contains("escape") || message.contains("unicode") {
         return Some(BACKSLASH_ADVICE.to_owned());
     }
-    if message == "duplicate key" {
-        return Some(
-            "this key is repeated; each step starts with the line [[examples.steps]]".to_owned(),
-        );
-    }
     if line.starts_with("//") {
         return Some("start a comment with #, not with //".to_owned());
-    }
-    if line.starts_with('<') || line == "{" {
-        return Some("this is not TOML; a story file starts with the line [[examples]]".to_owned());
     }
     let (skeleton, unclosed) = skeleton_of(line);
     // A string may be unclosed because its author ended it with a curly quote.

@@ -39,6 +39,7 @@ const TOPICS: &[Topic] = topics![
     "sweeps": "Run a diagram with many seeds and parameter values.",
     "model-checking": "Explore every schedule of a small model.",
     "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
+    "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
     "embedding": "Put a live figure in a web page.",
     "books": "Put figures in books, documentation sites and notebooks.",
     "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
