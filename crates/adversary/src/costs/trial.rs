@@ -20,7 +20,7 @@ const REQUESTS: u8 = 3;
 
 /// The limit of [`Protocol::work`] for all trials together. An event costs at least 10, so the
 /// number of a step fits into its origin.
-const WORK_MAX: u64 = 600_000;
+const WORK_MAX: u64 = 300_000;
 
 /// The result of a trial.
 #[derive(Default)]
