@@ -1,21 +1,26 @@
 //! Explains why a run violates a goal, and which step of an impossibility proof it has followed.
 
+mod counterfactual;
+mod decisive;
+mod proof;
 mod stalled;
 
 pub use stalled::stall;
 
 use crate::execution::Execution;
+use crate::narration::rotates;
 use crate::nodes::node_name;
 use crate::protocol::Protocol;
 use crate::recording::Recording;
 use crate::script::ScriptError;
 use crate::step::Origin;
+use crate::step::Step;
 use crate::world::{Request, Violation, World};
-use challenges::{SystemModel, Theorem};
+use challenges::Workload;
+use decisive::Decisive;
 use i18n::tr;
 
 /// The words about a whole run.
-#[derive(Default)]
 pub struct Explanation {
     pub cause: String,
     /// The line that is responsible, or 0.
@@ -24,6 +29,16 @@ pub struct Explanation {
     pub proof: Option<&'static str>,
     /// The messages and timers that the cause names.
     pub decisive: Vec<Origin>,
+}
+
+impl Explanation {
+    fn new(cause: String, line: u32, proof: Option<&'static str>, last: Option<Decisive>) -> Self {
+        let (cause, decisive) = match last {
+            Some(Decisive { text, origins }) => (format!("{cause} {text}"), origins),
+            None => (cause, Vec::new()),
+        };
+        Self { cause, line, proof, decisive }
+    }
 }
 
 /// Describes the end of a run that has broken nothing.
@@ -36,7 +51,7 @@ pub fn played(run: &Execution) -> Explanation {
             | "{count} messages or timers are pending." % count),
     };
     let cause = format!("{} {state}", tr!("This run has violated no goal so far."));
-    Explanation { cause, ..Explanation::default() }
+    Explanation::new(cause, 0, None, None)
 }
 
 /// Explains the violation in which a run ends.
@@ -58,31 +73,19 @@ pub fn violation(
         | Violation::Disagreement { line, .. }
         | Violation::Unproposed { line, .. } => line,
     };
-    let (cause, proof) =
-        (cause(&recording.run.world, violation), proof_step(protocol.model, violation));
-    Explanation { cause, line, proof, decisive: Vec::new() }
+    let proof = proof::of_violation(recording, violation);
+    let decisive = decisive::of_violation(protocol, recording, violation);
+    Explanation::new(cause(recording, violation), line, proof, decisive)
 }
 
-/// Describes a request with its value: `write x = 1`.
-pub fn request_text(request: &Request) -> String {
-    match (request.is_write, request.is_answered) {
-        (true, _) => tr!("write x = {value}", value = request.value),
-        (false, true) => tr!("read x = {value}", value = request.value),
-        (false, false) => tr!("read x").to_owned(),
-    }
+/// Writes the values that the read of a set has returned: `[1, 2]`.
+pub fn set_text(requests: &[Request], read: &Request) -> String {
+    let seen = requests.iter().enumerate().filter(|(index, _)| read.seen & 1 << index != 0);
+    format!("[{}]", seen.map(|(_, write)| write.value.to_string()).collect::<Vec<_>>().join(", "))
 }
 
-/// Describes a request without its register, where space is short: `write 1`.
-pub fn short_request_text(request: &Request) -> String {
-    match (request.is_write, request.is_answered) {
-        (true, _) => tr!("write {value}", value = request.value),
-        (false, true) => tr!("read {value}", value = request.value),
-        (false, false) => request_text(request),
-    }
-}
-
-/// Explains the violation in which a run ends.
-fn cause(world: &World, violation: &Violation) -> String {
+fn cause(recording: &Recording, violation: &Violation) -> String {
+    let world = &recording.run.world;
     let answer = |read: usize, line: u32| {
         let Request { node, value, .. } = world.requests[read];
         tr!("Line {line} answers the read at {node} with x = {value}.", node = node_name(node))
@@ -91,6 +94,11 @@ fn cause(world: &World, violation: &Violation) -> String {
         Violation::Error(ref error) => {
             tr!("Line {line}: {message}", line = error.line, message = error.message)
         }
+        Violation::Unwritten { read, value, line } if world.model.workload == Workload::Set => tr!(
+            "Line {line} answers the read at {node} with a set that contains {value}, which no \
+             client has added.",
+            node = node_name(world.requests[read].node)
+        ),
         Violation::Unwritten { read, value, line } => tr!(
             "Line {line} answers the read at {node} with x = {value}, which no client has written.",
             node = node_name(world.requests[read].node)
@@ -99,32 +107,23 @@ fn cause(world: &World, violation: &Violation) -> String {
             "Line {line} answers the read at {node} with a set that lists {value} twice.",
             node = node_name(world.requests[read].node)
         ),
-        Violation::Missing { read, write, line } => tr!(
-            "Line {line} answers the read at {node} with a set that lacks {value}.",
-            node = node_name(world.requests[read].node),
-            value = world.requests[write].value
-        ),
+        Violation::Missing { read, write, line } => missing(recording, read, write, line),
         Violation::NotLinearizable { read, line } => {
             format!("{} {}", answer(read, line), contradiction(&world.requests, read))
         }
-        Violation::Diverged { read, other, line } => {
-            let [read, other] = [read, other].map(|index| world.requests[index]);
-            tr!(
-                "Line {line} answers the read at {node} with x = {value}, but {other} has \
-                 answered x = {other_value}. The network has settled, so the replicas should \
-                 agree.",
-                node = node_name(read.node),
-                value = read.value,
-                other = node_name(other.node),
-                other_value = other.value
-            )
-        }
+        Violation::Diverged { read, other, line } => diverged(recording, read, other, line),
         Violation::Overwritten { read, line } => {
             let reason =
                 tr!("The replicas agree, but on a value that is not the last write of any client.");
             format!("{} {reason}", answer(read, line))
         }
-        // Decisions are 0 or 1, so the other node has decided `1 - value`.
+        // Decisions are 0 or 1, so the earlier decision is `1 - value`.
+        Violation::Disagreement { node, value, other, line } if node == other => tr!(
+            "Line {line} makes {node} decide {value}, although {node} has already decided \
+             {other_value}. A decision is final.",
+            node = node_name(node),
+            other_value = 1 - value
+        ),
         Violation::Disagreement { node, value, other, line } => tr!(
             "Line {line} makes {node} decide {value}, but {other} has already decided \
              {other_value}.",
@@ -142,11 +141,62 @@ fn cause(world: &World, violation: &Violation) -> String {
     }
 }
 
+fn missing(recording: &Recording, read: usize, write: usize, line: u32) -> String {
+    let requests = &recording.run.world.requests;
+    let failure = tr!(
+        "Line {line} answers the read at {node} with {set}, which lacks {value}, although {other} \
+         has acknowledged that value.",
+        node = node_name(requests[read].node),
+        set = set_text(requests, &requests[read]),
+        value = requests[write].value,
+        other = node_name(requests[write].node)
+    );
+    format!("{failure} {}", agreement_is_due(recording))
+}
+
+fn diverged(recording: &Recording, read: usize, other: usize, line: u32) -> String {
+    let World { requests, model, .. } = &recording.run.world;
+    let [read, earlier] = [read, other].map(|index| &requests[index]);
+    let (node, other) = (node_name(read.node), node_name(earlier.node));
+    let failure = match model.workload {
+        Workload::Set => tr!(
+            "Line {line} answers the read at {node} with {set}, but {other} has answered \
+             {other_set}.",
+            set = set_text(requests, read),
+            other_set = set_text(requests, earlier)
+        ),
+        _ => tr!(
+            "Line {line} answers the read at {node} with x = {value}, but {other} has answered \
+             x = {other_value}.",
+            value = read.value,
+            other_value = earlier.value
+        ),
+    };
+    format!("{failure} {}", agreement_is_due(recording))
+}
+
+/// States why the final reads must agree.
+fn agreement_is_due(recording: &Recording) -> String {
+    let last = recording.run.steps.iter().position(|step| *step == Step::Settle).unwrap_or(0);
+    if rotates(&recording.worlds[..=last], recording.settling_cycle) {
+        let first = last + 1 - recording.settling_cycle;
+        return tr!("Steps {first} to {last} can repeat forever, so waiting longer does not help.");
+    }
+    tr!("The network has settled, so the replicas should agree.").to_owned()
+}
+
 /// Explains a run in which a node waits forever, and whose last `cycle` steps repeat.
 fn stuck(world: &World, node: u8, cycle: usize) -> String {
     let request = world.open_request(node).map(|index| &world.requests[index]);
     let (node, last) = (node_name(node), usize::from(world.next.step));
+    let is_set = world.model.workload == Workload::Set;
     let failure = match request {
+        Some(Request { is_write: true, value, .. }) if is_set => {
+            tr!("{node} never acknowledges the addition of {value}.")
+        }
+        Some(Request { is_write: false, .. }) if is_set => {
+            tr!("{node} never answers the read of the set.")
+        }
         Some(Request { is_write: true, value, .. }) => {
             tr!("{node} never answers the write x = {value}.")
         }
@@ -192,40 +242,4 @@ fn contradiction(requests: &[Request], read: usize) -> String {
         None => tr!("No single order of the writes explains this read and the earlier reads.")
             .to_owned(),
     }
-}
-
-/// Relates a lost run to the proof of the challenge's theorem, if it has one.
-fn proof_step(model: SystemModel, violation: &Violation) -> Option<&'static str> {
-    Some(match (model.theorem()?, violation) {
-        (_, Violation::Error(_)) => return None,
-        (Theorem::Cap, Violation::Stuck { .. }) => {
-            tr!("This is the first step of the proof of CAP. A node cannot know whether a \
-                 partition will ever heal, so an available store must answer without the other \
-                 side.")
-        }
-        (Theorem::Cap, _) => {
-            tr!("This is the last step of the proof of CAP. A node that answers without hearing \
-                 from the others cannot tell whether they have accepted a write, so its answer \
-                 can be wrong.")
-        }
-        (Theorem::Flp, Violation::Unproposed { .. }) => {
-            tr!("The proof of FLP first excludes protocols that ignore their inputs. Because the \
-                 decision must depend on the inputs, some inputs allow both decisions.")
-        }
-        (Theorem::Flp, Violation::Stuck { cycle: 0, .. }) => {
-            tr!("This is the first step of the proof of FLP. A protocol must decide without any \
-                 one node, because that node may have crashed. This protocol waits instead. One \
-                 that does not wait lets the order of messages pick the value, which the proof \
-                 then exploits.")
-        }
-        (Theorem::Flp, Violation::Stuck { .. }) => {
-            tr!("This is the last step of the proof of FLP. The adversary delivers every message, \
-                 but always at a moment when it settles nothing.")
-        }
-        (Theorem::Flp, _) => {
-            tr!("This is the central step of the proof of FLP. A node cannot tell a slow node \
-                 from a crashed one. If it decides without that node, the order of messages picks \
-                 the value, and two nodes can see different orders.")
-        }
-    })
 }

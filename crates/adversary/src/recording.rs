@@ -110,9 +110,36 @@ impl Recording {
         self.run.steps[number - 1]
     }
 
-    /// Returns the node whose handler has run in a step.
-    pub fn actor(&self, number: usize) -> Option<u8> {
-        Some(self.worlds[number.checked_sub(1)?].input(self.step(number))?.0)
+    /// Returns the node whose handler has run in a step, and the handler's input.
+    pub fn input(&self, number: usize) -> Option<(u8, Input)> {
+        let index = number.checked_sub(1)?;
+        self.worlds.get(index)?.input(*self.run.steps.get(index)?)
+    }
+
+    /// Returns true if a step has changed the state of a node.
+    pub fn changes(&self, node: u8, number: usize) -> bool {
+        let state = |number: usize| self.worlds[number].states[usize::from(node)];
+        state(number - 1) != state(number)
+    }
+
+    /// Returns the last step before the step `before` that has changed a node's state, or 0.
+    pub fn last_change(&self, node: u8, before: usize) -> usize {
+        (1..before).rfind(|number| self.changes(node, *number)).unwrap_or(0)
+    }
+
+    /// Returns the step in which the request with this index has begun.
+    pub fn request_step(&self, index: usize) -> Option<usize> {
+        self.first_step_where(|world| world.requests.len() > index)
+    }
+
+    /// Returns the step in which the request with this index was answered.
+    pub fn answer_step(&self, index: usize) -> Option<usize> {
+        self.first_step_where(|world| world.requests.get(index).is_some_and(|it| it.is_answered))
+    }
+
+    /// Returns the step in which a node has first decided.
+    pub fn decision_step(&self, node: u8) -> Option<usize> {
+        self.first_step_where(|world| world.decisions[usize::from(node)].is_some())
     }
 
     /// Returns the message or the timer that a step has delivered, copied or lost.

@@ -11,7 +11,7 @@ use crate::recording::{Moment, Recording};
 use crate::script::Meter;
 use crate::stall::{Evidence, Stall};
 use crate::step::{Origin, Step};
-use crate::valency;
+use crate::valency::{self, Delay};
 use crate::world::Violation;
 use challenges::{Challenge, Goal};
 
@@ -20,7 +20,7 @@ pub(crate) enum Outcome {
     /// The run breaks the script, or leads to an error.
     Violated(Violation),
     /// The run has not met a goal. Its last `period` steps repeat, except for their counters.
-    Stalled { period: usize, evidence: Evidence },
+    Stalled { period: usize, evidence: Evidence, delays: Vec<Delay> },
     /// The run has broken nothing so far.
     Played,
 }
@@ -76,16 +76,17 @@ impl Replay {
             (Some(violation), _) => Outcome::Violated(violation),
             (None, Some(period)) => {
                 let stall = Stall { steps: steps.to_vec(), period };
-                Outcome::Stalled { period, evidence: stall.check(protocol, &recording.worlds[0])? }
+                let evidence = stall.check(protocol, &recording.worlds[0])?;
+                let is_asynchronous = model.is_consensus() && model.timing.max_delay_ms.is_none();
+                let delays = is_asynchronous.then(|| valency::annotate(protocol, &mut recording));
+                Outcome::Stalled { period, evidence, delays: delays.unwrap_or_default() }
             }
             (None, None) => Outcome::Played,
         };
         let Explanation { cause, line, proof, decisive } = match &outcome {
             Outcome::Violated(violation) => explanation::violation(protocol, &recording, violation),
-            Outcome::Stalled { period, evidence } => {
-                let is_asynchronous = model.is_consensus() && model.timing.max_delay_ms.is_none();
-                let delays = is_asynchronous.then(|| valency::annotate(protocol, &mut recording));
-                explanation::stall(&recording, *period, evidence, &delays.unwrap_or_default())
+            Outcome::Stalled { period, evidence, delays } => {
+                explanation::stall(protocol, &recording, *period, evidence, delays)
             }
             Outcome::Played => explanation::played(&recording.run),
         };

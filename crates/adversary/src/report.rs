@@ -279,14 +279,15 @@ fn outcome(
 
 fn stall_summary(steps: usize, repetitions: usize) -> String {
     let finding = match repetitions {
-        0 => tr!("A goal is still not met after {count} step."
-            | "A goal is still not met after {count} steps." % steps),
-        _ => {
-            tr!("The adversary repeated the last part of this run {repetitions} more times, and a \
-             goal was still not met.")
-        }
+        0 => tr!(
+            "A goal is still not met in step {steps}, and no repeating part was found. That is \
+             weak evidence of a livelock, and not a proof: the run could make progress later."
+        ),
+        _ => tr!(
+            "The adversary repeated the last part of this run another {repetitions} times, and a \
+             goal was still not met. That is evidence of a livelock, but not a proof: the run \
+             could make progress later."
+        ),
     };
-    let caveat = tr!("That is evidence of a livelock, but not a proof, because the run could \
-                      still make progress later.");
-    format!("{} {finding} {caveat}", tr!("This is not a win."))
+    format!("{} {finding}", tr!("This is not a win."))
 }

@@ -5,17 +5,26 @@ use crate::nodes::node_name;
 use crate::protocol::Protocol;
 use crate::recording::{Recording, Valency};
 use crate::step::Step;
-use crate::world::World;
+use crate::world::{Pending, World};
 use i18n::tr;
+
+/// A step that passes over the oldest event, after which the look-ahead finds only one decision.
+#[derive(Clone, Copy)]
+pub struct Delay {
+    pub step: usize,
+    /// The event that is held back.
+    pub event: Pending,
+    /// The decision that the look-ahead finds after that event.
+    pub value: u8,
+}
 
 /// Returns, for 0 and for 1, true if the look-ahead finds a run to that decision.
 fn found_decisions(protocol: &mut Protocol, world: &World) -> [bool; 2] {
     look_ahead(protocol, world).0.map(|run| run.is_some())
 }
 
-/// Gives each moment its valency, and explains the steps that pass over the oldest event. Returns
-/// the numbers of those steps.
-pub fn annotate(protocol: &mut Protocol, recording: &mut Recording) -> Vec<usize> {
+/// Gives each moment its valency, and explains the steps that pass over the oldest event.
+pub fn annotate(protocol: &mut Protocol, recording: &mut Recording) -> Vec<Delay> {
     // A decision that is possible later is possible earlier too.
     let mut possible = [false; 2];
     for (world, moment) in recording.worlds.iter().zip(&mut recording.moments).rev() {
@@ -31,23 +40,17 @@ pub fn annotate(protocol: &mut Protocol, recording: &mut Recording) -> Vec<usize
             _ => None,
         };
     }
-    let mut delays = Vec::new();
-    for number in 1..=recording.end() {
-        if let Some(reason) = reason_for_delay(protocol, recording, number) {
-            let sentence = &mut recording.moments[number].sentence;
-            *sentence = format!("{sentence} {reason}");
-            delays.push(number);
-        }
+    let steps = 1..=recording.end();
+    let delays: Vec<Delay> = steps.filter_map(|step| delay(protocol, recording, step)).collect();
+    for delay in &delays {
+        let sentence = &mut recording.moments[delay.step].sentence;
+        *sentence = format!("{sentence} {}", delay.reason(protocol));
     }
     delays
 }
 
-/// Explains a step that keeps both decisions possible, while the oldest event would not.
-fn reason_for_delay(
-    protocol: &mut Protocol,
-    recording: &Recording,
-    number: usize,
-) -> Option<String> {
+/// Tests whether a step keeps both decisions possible, while the oldest event would not.
+fn delay(protocol: &mut Protocol, recording: &Recording, number: usize) -> Option<Delay> {
     let mut world = recording.worlds[number - 1].clone();
     let oldest = *world.pending.first()?;
     let delivery = Step::Deliver(oldest.origin);
@@ -60,15 +63,23 @@ fn reason_for_delay(
         [false, true] => 1,
         _ => return None,
     };
-    let (to, label) = (node_name(oldest.event.to), protocol.value(oldest.event.content).label());
-    Some(match oldest.event.from.map(node_name) {
-        Some(from) => tr!(
-            "The adversary holds back “{label}” from {from} to {to}: had it arrived instead, the \
-             look-ahead would find only the decision {value}."
-        ),
-        None => tr!(
-            "The adversary holds back the timer “{label}” of {to}: had it expired instead, the \
-             look-ahead would find only the decision {value}."
-        ),
-    })
+    Some(Delay { step: number, event: oldest, value })
+}
+
+impl Delay {
+    /// Explains why the adversary holds the event back.
+    pub fn reason(&self, protocol: &Protocol) -> String {
+        let Self { step, event: Pending { event, .. }, value } = *self;
+        let (to, label) = (node_name(event.to), protocol.value(event.content).label());
+        match event.from.map(node_name) {
+            Some(from) => tr!(
+                "In step {step}, the adversary holds back “{label}” from {from} to {to}: had it \
+                 arrived then, the look-ahead would find only the decision {value}."
+            ),
+            None => {
+                tr!("In step {step}, the adversary holds back the timer “{label}” of {to}: had it \
+                 expired then, the look-ahead would find only the decision {value}.")
+            }
+        }
+    }
 }

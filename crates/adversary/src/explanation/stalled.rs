@@ -1,20 +1,23 @@
 //! Explains a stalled run. Each sentence claims only what the replay has checked.
 
-use super::Explanation;
+use super::decisive::{self, Decisive};
+use super::{Explanation, proof};
 use crate::nodes::node_name;
+use crate::protocol::Protocol;
 use crate::recording::{Recording, Valency};
 use crate::stall::{Evidence, Unmet};
+use crate::valency::Delay;
 use crate::world::{Request, Violation, World};
-use challenges::{Theorem, Workload};
+use challenges::Workload;
 use i18n::tr;
 
-/// Explains a run whose last `period` steps repeat. In the steps `delays`, the adversary has held
-/// back an event after which the look-ahead finds only one decision.
+/// Explains a run whose last `period` steps repeat.
 pub fn stall(
+    protocol: &mut Protocol,
     recording: &Recording,
     period: usize,
     evidence: &Evidence,
-    delays: &[usize],
+    delays: &[Delay],
 ) -> Explanation {
     let (world, last) = (&recording.run.world, recording.end());
     let mut sentences = vec![unmet_goal(world, &evidence.unmet)];
@@ -32,8 +35,8 @@ pub fn stall(
     });
     sentences.push(match period {
         0 => tr!("No repeating part was found, so this is evidence and not a proof.").to_owned(),
-        _ => tr!("The same kinds of events recur, but no exact cycle was found, so this is \
-                  evidence and not a proof.")
+        _ => tr!("The same kinds of events recur, but only these repetitions were checked, so \
+                  this is evidence and not a proof.")
         .to_owned(),
     });
     let is_bivalent = recording.moments[last].valency == Some(Valency::Both);
@@ -41,22 +44,21 @@ pub fn stall(
         sentences.push(tr!("After step {last}, both decisions are still possible."));
     }
     // A delay within the repeating part matters most.
-    let delay = delays.iter().find(|step| **step + period > last).or(delays.first());
-    let delay = delay.and_then(|&step| Some((step, recording.worlds[step - 1].pending.first()?)));
-    let (sentence, decisive) = match delay {
-        Some((step, pending)) => (
-            Some(tr!(
-                "In step {step}, the adversary holds back an event at {node} after which the \
-                 look-ahead finds only one decision.",
-                node = node_name(pending.event.to)
-            )),
-            vec![pending.origin],
-        ),
-        None => (None, Vec::new()),
+    let delay = delays.iter().find(|delay| delay.step + period > last).or(delays.first());
+    let decisive = match (delay, &evidence.unmet) {
+        (Some(delay), _) => {
+            Some(Decisive { text: delay.reason(protocol), origins: vec![delay.event.origin] })
+        }
+        (None, Unmet::Waiting(node)) => Some(decisive::of_waiting(protocol, recording, *node)),
+        (None, Unmet::Diverged(world)) => match world.violation {
+            Some(Violation::Diverged { read, other, .. }) => {
+                let nodes = [read, other].map(|index| world.requests[index].node);
+                decisive::of_replicas(protocol, recording, nodes)
+            }
+            _ => None,
+        },
     };
-    sentences.extend(sentence);
-    let proof = proof_step(world, is_bivalent);
-    Explanation { cause: sentences.join(" "), line: 0, proof, decisive }
+    Explanation::new(sentences.join(" "), 0, proof::of_stall(world, is_bivalent), decisive)
 }
 
 fn unmet_goal(world: &World, unmet: &Unmet) -> String {
@@ -105,26 +107,4 @@ fn fairness(world: &World) -> String {
         Some(0) => tr!("A message or a timer from the start is still pending.").to_owned(),
         Some(step) => tr!("No message or timer from before step {step} is still pending."),
     }
-}
-
-fn proof_step(world: &World, is_bivalent: bool) -> Option<&'static str> {
-    Some(match world.model.theorem()? {
-        Theorem::Cap if world.isolated.is_empty() => return None,
-        Theorem::Cap => {
-            tr!("This is the choice that CAP forces. A node that waits for the other side of a \
-                 partition can stay consistent, but it is not available for as long as the \
-                 partition lasts.")
-        }
-        Theorem::Flp if is_bivalent => {
-            tr!("The proof of FLP builds such a run. From a bivalent configuration, in which both \
-                 decisions are possible, the adversary can delay any message until its arrival \
-                 leaves both possible. Every protocol that is safe and tolerates a crash has such \
-                 a run.")
-        }
-        Theorem::Flp => {
-            tr!("FLP says that every safe protocol has a fair run, with at most one crash, in \
-                 which a running node never decides. Real systems avoid such runs with timing \
-                 assumptions or with randomness.")
-        }
-    })
 }
