@@ -128,7 +128,8 @@ impl<'a> Finisher<'a> {
         let Some(deaf_node) = deaf_node.filter(|_| model.faults.loss) else { return };
         for _ in 0..self.quiet_steps() {
             let Some(step) = self.scheduler.next(self.protocol, &self.run) else { return };
-            let is_deaf = self.run.world.input(step).is_some_and(|(to, _)| deaf_node == to.into());
+            let is_deaf =
+                self.run.world.input(step).is_some_and(|(to, _)| deaf_node == u32::from(to));
             let loss = step.origin().filter(|_| is_deaf).map(Step::Lose);
             if !loss.is_some_and(|loss| self.take(loss)) && !self.take(step) {
                 return;

@@ -1,13 +1,14 @@
 //! Script links: the fragment `#v=1&script=…&run=…&challenge=cap` of the page `try/`.
 //!
-//! The script is compressed with zlib and written in base64url. A stalled run adds `stall`. The
+//! The script is compressed with zlib and written in base64url. A stalled run adds `stall`. A
+//! challenge that is not built in adds `definition`, which is its JSON, packed like the script. The
 //! id of the challenge comes last, so that the link ends in a letter or a digit, and a link that
 //! was cut short is recognised.
 
 use crate::limits;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use challenges::Challenge;
+use challenges::{CHALLENGE_BYTES, Challenge};
 use i18n::tr;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
@@ -17,6 +18,9 @@ use std::fmt::{self, Display, Formatter};
 const COMPRESSION_LEVEL: u8 = 9;
 
 const KEYS: [&str; 6] = ["v", "script", "run", "stall", "definition", "challenge"];
+
+/// The longest definition. Every valid challenge fits, although JSON can write a byte as six.
+const DEFINITION_BYTES: usize = 7 * CHALLENGE_BYTES;
 
 /// The number of times that a link may have been percent-encoded on its way.
 const ENCODINGS_MAX: usize = 3;
@@ -39,6 +43,15 @@ impl Display for ScriptLink {
         write!(out, "#v=1&script={}&run={}", pack(&self.script), self.run)?;
         if let Some(stall) = self.stall {
             write!(out, "&stall={stall}")?;
+        }
+        if !self.challenge.is_built_in {
+            let mut challenge = Challenge { solution: None, ..self.challenge.clone() };
+            // The page that opens the link states the standard rules in its own language.
+            if challenge.rules == challenge.model().standard_rules() {
+                challenge.rules.clear();
+            }
+            let json = serde_json::to_string(&challenge).map_err(|_| fmt::Error)?;
+            write!(out, "&definition={}", pack(&json))?;
         }
         write!(out, "&challenge={}", self.challenge.id)
     }
@@ -72,7 +85,10 @@ impl ScriptLink {
             (version == Ok(1)).then_some((script, value("run")?.to_owned(), stall, id))
         };
         let (script, run, stall, id) = read().ok_or_else(damaged)?;
-        let challenge = built_in_challenge(id, built_in)?;
+        let challenge = match value("definition") {
+            Some(definition) => carried_challenge(definition, id)?,
+            None => built_in_challenge(id, built_in)?,
+        };
         Ok(Self { challenge, script, run, stall })
     }
 }
@@ -91,6 +107,24 @@ fn built_in_challenge(id: &str, built_in: &[Challenge]) -> Result<Challenge, Str
         )
         .to_owned()),
     }
+}
+
+fn carried_challenge(packed: &str, id: &str) -> Result<Challenge, String> {
+    let json = unpack(packed, DEFINITION_BYTES).ok_or_else(damaged)?;
+    let mut challenge: Challenge = serde_json::from_str(&json).map_err(|_| {
+        tr!("The challenge in this link cannot be read. It may need a newer release of Bivalent.")
+    })?;
+    if challenge.id != id {
+        return Err(damaged());
+    }
+    challenge.solution = None;
+    if let Err(mistake) = challenge.check() {
+        return Err(tr!("The challenge in this link is invalid. {mistake}"));
+    }
+    if challenge.rules.is_empty() {
+        challenge.rules = challenge.model().standard_rules();
+    }
+    Ok(challenge)
 }
 
 fn pack(text: &str) -> String {

@@ -81,6 +81,36 @@ fn a_link_marks_a_stalled_run() {
     assert!(parse(&format!("{}&stall=-1", link(STALE))).is_err());
 }
 
+/// Returns a link that carries a changed copy of the challenge `register`.
+fn carrying(change: impl FnOnce(&mut Challenge)) -> ScriptLink {
+    let id = "week-31".to_owned();
+    let mut challenge = Challenge { id, is_built_in: false, ..challenge("register").clone() };
+    change(&mut challenge);
+    ScriptLink { challenge, ..link("") }
+}
+
+#[test]
+fn a_link_carries_any_other_challenge_without_its_solution() {
+    let (text, public) = (carrying(|_| {}).to_string(), carrying(|it| it.solution = None));
+    assert_eq!(text, public.to_string());
+    assert_eq!(parse(&text), Ok(public));
+    for length in 1..text.len() {
+        assert!(parse(&text[..length]).is_err_and(|it| it.contains("damaged")), "{length}");
+    }
+    let namesake = parse(&carrying(|it| it.id = "cap".to_owned()).to_string()).expect("a link");
+    assert_eq!((&*namesake.challenge.id, namesake.challenge.is_built_in), ("cap", false));
+}
+
+#[test]
+fn the_challenge_in_a_link_is_checked() {
+    let error = |link: ScriptLink| parse(&link.to_string()).expect_err("an invalid challenge");
+    assert!(error(carrying(|it| it.nodes = 9)).contains("`nodes` must be from 3 to 5"));
+    assert!(error(carrying(|it| it.starts.clear())).contains("at least one starting point"));
+    assert!(error(carrying(|it| it.goal = "x".repeat(1_000_000))).contains("too large"));
+    let unknown = link("").to_string().replace("challenge=cap", "challenge=raft");
+    assert!(parse(&unknown).is_err_and(|error| error.contains("unknown challenge")));
+}
+
 #[test]
 fn only_a_legal_run_replays() {
     assert_eq!(Replay::of_link(&link(STALE)).map(|replay| replay.line), Some(13));

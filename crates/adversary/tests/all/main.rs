@@ -2,10 +2,13 @@
 
 mod costs;
 mod diagnostics;
+mod files;
 mod library;
 mod links;
 mod mutants;
+mod replays;
 mod scripts;
+mod stalls;
 mod verdicts;
 
 use adversary::{Attack, Replay, Report};
