@@ -7,8 +7,9 @@
 //! - [`Attack`] searches. The model checker (`exhaustive`), seeded runs (`random`) and the strategy
 //!   of the proof of FLP (`procrastinator`, with its `lookahead`) take turns. `shrink` shortens a
 //!   counterexample, and `stall` finds the repeating part of a run that makes no progress.
-//! - [`Replay`] narrates and draws a run, [`Report`] states the result, and [`ScriptLink`] stores
-//!   both the script and the run.
+//! - A [`Replay`] has the `recording` of a run with its `narration` and `valency`, its
+//!   `explanation`, its `picture`, and the next `moves`. [`Report`] states the result, and
+//!   [`ScriptLink`] stores both the script and the run.
 //!
 //! This crate knows no particular protocol, and never reads a clock or a file. A script is
 //! untrusted: [`limits`] bounds everything that it can do.

@@ -110,5 +110,6 @@ fn has_given_up(recording: &Recording, violation: &Violation) -> bool {
         let mut unheard = world.nodes().filter(|it| !heard[step][usize::from(node)].contains(*it));
         unheard.any(|other| world.crashed.contains(other) || is_slow(other))
     };
-    matches!(answers(recording, violation)[..], [a, b] if a.0 != b.0 && lacks_news(a) && lacks_news(b))
+    let deciders = answers(recording, violation);
+    matches!(deciders[..], [a, b] if a.0 != b.0 && lacks_news(a) && lacks_news(b))
 }

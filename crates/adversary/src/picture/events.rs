@@ -14,6 +14,8 @@ use scene::{Point, Rect, Shape, Style, Token};
 
 /// The share of a lane's height that a partition shades on each side of the lane's line.
 const PARTITION_HALF_SHARE: f32 = 0.46;
+/// The height of a lane, in pixels, below which a label between two lanes could belong to either.
+const LOW_LANE: f32 = 50.0;
 
 /// Returns the long and the short label of a request.
 fn request_texts(world: &World, request: &Request) -> [String; 2] {
@@ -34,8 +36,8 @@ fn request_texts(world: &World, request: &Request) -> [String; 2] {
 }
 
 impl Picture<'_> {
-    /// Returns the first and the last step of each period, up to the shown step, in which the system
-    /// has a property.
+    /// Returns the first and the last step of each period, up to the shown step, in which the
+    /// system has a property.
     fn periods(&self, property: impl Fn(&World) -> bool) -> Vec<(usize, usize)> {
         let worlds = &self.replay.recording.worlds[..=self.shown];
         let periods = worlds.chunk_by(|a, b| property(a) == property(b));
@@ -146,7 +148,12 @@ impl Picture<'_> {
     fn mark(&mut self, at: Point, (shape, style): (Shape, Style), text: String, token: Token) {
         self.scene.mark(at, shape, 4.5, style);
         self.labels.keep_free(Rect::around(at, 4.0, 4.0));
-        self.note(at, Rank::Event, text, token);
+        let mut label = Label::near(at, self.layout.half_band(), Rank::Event, text, token);
+        if self.layout.lane_height < LOW_LANE {
+            let beside = at.offset(-labels::width(&label.text) / 2.0 - 6.0, 0.0);
+            label.spots.splice(0..0, [beside, beside.lerp(at, 2.0)]);
+        }
+        self.labels.add(label);
     }
 
     /// Marks the decisions, the proposals, the crashes, the restarts and the end of the run.

@@ -31,7 +31,7 @@ fn glyph(valency: Valency) -> (Shape, Style, f32) {
 impl Picture<'_> {
     pub(super) fn draw_frame(&mut self) {
         let lanes = self.layout.lanes;
-        let width = self.layout.step_width.max(3.0);
+        let width = self.layout.step_width.clamp(3.0, 60.0);
         let column = Rect { x: self.layout.x(self.shown) - width / 2.0, w: width, ..lanes };
         self.scene.rect(column, 0.0, Style::fill(Token::Gray).alpha(30));
         for node in self.replay.recording.run.world.nodes() {

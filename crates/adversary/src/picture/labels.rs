@@ -48,7 +48,7 @@ pub fn width(text: &str) -> f32 {
 }
 
 impl Label {
-    /// Returns a label above, below or beside a point. `gap` is the vertical distance from the point.
+    /// Returns a label above, below or beside a point. `gap` is its vertical distance.
     pub fn near(subject: Point, gap: f32, rank: Rank, text: String, token: Token) -> Self {
         let (dx, dy) = (width(&text) / 2.0, gap + HALF_HEIGHT + 1.0);
         let offsets = [0.0, dx, -dx].into_iter().flat_map(|dx| [(dx, -dy), (dx, dy)]);
