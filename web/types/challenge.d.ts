@@ -4,7 +4,7 @@ import type * as wire from "./wire";
 /* eslint-disable */
 
 /**
- * One script for one challenge, with the runs that break it.
+ * One script for one challenge, with the runs that the page shows.
  */
 export class Attempt {
     free(): void;
@@ -18,38 +18,64 @@ export class Attempt {
      */
     draw(run: number, step: number, width: number, height: number): string | undefined;
     /**
-     * Ends the search. Returns its result or that of the opened link, if there is one.
+     * Ends the search, and returns its result.
      */
     finish(): wire.ChallengeReport | undefined;
+    /**
+     * Returns the positions of the messages and timers that can be delivered after a played run.
+     */
+    handles(width: number, height: number): wire.Handle[];
     /**
      * Returns the fragment of a link to a script without a run.
      *
      * # Errors
-     * Fails if the challenge is unknown, or if the script is too long for a link.
+     * Fails if the challenge is invalid, or if the script is too long for a link.
      */
     link(challenge: string, script: string): string;
     /**
-     * Creates an attempt without a script.
+     * Measures the messages and the latency of a script on a simulated network.
+     *
+     * # Errors
+     * Fails if the challenge is invalid, or if the script has an error.
      */
-    constructor();
+    measure(challenge: string, script: string, latency_ms: number, loss_percent: number): wire.Costs;
     /**
-     * Opens a script link. Returns its challenge, its script and its steps.
+     * Creates an attempt without a script. `built_in` is the array of the site's challenges.
+     *
+     * # Errors
+     * Fails if that array is invalid.
+     */
+    constructor(built_in: string);
+    /**
+     * Reads a script link. Returns its challenge, which is an index if it is one of the site's,
+     * its script and its steps. Returns `undefined` for a fragment that is not a script link.
      *
      * # Errors
      * Fails if the link is damaged.
      */
-    open(fragment: string): string[];
+    open(fragment: string): [number | wire.ChallengeText, string, string] | undefined;
     /**
-     * Replays the run of the opened link. Returns false if that run does not break its script.
-     */
-    replay(): boolean;
-    /**
-     * Starts to search for a run that breaks a script.
+     * Plays steps that are separated by full stops. Returns `undefined` if the rules do not allow
+     * them.
      *
      * # Errors
-     * Fails if the challenge is unknown.
+     * Fails if the challenge is invalid.
      */
-    start(challenge: string, script: string): void;
+    play(challenge: string, script: string, run: string): wire.ChallengeReport | undefined;
+    /**
+     * Replays the run of a link. Returns `undefined` if the rules do not allow that run.
+     *
+     * # Errors
+     * Fails if the link is damaged.
+     */
+    replay(fragment: string): wire.ChallengeReport | undefined;
+    /**
+     * Starts to search for a run that breaks a script. `budget` multiplies the search's work.
+     *
+     * # Errors
+     * Fails if the challenge is invalid.
+     */
+    start(challenge: string, script: string, budget: number): void;
 }
 
 export default function init(): Promise<unknown>;

@@ -1400,6 +1400,10 @@ target: string, };
  * The contents of `content/challenges/ID.toml`.
  */
 export type ChallengeText = {
+workload: "register" | "consensus" | "set",
+nodes: number,
+faults: { restarts: boolean, duplication: boolean, },
+timing: { timers: boolean, },
 /**
  * The id of the challenge.
  */
@@ -1473,6 +1477,9 @@ export type ChallengeStatus = "won" | "lost" | "unknown" | "invalid";
  * The result of an attempt at a challenge.
  */
 export type ChallengeReport = {
+unfinished: Array<string>,
+advice: Array<string>,
+warnings: Array<ScriptError>,
 /**
  * The challenge.
  */
@@ -1518,6 +1525,7 @@ seeded_runs: number, };
  * One goal of the challenge.
  */
 export type GoalResult = {
+is_searched: boolean,
 /**
  * The goal.
  */
@@ -1535,6 +1543,10 @@ run: number | null, };
  * A run that breaks the script, or that leads to an error.
  */
 export type RunReport = {
+kind: "violation" | "error" | "stall" | "played",
+steps: Array<string>,
+repeats_from: number | null,
+moves: Array<Move>,
 /**
  * The reason why the run is lost.
  */
@@ -1560,6 +1572,8 @@ moments: Array<Moment>, };
  * The system after one step of a run.
  */
 export type Moment = {
+prints: Array<string>,
+valency: "both" | "zero" | "one" | null,
 /**
  * The step, in one or two sentences.
  */
@@ -1589,3 +1603,9 @@ line: number,
  * The reason, and any advice.
  */
 message: string, };
+
+export type Move = { step: string, kind: "deliver" | "timer" | "lose" | "duplicate" | "request" | "propose" | "fault" | "time", label: string, event: number | null, };
+
+export type Handle = { step: string, x: number, y: number, };
+
+export type Costs = { requests: number, answered: number, messages_per_request: number | null, median_ms: number | null, p95_ms: number | null, sentence: string | null, };

@@ -33,17 +33,34 @@ const THEME = EditorView.theme({
   ".cm-content": { caretColor: "var(--ink)" },
   ".cm-gutters": { background: "var(--surface)", color: "var(--muted)", border: "0", paddingInline: "6px" },
   ".active": { background: "color-mix(in srgb, var(--yellow) 25%, transparent)" },
+  // The syntax colours have too little contrast on a highlighted line.
+  ".active span, .blamed span": { color: "var(--ink)" },
+  ".warned": { textDecoration: "underline wavy var(--orange) 1px", textUnderlineOffset: "3px" },
   ".blamed": { background: "color-mix(in srgb, var(--red) 16%, transparent)" },
 });
 
-const setMarks = StateEffect.define();
+const [setMarks, setWarnings] = [StateEffect.define(), StateEffect.define()];
 
-/** The highlighted lines. An edit removes them, because they describe the old script. */
-const MARKS = StateField.define({
-  create: () => Decoration.none,
-  update: (marks, change) => change.effects.find((effect) => effect.is(setMarks))?.value ?? (change.docChanged ? Decoration.none : marks),
-  provide: (field) => EditorView.decorations.from(field),
-});
+/**
+ * Returns a set of highlighted lines. An edit removes them, because they describe the old script.
+ * @param {typeof setMarks} setter
+ */
+const markedLines = (setter) =>
+  StateField.define({
+    create: () => Decoration.none,
+    update: (marks, change) => change.effects.find((effect) => effect.is(setter))?.value ?? (change.docChanged ? Decoration.none : marks),
+    provide: (field) => EditorView.decorations.from(field),
+  });
+
+/**
+ * Returns true if an edit has replaced the whole script.
+ * @param {{ changes: any, startState: any }} update
+ */
+function replacesAll({ changes, startState }) {
+  let isWhole = false;
+  changes.iterChangedRanges((from, to) => (isWhole ||= from === 0 && to === startState.doc.length));
+  return isWhole;
+}
 
 export class CodeEditor {
   #view;
@@ -51,16 +68,16 @@ export class CodeEditor {
 
   /**
    * @param {HTMLElement} host
-   * @param {{ onChange: () => void, onRun: () => void }} listeners
+   * @param {{ onChange: (isReplaced: boolean) => void, onRun: () => void }} listeners
    */
   constructor(host, { onChange, onRun }) {
     const run = () => (onRun(), true);
     this.#extensions = [
       [lineNumbers(), history(), bracketMatching(), indentOnInput(), indentUnit.of("    "), EditorView.lineWrapping],
-      [StreamLanguage.define(RHAI), syntaxHighlighting(COLOURS), THEME, MARKS],
+      [StreamLanguage.define(RHAI), syntaxHighlighting(COLOURS), THEME, markedLines(setMarks), markedLines(setWarnings)],
       keymap.of([{ key: "Mod-Enter", run }, ...defaultKeymap, ...historyKeymap]),
       EditorView.contentAttributes.of({ "aria-label": tr("Script"), tabindex: "0" }),
-      EditorView.updateListener.of((update) => update.docChanged && onChange()),
+      EditorView.updateListener.of((update) => update.docChanged && onChange(replacesAll(update))),
     ];
     const root = host.attachShadow({ mode: "open" });
     this.#view = new EditorView({ parent: root, root });
@@ -93,13 +110,33 @@ export class CodeEditor {
    * @param {"active" | "blamed"} kind
    */
   mark(numbers, kind) {
-    const { state, scrollDOM } = this.#view;
-    const starts = [...new Set(numbers)].filter((number) => number <= state.doc.lines).map((number) => state.doc.line(number).from);
-    const marks = starts.map((start) => Decoration.line({ class: kind }).range(start));
-    this.#view.dispatch({ effects: setMarks.of(Decoration.set(marks, true)) });
+    const { scrollDOM } = this.#view;
+    const starts = this.#decorate(numbers, kind, setMarks);
     if (!starts.length) return;
     const { top, bottom } = this.#view.lineBlockAt(starts.at(-1));
     const isVisible = top >= scrollDOM.scrollTop && bottom <= scrollDOM.scrollTop + scrollDOM.clientHeight;
     if (!isVisible) scrollDOM.scrollTop = top - scrollDOM.clientHeight / 2;
+  }
+
+  /**
+   * Underlines the lines that have warnings.
+   * @param {number[]} numbers
+   */
+  warn(numbers) {
+    this.#decorate(numbers, "warned", setWarnings);
+  }
+
+  /**
+   * Gives lines a class, and returns their positions.
+   * @param {number[]} numbers
+   * @param {string} kind
+   * @param {typeof setMarks} setter
+   */
+  #decorate(numbers, kind, setter) {
+    const { doc } = this.#view.state;
+    const starts = [...new Set(numbers)].filter((number) => number >= 1 && number <= doc.lines).map((number) => doc.line(number).from);
+    const marks = starts.map((start) => Decoration.line({ class: kind }).range(start));
+    this.#view.dispatch({ effects: setter.of(Decoration.set(marks, true)) });
+    return starts;
   }
 }

@@ -6,6 +6,28 @@
  */
 export const part = (id) => document.getElementById(id);
 
+/** @param {number} node */
+export const nodeName = (node) => String.fromCharCode("A".charCodeAt(0) + node);
+
+/** Scrolls to the adversary's answer if it is below the editor, as on a phone. */
+export function revealAnswer() {
+  const answer = part("answer");
+  if (answer.getBoundingClientRect().left < part("editor").getBoundingClientRect().right - 1) answer.scrollIntoView();
+}
+
+/**
+ * Changes the page. If the change removes or hides the control that has the focus, a substitute gets it.
+ * @param {() => void} change
+ * @param {() => (HTMLElement | null | undefined)[]} substitutes the candidates, best first
+ */
+export function keepingFocus(change, substitutes) {
+  const focused = document.activeElement;
+  change();
+  /** @param {Element | null | undefined} el */
+  const isShown = (el) => Boolean(el?.getClientRects().length);
+  if (!isShown(focused)) substitutes().find(isShown)?.focus({ preventScroll: true });
+}
+
 const SIGNS = { holds: "✓", violated: "✕", waiting: "…" };
 
 /**

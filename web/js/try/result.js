@@ -1,16 +1,17 @@
-// Shows the adversary's answer: the outcome, the goals, the bounds that were searched, and a run.
+// Shows the adversary's answer: the outcome, the goals, the warnings, and the bounds that were searched.
 
 import { button, h, show } from "../figure/shell.js";
 import { part, showHeadline } from "./parts.js";
 import { tr } from "../i18n.js";
 
-/** @import { ChallengeReport, ChallengeText } from "../../types/page.d.ts" */
+/** @import { ChallengeReport, ChallengeText, GoalResult } from "../../types/page.d.ts" */
 
 const TONES = /** @type {const} */ ({ won: "holds", lost: "violated", invalid: "violated", unknown: "waiting" });
 
 /** Removes the previous answer. */
 export function clearResult() {
-  for (const id of ["goals", "coverage", "proof"]) part(id).replaceChildren();
+  for (const id of ["goals", "bounds", "proof", "warnings"]) part(id).replaceChildren();
+  for (const id of ["coverage", "rules-first"]) show(part(id), false);
   part("answer").classList.remove("outdated");
 }
 
@@ -22,11 +23,12 @@ export function clearResult() {
  */
 export function showResult(report, challenge, shown, choose) {
   clearResult();
-  show(part("rules-first"), false);
   showHeadline(TONES[report.status], report.title, report.summary);
+  part("warnings").append(...report.warnings.map(({ line, message }) => h("p", {}, tr("Line {line}: {message}", { line, message }))));
   if (report.error) return;
-  const goals = report.goals.map(({ label, run }) => {
-    if (run == null) return h("span", {}, report.status === "won" ? `✓ ${label}` : tr("{label}: no violation found", { label }));
+  const goals = report.goals.map((goal) => {
+    const { label, run } = goal;
+    if (run == null) return h("span", {}, unviolatedText(goal, report));
     const el = button(tr("Violated: {label}", { label }), () => {
       choose(run);
       part("goals").querySelector("[aria-pressed=true]").focus();
@@ -35,7 +37,39 @@ export function showResult(report, challenge, shown, choose) {
     return el;
   });
   part("goals").append(...goals);
-  part("coverage").append(...report.complete.map((bounds) => h("p", {}, tr("Searched completely: {bounds}.", { bounds }))));
+  showBounds(report);
   const proof = report.runs[shown]?.proof;
-  if (proof) part("proof").append(`${proof} `, h("a", { href: `../read/#${challenge.proof}` }, tr("Read the proof in the chapter.")));
+  if (proof) part("proof").append(`${proof} `);
+  if (proof && challenge.proof) part("proof").append(h("a", { href: `../read/#${challenge.proof}` }, tr("Read the proof in the chapter.")));
+}
+
+/**
+ * Shows the state of a run that the reader plays.
+ * @param {ChallengeReport} report
+ */
+export function showPlayedResult({ status, title }) {
+  if (status === "lost") showHeadline("violated", title, tr("You have played a run that breaks the protocol."));
+  if (status !== "unknown") return;
+  showHeadline("waiting", tr("You are the adversary"), tr("Choose the next step below, or click a circle in the picture."));
+  part("goals").replaceChildren();
+}
+
+/**
+ * @param {GoalResult} goal
+ * @param {ChallengeReport} report
+ */
+function unviolatedText({ label, is_searched }, { status }) {
+  if (!is_searched) return tr("{label}: not searched", { label });
+  return status === "won" ? `✓ ${label}` : tr("{label}: no violation found", { label });
+}
+
+/** @param {ChallengeReport} report */
+function showBounds({ complete, unfinished, advice }) {
+  const sentences = [
+    ...complete.map((bounds) => tr("Searched completely: {bounds}.", { bounds })),
+    ...unfinished.map((bounds) => tr("Not searched completely: {bounds}.", { bounds })),
+    ...advice,
+  ];
+  part("bounds").append(...sentences.map((sentence) => h("p", {}, sentence)));
+  show(part("coverage"), sentences.length > 0);
 }

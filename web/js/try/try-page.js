@@ -1,200 +1,265 @@
-// The page `try/`: a reader edits a protocol, and a worker searches for a run that breaks it.
+// The page `try/`: a reader edits a protocol, and a worker or the reader searches for a run that breaks it.
 
-import { button, h, show, stored, text, themeButton } from "../figure/shell.js";
-import { Job } from "../workers/job.js";
-import { CodeEditor } from "./code-editor.js";
-import { part, showHeadline } from "./parts.js";
-import { clearResult, showResult } from "./result.js";
+import { show, text, themeButton } from "../figure/shell.js";
+import { Adversary } from "./adversary.js";
+import { showChallenge } from "./challenge-view.js";
+import { BUILT_IN, addLinked, setAddress, wasPlaying } from "./challenges.js";
+import { CostsView } from "./costs.js";
+import { Moves } from "./moves.js";
+import { keepingFocus, part, revealAnswer, showHeadline } from "./parts.js";
+import { clearResult, showPlayedResult, showResult } from "./result.js";
 import { RunView } from "./run-view.js";
+import { ScriptPane } from "./script-pane.js";
 import { tr } from "../i18n.js";
 
-/** @import { ChallengeReport, ChallengeText } from "../../types/page.d.ts" */
+/** @import { ChallengeReport, RunReport } from "../../types/page.d.ts" */
+/** @import { Entry } from "./challenges.js" */
 
-/** @type {ChallengeText[]} */
-const CHALLENGES = JSON.parse(document.querySelector("main")?.dataset.challenges ?? "[]");
+/** The factors for the work of the first search, and of each longer one. */
+const BUDGETS = [1, 4, 16];
 const searchLabel = () => tr("Find a run that breaks it");
 
-let challenge = CHALLENGES[0];
-/** @type {Job<"Attempt">} */
-let job = new Job(["Attempt", "challenge"]);
-let isSearching = false;
-/** True while the page itself replaces the script, which must not overwrite the stored draft. */
-let isMirroring = false;
-/** The fragment that replays the run on the page, or "" if the script has changed since. */
-let runLink = "";
+let entry = BUILT_IN[0];
+/** @type {RunReport | null} the run on the page, unless the script has changed since */
+let run = null;
+/** True if the reader chooses the steps of that run. */
+let isPlaying = false;
+/** @type {number | undefined} the budget of the longer search that is offered */
+let longerBudget;
+/** Counts the reader's actions, so that the answer to an earlier one is dropped. */
+let actions = 0;
 
-const editor = new CodeEditor(part("editor"), { onChange: edited, onRun: search });
-const view = new RunView((lines, kind) => runLink && editor.mark(lines, kind));
-const draftKey = () => `bivalent-script-${challenge.id}`;
+const adversary = new Adversary();
+const pane = new ScriptPane({ onChange: edited, onRun: () => search(BUDGETS[0]) });
+const { editor } = pane;
+const costs = new CostsView(adversary);
+const moves = new Moves((step) => run && play([...run.steps, step]));
+const view = new RunView({ mark: (lines, kind) => run && editor.mark(lines, kind), onStep: showControls, onPaint: placeHandles });
 
-/** Returns a worker that is not busy. */
-function idleJob() {
-  if (isSearching) job.end();
-  setSearching(false);
-  if (job.ended) job = new Job(["Attempt", "challenge"]);
-  return job;
+/** Returns true if the reader can choose the next step now. */
+const isChoosing = () => isPlaying && view.step === run?.steps.length;
+
+/** Returns the steps up to the one that is shown. If no step can follow them, the reader starts from the beginning. */
+const stepsToContinue = () => (run && (view.step < run.steps.length || run.moves.length) ? run.steps.slice(0, view.step) : []);
+
+/** Shows the buttons that apply now. */
+function showControls() {
+  const { isSearching } = adversary;
+  const change = () => {
+    text(part("search"), isSearching ? tr("Stop the search") : searchLabel());
+    show(part("progress"), isSearching);
+    text(part("take-over"), stepsToContinue().length ? tr("Play the adversary from this step") : tr("Play the adversary"));
+    show(part("take-over"), !isSearching && !isChoosing());
+    show(part("longer"), longerBudget != null);
+    if (longerBudget) text(part("longer"), tr("Search {factor} times as long", { factor: longerBudget }));
+    for (const id of ["undo", "restart"]) {
+      show(part(id), isChoosing());
+      part(id).setAttribute("aria-disabled", String(!run?.steps.length));
+    }
+    part("narration").setAttribute("aria-live", isPlaying ? "polite" : "off");
+    moves.offer(isChoosing() ? run : null);
+  };
+  keepingFocus(change, () => [part("moves").querySelector("button"), part("undo"), part("take-over"), part("search")]);
 }
 
-/** @param {boolean} value */
-function setSearching(value) {
-  isSearching = value;
-  text(part("search"), value ? tr("Stop the search") : searchLabel());
-  show(part("progress"), value);
+/**
+ * @param {number} width
+ * @param {number} height
+ */
+async function placeHandles(width, height) {
+  if (!isChoosing()) return;
+  const shown = run;
+  const handles = await adversary.job.ask("handles", width, height).catch(() => []);
+  if (shown === run) moves.place(handles);
 }
 
+/** Ends the search, and detaches the answer on the page from the script. */
+function abandon() {
+  actions++;
+  adversary.stop();
+  [run, isPlaying, longerBudget] = [null, false, undefined];
+  view.pause();
+  costs.close();
+}
+
+/** Removes the answer. */
 function reset() {
-  runLink = "";
+  abandon();
   clearResult();
   view.open(null, async () => undefined);
   editor.mark([], "active");
+  editor.warn([]);
+}
+
+/**
+ * Waits for the worker, and shows its answer or its failure, unless the reader has done something else since.
+ * @template T
+ * @param {Promise<T>} request
+ * @param {string} failure the title for a failure
+ * @param {(answer: T) => void} use
+ */
+async function whenAnswered(request, failure, use) {
+  const action = ++actions;
+  try {
+    const answer = await request;
+    if (action === actions) use(answer);
+  } catch (error) {
+    if (action !== actions) return;
+    show(part("rules-first"), false);
+    showHeadline("violated", failure, error.message);
+    showControls();
+  }
 }
 
 /**
  * Opens a challenge with a script, or else with its draft.
- * @param {string} id
+ * @param {Entry} chosen
  * @param {string} [script]
  */
-function openChallenge(id, script) {
-  idleJob();
-  challenge = CHALLENGES.find((it) => it.id === id) ?? CHALLENGES[0];
-  const { goal, rules, starts, solution } = challenge;
-  editor.open(script ?? stored.get(draftKey()) ?? starts[0].script);
+function openChallenge(chosen, script) {
+  entry = chosen;
+  pane.open(entry, script);
   reset();
-  text(part("goal"), goal);
-  text(part("saved"), script == null ? "" : tr("This script is from a link. If you edit it, it replaces your draft."));
-  CHALLENGES.forEach((it, index) => part("challenges").children[index].setAttribute("aria-selected", String(it === challenge)));
-  for (const list of ["rules", "rules-first"]) part(list).replaceChildren(...rules.map((rule) => h("li", {}, rule)));
+  showControls();
+  showChallenge(entry, (other) => {
+    setAddress(other.home);
+    openChallenge(other);
+  });
   show(part("rules-first"), true);
-  const scripts = solution ? [...starts, { title: tr("A solution"), script: solution }] : starts;
-  const options = scripts.map(({ title, script: value }) => h("option", { value }, title));
-  part("starts").replaceChildren(h("option", { value: "" }, tr("Start from…")), ...options);
-  part("hints").replaceChildren();
-  part("hint").disabled = false;
-  showHeadline(
-    "waiting",
-    tr("The adversary is ready"),
-    tr("Edit the protocol, or press “{button}”. These are the rules:", { button: searchLabel() }),
-  );
+  const button = searchLabel();
+  const invitation = entry.challenge.rules.length
+    ? tr("Edit the protocol, or press “{button}”. These are the rules:", { button })
+    : tr("Edit the protocol, or press “{button}”.", { button });
+  showHeadline("waiting", tr("The adversary is ready"), invitation);
 }
 
 function edited() {
-  if (isSearching) stop();
-  runLink = "";
-  view.pause();
+  if (adversary.isSearching) stop();
+  abandon();
+  showControls();
+  part("warnings").replaceChildren();
   part("answer").classList.toggle("outdated", part("rules-first").hidden);
-  history.replaceState(null, "", `#${challenge.id}`);
-  if (isMirroring) return;
-  stored.set(draftKey(), editor.text);
-  const isSaved = stored.get(draftKey()) === editor.text;
-  text(part("saved"), isSaved ? tr("Saved in this browser") : tr("This browser does not save the script. Copy a link to keep it."));
+  setAddress(entry.home);
 }
 
 function stop() {
-  idleJob();
+  abandon();
+  showControls();
   showHeadline("waiting", tr("Unknown: the search was stopped"), tr("This is not a win."));
 }
 
-async function search() {
-  const worker = idleJob();
-  // A run from a link may break the script although the search does not find that run.
-  const knownRun = runLink;
+/** @param {number} budget */
+function search(budget) {
   reset();
-  show(part("rules-first"), false);
-  setSearching(true);
-  showHeadline("waiting", tr("Searching"), tr("The adversary tries every short run, and many long ones."));
   part("progress").removeAttribute("value");
+  const request = adversary.search(entry.challenge, editor.text, budget, (share) => (part("progress").value = share));
+  showControls();
+  showHeadline("waiting", tr("Searching"), tr("The adversary tries every short run, and many long ones."));
   part("headline").scrollIntoView({ block: "nearest" });
-  try {
-    await worker.ask("start", JSON.stringify(challenge), editor.text);
-    for (let share; (share = await worker.ask("advance")) != null;) part("progress").value = share;
-    let report = await worker.ask("finish");
-    if (knownRun && !report?.runs.length) report = (await worker.ask("open", knownRun, JSON.stringify(CHALLENGES))) && (await replayOpenedRun());
-    setSearching(false);
-    if (report) showReport(report, 0);
-  } catch (error) {
-    // A stopped search has been replaced by a new worker.
-    if (worker !== job) return;
-    idleJob();
-    showHeadline("violated", tr("The search failed"), error.message);
-  }
+  whenAnswered(request, tr("The search failed"), (report) => {
+    if (!report) return showControls();
+    if (report.status === "won" || report.status === "unknown") longerBudget = BUDGETS.find((it) => it > budget);
+    if (report.status === "won") costs.open(entry.challenge, editor.text);
+    showReport(report);
+  });
+}
+
+/**
+ * Shows a run that the reader has chosen. If the rules do not allow it, the page stays as it is.
+ * @param {string[]} steps
+ */
+function play(steps) {
+  const request = adversary.job.ask("play", JSON.stringify(entry.challenge), editor.text, steps.join("."));
+  return whenAnswered(request, tr("The step could not be played"), (report) => {
+    if (!report) return;
+    const isNew = !isPlaying;
+    abandon();
+    isPlaying = report.runs.length > 0;
+    showReport(report);
+    if (isNew) revealAnswer();
+  });
+}
+
+/**
+ * Shows the report on the script in the editor.
+ * @param {ChallengeReport} report
+ */
+function showReport(report) {
+  adversary.remember(entry.challenge, editor.text, report);
+  editor.warn(report.warnings.map(({ line }) => line));
+  showRun(report, 0, true);
+  if (report.error) editor.mark([report.error.line], "blamed");
 }
 
 /**
  * @param {ChallengeReport} report
  * @param {number} index the run to show
+ * @param {boolean} isCurrent false if the script has changed since the report
  */
-function showReport(report, index) {
-  const run = report.runs[index] ?? null;
-  const isCurrent = !part("answer").classList.contains("outdated");
-  showResult(report, challenge, index, (other) => showReport(report, other));
+function showRun(report, index, isCurrent) {
+  const shown = report.runs[index] ?? null;
+  run = isCurrent ? shown : null;
+  showResult(report, entry.challenge, index, (other) => showRun(report, other, run != null));
+  if (isPlaying) showPlayedResult(report);
   part("answer").classList.toggle("outdated", !isCurrent);
-  runLink = isCurrent ? (run?.link ?? "") : "";
-  view.open(run, (step, width, height) => job.ask("draw", index, step, width, height));
-  if (runLink) history.replaceState(null, "", runLink);
-  if (report.error) editor.mark([report.error.line], "blamed");
+  view.open(shown, (step, width, height) => adversary.job.ask("draw", index, step, width, height));
+  showControls();
+  if (run) setAddress(run.link, isPlaying);
 }
 
-/** Replays the run of the link that the worker has opened. Resolves to no report if that run does not break its script. */
-async function replayOpenedRun() {
-  return (await job.ask("replay")) ? job.ask("finish") : undefined;
+/**
+ * Reads a script link. Resolves to nothing for any other fragment.
+ * @param {string} fragment
+ */
+async function readLink(fragment) {
+  const [challenge, script, steps] = (await adversary.job.ask("open", fragment)) ?? [];
+  if (challenge == null) return undefined;
+  const hasRun = Boolean(steps) || wasPlaying();
+  if (typeof challenge === "number") return { linked: BUILT_IN[challenge], script, hasRun };
+  // A teacher's link has the first starting point. It opens the student's draft, if there is one.
+  const start = challenge.starts[0].script;
+  const linked = addLinked(challenge, await adversary.job.ask("link", JSON.stringify(challenge), start));
+  return { linked, script: hasRun || script !== start ? script : undefined, hasRun };
 }
 
 /** Opens the challenge or the script link in the page's address. */
-async function openAddress() {
+function openAddress() {
   const { hash } = location;
-  openChallenge(hash.slice(1));
-  if (!hash.includes("=")) return;
-  try {
-    const [id, script, run] = await job.ask("open", hash, JSON.stringify(CHALLENGES));
-    openChallenge(id, script);
-    if (script === stored.get(draftKey())) text(part("saved"), tr("Saved in this browser"));
-    if (!run) return;
-    const report = await replayOpenedRun();
-    if (!report) throw new Error(tr("The run in this link does not break its script. Start a search to find one that does."));
-    showReport(report, 0);
-  } catch (error) {
-    show(part("rules-first"), false);
-    showHeadline("violated", tr("The link could not be replayed"), error.message);
-  }
+  const named = BUILT_IN.find(({ home }) => home === hash);
+  openChallenge(named ?? BUILT_IN[0]);
+  if (named || !hash) return;
+  const failure = tr("The link could not be opened");
+  whenAnswered(readLink(hash), failure, (link) => {
+    if (!link) return;
+    openChallenge(link.linked, link.script);
+    if (!link.hasRun) return;
+    whenAnswered(adversary.job.ask("replay", hash), failure, (report) => {
+      if (!report) throw new Error(tr("The run in this link is not possible with its script and its rules. Start a search to find a run."));
+      isPlaying = report.runs.length > 0 && (report.runs[0].kind === "played" || wasPlaying());
+      showReport(report);
+      revealAnswer();
+    });
+  });
 }
 
 async function copyLink() {
   try {
-    const hash = runLink || (await (job.ended ? idleJob() : job).ask("link", JSON.stringify(challenge), editor.text));
-    history.replaceState(null, "", hash);
-    const copied = navigator.clipboard?.writeText(location.href).then(() => true);
+    const action = actions;
+    const hash = run?.link ?? (await adversary.job.ask("link", JSON.stringify(entry.challenge), editor.text));
+    if (action === actions) setAddress(hash, isPlaying);
+    const copied = navigator.clipboard?.writeText(new URL(hash, location.href).href).then(() => true);
     text(part("saved"), (await copied?.catch(() => false)) ? tr("The link is copied.") : tr("The link is in the address bar."));
   } catch (error) {
     text(part("saved"), error.message);
   }
 }
 
-for (const { id, title } of CHALLENGES) {
-  const tab = button(title, () => {
-    history.replaceState(null, "", `#${id}`);
-    openChallenge(id);
-  });
-  tab.setAttribute("role", "tab");
-  part("challenges").append(tab);
-}
-part("search").onclick = () => (isSearching ? stop() : search());
+part("search").onclick = () => (adversary.isSearching ? stop() : search(BUDGETS[0]));
+part("longer").onclick = () => longerBudget && search(longerBudget);
+part("take-over").onclick = () => play(stepsToContinue());
+part("undo").onclick = () => run && play(run.steps.slice(0, -1));
+part("restart").onclick = () => play([]);
 part("copy-link").onclick = copyLink;
-part("hint").onclick = () => {
-  part("hints").append(h("p", {}, challenge.hints[part("hints").children.length]));
-  part("hint").disabled = part("hints").children.length === challenge.hints.length;
-};
-part("starts").onchange = () => {
-  if (part("starts").value) editor.replace(part("starts").value);
-  part("starts").value = "";
-};
-// Two tabs show one draft, so that neither overwrites the other's work. A script from a link stays.
-addEventListener("storage", ({ key, oldValue, newValue }) => {
-  const isDraft = editor.text === (oldValue ?? challenge.starts[0].script);
-  if (key !== draftKey() || newValue == null || !isDraft) return;
-  isMirroring = true;
-  editor.replace(newValue);
-  isMirroring = false;
-});
 addEventListener("hashchange", openAddress);
 themeButton(part("theme"));
 openAddress();
