@@ -123,6 +123,7 @@ impl Attack {
     ) -> Result<Self, ScriptError> {
         let meter = Meter::with_deadline(Box::new(has_passed));
         let mut protocol = Protocol::compile(source, challenge.model(), meter)?;
+        protocol.script.check_handlers(protocol.model)?;
         let start = World::new(&mut protocol);
         let error = start.violation.clone();
         let mut attack = Self {
@@ -237,7 +238,10 @@ impl Attack {
             && self.counterexamples.is_empty()
             && !self.covered_bounds.is_empty()
             && self.coverage.runs >= RANDOM_RUNS_MIN;
-        (Report::of_search(challenge, &replays, self.coverage), replays)
+        (
+            Report::of_search(challenge, &replays, self.coverage).with_warnings(challenge, source),
+            replays,
+        )
     }
 
     fn has_script_error(&self) -> bool {

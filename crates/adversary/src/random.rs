@@ -6,14 +6,15 @@
 
 mod episodes;
 mod mixed;
+mod phases;
 mod priorities;
 
 use crate::ending::{Ending, Patience};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
-use crate::step::Step;
-use crate::world::World;
+use crate::step::{Origin, Step};
+use crate::world::{Pending, World};
 use challenges::{Goal, Theorem, Workload};
 use sim::Rng;
 
@@ -22,23 +23,32 @@ use sim::Rng;
 const CONGESTION_THRESHOLD: usize = 40;
 
 /// One run in this many is finished in a fair order, if its last steps can only test liveness.
-const FINISH_ODDS: u32 = 4;
+const FINISH_ODDS: u32 = 8;
+
+/// The largest number of its own messages that a node handles at once.
+const LOCAL_STEPS_MAX: usize = 8;
 
 /// A way to draw the adversary's steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Strategy {
     Mixed,
     Episodes,
+    Phases,
     Priorities,
 }
 
 impl Strategy {
     /// Returns the strategies that suit a challenge, each with its share of the work.
     pub fn shares(start: &World) -> &'static [(Self, u64)] {
-        match start.has_clocks() {
+        match (start.has_clocks(), start.model.is_consensus()) {
             // The other strategies hold messages back without a bound.
-            true => &[(Self::Mixed, 1)],
-            false => &[(Self::Episodes, 2), (Self::Priorities, 1), (Self::Mixed, 2)],
+            (true, _) => &[(Self::Mixed, 1)],
+            (false, true) => {
+                &[(Self::Phases, 5), (Self::Episodes, 1), (Self::Priorities, 1), (Self::Mixed, 1)]
+            }
+            (false, false) => {
+                &[(Self::Phases, 2), (Self::Episodes, 2), (Self::Priorities, 1), (Self::Mixed, 3)]
+            }
         }
     }
 
@@ -53,7 +63,17 @@ impl Strategy {
         let mut dice = Dice(Rng::new(seed.into()));
         let (loss_percent, duplicate_percent) = (dice.pick(&[0, 10, 40]), dice.pick(&[0, 10, 30]));
         let run = Execution::new(start.clone());
-        let mut walk = Walk { protocol, run, dice, loss_percent, duplicate_percent };
+        let has_local_steps = self != Self::Mixed && dice.percent(70);
+        let held_steps = dice.percent(85).then(Vec::new);
+        let mut walk = Walk {
+            protocol,
+            run,
+            dice,
+            loss_percent,
+            duplicate_percent,
+            has_local_steps,
+            held_steps,
+        };
         if start.model.theorem() == Some(Theorem::Cap) {
             let mut partitions = start.node_faults();
             partitions.retain(|step| matches!(step, Step::Isolate(_)));
@@ -62,12 +82,17 @@ impl Strategy {
         match self {
             Self::Mixed => mixed::run(&mut walk),
             Self::Episodes => episodes::run(&mut walk),
+            Self::Phases => phases::run(&mut walk),
             Self::Priorities => priorities::run(&mut walk),
         }
         let world = &walk.run.world;
         let needs_end = world.violation.is_some() || world.model.goals.contains(Goal::Converges);
         if self != Self::Mixed && !needs_end && walk.dice.below(FINISH_ODDS) != 0 {
             return Ending::Correct;
+        }
+        // A late fault catches a message that is sent only once.
+        if walk.dice.percent(30) {
+            walk.fault();
         }
         let order = FairOrder(walk.dice.pick(&[FairOrder::PLAIN.0, seed, seed, seed]));
         walk.run.finish(walk.protocol, order, patience)
@@ -113,6 +138,11 @@ struct Walk<'a> {
     loss_percent: u32,
     /// The probability that a message is duplicated, if the challenge allows that.
     duplicate_percent: u32,
+    /// True if a node's messages to itself arrive at once.
+    has_local_steps: bool,
+    /// The steps in which a node has decided, if their messages are held back. Those messages
+    /// usually announce the decision, which would end the run.
+    held_steps: Option<Vec<u16>>,
 }
 
 impl Walk<'_> {
@@ -132,7 +162,34 @@ impl Walk<'_> {
             };
             step = fault.filter(|fault| self.run.allows(*fault)).unwrap_or(step);
         }
-        self.run.allows(step).then(|| self.run.apply_outside_cycle(self.protocol, step)).is_some()
+        if !self.run.allows(step) {
+            return false;
+        }
+        self.apply(step);
+        let is_local = |pending: &&Pending| pending.event.from == Some(pending.event.to);
+        for _ in 0..if self.has_local_steps { LOCAL_STEPS_MAX } else { 0 } {
+            let local = self.world().pending.iter().find(is_local);
+            let delivery = local.map(|pending| Step::Deliver(pending.origin));
+            let Some(delivery) = delivery.filter(|step| self.run.allows(*step)) else { break };
+            self.apply(delivery);
+        }
+        true
+    }
+
+    fn apply(&mut self, step: Step) {
+        let decisions = self.world().decisions;
+        self.run.apply_outside_cycle(self.protocol, step);
+        if let Some(held) =
+            self.held_steps.as_mut().filter(|_| decisions != self.run.world.decisions)
+        {
+            held.push(self.run.world.next.step);
+        }
+    }
+
+    /// Returns true if a message was sent together with a decision, and is held back.
+    fn holds(&self, pending: &Pending) -> bool {
+        !pending.event.is_timer()
+            && self.held_steps.as_ref().is_some_and(|steps| steps.contains(&pending.origin.step))
     }
 
     /// Gives the nodes their inputs, which seldom agree.
@@ -155,6 +212,24 @@ impl Walk<'_> {
         let is_write = self.world().requests.is_empty()
             || self.dice.percent(write_percent.max(if is_set { 80 } else { 0 }));
         (if is_write { write } else { read }).is_some_and(|step| self.take(step))
+    }
+
+    /// Draws a node. One that has decided, or whose request is frozen, is seldom drawn.
+    fn free_node(&mut self) -> u8 {
+        let world = &self.run.world;
+        let is_free = |node: &u8| {
+            world.open_request(*node).is_none() && world.decisions[usize::from(*node)].is_none()
+        };
+        let draws = [(); 3].map(|()| self.dice.node(world));
+        draws.into_iter().find(is_free).unwrap_or(draws[0])
+    }
+
+    /// Lets a timer of a node expire. Returns false if that node has none.
+    fn time_out(&mut self, node: u8) -> bool {
+        let is_own = |it: &&Pending| it.event.is_timer() && it.event.to == node;
+        let timers: Vec<Origin> =
+            self.world().pending.iter().filter(is_own).map(|it| it.origin).collect();
+        self.dice.one_of(&timers).is_some_and(|timer| self.take(Step::Deliver(timer)))
     }
 
     /// Causes a crash, a restart, a partition or a heal. The crash loses some messages.

@@ -70,6 +70,10 @@ impl Replay {
     ) -> Option<Self> {
         let model = challenge.model();
         let protocol = &mut Protocol::compile(source, model, Meter::default()).ok()?;
+        // A stored run replays even if a handler of its script is misnamed.
+        if steps.is_empty() {
+            protocol.script.check_handlers(model).ok()?;
+        }
         let mut recording = Recording::of(protocol, steps)?;
         let outcome = match (recording.run.violation(), period) {
             (Some(Violation::Error(_)), Some(_)) => return None,

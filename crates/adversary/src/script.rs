@@ -52,18 +52,17 @@ type Outcome<T> = Result<T, Box<EvalAltResult>>;
 #[must_use]
 pub fn warnings(source: &str, model: SystemModel) -> Vec<ScriptError> {
     let find = |(source, _): (String, AST)| warnings::find(&Outline::of(&source), model);
-    parse(&engine_without_functions(), source, model).map(find).unwrap_or_default()
+    parse(&engine_without_functions(), source).map(find).unwrap_or_default()
 }
 
-/// Parses a script and checks its handlers. Returns the text that was parsed, with its tree.
-fn parse(engine: &Engine, source: &str, model: SystemModel) -> Result<(String, AST), ScriptError> {
+/// Parses a script. Returns the text that was parsed, with its tree.
+fn parse(engine: &Engine, source: &str) -> Result<(String, AST), ScriptError> {
     if source.len() > limits::SOURCE_BYTES {
         let limit = limits::SOURCE_BYTES;
         return Err(ScriptError::new(1, tr!("The script exceeds the limit of {limit} bytes.")));
     }
     let (source, ast) = paste::parse(engine, source);
     let ast = ast.map_err(|error| messages::from_parse_error(&error, &source))?;
-    handlers::check(&Outline::of(&source), model)?;
     Ok((source, ast))
 }
 
@@ -78,12 +77,17 @@ pub struct Script {
 }
 
 impl Script {
-    /// Compiles a script, and checks the names and parameters of its handlers.
+    /// Compiles a script.
     pub fn compile(source: &str, model: SystemModel, meter: Meter) -> Result<Self, ScriptError> {
         let (context, meter) = (Rc::default(), Rc::new(meter));
         let engine = engine(&context, &meter, model);
-        let (source, ast) = parse(&engine, source, model)?;
+        let (source, ast) = parse(&engine, source)?;
         Ok(Self { source, engine, ast, context, meter })
+    }
+
+    /// Checks the names and the parameters of the handlers.
+    pub fn check_handlers(&self, model: SystemModel) -> Result<(), ScriptError> {
+        handlers::check(&Outline::of(&self.source), model)
     }
 
     /// Returns the line that defines a function, or 1 if there is none.

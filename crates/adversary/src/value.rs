@@ -142,7 +142,8 @@ impl Value {
     pub fn label(&self) -> String {
         let Self::Map(_) = self else { return self.to_string().replace('"', "") };
         let field = |name: &str| self.field(name).map(Self::label);
-        match (KIND_FIELDS.into_iter().find_map(field), field("value")) {
+        let value = self.field("value").filter(|value| **value != Self::Unit);
+        match (KIND_FIELDS.into_iter().find_map(field), value.map(Self::label)) {
             (Some(kind), Some(value)) => format!("{kind} {value}"),
             (Some(label), None) | (None, Some(label)) => label,
             (None, None) => self.to_string(),

@@ -65,7 +65,10 @@ pub fn run(walk: &mut Walk<'_>) {
         if walk.is_over() || (!has_requests && world.waiting_node().is_none()) {
             return;
         }
-        let may_move = |index: &usize| timeouts > 0 || !world.pending[*index].event.is_timer();
+        let may_move = |index: &usize| {
+            let pending = &world.pending[*index];
+            (timeouts > 0 || !pending.event.is_timer()) && !walk.holds(pending)
+        };
         let movable = (0..world.pending.len()).filter(may_move);
         let highest = movable.max_by_key(|index| chains.priorities[*index].1);
         if has_requests && highest.is_none_or(|it| chains.priorities[it].1 < chains.request) {

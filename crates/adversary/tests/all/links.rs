@@ -148,3 +148,10 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn a_stored_run_replays_although_a_handler_is_misnamed() {
+    let script = "fn onRead(request) { reply(request, 0); }".to_owned();
+    let replay = Replay::of_link(&ScriptLink { script, ..link("i0.r0-1") }).expect("a run");
+    assert_eq!(replay.goal(), Some(challenges::Goal::Answers));
+}

@@ -50,7 +50,8 @@ fn local_reads_lose_by_the_proof_of_cap() {
     assert_eq!(
         replays[0].cause,
         "Line 13 answers the read at B with x = 0. That value is stale, because the write x = 1 at \
-         A had finished before this read began."
+         A had finished before this read began. B would have answered 1 if “store 1” from A had \
+         arrived just before step 5. The partition drops that message in step 2."
     );
     assert_eq!(replays[0].line, 13);
     assert_eq!(replays[1].goal(), Some(Goal::Answers));
@@ -72,7 +73,7 @@ fn a_run_that_never_ends_is_shown_as_a_fair_cycle() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn every_solution_wins_and_names_its_complete_bounds() {
-    for challenge in ["register", "converge", "rounds"] {
+    for challenge in ["register", "converge", "rounds", "consensus", "gossip"] {
         let (report, _) = attack(challenge, solution(challenge));
         assert_eq!(report.status, Status::Won, "{report:?}");
         assert!(!report.complete.is_empty() && report.summary.contains("not a proof"));
@@ -139,4 +140,92 @@ fn a_search_without_a_verdict_is_never_a_win() {
     let mut stopped = Attack::new(challenge("rounds"), solution("rounds")).expect("a script");
     (0..500).for_each(|_| _ = stopped.work());
     assert_eq!(stopped.finish().0.status, Status::Unknown);
+}
+
+/// Returns a script from the folder `tests/scripts/`.
+fn script(name: &str) -> String {
+    let path = format!("{}/tests/scripts/{name}.rhai", env!("CARGO_MANIFEST_DIR"));
+    std::fs::read_to_string(path).expect(name)
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_mistake_that_needs_a_rare_order_loses() {
+    for (challenge, name, goal) in [
+        ("rounds", "floodset-forgotten-timer", Goal::Agreement),
+        ("register", "abd-no-self-store", Goal::Linearizable),
+        ("register", "abd-self-no-write-back", Goal::Linearizable),
+        ("converge", "lww-read-repair", Goal::Converges),
+        ("converge", "lww-tie-by-sender", Goal::Converges),
+        ("converge", "lww-typo", Goal::Converges),
+    ] {
+        assert_eq!(goals(challenge, &script(&format!("review/{name}"))), [goal], "{name}");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_mistake_in_a_textbook_protocol_loses() {
+    let relabels = ("this.op.phase = 2;", "this.op.phase = 2; this.op.writer = me();");
+    let cyclic_tie_break = (
+        "m.time >= this.time",
+        "m.time > this.time || \
+        (m.time == this.time && m.node == (this.node + 1) % 3)",
+    );
+    let keeps_promise = ("this.promised = m.ballot; this.accepted", "this.accepted");
+    for (challenge, name, (right, wrong), goal) in [
+        ("register", "register/abd-retransmit", relabels, Goal::Linearizable),
+        ("converge", "review/lww-tie-by-sender", cyclic_tie_break, Goal::Converges),
+        ("flp", "review/paxos-flp", keeps_promise, Goal::Agreement),
+    ] {
+        assert!(script(name).contains(right), "{name}");
+        assert_eq!(goals(challenge, &script(name).replace(right, wrong)), [goal], "{name}");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn textbook_abd_is_searched_with_three_requests() {
+    let (report, _) = attack("register", &script("register/abd-self-messages"));
+    assert_eq!(report.status, Status::Won);
+    let is_restricted = |bounds: &str| bounds.contains("messages to itself arriving at once");
+    let three_requests = report.complete.iter().find(|it| it.contains("two consecutive reads"));
+    assert!(three_requests.is_some_and(|bounds| is_restricted(bounds)), "{report:?}");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_search_that_is_too_large_names_its_bounds_and_the_habit() {
+    let logged =
+        "fn on_message(from, m) { this.log = (this.log ?? []) + [from]; this.log.truncate(8);";
+    let script = script("register/abd-self-messages").replace("fn on_message(from, m) {", logged);
+    let (report, _) = attack("register", &script);
+    assert_eq!(report.status, Status::Won, "{}", report.summary);
+    assert!(report.unfinished.iter().all(|bounds| !report.complete.contains(bounds)));
+    assert!(
+        !report.unfinished.is_empty() && report.summary.contains("did not finish"),
+        "{report:?}"
+    );
+    assert!(report.advice[0].starts_with("The field log "), "{:?}", report.advice);
+    assert!(report.advice[1].contains("messages to itself"));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_larger_budget_searches_more() {
+    let [usual, larger] = [1, 2]
+        .map(|budget| crate::attack_with_budget(challenge("rounds"), solution("rounds"), budget).0);
+    assert_eq!([usual.status, larger.status], [Status::Won; 2]);
+    assert!(larger.seeded_runs > usual.seeded_runs * 3 / 2);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_timeout_that_doubles_before_the_network_is_calm_is_no_error() {
+    let backoff =
+        "this.delay = 2 * (this.delay ?? 100 * (me() + 1)); set_timer(\"lead\", this.delay);";
+    let script = solution("consensus").replace("set_timer(\"lead\", 100 * (me() + 1));", backoff);
+    assert_ne!(script, solution("consensus"));
+    let (report, _) = attack("consensus", &script);
+    assert_eq!(report.status, Status::Won, "{}", report.summary);
 }
