@@ -104,7 +104,8 @@ fn shards_of_mixed_or_later_versions_are_rejected() {
 fn history(operations: &[(&str, &str, &str)]) -> String {
     let event =
         |kind, f, value| format!("{{:process 0, :type :{kind}, :f :{f}, :value {value}}}\n");
-    let events = |&(f, argument, result)| event("invoke", f, argument) + &event("ok", f, result);
+    let events =
+        |&(f, argument, result)| event("invoke", f, argument) + event("ok", f, result).as_str();
     operations.iter().map(events).collect()
 }
 

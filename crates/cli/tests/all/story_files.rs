@@ -93,7 +93,7 @@ fn a_link_has_its_base_its_step_and_its_limits() {
         "{out}"
     );
     let with_steps =
-        |count| STORY.to_owned() + &"[[examples.steps]]\ncaption = 'More.'\n".repeat(count);
+        |count| STORY.to_owned() + "[[examples.steps]]\ncaption = 'More.'\n".repeat(count).as_str();
     assert_eq!(story(&["link"], &with_steps(48)).status, 0);
     for (action, file, message) in [
         (&["link", "--step", "3"][..], STORY.to_owned(), "no step 3; its steps are 1 to 2"),
