@@ -25,12 +25,6 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The work budget of the model checker, in the units of [`Protocol::work`].
-const EXHAUSTIVE_WORK: u64 = 22_000_000;
-/// The work budget of the seeded runs.
-const RANDOM_WORK: u64 = 22_000_000;
-/// The work budget of the search that follows the proof of FLP.
-const PROOF_WORK: u64 = 8_000_000;
 /// The work that each turn of a search costs beside its steps.
 const TURN_COST: u64 = 20;
 /// The smallest number of seeded runs that a winning protocol has survived.
@@ -45,6 +39,26 @@ const STALLS_EXAMINED: u32 = 6;
 /// The work that follows the first counterexample, to find a shorter one and to test the other
 /// goals.
 const WORK_AFTER_COUNTEREXAMPLE: u64 = 1_000_000;
+
+/// The work of each search, in millions of the units of [`Protocol::work`].
+struct Budgets {
+    model_checker: u64,
+    seeded_runs: u64,
+    /// The search that follows the proof of FLP.
+    proof: u64,
+}
+
+impl Budgets {
+    fn of(start: &World) -> Self {
+        let is_flp = start.model.theorem() == Some(Theorem::Flp) && !start.awaits_calm();
+        // Without clocks, the mistakes of consensus lie far beyond the model checker's bounds.
+        match start.model.is_consensus() && !start.has_clocks() {
+            true if is_flp => Self { model_checker: 8, seeded_runs: 20, proof: 8 },
+            true => Self { model_checker: 12, seeded_runs: 48, proof: 0 },
+            false => Self { model_checker: 22, seeded_runs: 24, proof: 0 },
+        }
+    }
+}
 
 /// One of the searches that take turns.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -154,17 +168,18 @@ impl Attack {
     #[must_use]
     pub fn with_budget(self, factor: u32) -> Self {
         let factor = factor.clamp(1, Self::BUDGET_MAX);
-        let account =
-            |searcher, work| Account { searcher, budget: work * u64::from(factor), work: 0 };
+        let unit = 1_000_000 * u64::from(factor);
+        let Budgets { model_checker, seeded_runs, proof } = Budgets::of(&self.start);
         let shares = Strategy::shares(&self.start);
         let total: u64 = shares.iter().map(|(_, share)| share).sum();
-        let mut accounts = vec![account(Searcher::ModelChecker, EXHAUSTIVE_WORK)];
-        for &(strategy, share) in shares {
-            accounts.push(account(Searcher::Seeded(strategy), RANDOM_WORK * share / total));
-        }
-        if self.start.model.theorem() == Some(Theorem::Flp) && !self.start.awaits_calm() {
-            accounts.push(account(Searcher::Proof, PROOF_WORK));
-        }
+        let seeded =
+            |&(strategy, share)| (Searcher::Seeded(strategy), seeded_runs * unit * share / total);
+        let accounts = [(Searcher::ModelChecker, model_checker * unit)]
+            .into_iter()
+            .chain(shares.iter().map(seeded))
+            .chain((proof > 0).then_some((Searcher::Proof, proof * unit)))
+            .map(|(searcher, budget)| Account { searcher, budget, work: 0 })
+            .collect();
         Self { accounts, remaining_bounds: Bounds::of(&self.start, factor), ..self }
     }
 
