@@ -230,8 +230,8 @@ impl Attack {
     pub fn finish(mut self) -> (Report, Vec<Replay>) {
         let has_ended = self.next_account().is_none() && !self.is_interrupted();
         self.end_model_check();
-        if !self.counterexamples.is_empty() {
-            // The search has ended early because it has succeeded, not because it was too large.
+        if !self.counterexamples.is_empty() || self.stall.is_some() {
+            // A run is shown, so advice on a larger search would only distract from it.
             (self.coverage.unfinished, self.coverage.advice) = (Vec::new(), Vec::new());
         }
         let (challenge, source) = (&self.challenge, &self.source);

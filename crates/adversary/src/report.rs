@@ -281,12 +281,13 @@ fn stall_summary(steps: usize, repetitions: usize) -> String {
     let finding = match repetitions {
         0 => tr!(
             "A goal is still not met in step {steps}, and no repeating part was found. That is \
-             weak evidence of a livelock, and not a proof: the run could make progress later."
+             weak evidence of a livelock, and not a proof: the search cannot rule out later \
+             progress."
         ),
         _ => tr!(
             "The adversary repeated the last part of this run another {repetitions} times, and a \
-             goal was still not met. That is evidence of a livelock, but not a proof: the run \
-             could make progress later."
+             goal was still not met. That is evidence of a livelock, but not a proof: the search \
+             cannot rule out later progress."
         ),
     };
     format!("{} {finding}", tr!("This is not a win."))

@@ -11,10 +11,17 @@ use crate::{Basis, Cause, Fact};
 use i18n::tr;
 use machine::Time;
 use scene::Target;
+use scene::metrics::LINE_BREAK;
 use serde::Serialize;
 
 /// The reading time of one character, which is about 270 words a minute.
 const MS_PER_CHARACTER: u32 = 38;
+
+/// The number of Latin letters that are as wide as an East Asian character.
+const IDEOGRAPH_WIDTH: usize = 2;
+
+/// The number of Latin letters that take as long to read as an East Asian character.
+const IDEOGRAPH_READING: usize = 5;
 /// The shortest time for which a sentence is shown.
 const SENTENCE_MS_MIN: u32 = 1_600;
 /// The time in which the playhead crosses a quiet stretch.
@@ -39,9 +46,11 @@ pub fn sentences(first: &str, second: &str) -> String {
     tr!("two sentences" => "{first} {second}")
 }
 
-/// Returns the length of a text in Latin letters. An East Asian character is as wide as two.
-fn length(text: &str) -> usize {
-    text.chars().map(|c| if c >= '\u{2e80}' { 2 } else { 1 }).sum()
+/// Returns the length of a text in Latin letters. An East Asian character counts as `ideograph`
+/// letters.
+fn length(text: &str, ideograph: usize) -> usize {
+    let letters = |c: char| if c >= '\u{2e80}' { ideograph } else { usize::from(c != LINE_BREAK) };
+    text.chars().map(letters).sum()
 }
 
 /// One sentence of a narration.
@@ -131,13 +140,17 @@ impl Cue {
     /// Returns the time that a reader needs for the sentence, in milliseconds.
     #[must_use]
     pub fn reading_ms(&self) -> u32 {
-        (length(&self.text) as u32 * MS_PER_CHARACTER).max(SENTENCE_MS_MIN)
+        (length(&self.text, IDEOGRAPH_READING) as u32 * MS_PER_CHARACTER).max(SENTENCE_MS_MIN)
     }
 
     /// Adds a cue of the same instant. If both texts do not fit, the later one remains, except that
     /// an optional text never replaces a required one.
     fn absorb(&mut self, later: &mut Self) {
-        let fits = length(&self.text) + length(&later.text) < JOINED_MAX;
+        let fits = [&self.text, &later.text]
+            .map(|text| length(text, IDEOGRAPH_WIDTH))
+            .iter()
+            .sum::<usize>()
+            < JOINED_MAX;
         if fits && self.text != later.text {
             self.text = sentences(&self.text, &later.text);
             self.basis.extend(std::mem::take(&mut later.basis));

@@ -2,7 +2,7 @@
 //!
 //! A *message* is a whole sentence or label, and its English text is its *key*. An argument is a
 //! name, a number or another complete message, and never a part of a sentence. Without a
-//! [translator](with_translator), every message is English.
+//! [catalogue](set_catalogue), every message is English.
 //!
 //! ```
 //! use i18n::{tr, translate};
@@ -26,9 +26,12 @@
 //! assert_eq!(translate(TITLE), "Timeline");
 //! ```
 
+mod catalogue;
+
 use std::cell::Cell;
 use std::fmt::{Display, Write};
 
+pub use catalogue::{Catalogue, FIELD_SEPARATOR, PLURAL_COUNTS, RECORD_SEPARATOR};
 pub use i18n_macro::tr;
 
 /// A function that returns the translation of a key, in the plural form for a count. A key has the
@@ -36,10 +39,45 @@ pub use i18n_macro::tr;
 pub type Translator = fn(key: &'static str, count: u64) -> Option<&'static str>;
 
 thread_local! {
+    #[cfg(not(target_arch = "wasm32"))]
     static TRANSLATOR: Cell<Option<Translator>> = const { Cell::new(None) };
+    static CATALOGUE: Cell<Option<&'static Catalogue>> = const { Cell::new(None) };
 }
 
-/// Calls `action`, and translates the messages that it formats on this thread.
+/// The catalogue of every thread that has none of its own.
+#[cfg(not(target_arch = "wasm32"))]
+static PROCESS_CATALOGUE: std::sync::OnceLock<&'static Catalogue> = std::sync::OnceLock::new();
+
+/// Translates the messages of this thread from now on. Returns the previous catalogue.
+pub fn set_catalogue(catalogue: Option<&'static Catalogue>) -> Option<&'static Catalogue> {
+    CATALOGUE.replace(catalogue)
+}
+
+/// Translates the messages of every thread that has no catalogue of its own. Only the first call
+/// has an effect, and it must come before any text is computed.
+#[cfg(not(target_arch = "wasm32"))]
+pub fn set_process_catalogue(catalogue: &'static Catalogue) {
+    PROCESS_CATALOGUE.get_or_init(|| catalogue);
+}
+
+/// Returns the catalogue that translates the messages of this thread.
+#[must_use]
+pub fn catalogue() -> Option<&'static Catalogue> {
+    let own = CATALOGUE.get();
+    #[cfg(not(target_arch = "wasm32"))]
+    let own = own.or_else(|| PROCESS_CATALOGUE.get().copied());
+    own
+}
+
+/// Returns the translation of a text that is not in the source code, such as a lesson's caption.
+#[must_use]
+pub fn translate_content(text: &str) -> &str {
+    catalogue().and_then(|catalogue| catalogue.get(text, 1)).unwrap_or(text)
+}
+
+/// Calls `action`, and passes the messages that it formats on this thread to a function, before
+/// any catalogue. The function can invent translations, or record the keys.
+#[cfg(not(target_arch = "wasm32"))]
 pub fn with_translator<T>(translator: Translator, action: impl FnOnce() -> T) -> T {
     let previous = TRANSLATOR.replace(Some(translator));
     let result = action();
@@ -61,7 +99,11 @@ pub fn english(key: &str, count: u64) -> &str {
 }
 
 fn template(key: &'static str, count: u64) -> &'static str {
-    let translation = TRANSLATOR.get().and_then(|translator| translator(key, count));
+    #[cfg(not(target_arch = "wasm32"))]
+    if let Some(translation) = TRANSLATOR.get().and_then(|translator| translator(key, count)) {
+        return translation;
+    }
+    let translation = catalogue().and_then(|catalogue| catalogue.get(key, count));
     translation.unwrap_or_else(|| english(key, count))
 }
 

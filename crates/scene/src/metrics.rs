@@ -168,22 +168,53 @@ const OTHERS: [(char, u16, u16); 34] = [
     ('⟩', 390, 457),
 ];
 
-/// Breaks `text` between words into lines of at most `max` pixels. A word that is wider than `max`
-/// gets its own line.
+/// The invisible character at which a line may break in a script without spaces, such as Chinese.
+/// A translation gets these when its catalogue is compiled.
+pub const LINE_BREAK: char = '\u{200b}';
+
+/// Adds a [`LINE_BREAK`] wherever Unicode's rules (UAX #14) let a line break beside an East Asian
+/// character. A page does not contain this function, whose tables are large.
+#[must_use]
+pub fn mark_line_breaks(text: &str) -> String {
+    let (mut marked, mut start) = (String::with_capacity(2 * text.len()), 0);
+    for (end, _) in unicode_linebreak::linebreaks(text) {
+        marked.push_str(&text[start..end]);
+        if let Some((before, after)) =
+            text[..end].chars().next_back().zip(text[end..].chars().next())
+            && before.max(after) >= '\u{2e80}'
+            && !(before.is_whitespace() || before == LINE_BREAK)
+        {
+            marked.push(LINE_BREAK);
+        }
+        start = end;
+    }
+    marked
+}
+
+/// Breaks `text` between words, and at each [`LINE_BREAK`], into lines of at most `max` pixels. A
+/// word that is wider than `max` gets its own line.
 #[must_use]
 pub fn wrap(text: &str, font: Font, max: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for word in text.split_whitespace() {
-        if let Some(last) = lines.last_mut() {
-            let length = last.len();
-            last.push(' ');
-            last.push_str(word);
-            if text_width(last, font) <= max {
-                continue;
+    for mut word in text.split_whitespace() {
+        let mut gap = " ";
+        while !word.is_empty() {
+            let (part, rest) = word.split_once(LINE_BREAK).unwrap_or((word, ""));
+            let is_appended = lines.last_mut().is_some_and(|last| {
+                let length = last.len();
+                last.push_str(gap);
+                last.push_str(part);
+                let fits = text_width(last, font) <= max;
+                if !fits {
+                    last.truncate(length);
+                }
+                fits
+            });
+            if !is_appended {
+                lines.push(part.to_owned());
             }
-            last.truncate(length);
+            (word, gap) = (rest, "");
         }
-        lines.push(word.to_owned());
     }
     lines
 }
@@ -251,6 +282,14 @@ mod tests {
             prop_assert!(text_width(&short, font) <= max.max(text_width(&text, font).min(max)) + 0.001);
             prop_assert!(short == text || short.is_empty() || text.starts_with(short.trim_end_matches('…')));
         }
+    }
+
+    #[test]
+    fn a_script_without_spaces_breaks_at_its_marks() {
+        let text = "副\u{200b}本 A 已\u{200b}崩\u{200b}溃。";
+        assert_eq!([mark_line_breaks("副本 A 已崩溃。"), mark_line_breaks(text)], [text; 2]);
+        assert_eq!(wrap(text, REGULAR_10, 55.0), ["副本 A 已崩", "溃。"]);
+        assert_eq!(wrap(text, REGULAR_10, 1.0), ["副", "本", "A", "已", "崩", "溃。"]);
     }
 
     #[test]

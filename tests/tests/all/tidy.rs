@@ -8,13 +8,13 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 20] = [
+const CORE: [(&str, &str); 22] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
     ("geo", "i18n input"),
     ("params", "i18n"),
-    ("reference", ""),
+    ("reference", "i18n translations"),
     ("scene", "i18n"),
     ("svg", "scene"),
     ("protocols", "machine"),
@@ -24,7 +24,9 @@ const CORE: [(&str, &str); 20] = [
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
     ("diagrams", "check explore figure geo i18n machine models params protocols scene sim"),
-    ("lessons", "challenges figure machine params scene svg"),
+    ("translations", "i18n scene"),
+    ("languages", "i18n translations"),
+    ("lessons", "challenges figure i18n machine params scene svg translations"),
     ("challenges", "i18n"),
     ("adversary", "challenges check diagrams explore i18n machine scene sim"),
     ("histories", "check figure i18n input machine scene svg"),
@@ -35,14 +37,18 @@ const CORE: [(&str, &str); 20] = [
 const PROGRAMS: [(&str, &str); 10] = [
     (
         "site",
-        "check diagrams figure lab lessons machine mdbook-bivalent params reference scene svg",
+        "check diagrams figure i18n lab languages lessons machine mdbook-bivalent params reference \
+         scene svg translations",
     ),
     (
         "bivalent",
-        "adversary challenges check diagrams explore figure geo histories input lab lessons machine \
-         models params protocols reference scene server sim site svg",
+        "adversary challenges check diagrams explore figure geo histories i18n input lab languages \
+         lessons machine models params protocols reference scene server sim site svg translations",
     ),
-    ("mdbook-bivalent", "diagrams figure input lessons machine params reference svg"),
+    (
+        "mdbook-bivalent",
+        "diagrams figure i18n input languages lessons machine params reference svg translations",
+    ),
     (
         "bivalent_web",
         "adversary challenges check diagrams figure geo histories i18n input lab machine models \
@@ -55,8 +61,8 @@ const PROGRAMS: [(&str, &str); 10] = [
     ("bindgen-command", ""),
     (
         "suite",
-        "adversary challenges check diagrams explore figure histories lab lessons machine \
-         models params protocols reference scene seeds sim site svg xtask",
+        "adversary challenges check diagrams explore figure histories i18n lab languages lessons \
+         machine models params protocols reference scene seeds sim site svg translations xtask",
     ),
 ];
 
@@ -65,7 +71,7 @@ const PROGRAMS: [(&str, &str); 10] = [
 const MAY_HAVE_CYCLES: [&str; 1] = ["figure"];
 
 /// The crates that embed the files in `content/`, and the parser of those files.
-const CONTENT: [&str; 4] = ["lessons", "reference", "site", "toml"];
+const CONTENT: [&str; 5] = ["languages", "lessons", "reference", "site", "toml"];
 
 /// Libraries that only `web` may depend on.
 const BROWSER: [&str; 5] =

@@ -2,7 +2,7 @@
 
 use crate::step::Step;
 use crate::world::{Request, World};
-use challenges::{Goal, SystemModel, Theorem};
+use challenges::{Faults, Goal, SystemModel, Theorem};
 use i18n::tr;
 
 /// The value of a bound that no run has reached.
@@ -163,6 +163,8 @@ impl Bounds {
         let is_cap = model.theorem() == Some(Theorem::Cap);
         let has_clocks = model.timing.max_delay_ms.is_some() && !model.timing.calm;
         let is_ordered = self.extent > Extent::Inputs;
+        let faults = model.faults;
+        let has_only_crashes = faults == Faults { crashes: faults.crashes, ..Faults::default() };
         let limits = [
             match self.clients {
                 Clients::Any(0) => None,
@@ -173,7 +175,9 @@ impl Bounds {
             },
             match self.faults {
                 _ if is_cap => Some(tr!("a partition from the start").to_owned()),
-                UNBOUNDED => Some(tr!("any faults").to_owned()),
+                count if count == UNBOUNDED || (has_only_crashes && count >= faults.crashes) => {
+                    Some(tr!("any faults").to_owned())
+                }
                 count => Some(tr!("at most {count} fault" | "at most {count} faults" % count)),
             },
             match self.timeouts {

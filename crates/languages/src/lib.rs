@@ -1,0 +1,1 @@
+//! Holds the catalogues in `content/translations/`.

@@ -1,0 +1,1 @@
+//! Extracts messages, and reads, checks and compiles gettext catalogues.
