@@ -7,6 +7,7 @@
 
 #[cfg(feature = "bench")]
 mod bench;
+mod catalogue;
 mod js;
 #[cfg(feature = "lab")]
 mod lab;
@@ -15,6 +16,7 @@ mod player;
 
 #[cfg(feature = "bench")]
 pub use bench::{BareRun, RewindableRun};
+pub use catalogue::{load_catalogue, select_catalogue};
 #[cfg(feature = "lab")]
 pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};
 pub use paint::paint;

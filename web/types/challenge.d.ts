@@ -78,4 +78,14 @@ export class Attempt {
     start(challenge: string, script: string, budget: number): void;
 }
 
+/**
+ * Reads the records of a catalogue, and returns its number, which is at least 1.
+ */
+export function load_catalogue(records: string): number;
+
+/**
+ * Translates all later texts with the catalogue of this number. The number 0 selects English.
+ */
+export function select_catalogue(number: number): void;
+
 export default function init(): Promise<unknown>;

@@ -556,11 +556,21 @@ export class Whole {
 }
 
 /**
+ * Reads the records of a catalogue, and returns its number, which is at least 1.
+ */
+export function load_catalogue(records: string): number;
+
+/**
  * Returns the hash of a link's run as 16 hexadecimal digits. Native builds give the same hash.
  *
  * # Errors
  * Fails if this module does not contain the diagram.
  */
 export function run_hash(link: string): string;
+
+/**
+ * Translates all later texts with the catalogue of this number. The number 0 selects English.
+ */
+export function select_catalogue(number: number): void;
 
 export default function init(): Promise<unknown>;

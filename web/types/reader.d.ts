@@ -12,6 +12,11 @@ import type * as wire from "./wire";
 export function decode(bytes: Uint8Array): { text: string; note: string | null };
 
 /**
+ * Reads the records of a catalogue, and returns its number, which is at least 1.
+ */
+export function load_catalogue(records: string): number;
+
+/**
  * Reads the text of a paste box. `chosen` holds indices of the preview's options, and `unit` is
  * the unit of bare numbers.
  *
@@ -19,5 +24,10 @@ export function decode(bytes: Uint8Array): { text: string; note: string | null }
  * `kind` does not name a [`figure::PasteBox`].
  */
 export function preview(kind: string, text: string, chosen?: Uint32Array | null, unit?: string | null): import('./page').Preview;
+
+/**
+ * Translates all later texts with the catalogue of this number. The number 0 selects English.
+ */
+export function select_catalogue(number: number): void;
 
 export default function init(): Promise<unknown>;

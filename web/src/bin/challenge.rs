@@ -13,6 +13,8 @@ use js_sys::Date;
 use machine::Progress;
 use wasm_bindgen::prelude::*;
 
+#[path = "../catalogue.rs"]
+pub mod catalogue;
 #[path = "../js.rs"]
 mod js;
 

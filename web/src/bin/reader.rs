@@ -16,6 +16,9 @@ use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
+#[path = "../catalogue.rs"]
+pub mod catalogue;
+
 fn main() {}
 
 /// The result of reading the text of a paste box.
