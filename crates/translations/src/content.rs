@@ -1,0 +1,203 @@
+//! Finds and translates the texts of the TOML files in `content/`. A text's key is the text itself.
+
+use scene::metrics::LINE_BREAK;
+use serde::de::DeserializeOwned;
+use std::ops::Range;
+use toml::de::{DeTable, DeValue};
+use toml::{Spanned, Table, Value};
+
+/// The paths of the values that readers see, without the indices of arrays. A table's path stands
+/// for all its values. Ids, links, expectations, solutions, scripts and sources are never translated.
+const TEXT_PATHS: &[&str] = &[
+    // Lessons, and the stories of incidents
+    "group",
+    "question",
+    "prompt",
+    "invitation.text",
+    "simplifications",
+    "definitions",
+    "errata.claim",
+    "errata.correction",
+    "examples.title",
+    "examples.caption",
+    "examples.names",
+    "examples.steps.caption",
+    "examples.steps.alt",
+    "examples.steps.question",
+    "tasks.goal",
+    "tasks.hints",
+    "tasks.success",
+    // The glossary
+    "terms.name",
+    "terms.forms",
+    "terms.meaning",
+    // Challenges
+    "title",
+    "goal",
+    "rules",
+    "hints",
+    "starts.title",
+    // Incidents
+    "incident.title",
+    "incident.summary",
+    "incident.explanation",
+    "incident.fix",
+    "incident.reported",
+    "incident.modelled",
+    "incident.omitted",
+];
+
+/// The path of the table whose keys are a question's answers.
+const FEEDBACK: &str = "examples.steps.question.feedback";
+
+/// Returns the path of a file's top-level table. A file of nothing but strings holds definitions.
+fn root_path(has_only_strings: bool) -> &'static str {
+    if has_only_strings { "definitions" } else { "" }
+}
+
+fn child_path(path: &str, key: &str) -> String {
+    if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") }
+}
+
+fn is_text(path: &str, value: &str) -> bool {
+    let is_within = |outer: &&str| {
+        path.strip_prefix(outer).is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+    };
+    TEXT_PATHS.iter().any(is_within) && value.contains(char::is_alphabetic)
+}
+
+/// Returns the translation of one text. A picture may show the same text, so its marks are removed.
+#[must_use]
+pub fn translate_text(text: &str) -> String {
+    i18n::translate_content(text).replace(LINE_BREAK, "")
+}
+
+/// Calls `action` without this thread's own catalogue. A file that is parsed only once must have
+/// the language of the process, whichever thread needs it first.
+pub fn in_process_language<T>(action: impl FnOnce() -> T) -> T {
+    let own = i18n::set_catalogue(None);
+    let result = action();
+    i18n::set_catalogue(own);
+    result
+}
+
+/// Parses a file, with its texts in the language of the process.
+///
+/// # Errors
+/// The file is not valid TOML, or does not describe a `T`.
+pub fn parse<T: DeserializeOwned>(toml: &str) -> Result<T, toml::de::Error> {
+    in_process_language(|| {
+        if i18n::catalogue().is_none() {
+            // An error then has a line number.
+            return toml::from_str(toml);
+        }
+        let mut table = toml.parse()?;
+        translate(&mut table);
+        table.try_into()
+    })
+}
+
+/// Returns the texts of a file in their order, with repeats. A malformed file has none.
+#[must_use]
+pub fn texts(toml: &str) -> Vec<String> {
+    located_texts(toml).into_iter().map(|(_, text)| text).collect()
+}
+
+/// Translates the texts of a parsed file.
+pub fn translate(table: &mut Table) {
+    translate_table(table, root_path(table.values().all(Value::is_str)));
+}
+
+fn translate_table(table: &mut Table, path: &str) {
+    for (key, mut value) in std::mem::take(table) {
+        translate_value(&mut value, &child_path(path, &key));
+        let is_answer = path == FEEDBACK && is_text(path, &key);
+        table.insert(if is_answer { translate_text(&key) } else { key }, value);
+    }
+}
+
+fn translate_value(value: &mut Value, path: &str) {
+    match value {
+        Value::String(text) if is_text(path, text) => *text = translate_text(text),
+        Value::Array(items) => items.iter_mut().for_each(|item| translate_value(item, path)),
+        Value::Table(table) => translate_table(table, path),
+        _ => {}
+    }
+}
+
+/// Translates the texts within a file's source, for a parser that needs the positions of values.
+#[must_use]
+pub fn translate_source(toml: &str) -> String {
+    let mut source = toml.to_owned();
+    if i18n::catalogue().is_some() {
+        for (range, text) in located_texts(toml).into_iter().rev() {
+            // A JSON string is also a TOML string.
+            let quoted = serde_json::Value::from(translate_text(&text)).to_string();
+            source.replace_range(range, &quoted);
+        }
+    }
+    source
+}
+
+/// Returns each text with the range of its literal, in order.
+fn located_texts(toml: &str) -> Vec<(Range<usize>, String)> {
+    let table = DeTable::parse(toml).map(Spanned::into_inner).unwrap_or_default();
+    let path = root_path(table.values().all(|value| value.get_ref().is_str()));
+    let mut found = Vec::new();
+    locate(&Spanned::new(0..toml.len(), DeValue::Table(table)), path, &mut found);
+    found.sort_by_key(|(range, _)| range.start);
+    found
+}
+
+fn locate(value: &Spanned<DeValue<'_>>, path: &str, found: &mut Vec<(Range<usize>, String)>) {
+    match value.get_ref() {
+        DeValue::String(text) if is_text(path, text) => {
+            found.push((value.span(), text.to_string()));
+        }
+        DeValue::Array(items) => items.iter().for_each(|item| locate(item, path, found)),
+        DeValue::Table(table) => {
+            for (key, value) in table {
+                if path == FEEDBACK && is_text(path, key.get_ref()) {
+                    found.push((key.span(), key.get_ref().to_string()));
+                }
+                locate(value, &child_path(path, key.get_ref()), found);
+            }
+        }
+        _ => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Translation;
+
+    const LESSON: &str = r#"
+        tasks = [{ id = "Yes", solution = [{ choose = ["n:A", "Yes"] }] }]
+        [[examples]]
+        title = '''Title'''
+        [[examples.steps]]
+        expect.result = "Yes"
+        question = { answers = ["Yes", "2"], correct = "Yes", feedback = { Yes = "Right" } }
+    "#;
+
+    #[test]
+    fn only_the_readers_texts_are_extracted() {
+        assert_eq!(texts(LESSON), ["Title", "Yes", "Yes", "Yes", "Right"]);
+        assert_eq!(texts("stale = 'Stale reads.'"), ["Stale reads."]);
+    }
+
+    #[test]
+    fn a_question_stays_matched_with_its_answers() {
+        let mut translation = Translation::empty("de").expect("a language");
+        translation.messages.insert("Yes".to_owned(), "\"J\u{200b}a\"".to_owned());
+        i18n::set_catalogue(Some(translation.catalogue()));
+        let mut table: Table = LESSON.parse().expect("TOML");
+        translate(&mut table);
+        assert_eq!(translate_source(LESSON).parse().as_ref(), Ok(&table));
+        let (before, question) = LESSON.split_once("question").expect("a question");
+        let question = question.replace("\"Yes\"", "Yes").replace("Yes", "'\"Ja\"'");
+        assert_eq!(format!("{before}question{question}").parse(), Ok(table));
+        i18n::set_catalogue(None);
+    }
+}

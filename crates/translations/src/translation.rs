@@ -1,0 +1,159 @@
+//! Checks the translations of a PO file, and compiles them for programs and pages.
+
+use crate::plurals::Plurals;
+use crate::po::{Entry, File, PoError, Status};
+use crate::{chapter, placeholders};
+use i18n::{Catalogue, FIELD_SEPARATOR, RECORD_SEPARATOR};
+use scene::metrics::mark_line_breaks;
+use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
+
+/// The translations of one language. Pages fetch its JSON, and stories carry it.
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
+pub struct Translation {
+    /// The language's BCP 47 tag.
+    pub language: String,
+    /// The index of the plural form of each count below [`i18n::PLURAL_COUNTS`], as a digit.
+    pub plurals: String,
+    /// The translation of each key. U+0000 separates its plural forms.
+    pub messages: BTreeMap<String, String>,
+}
+
+impl Translation {
+    /// Reads a PO file, without its empty, fuzzy and obsolete entries. A text that a picture may
+    /// wrap gets the marks of [`mark_line_breaks`].
+    ///
+    /// # Errors
+    /// The file is malformed, or a translation has wrong placeholders or a control character.
+    pub fn parse(po: &str) -> Result<Self, PoError> {
+        let File { plurals, entries, .. } = File::read(po)?;
+        let mut messages = BTreeMap::new();
+        for mut entry in entries.into_iter().filter(|it| it.status() == Some(Status::Translated)) {
+            check(&entry, &plurals).map_err(|message| PoError::new(entry.line, message))?;
+            if entry.references.is_empty() || !entry.references.iter().all(|it| is_page_text(it)) {
+                entry.forms = entry.forms.iter().map(|form| mark_line_breaks(form)).collect();
+            }
+            messages.insert(entry.key, entry.forms.join("\0"));
+        }
+        Ok(Self { plurals: plurals.digits(), language: plurals.language, messages })
+    }
+
+    /// Creates a translation without messages. Its tag has the canonical spelling.
+    ///
+    /// # Errors
+    /// The language is unknown.
+    pub fn empty(language: &str) -> Result<Self, PoError> {
+        let plurals = File::new(language)?.plurals;
+        let messages = BTreeMap::new();
+        Ok(Self { plurals: plurals.digits(), language: plurals.language, messages })
+    }
+
+    /// Adds the messages of `other`, which replace those with the same key.
+    pub fn extend(&mut self, other: Self) {
+        self.messages.extend(other.messages);
+    }
+
+    /// Keeps only the messages whose key passes a test.
+    pub fn retain(&mut self, mut is_kept: impl FnMut(&str) -> bool) {
+        self.messages.retain(|key, _| is_kept(key));
+    }
+
+    /// Returns a catalogue with these messages. It is never freed.
+    #[must_use]
+    pub fn catalogue(&self) -> &'static Catalogue {
+        let mut text = self.plurals.clone();
+        for (key, forms) in &self.messages {
+            text += &format!("{RECORD_SEPARATOR}{key}{FIELD_SEPARATOR}{forms}");
+        }
+        Catalogue::load(text)
+    }
+}
+
+/// Returns true if the texts of this file appear only in HTML, which the browser wraps.
+fn is_page_text(reference: &str) -> bool {
+    ["content/", "crates/site/", "web/js/"].iter().any(|folder| reference.starts_with(folder))
+}
+
+fn check(entry: &Entry, plurals: &Plurals) -> Result<(), String> {
+    let Entry { key, forms, references, .. } = entry;
+    for (index, form) in forms.iter().enumerate() {
+        // The reader has refused every control character other than line breaks and tabs.
+        if let Some(char) = form.chars().find(|char| char.is_control() && !key.contains(*char)) {
+            return Err(format!("the translation has the control character {char:?}"));
+        }
+        placeholders::check(key, form, key.contains('\0') && plurals.is_singular(index))?;
+        if references.iter().any(|reference| reference.starts_with("content/chapter/")) {
+            chapter::check(key, form)?;
+        }
+    }
+    Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Parses entries that start on line 3.
+    fn parse(language: &str, entries: &str) -> Result<Translation, PoError> {
+        Translation::parse(&format!("msgid \"\"\nmsgstr \"Language: {language}\\n\"\n{entries}"))
+    }
+
+    const RUNS: &str = "msgid \"One run\"\nmsgid_plural \"{count} runs\"\n";
+
+    #[test]
+    fn a_file_is_read_as_editors_save_it() {
+        let po = format!(
+            "\u{feff}#, fuzzy\nmsgid \"\"\nmsgstr \"\"\n\"Language: de_DE\\n\"\n\n\
+             msgctxt \"verb\"\nmsgid \"\"\n\"Re\"\n  \"ad\" \nmsgstr \"Lesen\"\n\
+             {RUNS}msgstr[0] \"Ein Lauf\"\nmsgstr[1] \"{{count}} Läufe\"\n\n\
+             #, fuzzy\n#| msgid \"A\"\nmsgid \"B\"\nmsgstr \"{{b}}\"\n\n\
+             msgid \"C\"\nmsgstr \"\"\n\n#~ msgid \"D\"\n#~ msgstr \"d\""
+        );
+        let translation = Translation::parse(&po.replace('\n', "\r\n")).expect("valid");
+        assert_eq!((&*translation.language, translation.messages.len()), ("de-DE", 2));
+        let catalogue = translation.catalogue();
+        assert_eq!(catalogue.get("verb\u{4}Read", 1), Some("Lesen"));
+        let forms = [1, 2].map(|count| catalogue.get("One run\0{count} runs", count));
+        assert_eq!(forms, [Some("Ein Lauf"), Some("{count} Läufe")]);
+        // A truncated file is read or refused, but never causes a panic.
+        let refused = po.char_indices().filter(|it| Translation::parse(&po[..it.0]).is_err());
+        assert!(refused.count() > 100);
+    }
+
+    #[test]
+    fn a_mistake_is_reported_with_its_line() {
+        let chapter = "#: content/chapter/a.md\nmsgid \"a\"\nmsgstr \"<b>a</b>\"";
+        for (language, entries, line, message) in [
+            ("de", "msgid \"{a}\"\nmsgstr \"{a} {b}\"", 4, "no placeholder {b}"),
+            ("de", "msgid \"{count}\"\nmsgstr \"a\"", 4, "lacks the placeholder {count}"),
+            ("de", "msgid \"{a}\"\nmsgstr \"{a} {\"", 4, "braces"),
+            ("zh", &format!("{RUNS}msgstr[0] \"a\""), 5, "lacks the placeholder {count}"),
+            ("de", &format!("{RUNS}msgstr[0] \"a\""), 5, "plural forms is 1, but de has 2"),
+            ("de", &format!("{RUNS}msgstr \"a\""), 5, "expected msgstr[0]"),
+            ("de", "msgid \"a\"\nmsgstr \"\u{1b}\"", 4, "U+001B"),
+            ("de", "msgid \"a\"\nmsgstr \"a\\n\"", 4, "control character"),
+            ("de", "msgid \"a\"\nmsgstr \"a \"b\"\"", 4, "closing quote"),
+            ("de", "msgid \"a\"\nmsgstr „a“", 4, "straight double quotes"),
+            ("de", "msgid \"a\"\nmsgstr \"L\u{fffd}ufe\"", 4, "UTF-8"),
+            ("de", "msgid \"a\"", 3, "expected msgstr"),
+            ("de", "msgid \"a\"\nmsgstr \"\"\nmsgid \"a\"\nmsgstr \"\"", 6, "line 4 already"),
+            ("de", "\"Plural-Forms: nplurals=3; plural=0;\"", 3, "nplurals=2"),
+            ("de", "\"Content-Type: text/plain; charset=GBK\"", 3, "UTF-8"),
+            ("de", chapter, 5, "<b>"),
+            ("", "", 2, "must name the language"),
+        ] {
+            let error = parse(language, entries).expect_err(message);
+            assert!(error.line == line && error.message.contains(message), "{message}: {error}");
+        }
+    }
+
+    #[test]
+    fn only_the_texts_of_pictures_get_line_breaks() {
+        let text = |reference: &str| {
+            let entry = format!("#: {reference}\nmsgid \"a\"\nmsgstr \"分区。\"");
+            parse("zh-Hans", &entry).expect("valid").messages["a"].clone()
+        };
+        assert_eq!(text("crates/figure/src/a.rs"), "分\u{200b}区。");
+        assert_eq!(text("content/glossary.toml crates/site/templates/a.html"), "分区。");
+    }
+}
