@@ -14,6 +14,26 @@
 
 /** @typedef {string | [singular: string, plural: string]} Key */
 
+/** @import { Language } from "./language/language.js" */
+
+/** @type {Language | undefined} the language of the messages, unless they are English */
+export let currentLanguage;
+
+/**
+ * Translates all later messages. A figure selects its own language whenever it is used.
+ * @param {Language | undefined} language
+ */
+export function selectLanguage(language) {
+  currentLanguage = language;
+}
+
+/**
+ * Returns the length of a text in Latin letters, as crates/figure/src/narration.rs counts it.
+ * @param {string} text
+ * @param {number} ideograph the number of letters for an East Asian character: 2 for its width, or 5 for its reading time
+ */
+export const lengthOf = (text, ideograph) => [...text].reduce((sum, letter) => sum + (letter < "\u2e80" ? 1 : ideograph), 0);
+
 /**
  * @overload
  * @param {Key} key
@@ -32,10 +52,14 @@
  * Formats a message. Each argument is inserted as it is, and is never read as a placeholder or as markup.
  * @param {Key} key
  * @param {Record<string, any>} [args]
+ * @param {string} [context]
  * @returns {string | (string | Node)[]}
  */
-export function tr(key, args = {}) {
-  const template = typeof key === "string" ? key : key[args.count === 1 ? 0 : 1];
+export function tr(key, args = {}, context) {
+  const forms = [key].flat();
+  const count = forms.length > 1 ? args.count : 1;
+  // A catalogue's keys have gettext's compiled form.
+  const template = currentLanguage?.find((context ? `${context}\x04` : "") + forms.join("\0"), count) || forms[count === 1 ? 0 : 1];
   // The names of the placeholders are at the odd indices.
   const parts = template.split(/\{(\w+)\}/).map((part, index) => {
     if (index % 2 === 0) return part;

@@ -23,6 +23,8 @@ export interface BivalentProperties {
   against: string | null;
   /** Names for nodes, clients and keys, such as "A:Oslo,B:Paris". */
   names: string | null;
+  /** The language of the figure's own texts, such as "zh-Hans". The default is English, whatever the page's `lang` is. */
+  language: string | null;
   /** The alt text of the picture with which the figure opens. The default describes that moment. */
   alt: string | null;
   theme: "light" | "dark" | "auto" | null;

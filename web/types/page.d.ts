@@ -20,7 +20,13 @@ export type Step = Omit<wire.Step, "question" | "spans"> & { question?: Question
 export type Example = Omit<wire.Example, "steps"> & { steps: Step[] };
 
 /** An author's story. `verdicts` and `controls` are values of the element's attributes `verdicts` and `params`. */
-export type Story = { title: string; steps: Step[]; verdicts?: string; controls?: string };
+export type Story = { title: string; steps: Step[]; verdicts?: string; controls?: string } & Partial<LanguageChoice>;
+
+/** The messages of one language. `plurals` has the index of the form of each count below 200, and U+0000 separates the forms. */
+export type Translation = { language: string; plurals: string; messages: Record<string, string> };
+
+/** A language's tag, and an author's own messages, which take precedence over the site's. */
+export type LanguageChoice = { language: string; translation?: Translation };
 
 /** A wasm module of the site; that of the workers has the classes that a job is of. */
 export type Module = typeof module;

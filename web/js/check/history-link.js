@@ -1,6 +1,6 @@
 // A link that holds a short history and its options, in the fragment: `#model=…&init=…&isolation=…&history=…`.
 
-import { compressed } from "../figure/shell.js";
+import { compressed } from "../figure/compression.js";
 import { tr } from "../i18n.js";
 
 /** The largest number of characters in a link. Chat programs and mail clients cut longer links. */

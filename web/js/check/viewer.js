@@ -1,6 +1,7 @@
 // The picture of a checked history, with its tabs and its bar. The worker draws the visible window as SVG.
 
-import { clamp, dark, s, save, show, text } from "../figure/shell.js";
+import { save } from "../figure/save.js";
+import { clamp, dark, s, show, text } from "../figure/shell.js";
 import { inline } from "../panels/below.js";
 import { listen } from "./gestures.js";
 import { count, part, tableOf } from "./parts.js";

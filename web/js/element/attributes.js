@@ -8,7 +8,20 @@ export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 /** The attributes that are either on or off. */
 const SWITCHES = ["autoplay", "controls", "compact", "opening"];
 
-export const ATTRIBUTES = ["src", "against", "names", "theme", "reveal", "steps", "clock", "moment", "alt", ...PARTS, ...SWITCHES];
+export const ATTRIBUTES = [
+  "src",
+  "against",
+  "names",
+  "theme",
+  "reveal",
+  "steps",
+  "clock",
+  "moment",
+  "alt",
+  "language",
+  ...PARTS,
+  ...SWITCHES,
+];
 
 /**
  * Returns true if a switch is on. Some frameworks write "false" instead of removing the attribute.

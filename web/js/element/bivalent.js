@@ -18,6 +18,7 @@ import {
 import { setClock, takeLead } from "./clock.js";
 import { exposeParts, makeFooter } from "./footer.js";
 import { containKeys } from "./key-boundary.js";
+import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make, STEP_PICTURE } from "./markup.js";
 import { openAt } from "./moment.js";
@@ -26,9 +27,11 @@ import { Selection } from "./selection.js";
 import { answerKey, hasStory, hasStrayStep, stepElements, stepSources } from "./story-source.js";
 import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { site } from "../site/addresses.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
+/** @import { LanguageChoice } from "../../types/page.d.ts" */
+/** @import { Language } from "../language/language.js" */
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Narration } from "./narration.js" */
 /** @import { Pair } from "./pair.js" */
@@ -39,6 +42,9 @@ const LOAD_MARGIN = "50%";
 /** The attributes that an element with `against` passes on to its two figures. */
 const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock"];
 
+/** The events in whose handlers a figure may format a message. */
+const INPUT_EVENTS = ["click", "keydown", "input", "change", "pointerdown", "pointermove", "pointerup", "focusin", "toggle"];
+
 /** @implements {BivalentMethods} */
 class BivalentFigure extends HTMLElement {
   static observedAttributes = ATTRIBUTES;
@@ -47,7 +53,7 @@ class BivalentFigure extends HTMLElement {
   #placeholder = new Placeholder(this, () => this.play());
   #live = make("div", { className: "running", hidden: true, ...ENGLISH });
   #problem = make("p", { className: "problem", role: "alert", ...ENGLISH });
-  #key = make("div", { className: "key" });
+  #key = make("div", { className: "key", ...ENGLISH });
   #body = make("div", { className: "body" }, this.#placeholder.el, this.#live, make("slot", { name: "steps" }), this.#key);
   #root = make("figure", { className: "root", part: "figure" }, this.#body);
   #sensor = make("span", { className: "sensor" });
@@ -78,6 +84,12 @@ class BivalentFigure extends HTMLElement {
   #source = "";
   /** False until the element is first connected, and while it is disconnected. */
   #connected = false;
+  /** @type {Language | undefined} */
+  #language;
+  /** @type {LanguageChoice | undefined} the choice of the element with `against` that this element is a part of */
+  #inheritedChoice;
+  /** @type {string | null} the translation in the slot `steps` when the figure started to load */
+  #translationJson = null;
 
   constructor() {
     super();
@@ -88,6 +100,7 @@ class BivalentFigure extends HTMLElement {
     containKeys(this.#shadow);
     this.addEventListener("error", () => this.#figure && !this.#figure.player && this.#showStopped());
     for (const type of ["pointerdown", "keydown"]) this.addEventListener(type, () => this.#figure && takeLead(this.#figure), true);
+    for (const type of INPUT_EVENTS) this.#shadow.addEventListener(type, () => this.#useLanguage(), true);
   }
 
   connectedCallback() {
@@ -124,6 +137,7 @@ class BivalentFigure extends HTMLElement {
     if (before === now) return;
     if (["src", "against", "opening"].includes(name)) return this.#restart(null);
     if (name === "names") return this.#rename();
+    if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
     if (name === "theme") this.#applyTheme();
@@ -196,6 +210,7 @@ class BivalentFigure extends HTMLElement {
   #wait() {
     const id = diagramOf(sourceOf(this));
     if (!id) return;
+    this.#useLanguage();
     if (!isDiagramId(id)) {
       this.#placeholder.hideImage();
       return this.#fail(new Error(tr('there is no diagram "{id}"', { id })));
@@ -204,9 +219,45 @@ class BivalentFigure extends HTMLElement {
     this.#showLive(false);
     this.#body.classList.toggle("coming", !onRequest || isSmall(this));
     this.#placeholder.offerStart(onRequest);
-    this.#placeholder.update();
+    this.#updatePlaceholder();
     this.#visibility.disconnect();
     if (!onRequest) this.#visibility.observe(this);
+  }
+
+  async #updatePlaceholder() {
+    const [generation, choice] = [this.#generation, this.#inheritedChoice ?? choiceInMarkup(this)];
+    if (choice && !this.#language) {
+      // An invalid choice is reported when the figure loads.
+      const language = await languageOf(choice, "interface").catch(() => undefined);
+      if (generation !== this.#generation) return;
+      if (!this.#language) this.#setLanguage(language);
+    }
+    this.#placeholder.update();
+  }
+
+  /** @param {Language | undefined} language the language of the element's own texts */
+  #setLanguage(language) {
+    this.#language = language;
+    for (const el of [this.#live, this.#problem, this.#key]) el.lang = language?.textTag ?? "en";
+    this.#placeholder.setLanguage(language);
+    this.#applyLayout();
+  }
+
+  /** Selects the language in this script and in the figure's, which are separate bundles. */
+  #useLanguage() {
+    selectLanguage(this.#language);
+    this.#figure?.useLanguage();
+  }
+
+  /** Reopens the current run in the language that the element now asks for. */
+  #changeLanguage() {
+    this.#restart(this.#state() ?? this.#saved);
+  }
+
+  /** @param {string} module the name of the figure's module */
+  async #loadLanguage(module) {
+    const choice = this.#inheritedChoice ?? (await choiceOf(this));
+    return choice && languageOf(choice, module);
   }
 
   /** @returns {Promise<Figure | null>} */
@@ -214,8 +265,10 @@ class BivalentFigure extends HTMLElement {
     const generation = this.#generation;
     const saved = this.#saved?.link;
     let loaded, comparison, sources;
+    this.#translationJson = translationJson(this);
+    this.#useLanguage();
     try {
-      loaded = await load(diagramOf(saved ?? sourceOf(this)));
+      loaded = await load(diagramOf(saved ?? sourceOf(this)), (module) => this.#loadLanguage(module));
       sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
       if (this.hasAttribute("against")) comparison = await script("pair");
     } catch (error) {
@@ -227,6 +280,10 @@ class BivalentFigure extends HTMLElement {
       this.#stop();
       return null;
     }
+    // The parser may have reached the list of steps meanwhile.
+    if (this.#translationJson !== translationJson(this)) return this.#load();
+    this.#setLanguage(loaded.language);
+    loaded.selectLanguage(loaded.language);
     applyStyles(this.#shadow, (this.#figureStyle = loaded.style));
     this.#showLive(true);
     [this.#source] = sources;
@@ -268,7 +325,7 @@ class BivalentFigure extends HTMLElement {
    * @param {string} link
    * @param {Awaited<ReturnType<typeof load>>} loaded
    */
-  #openFigure(link, { Figure, Player, module }) {
+  #openFigure(link, { Figure, Player, module, language }) {
     const box = make("div", {});
     this.#live.replaceChildren(box);
     const linkPlays = /[?&]play\b/i.test(link);
@@ -276,7 +333,9 @@ class BivalentFigure extends HTMLElement {
     const opened = plays && !linkPlays ? `${link}${link.includes("?") ? "&" : "?"}play` : link;
     // A small figure shows none of the diagram's texts. It needs them only to find an example's opening moment.
     const deferTexts = isSmall(this) && (keyOf(link, "t") != null || hasStory(this));
-    const figure = (this.#figure = new Figure(box, opened, { Player, module, base: site, host: this, themed: this.#root, deferTexts }));
+    const options = { Player, module, language, base: site, host: this, themed: this.#root, deferTexts };
+    const figure = (this.#figure = new Figure(box, opened, options));
+    this.#useLanguage();
     if (!figure.player) return figure;
     if (!plays) figure.pause();
     exposeParts(figure);
@@ -300,6 +359,7 @@ class BivalentFigure extends HTMLElement {
   #openPair({ Pair }, links) {
     const shared = SHARED.filter((name) => this.hasAttribute(name)).map((name) => [name, this.getAttribute(name)]);
     const pair = (this.#pair = new Pair(links, Object.fromEntries(shared)));
+    for (const el of pair.elements) el.#inheritedChoice = this.#language?.choice;
     this.#applyLayout();
     this.#live.replaceChildren(pair.el);
     for (const type of ["change", "answer", "error"])
@@ -329,12 +389,13 @@ class BivalentFigure extends HTMLElement {
       if (generation !== this.#generation) return;
       if (!figures.every((figure) => figure?.player)) return this.#root.classList.remove("narrated");
       this.#narration ??= new Narration(this, figures, {
-        sources: () => stepSources(this, this.#source),
+        sources: () => ({ ...stepSources(this, this.#source), tag: captionTag(this) }),
         report: (message) => this.#showProblem(message),
         lead: () => takeLead(figures[0]),
       });
       await this.#narration.update();
     } catch (error) {
+      this.#useLanguage();
       if (generation === this.#generation) this.#showProblem(tr("The steps could not be loaded: {reason}.", { reason: error.message }));
     }
   }
@@ -342,8 +403,9 @@ class BivalentFigure extends HTMLElement {
   #childrenChanged() {
     this.#applyLayout();
     if (this.#narration?.hasStory && !hasStory(this)) this.#restart(this.#state());
+    else if ((this.#figure || this.#pair) && this.#translationJson !== translationJson(this)) this.#changeLanguage();
     else if (this.#figure || this.#pair) this.#narrate();
-    else if (isDiagramId(diagramOf(sourceOf(this)))) this.#placeholder.update();
+    else if (isDiagramId(diagramOf(sourceOf(this)))) this.#updatePlaceholder();
   }
 
   /** Reopens the current run with new names. */
@@ -361,7 +423,7 @@ class BivalentFigure extends HTMLElement {
     const started = this.#starting;
     this.#stop();
     this.#saved = state;
-    this.#applyLayout();
+    this.#setLanguage(undefined);
     if (!this.#connected) return;
     this.#wait();
     if (started && isDiagramId(diagramOf(sourceOf(this)))) this.start();
@@ -384,6 +446,7 @@ class BivalentFigure extends HTMLElement {
   /** @param {Error} error the reason why the figure cannot load */
   #fail(error) {
     console.error(error);
+    this.#useLanguage();
     this.#starting = null;
     this.#body.classList.remove("coming");
     this.#showProblem(tr("This figure could not be loaded: {reason}.", { reason: error.message }));
@@ -429,6 +492,7 @@ class BivalentFigure extends HTMLElement {
     classList.toggle("guided", hasStory(this));
     classList.toggle("illustrated", illustrated);
     dataset.transport = this.getAttribute("transport") ?? (isOn(this, "compact") ? "play" : "full");
+    selectLanguage(this.#language);
     this.#key.replaceChildren(...answerKey(this).map((line) => make("p", {}, line)));
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);

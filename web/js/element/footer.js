@@ -1,6 +1,6 @@
 // The additions to a figure that is embedded: its CSS parts, and the row of buttons under its caption.
 
-import { ENGLISH, make } from "./markup.js";
+import { make } from "./markup.js";
 import { isStandalone } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -27,18 +27,19 @@ export function exposeParts({ stage, panel, transport, guide }) {
  * @returns {HTMLElement}
  */
 export function makeFooter(figure, toggleControls) {
+  const props = { className: "foot", part: "foot", dir: "ltr", lang: figure.root.lang };
   const controls = make("button", { type: "button", onclick: toggleControls }, tr("Controls"));
-  if (isStandalone) return make("div", { className: "foot", part: "foot", ...ENGLISH }, controls, figure.voice.el);
+  if (isStandalone) return make("div", props, controls, figure.voice.el);
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const page = make("a", { target: "_blank", rel: "noopener" }, tr("Open the full page"));
   /** @param {boolean} moment */
   const update = (moment) => {
-    const { storyFragment } = figure.guide;
+    const storyFragment = figure.guide.steps?.storyFragment ?? "";
     const href = figure.address(storyFragment ? figure.entry.id : figure.link(moment)) + storyFragment;
     if (page.href !== href) page.href = href;
   };
   update(false);
   for (const type of ["report", "storylink"]) figure.addEventListener(type, () => figure.player && update(!figure.playing));
   page.addEventListener("click", () => update(true));
-  return make("div", { className: "foot", part: "foot", ...ENGLISH }, controls, share, figure.voice.el, page);
+  return make("div", props, controls, share, figure.voice.el, page);
 }

@@ -8,6 +8,8 @@ import { isOutdated, refreshElementScript, updatedReason } from "../site/release
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
 
+/** @import { Language } from "../language/language.js" */
+
 /** The element's name. */
 export const NAME = "bivalent-figure";
 
@@ -39,7 +41,7 @@ async function explainFailure(error) {
 
 /**
  * Loads one of this build's scripts.
- * @param {"shell" | "pair" | "narration"} name
+ * @param {"shell" | "pair" | "narration" | "language"} name
  * @returns {Promise<any>}
  */
 export const script = (name) => importAsset(`${name}.js`).catch(explainFailure);
@@ -59,8 +61,12 @@ async function file(name) {
 /** Returns true if a text has the form of a diagram's id. No other text ever becomes part of a request. */
 export const isDiagramId = (id) => /^[a-z0-9-]+$/.test(id);
 
-/** Loads everything that a live figure of the diagram `id` needs. */
-export async function load(id) {
+/**
+ * Loads everything that a live figure of a diagram needs.
+ * @param {string} id
+ * @param {(module: string) => Promise<Language | undefined>} loadLanguage loads the figure's language for a module
+ */
+export async function load(id, loadLanguage) {
   if (!isDiagramId(id)) throw new Error(tr('there is no diagram "{id}"', { id }));
   if (!isSupportedBrowser())
     throw new Error(tr("this browser is too old, and the figure needs {browsers}", { browsers: supportedBrowsers() }));
@@ -68,12 +74,13 @@ export async function load(id) {
   checkRelease();
   const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */
-  const { Figure, keepPoster, module } = shell;
+  const { Figure, keepPoster, module, selectLanguage } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
   const name = chosen(id, weights);
-  const { Player } = await module(name).catch(explainFailure);
-  return { Figure, Player, keepPoster, module: name, style };
+  const [exports, language] = await Promise.all([module(name).catch(explainFailure), loadLanguage(name)]);
+  const { Player } = language?.translate(exports) ?? exports;
+  return { Figure, Player, keepPoster, selectLanguage, language, module: name, style };
 }
 
 /**
@@ -98,15 +105,16 @@ function run(link) {
 /**
  * Returns the address of a static image of the link's run. If the site has none, the image shows the diagram's title.
  * @param {string} link
+ * @param {string} folder the folder of a language's pages with its slash, or ""
  */
-export async function picture(link) {
+export async function picture(link, folder) {
   const [id] = link.split("?");
   const stills = await listed().then(
     (catalogue) => Object.entries(catalogue.stills),
     () => [],
   );
   const path = stills.find(([known]) => run(known) === run(link))?.[1];
-  return { src: new URL(`${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
+  return { src: new URL(`${folder}${path ?? `${id}/cover.svg`}?build=${build}`, site).href, showsRun: Boolean(path) };
 }
 
 /** The module with every diagram. */

@@ -1,6 +1,6 @@
 // Builds the element's shadow tree, and applies style sheets to it and to the host page.
 
-/** The figure's text is English, whatever the language of the host page. The caption is the host's own. */
+/** The figure's text is English until it has another language, whatever the host page's is. The caption is the host's own. */
 export const ENGLISH = { dir: "ltr", lang: "en" };
 
 /** The picture in a story's step: the author's image, or a canvas that the element adds for print. */

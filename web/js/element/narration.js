@@ -9,6 +9,8 @@ import { STEP_PICTURE } from "./markup.js";
 import { ScrollSteps } from "./scroll-steps.js";
 import { tr } from "../i18n.js";
 
+export { linkedChoice } from "../story/story.js";
+
 /** @import { Issue, Step } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
@@ -23,6 +25,7 @@ import { tr } from "../i18n.js";
  * @property {number} start the number of the slotted step to open with
  * @property {{ verdicts?: string, controls?: string }} parts the attributes `verdicts` and `params`, if they are present
  * @property {string | null} selector the attribute `steps`
+ * @property {string} tag the language of the captions, unless a story in the fragment names its own
  * @property {boolean} hasOwnStart true if the figure plays by itself, or if its link has a time
  */
 
@@ -100,8 +103,10 @@ export class Narration {
     // When a figure's texts arrive, its guide opens the built-in example. That must happen first.
     await Promise.allSettled(this.#figures.map((figure) => figure.texts));
     if (this.#until.signal.aborted || !this.#figures.every((figure) => figure.player)) return;
+    this.#figures[0].useLanguage();
     const sources = this.#sources();
     const results = await Promise.allSettled([this.#updateStory(sources), this.#updateProse(sources)]);
+    this.#figures[0].useLanguage();
     const stray = sources.hasStrayStep
       ? new Error(tr('each step must be an <li> of an <ol slot="steps"> that is a child of the element'))
       : null;
@@ -113,7 +118,7 @@ export class Narration {
   }
 
   /** @param {Sources} sources */
-  async #updateStory({ link, view, slotted, fragment, start, parts }) {
+  async #updateStory({ link, view, slotted, fragment, start, parts, tag }) {
     if (!slotted.length && !fragment) return;
     const [figure] = this.#figures;
     const { classList } = figure.guide.el;
@@ -123,14 +128,14 @@ export class Narration {
       // The parser may not have reached the rest of the last step.
       const isParsed = this.#host.ownerDocument.readyState !== "loading";
       const mistakes = slotted.flatMap((el, index) => (isParsed ? markupMistakes(el) : []).map((message) => stepFinding(index, message)));
-      const story = slotted.length ? JSON.stringify([steps, mistakes]) : fragment;
+      const story = slotted.length ? JSON.stringify([steps, mistakes, tag]) : fragment;
       if (story === this.#story && JSON.stringify(parts) === this.#parts) return;
       const step = story === this.#story ? figure.guide.storyStep : undefined;
       [this.#story, this.#parts] = [story, JSON.stringify(parts)];
       this.#lead();
       const title = this.#host.querySelector(":scope>[slot=caption]")?.textContent?.trim() || figure.entry.title;
-      if (slotted.length) showStory(figure, { title, steps, ...parts }, { step: step ?? start, mistakes });
-      classList.toggle("authored", slotted.length > 0 || (await openLinkedStory(figure, fragment, { ...parts, step })));
+      if (slotted.length) showStory(figure, { title, steps, ...parts, ...figure.language?.choice }, { step: step ?? start, mistakes, tag });
+      classList.toggle("authored", slotted.length > 0 || (await openLinkedStory(figure, fragment, { ...parts, step, tag })));
     } catch (error) {
       this.#story = "";
       classList.remove("authored");

@@ -5,7 +5,7 @@ import { Job } from "../workers/job.js";
 import { fillTable } from "../figure/notes.js";
 import { button, h, slide, text } from "../figure/shell.js";
 import { site } from "../site/addresses.js";
-import { tr } from "../i18n.js";
+import { currentLanguage, selectLanguage, tr } from "../i18n.js";
 
 /** @import { Between, Parting } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -20,6 +20,7 @@ export class Pair {
   sliding = false;
   /** True if something other than the slider has changed a run since the slider was created. */
   outdated = true;
+  language = currentLanguage;
 
   /**
    * @param {string[]} links
@@ -36,6 +37,8 @@ export class Pair {
       el.addEventListener("change", () => this.changed());
       return el;
     });
+    // A new element selects its own language.
+    selectLanguage(this.language);
     this.between = h("div.between");
     this.says = h("div.parting", { role: "status" });
     this.table = h("table.differs");
@@ -60,6 +63,7 @@ export class Pair {
   /** @param {boolean} folded true to put the slider and the differences in a closed section */
   fold(folded) {
     if (folded === Boolean(this.folded)) return;
+    selectLanguage(this.language);
     // A reason why the runs cannot be compared stays visible, above the runs.
     const report = this.el.firstChild === this.says ? [this.scroll] : [this.says, this.scroll];
     this.folded?.remove();
@@ -106,6 +110,7 @@ export class Pair {
 
   async compare() {
     const [one, other] = this.elements.map((el) => el.link());
+    selectLanguage(this.language);
     const job = (this.job = new Job("Compare", one, other));
     text(this.says, tr("Computing both runs…"));
     try {
@@ -129,6 +134,7 @@ export class Pair {
     const at = figures.findIndex((figure) => figure?.player);
     if (at < 0 || figures[0]?.entry?.id === figures[1]?.entry?.id) return;
     const link = this.elements[at].link();
+    selectLanguage(this.language);
     const href = new URL(`compare/?${new URLSearchParams({ a: link, b: link })}`, site).href;
     const label = at ? tr("Open the second run twice, and change one copy") : tr("Open the first run twice, and change one copy");
     this.says.append(h("a", { href }, label));

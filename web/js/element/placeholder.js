@@ -4,13 +4,18 @@ import { diagramOf, sourceOf } from "./attributes.js";
 import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
+
+/** @import { Language } from "../language/language.js" */
 
 export class Placeholder {
   #host;
   #image = make("img", { part: "poster", decoding: "async", onerror: () => (this.#image.hidden = true) });
-  #blank = make("div", { className: "blank", part: "poster", hidden: true }, tr("Interactive figure"));
+  #blank = make("div", { className: "blank", part: "poster", hidden: true });
+  #label = make("span", {});
   #button;
+  /** @type {Language | undefined} */
+  #language;
   /** Counts the updates, so that a slow one does not overwrite a later one. */
   #updates = 0;
   /** True if our image shows the host's run. */
@@ -23,7 +28,16 @@ export class Placeholder {
    */
   constructor(host, onclick) {
     this.#host = host;
-    this.#button = make("button", { className: "start", part: "start", type: "button", onclick }, make("span", {}, tr("Run this figure")));
+    this.#button = make("button", { className: "start", part: "start", type: "button", onclick }, this.#label);
+    this.setLanguage(undefined);
+  }
+
+  /** @param {Language | undefined} language the language of the texts, and of the image after the next update */
+  setLanguage(language) {
+    selectLanguage((this.#language = language));
+    this.el.lang = language?.textTag ?? "en";
+    this.#blank.textContent = tr("Interactive figure");
+    this.#label.textContent = tr("Run this figure");
   }
 
   /** True if the page has its own image. */
@@ -66,8 +80,9 @@ export class Placeholder {
       return;
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
+    selectLanguage(this.#language);
     const alt = (this.#image.alt = host.getAttribute("alt") || tr("A static image of the diagram {id}.", { id: diagramOf(link) }));
-    const { src, showsRun } = await picture(await shownLink(host, link).catch(() => link));
+    const { src, showsRun } = await picture(await shownLink(host, link).catch(() => link), this.#language?.folder ?? "");
     if (update !== this.#updates || this.el.hidden) return;
     this.#showsRun = showsRun;
     this.#show(src, alt);

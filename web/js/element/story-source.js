@@ -42,7 +42,7 @@ export function hasStrayStep(host) {
 /**
  * @param {Element} host
  * @param {string} link the link that the element shows
- * @returns {import("./narration.js").Sources}
+ * @returns {Omit<import("./narration.js").Sources, "tag">}
  */
 export const stepSources = (host, link) => ({
   link,

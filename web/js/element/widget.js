@@ -5,7 +5,7 @@ import { tr } from "../i18n.js";
 
 /** The same list as in attributes.js. */
 const ATTRIBUTES =
-  "src against names theme reveal steps clock moment alt view verdicts params transport actions autoplay controls compact opening".split(
+  "src against names theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening".split(
     " ",
   );
 
@@ -91,7 +91,9 @@ const siteOf = (address) => /^(https?:\/\/[^?#]+\/)[a-z0-9-]+\/?(?:[?#]|$)/.exec
 async function define(address) {
   const site = siteOf(address);
   if (!site) throw new Error(tr("src must be the full address of a run, as shown in the Share dialog"));
-  await import(`${site}bivalent.js`);
+  // The address of a translated page has the language's folder after the site's.
+  const [, parent] = /^(https?:\/\/.+\/)[a-z]{2,3}(?:-[A-Za-z\d]+)*\/$/.exec(site) ?? [];
+  await import(`${site}bivalent.js`).catch((error) => (parent ? import(`${parent}bivalent.js`) : Promise.reject(error)));
 }
 
 export default { render };

@@ -1,7 +1,8 @@
 // The buttons that save an animation or an offline file, for Share and for the editor. The code that
 // makes the files loads when one of them is pressed.
 
-import { button, h, later, save, show, text } from "../figure/shell.js";
+import { save } from "../figure/save.js";
+import { button, h, later, show, text } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -39,6 +40,7 @@ export function exportControls(figure, story) {
   const report = async (message) => {
     text(progress, message);
     await nextTask();
+    figure.useLanguage();
     if (isCancelled || !el.isConnected || el.closest("dialog:not([open])") || !figure.player) throw new Error(tr("it was cancelled"));
   };
   /**

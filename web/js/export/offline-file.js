@@ -2,10 +2,11 @@
 // and crates/site/src/standalone.rs describes its fields.
 
 import { trusted } from "../figure/shell.js";
+import { loadLanguage } from "../language/language.js";
 import { asset } from "../site/addresses.js";
 import { stepPictures } from "../story/pictures.js";
 import { storyHtml } from "../story/story-html.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 /** @import { Story } from "../story/story.js" */
@@ -20,27 +21,45 @@ import { tr } from "../i18n.js";
 export async function offlineFile(figure, story, progress) {
   const { id } = figure.entry;
   const title = story.title || figure.entry.title;
-  const element = await illustratedElement(figure, { ...story, title }, progress);
+  const choice = story.language ? { language: story.language, translation: story.translation } : figure.language?.choice;
+  const language = choice && (await loadLanguage(choice, id));
+  // The file cannot fetch the site's messages, so they join the author's.
+  const translation = language?.translation ?? undefined;
+  const element = await illustratedElement(figure, { ...story, title, language: choice?.language, translation }, progress);
   await progress(tr("Loading the figure's code…"));
   // In a draft, all diagrams are in one module.
   const module = id in (await (await load("catalogue.json")).json()).weights ? id : "lab";
+  const template = await (await load("standalone/template.txt")).text();
+  selectLanguage(language);
+  const [answers, translated] = [answerKey(story), choice ? translatedTemplate(template, choice.language) : template];
   /** @param {string} path */
   const read = (path) => load(path.replace("DIAGRAM", id).replace("MODULE", module));
   /** @type {Record<string, (path: string) => string | Promise<string>>} */
   const fields = {
     title: () => escaped(title),
     diagram: () => id,
-    figure: () => element + answerKey(story),
+    figure: () => element + answers,
     text: async (path) => escaped(await (await read(path)).text()),
     code: async (path) => (await (await read(path)).text()).replace(/<(?=\/script|!--)/g, "\\x3C"),
     data: async (path) => packed(await read(path)),
   };
-  const parts = (await (await load("standalone/template.txt")).text()).split(/\{\{(.*?)\}\}/);
+  const parts = translated.split(/\{\{(.*?)\}\}/);
   /** @param {string} field */
   const fill = (field) => fields[field.split(" ")[0]](field.split(" ")[1]);
   const filled = await Promise.all(parts.map((part, index) => (index % 2 ? fill(part) : part)));
   await progress("");
   return new Blob(filled, { type: "text/html" });
+}
+
+/**
+ * Returns the template with a language, and with its footer in the selected language.
+ * @param {string} template
+ * @param {string} tag a valid language tag
+ */
+function translatedTemplate(template, tag) {
+  // Two braces would start a field.
+  const footer = escaped(tr("Made with Bivalent. Licence notices")).replaceAll("{", "&#123;");
+  return template.replace(/(?<=<html lang=")en/, tag).replace(/(?<=<summary>)[^<]*/, () => footer);
 }
 
 /**

@@ -2,9 +2,10 @@
 
 import { exampleMoment } from "../element/moment.js";
 import { dark } from "../figure/shell.js";
+import { loadLanguage } from "../language/language.js";
 import { newContext } from "../story/pictures.js";
 import { Job } from "../workers/job.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -34,10 +35,14 @@ const CHECK_INTERVAL = 100;
  * @returns {Promise<T>}
  */
 export async function withSlides(figure, { story, frameDuration }, progress, use) {
+  const { language, translation, ...animated } = story ?? {};
+  // The worker takes the language that is selected, and a draft's may differ from the figure's.
+  selectLanguage(language ? await loadLanguage({ language, translation }, figure.module) : figure.language);
   const job = new Job("Animation", frameDuration);
+  figure.useLanguage();
   try {
     const link = figure.plain + (figure.plain.includes("?") ? "" : "?v=1") + figure.stage.viewKeys();
-    const planned = story ? job.ask("story", JSON.stringify(story)) : job.ask("run", link, exampleMoment(figure));
+    const planned = story ? job.ask("story", JSON.stringify(animated)) : job.ask("run", link, exampleMoment(figure));
     const durations = await reporting(planned, () => progress(tr("Computing the run…")));
     const [context, isDark] = [newContext(WIDTH, HEIGHT), dark(figure.themed)];
     /** @param {number} index */

@@ -1,7 +1,8 @@
 // The explanations that a page adds to its live figure: the legend, and the meanings of its controls and metrics.
 
 import { openAt } from "./menu.js";
-import { currentPanel, dark, h, mark, section, show } from "./shell.js";
+import { mark } from "./panel-address.js";
+import { button, currentPanel, dark, h, section, show } from "./shell.js";
 import { samples } from "./legend.js";
 import { tr } from "../i18n.js";
 
@@ -15,8 +16,30 @@ export async function about(figure) {
   const legend = new Legend(figure, texts.legend);
   figure.addEventListener("report", () => legend.show());
   if (figure.page) remember(figure);
-  figure.controls.explain(texts.helps);
-  figure.panel.explain(texts.measures, (opener, words) => explain(figure, opener, words));
+  for (const { spec, help, label } of /** @type {any[]} */ (figure.controls.rows))
+    label.title = help.textContent = texts.helps[spec.id] ?? "";
+  defineMeasures(figure, texts.measures);
+}
+
+/**
+ * Adds the definitions of the verdicts, and makes the name of each metric open its definition.
+ * @param {import("./figure.js").Figure} figure
+ * @param {Record<string, string>} measures
+ */
+function defineMeasures(figure, measures) {
+  const { panel } = figure;
+  /** @param {any} row */
+  const define = (row) => {
+    const [words, name] = [measures[row.dataset.id], row.firstChild];
+    if (!words || name.querySelector("button")) return;
+    const opener = button(name.textContent, () => explain(figure, opener, words));
+    opener.className = "term";
+    opener.setAttribute("aria-haspopup", "dialog");
+    name.replaceChildren(opener);
+  };
+  Object.assign(panel, { measures, onRow: define });
+  for (const row of panel.el.querySelectorAll("tr")) define(row);
+  for (const chip of /** @type {NodeListOf<any>} */ (panel.chips.querySelectorAll(".chip"))) panel.fill(chip, chip.verdict);
 }
 
 /** Opens the view or the verdict that the address names, and keeps the open verdict in the address. */

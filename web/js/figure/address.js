@@ -1,6 +1,7 @@
 // Links as addresses, and the address bar of a figure that has a page to itself.
 
-import { currentPanel, fragment, packed, withData } from "./fragment.js";
+import { currentPanel, fragment, PAIR_MAX, withData } from "./fragment.js";
+import { later } from "./modules.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -34,6 +35,17 @@ export function same(entry, ...queries) {
       .sort()
       .join("&");
   return plain(queries[0]) === plain(queries[1]);
+}
+
+/**
+ * Compresses the long settings of a link or an address into its fragment. The script for that loads only if the link
+ * is long. If it cannot be loaded, the link stays as it is.
+ * @param {string} link
+ * @returns {Promise<string>}
+ */
+export async function packed(link) {
+  const script = link.length > PAIR_MAX && (await later("compression").catch(() => null));
+  return script ? script.packed(link) : link;
 }
 
 export class AddressBar {

@@ -4,7 +4,6 @@
 
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
-import { objectsButton } from "./objects.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 import { tr } from "../i18n.js";
 
@@ -51,7 +50,7 @@ export class Stage {
     this.tip = h("div.tip", { hidden: true });
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
-    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, objectsButton(figure), this.tip);
+    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.makeObjectsButton(), this.tip);
     this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");
@@ -70,6 +69,18 @@ export class Stage {
     this.pin = h("div.pin", {}, this.tabs.el, this.area);
     this.el = h("div.stage", {}, this.pin);
     this.listen();
+  }
+
+  /** Makes the button that lists the objects without a tab stop. It is visible only while it has the focus. */
+  makeObjectsButton() {
+    const el = button(tr("List messages and other objects"), () => {
+      // Messages would arrive while the reader chooses.
+      this.figure.pause();
+      this.figure.later("objects");
+    });
+    el.className = "objects";
+    el.setAttribute("aria-haspopup", "menu");
+    return el;
   }
 
   /** Where time has an axis, it can be shown closer, farther, or whole. */
@@ -312,14 +323,6 @@ export class Stage {
     el.addEventListener("focus", () => el.matches(":focus-visible") && tell());
     el.addEventListener("blur", () => this.point(null));
     return el;
-  }
-
-  /** The `index`-th thing in the picture: selected if it can be, or else given the focus. */
-  choose(index) {
-    const el = this.hits.children[index];
-    if (!el) return;
-    const [target] = [...this.hits.kept].find(([, kept]) => kept === el);
-    if (!this.pick(target)) el.focus();
   }
 
   /** Takes the target's own choice, done by pointing alone or at least about the picture, if it has one. */

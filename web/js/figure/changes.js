@@ -57,29 +57,13 @@ export function adjustParameter(figure, id, value) {
   figure.notes?.tasks?.recordSetting(id);
   // A task is about the times of its own run.
   if (figure.notes?.tasks?.isActive) return setParameter(figure, id, value);
-  if (id === entry.subject && !guide.isScripted && openSubject(figure, value)) return null;
+  if (id === entry.subject && !guide.isScripted && figure.notes?.openSubject(value)) return null;
   // A run that counts steps has no times to stretch.
   if (entry.clock) return setParameter(figure, id, value, true);
   const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
   figure.rerun(adjustment?.moment ?? now);
   return adjustment?.warning;
-}
-
-/**
- * Opens the first example of a subject. Returns false if the subject has no example.
- * @param {Figure} figure
- * @param {string} value the entry of the diagram's subject menu
- */
-function openSubject(figure, value) {
-  const { subject = "", specs } = figure.entry;
-  const usual = specs.find(({ id }) => id === subject)?.default;
-  const openings = figure.examples.map(({ steps }) => steps[0]);
-  const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
-  if (!step) return false;
-  const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : "";
-  figure.openLink(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`, false);
-  return true;
 }
 
 /**
@@ -91,8 +75,7 @@ export function perform(figure, { kind, code }) {
   if (kind === "example") return figure.notes?.openExample(code);
   if (kind === "open") {
     if (isStandalone) return figure.status(tr("This offline file holds only one diagram."));
-    const [id, query] = code.split("?");
-    return void open(new URL(`${id}/${query ? `?${query}` : ""}`, figure.base), figure.page ? "_self" : "_blank");
+    return void open(figure.address(code), figure.page ? "_self" : "_blank");
   }
   const wasAtEnd = figure.moment >= figure.call("end");
   const [before, shownTime, issue] = [figure.plain, figure.moment, figure.call("act", kind, code)];
@@ -122,17 +105,6 @@ export function perform(figure, { kind, code }) {
   if (kind === "intervene" || replayFrom) figure.narrator.playTo(() => figure.call("consequence", now));
   // Settings that bring their own scenario have returned the playhead to the start.
   else if (kind === "set" && now === 0 && /(^|&)ev=/.test(code)) figure.narrator.playTo(() => figure.call("representative_time"));
-}
-
-/**
- * Removes an intervention.
- * @param {Figure} figure
- * @param {number} index
- */
-export function removeIntervention(figure, index) {
-  const now = figure.moment;
-  figure.call("forget", index);
-  figure.rerun(now);
 }
 
 /**

@@ -2,7 +2,7 @@
 
 import { adjustParameter } from "./changes.js";
 import { button, clamp, h, show, slide, text } from "./dom.js";
-import { tr } from "../i18n.js";
+import { lengthOf, tr } from "../i18n.js";
 
 /** A raw value (an integer) as typed in a link. */
 const WRITE = { duration: (raw) => `${raw}us`, share: (raw) => `${raw / 1e4}%`, rate: (raw) => `${raw / 1e3}` };
@@ -109,17 +109,6 @@ export class Controls {
     return row;
   }
 
-  /**
-   * Says what each parameter means.
-   * @param {Record<string, string>} helps
-   */
-  explain(helps) {
-    for (const row of this.rows) {
-      text(row.help, helps[row.spec.id] ?? "");
-      row.label.title = row.help.textContent;
-    }
-  }
-
   /** A number: a range and a field that shows the value with its unit and takes a typed one. */
   amount(row) {
     const { spec } = row;
@@ -140,7 +129,7 @@ export class Controls {
       range.setAttribute("aria-valuetext", value.display);
       field.value = spec.kind === "count" ? value.text : value.display;
       // The field fits a long unit. It never shrinks, which would resize the slider during a drag.
-      longest = Math.max(longest, field.value.length);
+      longest = Math.max(longest, lengthOf(field.value, 2));
       field.style.minWidth = `${longest}ch`;
     };
     return [range, field];

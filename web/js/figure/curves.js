@@ -3,6 +3,7 @@
 import { Sampler } from "../workers/sampler.js";
 import { asset } from "../site/addresses.js";
 import { Chart } from "./chart.js";
+import { lateStyles } from "./late-styles.js";
 
 /** @import { SampledRun } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
@@ -51,9 +52,9 @@ export class Curves {
       sizes.observe(slider.range);
     }
     if (figure.entry.charted) {
-      this.#chart = new Chart(figure.uid, () => this.#enlarge());
-      figure.chartSlot.replaceChildren(this.#chart.el);
-      sizes.observe(this.#chart.el);
+      const { el } = (this.#chart = new Chart(figure.uid, () => this.#enlarge()));
+      Promise.resolve(lateStyles()).then(() => figure.chartSlot.replaceChildren(el));
+      sizes.observe(el);
     }
     figure.until.signal.addEventListener("abort", () => sizes.disconnect());
     figure.addEventListener("report", () => this.#follow());

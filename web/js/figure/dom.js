@@ -1,6 +1,5 @@
 // Small helpers for building the page. They know no figure.
 
-import { currentPanel, setPanel } from "./fragment.js";
 import { tr } from "../i18n.js";
 
 /**
@@ -115,19 +114,6 @@ export function list(parent, items, { key, make, update }) {
   }
   for (const el of old.values()) el.remove();
   parent.kept = kept;
-}
-
-/** Has the address name what was opened last, so that a link leads to it; or no longer. */
-export function mark(name, open) {
-  const named = currentPanel().split("?")[0] === name;
-  if (named !== open) setPanel(open ? name : "");
-}
-
-/** Hands the reader a file. */
-export function save(name, blob) {
-  const href = URL.createObjectURL(blob);
-  h("a", { href, download: name }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 /** Microseconds as seconds with a fixed number of decimals. */

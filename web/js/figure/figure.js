@@ -21,11 +21,12 @@ import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
 import { isStandalone } from "../site/addresses.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 let figures = 0;
 
 /** @import { Answer, Args, Example, Methods, Player, Schema, Texts } from "../../types/page.d.ts" */
+/** @import { Language } from "../language/language.js" */
 
 /**
  * Other scripts call its methods, and never assign its fields. It dispatches two internal events: `move` when
@@ -79,16 +80,20 @@ export class Figure extends EventTarget {
    * Opens `link` in `root` with the `Player` of its `module`; with `page`, address bar and keyboard are the figure's as well.
    * What happens to it is told to `host`; the theme is chosen on `themed`, or else for the page. The first caption may be
    * known before the others: `caption`. With `deferTexts`, the texts load when the reader first uses the figure.
+   * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string) => Player, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean }} options
+   * @param {{ Player: new (link: string) => Player, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language }} options
    */
   constructor(
     root,
     link,
-    { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false },
+    { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false, language },
   ) {
+    selectLanguage(language);
     super();
+    this.language = language;
+    root.lang = language?.textTag ?? "en";
     this.Player = Player;
     this.module = module;
     this.root = root;
@@ -280,8 +285,20 @@ export class Figure extends EventTarget {
     this.#player = null;
   }
 
+  /** Selects this figure's language for the scripts' messages. Another figure of the page may have selected its own. */
+  useLanguage() {
+    selectLanguage(this.language);
+  }
+
+  /** @param {"move" | "report" | "story" | "storylink"} type an internal event, whose listeners may drive other figures */
+  notify(type) {
+    this.dispatchEvent(new Event(type));
+    this.useLanguage();
+  }
+
   emit(type, detail) {
     this.host.dispatchEvent(new CustomEvent(type, { detail }));
+    this.useLanguage();
   }
 
   /** Begins with a run that was just loaded. */
@@ -334,6 +351,7 @@ export class Figure extends EventTarget {
   call(method, ...args) {
     const none = /** @type {any} */ (null);
     if (!this.player) return none;
+    this.useLanguage();
     try {
       return /** @type {any} */ (this.player)[method](...args);
     } catch (error) {
@@ -377,9 +395,9 @@ export class Figure extends EventTarget {
     return link && moment && this.asked?.question ? `${link}&why=${this.asked.question}` : link;
   }
 
-  /** The absolute address of a link. */
+  /** The absolute address of a link, in the figure's language if the site has pages in it. */
   address(link, base = this.base) {
-    return new URL(`${link.split("?")[0]}/${search(link)}`, base).href;
+    return new URL(`${this.language?.folder ?? ""}${link.split("?")[0]}/${search(link)}`, base).href;
   }
 
   /** A moment in words, as this figure counts. */
@@ -489,9 +507,11 @@ export class Figure extends EventTarget {
   async later(name, ...args) {
     try {
       const loaded = await later(name);
+      this.useLanguage();
       return await loaded[name](this, ...args);
     } catch (error) {
       console.error(error);
+      this.useLanguage();
       this.status(tr("This feature could not be opened ({reason}). Try again, or reload the page.", { reason: error.message }));
     }
   }

@@ -2,9 +2,6 @@
 // both compressed: `#lanes`, `#story=eJyr…&step=2`, `#z=eJwr…` or `#sweep?seeds=40&z=eJwr…`.
 // crates/params/src/link/compression.rs reads the settings.
 
-/** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
-const PAIR_MAX = 300;
-
 // Chat programs append text to a link, and some encode its `=` and `&`.
 const DATA = /(?:^#|&)z(?:=|%3D)([\w-]*)[^&]*/i;
 const STORY = /(?:^#|&)story(?:=|%3D)([\w-]*)(?:(?:&|&amp;|%26)step(?:=|%3D)(\d+))?[^&]*/i;
@@ -45,21 +42,6 @@ export function fragment(panel, data = dataIn(location.hash), story = storyIn(lo
 }
 
 /**
- * Names a panel in the page's address, or none for "".
- * @param {string} panel
- */
-export const setPanel = (panel) => history.replaceState(null, "", location.pathname + location.search + fragment(panel));
-
-/**
- * Records the current step of the story in the page's address.
- * @param {number} step
- */
-export function setStep(step) {
-  const story = storyIn(location.hash);
-  if (story && story.step !== step) history.replaceState(null, "", fragment(currentPanel(), undefined, { ...story, step }));
-}
-
-/**
  * Moves a fragment's compressed settings into the query, because links have no fragment inside the page.
  * @param {string} link
  * @param {string} hash
@@ -69,31 +51,5 @@ export function withData(link, hash) {
   return data ? `${link}${link.includes("?") ? "&" : "?"}z=${data}` : link;
 }
 
-/**
- * Compresses the long settings of a link or an address into its fragment.
- * @param {string} link
- * @returns {Promise<string>}
- */
-export async function packed(link) {
-  const [first, ...pairs] = link.split("&");
-  const long = pairs.filter((pair) => pair.length > PAIR_MAX);
-  if (!long.length) return link;
-  const short = pairs.filter((pair) => pair.length <= PAIR_MAX);
-  return `${[first, ...short, "z"].join("&")}#z=${await compressed(long.join("&"), "deflate", "&")}`;
-}
-
-/**
- * Compresses a text, and returns the bytes as base64url without padding. The result ends in a letter or a
- * digit, because Markdown and chat programs leave final punctuation out of a link.
- * @param {string} text
- * @param {CompressionFormat} format
- * @param {string} filler a character that the text's reader ignores at its end; it is appended to change the ending
- * @returns {Promise<string>}
- */
-export async function compressed(text, format, filler) {
-  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
-  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
-  const data = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
-  return /[-_]$/.test(data) ? compressed(text + filler, format, filler) : data;
-}
+/** A longer `key=value` pair moves from the query to the fragment, because servers limit the length of a query. */
+export const PAIR_MAX = 300;

@@ -1,6 +1,10 @@
 // The figure's keyboard shortcuts, which help.js lists. A handled key is cancelled, and the element then
 // keeps it from the host page.
 
+import { clamp } from "./shell.js";
+import { SPEEDS } from "./transport.js";
+import { tr } from "../i18n.js";
+
 /** @import { Choice } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
@@ -60,6 +64,29 @@ function towards(from, key) {
   };
 }
 
+/**
+ * @param {Figure} figure
+ * @param {number} by 1 for the next faster fixed speed, or -1 for the next slower one
+ */
+function changeSpeed(figure, by) {
+  const { playback, entry, transport } = figure;
+  const index = SPEEDS.indexOf(playback.speed ?? (entry.clock ? 2 : 0.1));
+  transport.setSpeed(SPEEDS[clamp(index + by, 0, SPEEDS.length - 1)]);
+  figure.status(tr("Speed {speed}", { speed: transport.speed.selectedOptions[0].text }));
+}
+
+/**
+ * Selects an object of the picture if it can be selected, and otherwise gives it the focus.
+ * @param {Figure} figure
+ * @param {number} index
+ */
+function choose({ stage }, index) {
+  const el = stage.hits.children[index];
+  if (!el) return;
+  const [target] = [...stage.hits.kept].find(([, kept]) => kept === el);
+  if (!stage.pick(target)) el.focus();
+}
+
 function deed(figure, key, shift) {
   const by = (way) => () => (shift ? figure.transport.scrub(way) : figure.step(way > 0));
   const fixed = {
@@ -68,8 +95,8 @@ function deed(figure, key, shift) {
     ArrowRight: by(1),
     Home: () => figure.seek(0),
     End: () => figure.seek(figure.call("end")),
-    "[": () => figure.transport.faster(-1),
-    "]": () => figure.transport.faster(1),
+    "[": () => changeSpeed(figure, -1),
+    "]": () => changeSpeed(figure, 1),
     "+": () => figure.stage.zoomBy(1 / 2),
     "-": () => figure.stage.zoomBy(2),
     0: () => figure.stage.zoomTo(1),
@@ -78,7 +105,7 @@ function deed(figure, key, shift) {
   };
   if (key === "Escape") return figure.stage.drawing && (() => figure.stage.setDrawing(false));
   if (key === "W") return figure.notes.why(figure.stage.pointed ?? figure.panel.chips.firstChild?.dataset.see)[0]?.pick;
-  if (/^[1-9]$/.test(key)) return () => figure.stage.choose(Number(key) - 1);
+  if (/^[1-9]$/.test(key)) return () => choose(figure, Number(key) - 1);
   const choice = acts(figure)[key];
   return fixed[key] ?? (choice && (() => figure.act(choice.action)));
 }

@@ -181,16 +181,16 @@ export class Loop {
     const figure = this.#figure;
     const { playback, guide, voice } = figure;
     const before = playback.shownTime;
-    const { time, cause, stopped } = playback.advance(elapsed, guide.stop(before ?? 0));
+    const { time, cause, stopped } = playback.advance(elapsed, guide.steps?.stop(before ?? 0) ?? null);
     if (stopped) this.reportSoon();
     if (time === before) return;
     if (cause !== "run") figure.call("seek", time);
     if (time < (before ?? 0)) voice.back(time);
     playback.markShown(time);
     voice.hear();
-    if (cause !== "seek") guide.followPlayhead(time);
+    if (cause !== "seek") guide.steps?.followPlayhead(time);
     this.#dirty = true;
-    figure.dispatchEvent(new Event("move"));
+    figure.notify("move");
   }
 
   /** @param {number} elapsed the real time since the last frame, in milliseconds */

@@ -6,24 +6,29 @@ import { importAsset } from "../site/addresses.js";
 const SCRIPTS = {
   about: () => import("./about.js"),
   bivalent: () => import("../element/bivalent.js"),
+  compression: () => import("./compression.js"),
   curves: () => import("./curves.js"),
   editor: () => import("../story/editor.js"),
   embed: () => import("../pages/embed.js"),
   explore: () => import("../panels/explore.js"),
   exports: () => import("../export/exports.js"),
+  front: () => import("../pages/front.js"),
   glossary: () => import("../panels/glossary.js"),
   help: () => import("../panels/help.js"),
   judge: () => import("../panels/judge.js"),
+  language: () => import("../language/language.js"),
+  linked: () => import("../pages/linked-story.js"),
   menu: () => import("./menu.js"),
   notes: () => import("./notes.js"),
+  objects: () => import("./objects.js"),
   pair: () => import("../element/pair.js"),
   precomputed: () => import("./precomputed.js"),
   present: () => import("../panels/present.js"),
   preview: () => import("../panels/preview.js"),
+  reason: () => import("./reason.js"),
   samples: () => import("./samples.js"),
   share: () => import("../panels/share.js"),
   shrink: () => import("../panels/shrink.js"),
-  story: () => import("../story/story.js"),
   sweep: () => import("../panels/sweep.js"),
   units: () => import("../workers/units.js"),
   why: () => import("../panels/why.js"),
@@ -35,6 +40,18 @@ const SCRIPTS = {
  * @returns {Promise<any>}
  */
 export const later = (name) => SCRIPTS[name]();
+
+/**
+ * Loads and selects the language of one of the site's pages. If that fails, the scripts' texts stay English.
+ * @returns {Promise<import("../language/language.js").Language | undefined> | undefined} undefined on an English page
+ */
+export const pageLanguage = () =>
+  document.documentElement.dataset.language
+    ? later("language").then(
+        ({ loadPageLanguage }) => loadPageLanguage(),
+        () => undefined,
+      )
+    : undefined;
 
 /** @type {Map<unknown, Promise<any>>} the load of each module by its name, and its start by its initialiser */
 const pending = new Map();

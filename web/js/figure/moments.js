@@ -1,7 +1,7 @@
 // The named moments below the time slider, and the shading of the run's partitions.
 
 import { clamp, h, s, show, text } from "./dom.js";
-import { tr } from "../i18n.js";
+import { lengthOf, tr } from "../i18n.js";
 
 /** Half the width of the slider's thumb, by which the ends of the track are inset. */
 const INSET = 9;
@@ -151,7 +151,7 @@ export class Moments {
 export function placeNames(ticks, cues, width) {
   let free = 0;
   return ticks.map((tick, index) => {
-    const length = cues[index].name.length * CHARACTER_WIDTH + 2 * GAP;
+    const length = lengthOf(cues[index].name, 2) * CHARACTER_WIDTH + 2 * GAP;
     const fitsLeft = tick - length >= free;
     if (fitsLeft && tick + length > (ticks[index + 1] ?? width)) {
       free = tick;

@@ -2,29 +2,25 @@
 // words; once they are loaded, what is often said and what is simplified.
 
 import { Edits } from "./edits.js";
+import { guideSteps } from "./guide-steps.js";
 import { invite } from "./invitation.js";
 import { pressed } from "./keys.js";
-import { asset, isStandalone } from "../site/addresses.js";
-import { button, h, list, removeIntervention, show } from "./shell.js";
+import { offerPanels } from "./offers.js";
+import { lateStyles } from "./late-styles.js";
+import { isStandalone } from "../site/addresses.js";
+import { button, h, list, show } from "./shell.js";
 import { Tasks } from "./tasks.js";
+import { ValueColors } from "./value-colors.js";
 import { tr } from "../i18n.js";
 
 /** @import { Example, FeedLine, Intervened, TextAlternative, Texts } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
-/** How long notes wait for their styles, in milliseconds. Without, they are plain. */
-const PATIENCE = 3000;
-
 /** Lines of the feed that are kept in sight. */
 const LINES = 40;
 
-// In pages of others the element brings them with its own.
-if (!customElements.get("bivalent-figure"))
-  await new Promise((done) => {
-    const href = asset("below.css").href;
-    document.head.append(h("link", { rel: "stylesheet", href, onload: done, onerror: done }));
-    setTimeout(done, PATIENCE);
-  });
+const styles = lateStyles();
+if (styles) await styles;
 
 export class Notes {
   causal = ["verdict"];
@@ -34,6 +30,9 @@ export class Notes {
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
+    guideSteps(figure);
+    this.colors = new ValueColors(figure.guide.words, figure.until.signal);
+    this.colors.show(figure.report.values ?? []);
     this.edits = new Edits(figure);
     this.deeds = h("ol.deeds");
     this.beside = h("a", {}, tr("Compare with the run without interventions"));
@@ -71,6 +70,11 @@ export class Notes {
     if (search) this.makeSearch(search);
     this.addTexts(texts);
     this.mine.after(new Feed(this.figure).el, fold(tr("Tools: stories, sweeps and counterexamples"), this.tools));
+  }
+
+  /** Adds the buttons that open the panels of a diagram's own page. */
+  offerPanels() {
+    offerPanels(this.figure);
   }
 
   /** The choice that shows a target's causal past, if it has one: messages, operations, processes and verdicts do. */
@@ -117,6 +121,22 @@ export class Notes {
     if (!step) return;
     const { link, at, view } = step;
     this.figure.openLink(`${link}${link.includes("?") ? "" : "?v=1"}&t=${at / 1e6}${view ? `&view=${view}` : ""}`);
+  }
+
+  /**
+   * Opens the first example of a subject. Returns false if the subject has no example.
+   * @param {string} value the entry of the diagram's subject menu
+   */
+  openSubject(value) {
+    const { figure } = this;
+    const { subject = "", specs } = figure.entry;
+    const usual = specs.find(({ id }) => id === subject)?.default;
+    const openings = figure.examples.map(({ steps }) => steps[0]);
+    const step = openings.find(({ link }) => (new URLSearchParams(link.split("?")[1]).get(subject) ?? usual) === value);
+    if (!step) return false;
+    const view = figure.stage.showsManyRuns ? figure.stage.viewKeys() : "";
+    figure.openLink(`${step.link}${step.link.includes("?") ? "" : "?v=1"}&t=${step.at / 1e6}${view}`, false);
+    return true;
   }
 
   makeExamples() {
@@ -248,3 +268,14 @@ const section = (title, ...content) => h("section", {}, h("h2", {}, title), ...c
 
 /** @param {string} title @param {...Node} content @returns {HTMLDetailsElement} a part that is closed at first */
 const fold = (title, ...content) => h("details.fold", {}, h("summary", {}, title), ...content);
+
+/**
+ * Removes an intervention.
+ * @param {Figure} figure
+ * @param {number} index
+ */
+function removeIntervention(figure, index) {
+  const now = figure.moment;
+  figure.call("forget", index);
+  figure.rerun(now);
+}

@@ -1,6 +1,6 @@
 // The keyboard's route to the objects of a picture that have a menu but no tab stop, such as messages in flight.
 
-import { button } from "./dom.js";
+import { menu } from "./menu.js";
 import { tr } from "../i18n.js";
 
 /** The most objects in one menu. A last entry leads to the next ones. */
@@ -13,21 +13,13 @@ const PAGE_LENGTH = 8;
 const isMessage = (target) => target.startsWith("m:");
 
 /**
- * Makes the button that lists those objects. It is visible only while it has the focus.
+ * Lists those objects in a menu.
  * @param {Figure} figure
- * @returns {HTMLButtonElement}
  */
-export function objectsButton(figure) {
-  const el = button(tr("List messages and other objects"), () => {
-    // Messages would arrive while the reader chooses.
-    figure.pause();
-    const objects = objectsWithMenus(figure);
-    if (objects.length) openList(figure, objects);
-    else figure.status(tr("No message or other object has a menu at this moment."));
-  });
-  el.className = "objects";
-  el.setAttribute("aria-haspopup", "menu");
-  return el;
+export function objects(figure) {
+  const found = objectsWithMenus(figure);
+  if (found.length) openList(figure, found);
+  else figure.status(tr("No message or other object has a menu at this moment."));
 }
 
 /**
@@ -42,9 +34,9 @@ function objectsWithMenus(figure) {
   const [messages, changeable, others] = [[], [], []];
   for (const [target, hit] of byTarget) {
     if (figure.stage.hits.kept?.get(target)?.tabIndex === 0) continue;
-    const menu = figure.call("menu", target);
-    if (menu.some(({ action }) => action.kind === "intervene")) (isMessage(target) ? messages : changeable).push(hit);
-    else if (menu.length || figure.notes?.why(target).length) others.push(hit);
+    const choices = figure.call("menu", target);
+    if (choices.some(({ action }) => action.kind === "intervene")) (isMessage(target) ? messages : changeable).push(hit);
+    else if (choices.length || figure.notes?.why(target).length) others.push(hit);
   }
   return [...messages, ...changeable, ...others];
 }
@@ -68,5 +60,5 @@ function openList(figure, objects) {
   const closed = () => figure.highlights.set("point", []);
   // The list opens beside the picture if there is room, so that the highlighted object stays visible.
   const { right, top } = stage.area.getBoundingClientRect();
-  figure.later("menu", { rect: new DOMRect(right, top), title: tr("Objects in the picture"), choices: [...choices, ...more], closed });
+  menu(figure, { rect: new DOMRect(right, top), title: tr("Objects in the picture"), choices: [...choices, ...more], closed });
 }

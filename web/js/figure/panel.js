@@ -3,7 +3,6 @@
 import { adjustParameter } from "./changes.js";
 import { button, h, list, reveal, section, show, text } from "./dom.js";
 import { HeadlineBox } from "./headline.js";
-import { explainResult } from "./reason.js";
 import { tr } from "../i18n.js";
 
 export const SIGNS = { holds: "✓", violated: "✕", unknown: "?" };
@@ -23,13 +22,18 @@ export class Panel {
   /** @type {string[] | null} the verdicts that are shown, by their ids; null for all */
   only = null;
 
+  /** @type {Record<string, string>} the definitions of the verdicts and the metrics by their ids, once they are loaded */
+  measures = {};
+  /** @type {((row: HTMLElement) => void) | null} called with each new row of the metrics */
+  onRow = null;
+
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
     this.chips = h("div.chips", { role: "group", "aria-label": tr("Verdicts") });
     this.metrics = h("tbody");
     this.headline = new HeadlineBox(
-      (id) => explainResult(figure, id),
+      (id) => figure.later("reason", id),
       ({ settings }) => settings.forEach(([id, value]) => adjustParameter(figure, id, value)),
     );
     this.el = section(tr("All checks"), this.chips, h("table", {}, h("caption.hide", {}, tr("Metrics")), this.metrics));
@@ -48,29 +52,6 @@ export class Panel {
     this.figure.more.open = this.el.open = chip.open = true;
     reveal(chip);
     chip.firstChild.focus();
-  }
-
-  /**
-   * Has each name open what it means.
-   * @param {Record<string, string>} measures
-   * @param {(opener: HTMLElement, words: string) => void} open
-   */
-  explain(measures, open) {
-    this.measures = measures;
-    this.open = open;
-    for (const row of this.el.querySelectorAll("tr")) this.define(row);
-    for (const chip of /** @type {NodeListOf<any>} */ (this.chips.querySelectorAll(".chip"))) this.fill(chip, chip.verdict);
-  }
-
-  /** Has the name of a row open what it means, where that is known. */
-  define(row) {
-    const words = this.measures?.[row.dataset.id];
-    const name = row.firstChild;
-    if (!words || name.querySelector("button")) return;
-    const opener = button(name.textContent, () => this.open?.(opener, words));
-    opener.className = "term";
-    opener.setAttribute("aria-haspopup", "dialog");
-    name.replaceChildren(opener);
   }
 
   /** @param {Report} report */
@@ -104,7 +85,7 @@ export class Panel {
     const row = h("tr", {}, h("th", { scope: "row" }, label), h("td", {}, h("span"), h("span"), h("small")));
     row.dataset.id = id;
     row.dataset.see = `readout:${id}`;
-    this.define(row);
+    this.onRow?.(row);
     return row;
   }
 
@@ -136,7 +117,7 @@ export class Panel {
     el.since = verdict.since;
     el.verdict = verdict;
     el.dataset.see = `verdict:${verdict.id}`;
-    text(el.what, this.measures?.[verdict.id] ?? "");
+    text(el.what, this.measures[verdict.id] ?? "");
     if (el.dataset.standing !== verdict.standing) {
       el.dataset.standing = verdict.standing;
       this.figure.emit("verdict", verdict);

@@ -1,6 +1,6 @@
 // Loads the results of auxiliary runs that the site build has computed for the figure's link.
 
-import { asset } from "../site/addresses.js";
+import { asset } from "./shell.js";
 
 /** @import { Figure } from "./figure.js" */
 

@@ -1,6 +1,6 @@
 // The plain answer to "Why?" about a figure's result: two sentences and a highlight.
 
-import { button, h } from "./dom.js";
+import { button, h } from "./shell.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "./figure.js" */
@@ -11,11 +11,11 @@ import { tr } from "../i18n.js";
  * @param {Figure} figure
  * @param {string | undefined} verdict the id of the formal check behind the result
  */
-export function explainResult(figure, verdict) {
+export function reason(figure, verdict) {
   figure.asked?.close();
   figure.pause();
-  const reason = figure.call("reason");
-  if (!reason) return void (verdict && figure.panel.openVerdict(verdict));
+  const answer = figure.call("reason");
+  if (!answer) return void (verdict && figure.panel.openVerdict(verdict));
   const [opened, moment] = [new AbortController(), figure.moment];
   const close = () => {
     opened.abort();
@@ -29,7 +29,7 @@ export function explainResult(figure, verdict) {
   const el = h(
     "div.caption.causes.reason",
     { role: "group", "aria-label": tr("Why?"), tabIndex: -1, onkeydown },
-    h("p.serif", {}, reason.text),
+    h("p.serif", {}, answer.text),
     h("div.steps", {}, check, button(tr("Close"), close)),
   );
   figure.stage.look(0);
@@ -37,7 +37,7 @@ export function explainResult(figure, verdict) {
   figure.setAnswer({ question: "", close });
   figure.highlights.set(
     "why",
-    reason.targets.map((target) => `focus:${target}`),
+    answer.targets.map((target) => `focus:${target}`),
   );
   figure.addEventListener("move", () => figure.moment !== moment && close(), opened);
   el.focus({ preventScroll: true });

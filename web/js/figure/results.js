@@ -1,15 +1,11 @@
 // Brings everything around the picture up to date with the playhead.
 
-import { ValueColors } from "./value-colors.js";
-
 /** @import { Report } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 export class Results {
   #figure;
   #explained = "[null,null]";
-  /** @type {ValueColors | null} */
-  #colors = null;
   /** @type {Report} */
   #report = { headline: { tone: "waiting", title: "", sentence: "" }, verdicts: [], readout: [], tasks: [], marks: [] };
 
@@ -48,8 +44,7 @@ export class Results {
       panel.show(report);
       this.#report = report;
       this.#explain(report);
-      this.#colors ??= new ValueColors(figure.guide.words, figure.until.signal);
-      this.#colors.show(report.values ?? []);
+      notes?.colors.show(report.values ?? []);
       notes?.tasks?.follow(report);
       transport.moments.showPartitions(report.marks);
       transport.moments.showEarlierOutcome(report.earlier_outcome);
@@ -64,7 +59,7 @@ export class Results {
     panel.headline.summary.classList.toggle("told", figure.guide.tellsResult);
     if (!figure.playing) panel.headline.offerReason(Boolean(figure.call("reason")));
     if (!figure.playing) notes?.showAlternative();
-    figure.dispatchEvent(new Event("report"));
+    figure.notify("report");
     figure.addressBar?.follow();
   }
 }

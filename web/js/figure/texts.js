@@ -28,7 +28,8 @@ export async function startTexts(figure, deferred) {
 export async function loadTexts(figure, opening) {
   // A figure in another site's page shows no definitions, legend or errata, so it loads fewer texts.
   const name = figure.host === figure.root ? "texts" : "guide";
-  const file = fetch(asset(`${figure.entry.id}/${name}.json`));
+  const path = `${figure.entry.id}/${name}.json`;
+  const file = figure.language?.fetch(path) ?? fetch(asset(path));
   const script = await later("notes");
   const answer = await file;
   if (!answer.ok) throw new Error(`${name}.json: ${answer.status}`);
@@ -51,6 +52,7 @@ export async function loadTexts(figure, opening) {
  * @param {typeof import("./notes.js")} script
  */
 function addNotes(figure, { Notes }) {
+  figure.useLanguage();
   if (!figure.notes && figure.player) figure.addNotes(new Notes(figure));
 }
 

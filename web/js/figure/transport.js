@@ -1,12 +1,12 @@
 // The playback bar: Play, the time slider, and a dropdown for stepping and speed.
 
-import { button, clamp, h, name, slide, text } from "./dom.js";
+import { button, h, name, slide, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
 import { Moments } from "./moments.js";
 import { tr } from "../i18n.js";
 
 /** The fixed speeds, in virtual seconds per second. */
-const SPEEDS = [1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10];
+export const SPEEDS = [1e-3, 2e-3, 5e-3, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10];
 
 const PLAY = "M4 2l10 6-10 6z";
 const PAUSE = "M3.5 2h3v12h-3zM9.5 2h3v12h-3z";
@@ -74,18 +74,10 @@ export class Transport {
     this.speed.value = speed ?? "";
   }
 
-  /** @param {number} by 1 for the next faster fixed speed, or -1 for the next slower one */
-  faster(by) {
-    const { playback, entry } = this.figure;
-    const index = SPEEDS.indexOf(playback.speed ?? (entry.clock ? 2 : 0.1));
-    this.setSpeed(SPEEDS[clamp(index + by, 0, SPEEDS.length - 1)]);
-    this.figure.status(tr("Speed {speed}", { speed: this.speed.selectedOptions[0].text }));
-  }
-
   /** Plays or pauses. If the guide waits at a step, it continues instead. */
   playOrNext() {
     const { figure } = this;
-    if (figure.guide.waits) figure.guide.next();
+    if (figure.guide.waits) figure.guide.steps?.next();
     else figure.toggle();
   }
 

@@ -2,7 +2,7 @@
 // inline figures. No WebAssembly module is loaded until a figure is opened.
 
 import { button, h } from "../figure/dom.js";
-import { later } from "../figure/modules.js";
+import { later } from "../site/basics.js";
 import { activateSteps } from "./stop.js";
 import { themeButton } from "../figure/theme.js";
 

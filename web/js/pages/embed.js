@@ -18,6 +18,7 @@ const options = [
   "autoplay",
   "compact",
   "controls",
+  "language",
   "moment",
   "opening",
   "reveal",
@@ -33,6 +34,8 @@ const figure = document.createElement("bivalent-figure");
 const openRun = () => figure.setAttribute("src", document.body.dataset.page + (query && `?${query}`) + location.hash);
 openRun();
 addEventListener("hashchange", openRun);
+const { language } = document.documentElement.dataset;
+if (language) figure.setAttribute("language", language);
 // As an attribute, the names also apply to the run of `against`.
 for (const name of [...options, "names"]) if (asked.has(name)) figure.setAttribute(name, asked.get(name) ?? "");
 setTheme(asked.get("theme"));

@@ -1,10 +1,36 @@
 // The story in the address of a diagram's page.
 
-import { setStep, storyIn, text } from "../figure/shell.js";
+import { lateStyles } from "../figure/late-styles.js";
+import { currentPanel, fragment, later, storyIn, text } from "../figure/shell.js";
+import { linkedChoice, openLinkedStory } from "../story/story.js";
 import { tr } from "../i18n.js";
 
-/** @import { Story } from "../../types/page.d.ts" */
+/** @import { LanguageChoice, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
+/** @import { Language } from "../language/language.js" */
+
+/** @type {LanguageChoice | undefined} the language of the story with which the page was loaded */
+let openingChoice;
+let isFollowing = false;
+
+/**
+ * Loads the language of the story in the page's address, if it names one. If that fails, the page's language applies.
+ * @param {string} module the name of the figure's module
+ * @returns {Promise<Language | undefined>}
+ */
+export async function storyLanguage(module) {
+  lateStyles();
+  openingChoice = await linkedChoice(location.hash);
+  const script = openingChoice && (await later("language").catch(() => null));
+  return script?.loadLanguage(openingChoice, module);
+}
+
+/** Returns true if the story in the page's address needs another language than the figure has. */
+async function needsOtherLanguage() {
+  const own = { language: document.documentElement.dataset.language ?? "en" };
+  const [wanted, shown] = [await linkedChoice(location.hash), openingChoice].map((choice) => JSON.stringify(choice ?? own));
+  return wanted !== shown;
+}
 
 /**
  * Shows the story in the page's address, now and whenever the reader follows a link to another. While the
@@ -12,15 +38,19 @@ import { tr } from "../i18n.js";
  * @param {Figure} figure
  * @returns {Promise<void>} resolves when the address that the page has now is shown
  */
-export function followStoryLinks(figure) {
+export async function linked(figure) {
+  if (isFollowing) return;
+  isFollowing = true;
   const [heading, purpose] = document.querySelectorAll(".head>*");
   const own = { tab: document.title, heading: [...heading.childNodes], purpose: purpose.textContent };
   /** @type {Story | null} */
-  let linked = null;
-  const shown = () => (figure.guide.story === linked ? linked : null);
+  let story = null;
+  const shown = () => (figure.guide.story === story ? story : null);
   const showTitle = () => {
     const title = shown()?.title.trim();
     document.title = title ? tr("{title} · A story by this link's author", { title }) : own.tab;
+    heading.setAttribute("lang", (title && story?.language) || document.documentElement.lang);
+    purpose.setAttribute("lang", title ? figure.root.lang : document.documentElement.lang);
     heading.replaceChildren(...(title ? [title] : own.heading));
     text(
       purpose,
@@ -28,12 +58,24 @@ export function followStoryLinks(figure) {
     );
   };
   const open = async () => {
-    linked = null;
-    if (storyIn(location.hash) && (await figure.later("story", location.hash))) linked = figure.guide.story;
+    story = null;
+    // A figure keeps the language with which it was created.
+    if (storyIn(location.hash) && (await needsOtherLanguage())) return location.reload();
+    await lateStyles();
+    if (await openLinkedStory(figure, location.hash)) story = figure.guide.story;
     showTitle();
   };
   figure.addEventListener("story", showTitle);
   figure.addEventListener("report", () => shown() && setStep(figure.guide.storyStep));
   addEventListener("hashchange", open);
-  return open();
+  await open();
+}
+
+/**
+ * Records the current step of the story in the page's address.
+ * @param {number} step
+ */
+function setStep(step) {
+  const story = storyIn(location.hash);
+  if (story && story.step !== step) history.replaceState(null, "", fragment(currentPanel(), undefined, { ...story, step }));
 }

@@ -1,13 +1,13 @@
 // A page of the atlas: the gallery, or one figure. What is the same on all pages starts here.
 
 import {
-  button,
-  currentPanel,
   Figure,
   h,
+  isSupportedBrowser,
   keepPoster,
   later,
   module,
+  pageLanguage,
   same,
   stored,
   storyIn,
@@ -16,10 +16,7 @@ import {
   withData,
 } from "../figure/shell.js";
 import { withoutAppended } from "./appended.js";
-import { showAsFront } from "./front.js";
-import { followStoryLinks } from "./linked-story.js";
 import { site } from "../site/addresses.js";
-import { isSupportedBrowser } from "../site/support.js";
 import { tr } from "../i18n.js";
 
 const { page, live: id } = document.body.dataset;
@@ -35,35 +32,44 @@ if (page && query + hash !== location.search + location.hash) history.replaceSta
 
 if (page && new URLSearchParams(location.search).has("embed")) later("embed");
 else {
-  themeButton(part("theme"));
+  const language = pageLanguage();
+  if (language) language.then(() => themeButton(part("theme")));
+  else themeButton(part("theme"));
   // In an older browser, site/boot.js explains why the static picture stays.
-  if (isSupportedBrowser()) opened().then(start, missing);
+  if (isSupportedBrowser()) opened(language).then(start, (error) => Promise.resolve(language).then(() => missing(error)));
 }
 
-/** The page's figure. */
-async function opened() {
-  // A story's script loads together with the module. `followStoryLinks` reports a failure.
-  if (page && storyIn(location.hash)) later("story").catch(() => {});
-  const { Player } = await module(id ?? "");
+/**
+ * Opens the page's figure. Returns it with the script of the front page or of a linked story, if one is needed.
+ * @param {ReturnType<typeof pageLanguage>} ownLanguage the language of the page, which a story's language replaces
+ */
+async function opened(ownLanguage) {
+  // These scripts load together with the module. `followStories` reports a failure of the story's.
+  const extra = !page ? later("front") : storyIn(location.hash) && later("linked").catch(() => null);
+  const ofStory = page && extra?.then((script) => script?.storyLanguage(id));
+  const [exports, script, ...languages] = await Promise.all([module(id ?? ""), extra, ofStory, ownLanguage]);
+  const language = languages.find(Boolean);
+  const { Player } = language?.translate(exports) ?? exports;
   // Without a link of its own, a page opens on its first example.
   const { first, told } = document.body.dataset;
   const linked = page && withData(location.search, location.hash);
   const run = linked || (first ? `?${first}` : "");
-  return new Figure(live, id + run, { Player, base: site, page: Boolean(page), caption: linked ? "" : told });
+  const figure = new Figure(live, id + run, { Player, language, base: site, page: Boolean(page), caption: linked ? "" : told });
+  return { figure, script };
 }
 
 /** Puts round the figure what its page has besides. */
-function start(figure) {
+function start({ figure, script }) {
   // Whoever follows a link has chosen its run; whoever loads a page anew has not.
   /** @type {any[]} */
   const [visit] = performance.getEntriesByType("navigation");
   const chosen = page && visit?.type === "navigate";
   if (chosen && !same(figure.entry, new URLSearchParams(location.search), new URLSearchParams())) figure.markTouched();
   controls(figure);
-  const story = page ? followStoryLinks(figure) : undefined;
-  if (!page && figure.player) showAsFront(figure);
+  const story = page ? followStories(figure, script) : undefined;
+  if (!page && figure.player) script.showAsFront(figure);
   if (figure.player) cover(figure, story);
-  if (page) figure.texts?.then(() => below(figure)).catch(() => {});
+  if (page) figure.texts?.then(() => figure.notes?.offerPanels()).catch(() => {});
   // The figure comes first, but who reads it waits for the legend.
   setTimeout(async () => {
     await figure.later("about");
@@ -71,6 +77,19 @@ function start(figure) {
     await mark(main);
     figure.guide.onWords = (el) => mark(el);
   }, 60);
+}
+
+/**
+ * Shows the story in the page's address, now and whenever the reader follows a link to one.
+ * @param {Figure} figure
+ * @param {typeof import("./linked-story.js") | null} script the script for that, if it is already loaded
+ * @returns {Promise<void> | undefined} resolves when the story that the address has now is shown
+ */
+function followStories(figure, script) {
+  if (script) return script.linked(figure);
+  const follow = () => (storyIn(location.hash) ? figure.later("linked") : undefined);
+  addEventListener("hashchange", follow);
+  return follow();
 }
 
 /**
@@ -86,16 +105,6 @@ function cover(figure, story) {
   if (isOpening) keepPoster([figure], { content: poster, isExact: true });
 }
 
-/** Offers the panels that stand below a figure. */
-function below(figure) {
-  offers(figure, tr("Make a story"), "editor");
-  if (figure.entry?.specs.some(({ kind }) => kind === "seed")) {
-    offers(figure, tr("Sweep over many runs"), "sweep");
-    offers(figure, tr("Find a minimal counterexample"), "shrink");
-  }
-  if (figure.entry?.models.length) offers(figure, tr("Explore every schedule"), "explore");
-}
-
 /** Says that nothing can run here, and shows what a page without scripts shows. */
 function missing(error) {
   // Has the service worker check what it keeps: see site/boot.js.
@@ -107,16 +116,6 @@ function missing(error) {
   const still = new DOMParser().parseFromString(trusted.createHTML(document.querySelector("noscript")?.textContent ?? ""), "text/html");
   still.querySelector(".failed")?.remove();
   live.replaceChildren(h("p.failed", { role: "alert" }, `${tr("The figures run in WebAssembly.")} ${why}`), ...still.body.childNodes);
-}
-
-/** Offers a panel below the figure: that of the module `name`. */
-function offers(figure, label, name) {
-  const open = button(label, () => figure.later(name, open));
-  figure.notes.tools.append(open);
-  // A link may lead to a panel, and say what it is to do.
-  if (currentPanel().split("?")[0] !== name) return;
-  open.closest("details").open = true;
-  open.click();
 }
 
 function controls(figure) {

@@ -1,9 +1,10 @@
 // The chapter's page. It can be read without this script, and bivalent.js runs its figures.
 
-import { themeButton } from "../figure/theme.js";
+import { pageLanguage, themeButton } from "../site/basics.js";
 
-themeButton(document.querySelector("button.theme"));
 // Some browsers let the keyboard scroll a wide table or code block only if it can take the focus.
 for (const block of document.querySelectorAll("pre, table")) block.setAttribute("tabindex", "0");
 // The style sheet hides the list of a story's steps, unless the figure fails.
 for (const figure of document.querySelectorAll("bivalent-figure")) figure.addEventListener("error", () => figure.classList.add("static"));
+await pageLanguage();
+themeButton(document.querySelector("button.theme"));

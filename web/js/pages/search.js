@@ -1,7 +1,7 @@
 // The front page's search for diagrams, terms, tours, examples and tables. The first keystroke loads its index.
 
 import { h, stored, text } from "../figure/shell.js";
-import { asset } from "../site/addresses.js";
+import { fetchPageData } from "../site/page-data.js";
 import { tr } from "../i18n.js";
 
 const SHOWN = 12;
@@ -57,4 +57,4 @@ async function search() {
 /** Converts text to lower case and removes its accents. */
 const plain = (words) => words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
 
-const read = async (name) => (await fetch(asset(`${name}.json`))).json();
+const read = async (name) => (await fetchPageData(`${name}.json`)).json();

@@ -2,7 +2,7 @@
 // The page contains all the text, with the answers at its end. See crates/site/templates/step_macros.html.
 
 import { button, h, stored } from "../figure/dom.js";
-import { later } from "../figure/modules.js";
+import { later } from "../site/basics.js";
 import { tr } from "../i18n.js";
 
 const STORAGE_KEY = "bivalent-predictions";

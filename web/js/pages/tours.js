@@ -1,7 +1,7 @@
 // The page of the tours. Its style sheet shows the step that the address names, and this script tracks the reader's progress.
 
 import { h } from "../figure/dom.js";
-import { later } from "../figure/modules.js";
+import { later } from "../site/basics.js";
 import { activateSteps, predictions } from "./stop.js";
 import { themeButton } from "../figure/theme.js";
 import { tr } from "../i18n.js";

@@ -1,7 +1,8 @@
 // What the panels below a figure share: fields with what is wrong beside them, progress with
 // cancel, texts to copy. They are loaded when one is asked for.
 
-import { button, h, mark, show, text, trusted } from "../figure/shell.js";
+import { mark } from "../figure/panel-address.js";
+import { button, h, show, text, trusted } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** Opens the panel `Panel` of a figure below the button that asked for it, or closes it. */

@@ -1,7 +1,8 @@
 // What the words of the trade mean: behind the first of each in a page's prose, and all in a dialog.
 
+import { finder, words } from "./term-finder.js";
 import { openAt, openDialog } from "../figure/menu.js";
-import { asset } from "../site/addresses.js";
+import { fetchPageData } from "../site/page-data.js";
 import { h, show } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
@@ -14,22 +15,12 @@ const PROSE = ".purpose,.question,.caption .serif,.task .serif,.errata p:not(.so
 let terms;
 /** @returns {Promise<Term[]>} */
 const loaded = () =>
-  (terms ??= fetch(asset("glossary.json"))
+  (terms ??= fetchPageData("glossary.json")
     .then((answer) => answer.json())
     .catch((error) => {
       terms = undefined;
       throw error;
     }));
-
-/** @param {Term} term */
-const words = ({ name, forms }) => [name.toLowerCase(), ...forms];
-
-/** Finds whole words; of two that begin at one place the longer. */
-function finder(terms) {
-  const all = terms.flatMap(words).sort((a, b) => b.length - a.length);
-  const escaped = all.map((word) => word.replace(/[^a-z0-9 ]/g, "\\$&"));
-  return new RegExp(`(?<![\\w-])(?:${escaped.join("|")})(?![\\w-])`, "gi");
-}
 
 /** Has the first of each term in the prose below `root` open what it means. */
 export async function mark(root) {

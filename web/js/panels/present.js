@@ -1,7 +1,8 @@
 // A figure for a room: nothing else is on the screen, and its type is large.
 
 import { styles } from "./share.js";
-import { button, mark } from "../figure/shell.js";
+import { mark } from "../figure/panel-address.js";
+import { button } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** Shows it so, on the whole screen where the browser lets it, until the reader leaves. */

@@ -28,7 +28,8 @@ const unitOptions = () => [
  */
 export async function preview(figure, box) {
   const [reader] = await Promise.all([module("reader"), addStyles(box.el)]);
-  return new Preview(figure, box, /** @type {any} */ (reader));
+  figure.useLanguage();
+  return new Preview(figure, box, /** @type {any} */ (figure.language?.translate(reader) ?? reader));
 }
 
 /**

@@ -1,6 +1,7 @@
 // The links and embed code in the Share dialog.
 
-import { button, h, packed, permalink, show, text } from "../figure/shell.js";
+import { packed } from "../figure/compression.js";
+import { button, h, permalink, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { escaped, storyBlock, storyHtml } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
@@ -50,6 +51,7 @@ export async function linkSection(figure, closed) {
     const [number, told, isComputed] = [++updates, story(), figure.call("has_fingerprint")];
     const { values, problem } = await (told ? storySnippets(figure, told, storyStep, base) : runSnippets(figure, base));
     if (number !== updates) return;
+    figure.useLanguage();
     values.forEach((value, at) => fields[at].show(value));
     const start = told
       ? tr("The first link and the embed codes open at step {number} of {total}.", { number: storyStep, total: told.steps.length })
@@ -72,6 +74,7 @@ export async function linkSection(figure, closed) {
   await Promise.all([versions, Promise.race([computed, timeout])]);
   await update();
   computed.then(update);
+  figure.useLanguage();
   const choice =
     shown &&
     h("label.pinned", {}, include, shown.title ? tr("Include the story “{title}”", { title: shown.title }) : tr("Include the story"));
@@ -114,12 +117,14 @@ async function runSnippets(figure, base) {
   const run = permalink(figure, true);
   const [here, start] = [run, permalink(figure, false)].map((link) => figure.address(link, base));
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
+  // An embed without a story cannot carry an author's translation.
+  const tag = figure.language?.folder.slice(0, -1);
   const values = [
     await packed(here),
     await packed(start),
-    `<script type="module" src="${new URL("bivalent.js", base)}"></script>\n<bivalent-figure src="${escaped(run)}"></bivalent-figure>`,
+    `<script type="module" src="${new URL("bivalent.js", base)}"></script>\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
     iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, 560),
-    `\`\`\`bivalent\n${run}\n\`\`\``,
+    `\`\`\`bivalent\n${run}\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
   ];
   return { values, problem };
 }
@@ -133,7 +138,8 @@ async function runSnippets(figure, base) {
  */
 async function storySnippets(figure, story, step, base) {
   const page = figure.address(figure.entry.id, base);
-  const [html, block] = [storyHtml(story, base, step), storyBlock(story, step)];
+  const embedded = story.language ? story : { ...story, ...figure.language?.choice };
+  const [html, block] = [storyHtml(embedded, base, step), storyBlock(embedded, step)];
   try {
     const [here, start] = [await storyAddress(story, page, step), await storyAddress(story, page)];
     return {

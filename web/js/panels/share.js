@@ -5,7 +5,8 @@ import { exportControls } from "../export/controls.js";
 import { openDialog } from "../figure/menu.js";
 import { showQrCode } from "./qr-code.js";
 import { linkSection } from "./share-links.js";
-import { button, h, permalink, save, text } from "../figure/shell.js";
+import { save } from "../figure/save.js";
+import { button, h, permalink, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -19,6 +20,7 @@ export async function share(figure) {
   const [links] = await Promise.all([linkSection(figure, closed.signal), styles(figure.root.getRootNode())]);
   // Asked for twice, or of a figure that has stopped meanwhile.
   if (!figure.player || isOpen()) return closed.abort();
+  figure.useLanguage();
   const files = origin === "null" ? null : new Files(figure);
   /** @type {(() => void) | null} */
   let next = null;

@@ -2,7 +2,9 @@
 
 import { Below, scroller, toggle } from "./below.js";
 import { Job } from "../workers/job.js";
-import { button, clamp, currentPanel, dark, h, s, save, setPanel, show, statusWords, text, trusted } from "../figure/shell.js";
+import { setPanel } from "../figure/panel-address.js";
+import { save } from "../figure/save.js";
+import { button, clamp, currentPanel, dark, h, s, show, statusWords, text, trusted } from "../figure/shell.js";
 import { tr } from "../i18n.js";
 
 /** Workers at most, and how long a slice of theirs is to take, in milliseconds. */

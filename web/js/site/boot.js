@@ -4,10 +4,10 @@
 // A cached page of an earlier release may load this release's copy. The script must therefore keep
 // its name, and keep reading the attributes `data-policy` and `data-build`.
 
-import { closeMenuAfterUse } from "./header.js";
+import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
 import { isOutdated } from "./release.js";
 import { isSupportedBrowser, supportedBrowsers } from "./support.js";
-import { tr } from "../i18n.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 const script = /** @type {HTMLScriptElement} */ (document.currentScript);
 const isFile = location.protocol === "file:";
@@ -24,6 +24,7 @@ if (!isFile) {
 if (isSupportedBrowser()) {
   addEventListener("error", reportFailure, true);
   closeMenuAfterUse();
+  keepPlaceAcrossLanguages();
   // The page's poster shows the diagram's own example, which a story's reader has not asked for.
   if (/[#&]story(=|%3D)/i.test(location.hash)) document.documentElement.classList.add("story-link");
 } else whenParsed(explainOldBrowser);
@@ -61,20 +62,39 @@ function reportFailure({ target }) {
   }
   whenParsed(() => {
     const status = document.querySelector(".loading p");
-    if (status) status.textContent = isFile ? openedAsFile() : tr("The scripts of this page could not be loaded. Try reloading the page.");
+    if (status) showText(status, isFile ? openedAsFile : () => tr("The scripts of this page could not be loaded. Try reloading the page."));
   });
 }
 
 function explainOldBrowser() {
   const message = document.createElement("p");
   message.className = "failed";
-  message.textContent = tr(
-    "This browser is too old for the interactive figures, so the page shows static pictures. The figures need {browsers}.",
-    { browsers: supportedBrowsers() },
+  showText(message, () =>
+    tr("This browser is too old for the interactive figures, so the page shows static pictures. The figures need {browsers}.", {
+      browsers: supportedBrowsers(),
+    }),
   );
   const status = document.querySelector(".loading p");
   if (status) status.replaceWith(message);
   else document.querySelector("main")?.prepend(message);
+}
+
+/**
+ * Shows a message at once, and on a translated page again when its messages have arrived.
+ * @param {Element} el
+ * @param {() => string} format returns a message that has no plural forms
+ */
+async function showText(el, format) {
+  el.textContent = format();
+  const preload = document.querySelector("link[data-messages]");
+  if (!(preload instanceof HTMLLinkElement)) return;
+  try {
+    const { messages } = await (await fetch(preload.href)).json();
+    selectLanguage(/** @type {any} */ ({ find: (key) => messages[key] }));
+    el.textContent = format();
+  } catch {
+    // The message stays English.
+  }
 }
 
 /** @param {() => void} action */

@@ -1,5 +1,15 @@
-// The header's menu is a native popover, which opens and closes without scripts. This module adds two
-// ways to close it.
+// The header's menu is a native popover, and its language switch is a link, so both work without scripts. This module
+// adds two ways to close the menu, and makes the switch keep the reader's place.
+
+/** Gives a link to another language the page's query and fragment, just before the reader follows or copies it. */
+export function keepPlaceAcrossLanguages() {
+  /** @param {Event} event */
+  const update = ({ target }) => {
+    const link = /** @type {HTMLAnchorElement} */ (target);
+    if (link.matches?.(".top a[lang]")) link.href = link.pathname + location.search + location.hash;
+  };
+  for (const type of ["click", "focusin", "pointerdown"]) addEventListener(type, update, true);
+}
 
 /** Closes the menu when the reader chooses an entry, or moves the focus out of it. */
 export function closeMenuAfterUse() {

@@ -116,7 +116,7 @@ export const withNames = (link, draft) =>
  * @param {Story} story
  * @returns {Draft}
  */
-export function draftOf({ title, verdicts, controls, steps }) {
+export function draftOf({ title, verdicts, controls, language, translation, steps }) {
   /** @param {Step} step @returns {DraftStep} */
   const convert = ({ question, spans, ...step }) => ({
     ...step,
@@ -125,7 +125,7 @@ export function draftOf({ title, verdicts, controls, steps }) {
     objects: [],
     question: question && { ...question, correct: question.answers.indexOf(question.correct) },
   });
-  return { title, verdicts, controls, names: namesIn(steps[0].link), markdown: true, steps: steps.map(convert) };
+  return { title, verdicts, controls, language, translation, names: namesIn(steps[0].link), markdown: true, steps: steps.map(convert) };
 }
 
 /**
@@ -187,7 +187,8 @@ export function storyOf(draft) {
     const [step, next] = [steps[index], steps[index + 1]];
     if (pastOf(step.link, step.at) === pastOf(next.link, step.at)) step.link = next.link;
   }
-  return { title: oneLine(draft.title) || tr("Untitled story"), verdicts: draft.verdicts, controls: draft.controls, steps };
+  const { verdicts, controls, language, translation } = draft;
+  return { title: oneLine(draft.title) || tr("Untitled story"), verdicts, controls, language, translation, steps };
 }
 
 /**

@@ -13,7 +13,9 @@ import { exportControls } from "../export/controls.js";
 import { showQrCode } from "../panels/qr-code.js";
 import { CopyField } from "../panels/share-links.js";
 import { styles } from "../panels/share.js";
-import { button, h, mark, save, show, text } from "../figure/shell.js";
+import { mark } from "../figure/panel-address.js";
+import { save } from "../figure/save.js";
+import { button, h, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -99,7 +101,8 @@ class Editor {
   makeTools() {
     const { figure } = this;
     const shown = figure.guide.example;
-    const adopt = () => shown && this.replace(draftOf({ ...shown.story, title: shown.title, steps: shown.steps.slice(1) }));
+    const adopt = () =>
+      shown && this.replace(draftOf({ ...figure.language?.choice, ...shown.story, title: shown.title, steps: shown.steps.slice(1) }));
     return h(
       "div.buttons",
       {},
@@ -179,6 +182,8 @@ class Editor {
   }
 
   add() {
+    // A new story has the language of the figure that it is written with.
+    if (!this.draft.steps.length) Object.assign(this.draft, { language: undefined, translation: undefined }, this.figure.language?.choice);
     const count = this.draft.steps.push({ ...this.capture(), highlight: [], caption: this.caption.value });
     this.caption.value = "";
     text(this.added, tr("Step {number} is added below.", { number: count }));
@@ -306,7 +311,7 @@ class Editor {
     const [link, code] = this.fields;
     const story = namedStory(draft);
     code.show(storyHtml(story, figure.base));
-    const address = (this.address = storyAddress(story, new URL(`${figure.entry.id}/`, figure.base)));
+    const address = (this.address = storyAddress(story, figure.address(figure.entry.id)));
     const result = await address.catch((error) => error);
     // The author may have typed on while the story was compressed.
     if (address !== this.address) return;

@@ -38,11 +38,12 @@ function questionLines({ feedback = [], ...question }) {
  * @param {Draft} draft
  */
 export function storyFile(draft) {
-  const { title, steps, verdicts, controls } = storyOf(draft);
+  const { title, steps, verdicts, controls, language } = storyOf(draft);
   const names = namedIds(draft).map(([id, name]) => `names.${id} = ${toml(name)}`);
   const lines = ["[[examples]]", `title = ${toml(title)}`, `link = ${toml(steps[0].link)}`, ...names];
   for (const [key, ids] of Object.entries({ verdicts, controls }))
     if (ids != null) lines.push(`${key} = ${toml(ids.split(/[\s,]+/).filter((id) => id && id !== "none"))}`);
+  if (language) lines.push(`language = ${toml(language)}`);
   const isMarkdown = steps.some(({ spans }) => spans);
   if (isMarkdown) lines.push("markdown = true");
   for (const [index, step] of steps.entries()) {

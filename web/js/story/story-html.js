@@ -20,6 +20,14 @@ const literal = (text) => escaped(text).replace(/[{}*_`[\]\\~$]/g, (char) => `&#
 /** @param {[string, string | undefined][]} pairs the names and values; an empty value is left out */
 const attributes = (pairs) => pairs.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : "")).join("");
 
+/**
+ * Returns JSON that survives as an attribute, whose white space `escaped` collapses, and in which a template engine
+ * would read `{{`, `{%` and `{#`.
+ * @param {unknown} value
+ */
+const attributeJson = (value) =>
+  JSON.stringify(value).replace(/[^\S ]|(?<= ) |(?<=\{)[{%#]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, "0")}`);
+
 /** @param {Step} step */
 export const moment = ({ at }) => `${(at / 1e6).toFixed(6).replace(/\.?0+$/, "")}s`;
 
@@ -62,7 +70,7 @@ function questionHtml({ text, answers, correct, feedback }) {
  * @param {Story} story
  * @param {number} start the number of the step to open with
  */
-function partsOf({ steps, verdicts, controls }, start) {
+function partsOf({ steps, verdicts, controls, language, translation }, start) {
   // Names that all steps share become one attribute.
   const names = steps.every(({ link }) => namesOf(link) === namesOf(steps[0].link)) ? namesOf(steps[0].link) : null;
   const links = steps.map(({ link }) => (names == null ? link : link.replace(/&names=[^&]*/, "").replace(/\?v=1$/, "")));
@@ -82,8 +90,10 @@ function partsOf({ steps, verdicts, controls }, start) {
     ["names", names ?? ""],
     ["verdicts", verdicts === "" ? "none" : verdicts],
     ["params", controls === "" ? "none" : controls],
+    ["language", language],
   ];
-  return { src: links[0] + (start > 1 ? `#step=${start}` : ""), options, list: ['<ol slot="steps">', ...items, "</ol>"] };
+  const startTag = `<ol slot="steps"${attributes([["data-translation", translation && attributeJson(translation)]])}>`;
+  return { src: links[0] + (start > 1 ? `#step=${start}` : ""), options, list: [startTag, ...items, "</ol>"] };
 }
 
 /**

@@ -1,7 +1,9 @@
 // The form of a story in a link: JSON, compressed with zlib and written in base64url. Shared links
 // store this form, so it must stay readable.
 
-import { compressed, storyKeys } from "../figure/shell.js";
+import { compressed } from "../figure/compression.js";
+import { storyKeys } from "../figure/shell.js";
+import { isTag, isTranslation } from "../language/translation.js";
 import { tr } from "../i18n.js";
 
 /** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
@@ -21,8 +23,8 @@ const damaged = () => tr("its data is incomplete or damaged; ask for the link ag
  * @returns {Promise<string>}
  * @throws {Error} if the story is too large
  */
-export async function encodeStory({ title, verdicts, controls, steps }) {
-  const json = JSON.stringify({ v: VERSION, title, verdicts, controls, steps });
+export async function encodeStory({ title, verdicts, controls, language, translation, steps }) {
+  const json = JSON.stringify({ v: VERSION, title, verdicts, controls, language, translation, steps });
   if (steps.length > STEPS_MAX || new Blob([json]).size > BYTES_MAX) throw new Error(tooLarge());
   return compressed(json, "deflate", " ");
 }
@@ -51,12 +53,14 @@ export async function decodeStory(data) {
     throw new Error(damaged(), { cause: error });
   }
   if (json == null) throw new Error(tooLarge());
-  const { v, title, verdicts, controls, steps } = parsed(json) ?? {};
+  const { v, title, verdicts, controls, language, translation, steps } = parsed(json) ?? {};
   if (v > VERSION) throw new Error(tr("it was made with a newer version of Bivalent"));
   if (v !== VERSION || !isText(title) || !Array.isArray(steps) || !steps.every(isStep)) throw new Error(damaged());
   if (![verdicts, controls].every(isOptionalText)) throw new Error(damaged());
+  if ((language != null && !isTag(language)) || (translation != null && !isTranslation(translation))) throw new Error(damaged());
   if (steps.length > STEPS_MAX) throw new Error(tooLarge());
-  return { title, verdicts: verdicts ?? undefined, controls: controls ?? undefined, steps };
+  const choice = { language: language ?? translation?.language, translation: translation ?? undefined };
+  return { title, verdicts: verdicts ?? undefined, controls: controls ?? undefined, ...choice, steps };
 }
 
 /**

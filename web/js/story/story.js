@@ -1,12 +1,13 @@
 // Shows an author's story in a live figure.
 
 import { decodeStory, encodeStory } from "./story-link.js";
+import { guideSteps } from "../figure/guide-steps.js";
 import { storyIn, withData } from "../figure/shell.js";
 import { checkSteps, report, stepFinding } from "./mistakes.js";
 import { Selection } from "../element/selection.js";
 import { tr } from "../i18n.js";
 
-/** @import { Issue, Span, Step } from "../../types/page.d.ts" */
+/** @import { Issue, LanguageChoice, Span, Step } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
 
 /** @typedef {import("../../types/page.d.ts").Story} Story */
@@ -21,17 +22,18 @@ const selections = new WeakMap();
  * Makes the figure's guide lead through a story, and shows one of its steps.
  * @param {Figure} figure
  * @param {Story} story
- * @param {{ untrusted?: boolean, step?: number, mistakes?: Issue[], isPreview?: boolean }} [options] `untrusted` marks
+ * @param {{ untrusted?: boolean, step?: number, mistakes?: Issue[], isPreview?: boolean, tag?: string }} [options] `untrusted` marks
  *   the story as written by a link's author. `step` is the number of the step to show, from 1. If the story has no such
  *   step, the first is shown. `mistakes` are those in the story's source, which are reported together with those in its
- *   steps. `isPreview` shows the warnings for the author too.
+ *   steps. `isPreview` shows the warnings for the author too. `tag` is the language of the captions.
  * @throws {Error} if the story has no step, or a step opens another diagram
  */
 export function showStory(
   figure,
-  { title, steps, verdicts, controls },
-  { untrusted = false, step: number = 1, mistakes = [], isPreview = false } = {},
+  { title, steps, verdicts, controls, language, translation },
+  { untrusted = false, step: number = 1, mistakes = [], isPreview = false, tag = language ?? document.documentElement.lang } = {},
 ) {
+  figure.useLanguage();
   if (!steps.length) throw new Error(tr("the story has no step"));
   const issues = [...mistakes];
   const resolved = resolveAll(figure, steps, issues);
@@ -40,12 +42,12 @@ export function showStory(
     : title
       ? tr("Written by the author of this link, not by Bivalent: “{title}”", { title })
       : tr("Written by the author of this link, not by Bivalent");
-  const story = { title, steps: resolved, verdicts, controls };
+  const story = { title, steps: resolved, verdicts, controls, language, translation };
   // A story that is too large for a link leaves the page with the run alone.
   const data = encodeStory(story).catch(() => "");
   if (figure.host === figure.root && !selections.has(figure)) selections.set(figure, new Selection(figure, figure.host));
   checkSteps(figure, "story", story, issues, isPreview);
-  figure.guide.startStory(story, { byline, data, step: resolved[number - 1] ? number : 1 });
+  guideSteps(figure).startStory(story, { byline, tag, data, step: resolved[number - 1] ? number : 1 });
 }
 
 /**
@@ -73,7 +75,7 @@ export function showStep(figure, step) {
   /** @type {Issue[]} */
   const issues = [];
   const { link, at, view, highlight } = resolve(figure, step, (message) => issues.push({ key: tr("Step:"), message }));
-  figure.guide.showScriptedMoment(link, at);
+  guideSteps(figure).showScriptedMoment(link, at);
   // A step without a view stays in the view that the page has chosen.
   if (view) figure.stage.lookAt(view);
   figure.guide.highlight(highlight);
@@ -84,7 +86,8 @@ export function showStep(figure, step) {
  * Shows the story in a fragment, if it has one. A story that cannot be read gets a notice instead.
  * @param {Figure} figure
  * @param {string} hash
- * @param {{ verdicts?: string, controls?: string, step?: number }} [own] the element's choices, which replace the link's
+ * @param {{ verdicts?: string, controls?: string, step?: number, tag?: string }} [own] the element's choices, which replace
+ *   the link's. `tag` is the language of the captions of a story that names none.
  * @returns {Promise<boolean>} true if a story is shown
  */
 export async function openLinkedStory(figure, hash, own = {}) {
@@ -93,16 +96,25 @@ export async function openLinkedStory(figure, hash, own = {}) {
   try {
     const linked = await decodeStory(keys.data);
     const { verdicts = linked.verdicts, controls = linked.controls, step = keys.step } = own;
-    if (figure.player) showStory(figure, { ...linked, verdicts, controls }, { untrusted: true, step });
+    if (figure.player) showStory(figure, { ...linked, verdicts, controls }, { untrusted: true, step, tag: linked.language ?? own.tag });
     return true;
   } catch (error) {
+    figure.useLanguage();
     report(figure, tr("The story in this link was not opened: {reason}.", { reason: error.message }));
     return false;
   }
 }
 
-/** The name under which `Figure.later` finds it. */
-export { openLinkedStory as story };
+/**
+ * Returns the language of the story in a fragment, if it names one. `openLinkedStory` reports a story that cannot be read.
+ * @param {string} hash
+ * @returns {Promise<LanguageChoice | undefined>}
+ */
+export async function linkedChoice(hash) {
+  const keys = storyIn(hash);
+  const story = keys && (await decodeStory(keys.data).catch(() => null));
+  return story?.language ? { language: story.language, translation: story.translation } : undefined;
+}
 
 /**
  * @param {Figure} figure

@@ -3,12 +3,14 @@
 import { button, h, show, slide, text } from "../figure/shell.js";
 import { inline } from "../panels/below.js";
 import { nodeName, part } from "./parts.js";
-import { tr } from "../i18n.js";
+import { lengthOf, tr } from "../i18n.js";
 
 /** @import { Moment, RunReport } from "../../types/page.d.ts" */
 
 /** The reading time of one character, in milliseconds, as in the diagrams' narration. */
 const MS_PER_CHARACTER = 38;
+/** The number of Latin letters that take as long to read as an East Asian character. */
+const IDEOGRAPH_READING = 5;
 
 /**
  * Describes the decisions that the adversary has found to be reachable from a state.
@@ -96,7 +98,7 @@ export class RunView {
     this.#goTo(this.#step === this.#last ? 0 : this.#step + 1);
     if (this.#step === this.#last) return;
     text(part("play"), tr("Pause"));
-    this.#timer = setTimeout(() => this.#play(), part("sentence").textContent.length * MS_PER_CHARACTER);
+    this.#timer = setTimeout(() => this.#play(), lengthOf(part("sentence").textContent, IDEOGRAPH_READING) * MS_PER_CHARACTER);
   }
 
   /** @param {number} step */

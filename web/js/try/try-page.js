@@ -1,6 +1,6 @@
 // The page `try/`: a reader edits a protocol, and a worker or the reader searches for a run that breaks it.
 
-import { show, text, themeButton } from "../figure/shell.js";
+import { pageLanguage, show, text, themeButton } from "../figure/shell.js";
 import { Adversary } from "./adversary.js";
 import { showChallenge } from "./challenge-view.js";
 import { BUILT_IN, addLinked, setAddress, wasPlaying } from "./challenges.js";
@@ -18,6 +18,9 @@ import { tr } from "../i18n.js";
 /** The factors for the work of the first search, and of each longer one. */
 const BUDGETS = [1, 4, 16];
 const searchLabel = () => tr("Find a run that breaks it");
+
+const language = pageLanguage();
+if (language) await language;
 
 let entry = BUILT_IN[0];
 /** @type {RunReport | null} the run on the page, unless the script has changed since */

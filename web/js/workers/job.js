@@ -3,9 +3,10 @@
 // A sandbox or a content security policy may forbid workers. A job of the module `lab` then runs on the
 // page's thread. Other jobs fail, because their callers have a fallback of their own or must be able to stop them.
 
-import { module, trusted } from "../figure/shell.js";
+import { jobModule } from "./job-module.js";
+import { trusted } from "../figure/shell.js";
 import { asset, isStandalone } from "../site/addresses.js";
-import { tr } from "../i18n.js";
+import { currentLanguage, selectLanguage, tr } from "../i18n.js";
 
 /** A worker may start from its page's own site alone: elsewhere a script of that page's loads ours. */
 function begin(script) {
@@ -22,12 +23,13 @@ function begin(script) {
 function onPageThread(reply) {
   /** @type {any} */
   let object;
+  /** @type {Promise<any> | undefined} */
+  let loading;
   let isTerminated = false;
   /** @param {JobRequest} request */
-  const handle = async ({ number, from, kind, method = "", args }) => {
+  const handle = async ({ number, from, language, kind, method = "", args }) => {
     try {
-      /** @type {any} */
-      const classes = await module(from);
+      const classes = await (loading ??= jobModule(from, language));
       if (isTerminated) return;
       if (kind) release();
       reply({ number, answer: kind ? void (object = new classes[kind](...args)) : object[method](...args) });
@@ -50,14 +52,14 @@ function onPageThread(reply) {
   };
 }
 
-/** @typedef {{ number: number, from: string, kind?: string, method?: string, args: any[] }} JobRequest */
+/** @typedef {{ number: number, from: string, language?: LanguageChoice, kind?: string, method?: string, args: any[] }} JobRequest */
 
 /** Who waits for an answer that nobody waits for. */
 const NOBODY = { resolve() {}, reject() {} };
 
 const noWorker = () => tr("this page cannot start a Web Worker; open the run on its own page instead");
 
-/** @import { Answer, Args, Lab, Methods } from "../../types/page.d.ts" */
+/** @import { Answer, Args, Lab, LanguageChoice, Methods } from "../../types/page.d.ts" */
 
 /** @template {keyof Lab} K */
 export class Job {
@@ -69,6 +71,8 @@ export class Job {
   number = 0;
   /** True while the page's thread can take over, which is until the worker's first message. */
   #canFallBack;
+  /** The language that was selected when the job was created. It is selected again for each answer. */
+  #language = currentLanguage;
 
   /**
    * Starts a worker with an object of the class `kind` of the module `lab`, or of the module that is named with it.
@@ -104,7 +108,9 @@ export class Job {
 
   /** Has the worker make its object, in place of the one that it has. */
   open(...args) {
-    this.started = this.send({ kind: this.kind, args });
+    // A worker's player computes only numbers.
+    const language = this.kind === "Player" ? undefined : this.#language?.choice;
+    this.started = this.send({ kind: this.kind, language, args });
     // What could not start is of no more use: who asks next makes another.
     this.started.catch((error) => this.end(error.message));
   }
@@ -139,8 +145,9 @@ export class Job {
   /** @param {{ number: number, answer?: any, error?: string, field?: string, loaded?: string[] }} message */
   answered({ number, answer, error, field, loaded }) {
     this.#canFallBack = false;
-    // pages/offline.js reads this mark, even if it starts later.
+    // pages/registration.js reads this mark, even if it starts later.
     if (loaded) return void performance.mark("bivalent:loaded", { detail: loaded });
+    selectLanguage(this.#language);
     const { resolve, reject } = this.waiting.get(number) ?? NOBODY;
     this.waiting.delete(number);
     if (error == null) resolve(answer);

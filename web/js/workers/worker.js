@@ -1,10 +1,12 @@
 // A worker: one object of a module, whose methods are called by message, in order.
 
-import { module } from "../figure/modules.js";
-import { tr } from "../i18n.js";
+import { jobModule } from "./job-module.js";
+import { selectLanguage, tr } from "../i18n.js";
 
 /** @type {any} */
 let job;
+/** @type {Promise<any> | undefined} the module's exports. All messages wait for this one promise, and so keep their order. */
+let loading;
 
 function missing(error) {
   throw new Error(
@@ -15,10 +17,9 @@ function missing(error) {
 // The page cannot see a worker's downloads, but needs them for offline use.
 new PerformanceObserver((list) => postMessage({ loaded: list.getEntries().map(({ name }) => name) })).observe({ type: "resource" });
 
-addEventListener("message", async ({ data: { number, from, kind, method, args } }) => {
+addEventListener("message", async ({ data: { number, from, language, kind, method, args } }) => {
   try {
-    /** @type {any} */
-    const classes = await module(from).catch(missing);
+    const classes = await (loading ??= jobModule(from, language, selectLanguage).catch(missing));
     if (kind) job?.free();
     const answer = kind ? void (job = new classes[kind](...args)) : job[method](...args);
     postMessage({ number, answer });

@@ -24,6 +24,7 @@ const ENTRY_POINTS: &[&str] = &[
     "element/narration",
     "element/pair",
     "figure/shell",
+    "language/language",
     "pages/chapter",
     "pages/compare",
     "pages/docs",

@@ -1,0 +1,32 @@
+// Compresses long settings, stories and histories for the fragment of an address.
+
+import { PAIR_MAX } from "./shell.js";
+
+/**
+ * Compresses the long settings of a link or an address into its fragment.
+ * @param {string} link
+ * @returns {Promise<string>}
+ */
+export async function packed(link) {
+  const [first, ...pairs] = link.split("&");
+  const long = pairs.filter((pair) => pair.length > PAIR_MAX);
+  if (!long.length) return link;
+  const short = pairs.filter((pair) => pair.length <= PAIR_MAX);
+  return `${[first, ...short, "z"].join("&")}#z=${await compressed(long.join("&"), "deflate", "&")}`;
+}
+
+/**
+ * Compresses a text, and returns the bytes as base64url without padding. The result ends in a letter or a
+ * digit, because Markdown and chat programs leave final punctuation out of a link.
+ * @param {string} text
+ * @param {CompressionFormat} format
+ * @param {string} filler a character that the text's reader ignores at its end; it is appended to change the ending
+ * @returns {Promise<string>}
+ */
+export async function compressed(text, format, filler) {
+  const stream = new Blob([text]).stream().pipeThrough(new CompressionStream(format));
+  const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  const data = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return /[-_]$/.test(data) ? compressed(text + filler, format, filler) : data;
+}

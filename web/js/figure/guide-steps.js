@@ -1,0 +1,315 @@
+// Leads through the steps of an example or of a story. This script loads with a diagram's texts or with a story,
+// because a guide has no steps before that.
+
+import { OPENING } from "./guide.js";
+import { button, h, show, storyKeys } from "./shell.js";
+import { tr } from "../i18n.js";
+
+/** The longest time that playback takes from one step to the next, in milliseconds. */
+const STEP_DURATION = 3500;
+
+/** @import { Span, Step, Story } from "../../types/page.d.ts" */
+/** @import { Figure } from "./figure.js" */
+
+/**
+ * Returns the steps of a figure's guide, which the first call creates.
+ * @param {Figure} figure
+ */
+export const guideSteps = (figure) => (figure.guide.steps ??= new GuideSteps(figure));
+
+export class GuideSteps {
+  /** True once an author's step is shown, which the diagram's own examples must not replace. */
+  isScripted = false;
+  /** The story as it is written in a link, or "". */
+  #storyData = "";
+  /** @type {string[]} the controls that the guide changed on its way to the current step */
+  changed = [];
+
+  /** @param {Figure} figure */
+  constructor(figure) {
+    this.figure = figure;
+    this.guide = figure.guide;
+  }
+
+  /** The fragment that opens the shown story at its current step on the diagram's page, or "". */
+  get storyFragment() {
+    const { story, storyStep } = this.guide;
+    return story && this.#storyData ? `#${storyKeys({ data: this.#storyData, step: storyStep })}` : "";
+  }
+
+  /** The language of the current step's texts. Only the site's own languages have translated lessons. */
+  get captionTag() {
+    const { language, root } = this.figure;
+    return this.guide.guiding ? (this.guide.example?.tag ?? (language?.folder ? root.lang : "en")) : root.lang;
+  }
+
+  /**
+   * Shows the example that the figure's link belongs to, if there is one. The figure calls this
+   * method when it has opened a link, and when the examples have arrived.
+   */
+  recognize() {
+    const { examples, openings, plain, playback, touched } = this.figure;
+    const moment = playback.linkedMoment;
+    /** @param {Step} step */
+    const isShown = ({ link, at }) => link === plain && at === moment;
+    // One example's opening may also be a step of another example's guide.
+    const exact = examples.find(({ steps }) => isShown(steps[OPENING])) ?? examples.find(({ steps }) => steps.some(isShown));
+    this.guide.example = exact ?? examples.find(({ steps }) => steps[OPENING].link === plain) ?? null;
+    this.guide.index = exact?.steps.findIndex(isShown) ?? OPENING;
+    this.guide.active = Boolean(exact);
+    this.guide.predictions = [];
+    this.changed = this.#changedControls();
+    this.figure.notes?.tasks?.leave();
+    this.guide.commentary.setSubject(this.figure.playing ? "playhead" : "run");
+    if (exact && this.guide.index === OPENING && !touched) playback.startPreview();
+    if (plain in openings && playback.isDefaultMoment) {
+      this.showMoment(plain, openings[plain]);
+      playback.startPreview();
+    }
+    if (this.guide.example && !exact && playback.isDefaultMoment) this.goTo(OPENING, true);
+    else this.guide.render();
+  }
+
+  /**
+   * Starts an author's story.
+   * @param {Story} story
+   * @param {{ byline: string, tag: string, data: Promise<string>, step: number }} options `data` is the story as it is
+   *   written in a link, and `step` is the number of the step to show
+   */
+  startStory(story, { byline, tag, data, step }) {
+    this.isScripted = true;
+    this.figure.notes?.tasks?.leave();
+    // The guide's first entry is an opening moment, which a story skips.
+    this.guide.example = { id: "", title: story.title, steps: [story.steps[0], ...story.steps], story, byline, tag };
+    this.guide.predictions = [];
+    this.goTo(step);
+    data.then((ready) => {
+      this.#storyData = ready;
+      this.figure.notify("storylink");
+    });
+  }
+
+  /**
+   * Shows the moment of an author's step that has no caption in the guide.
+   * @param {string} link
+   * @param {number} at
+   */
+  showScriptedMoment(link, at) {
+    this.isScripted = true;
+    this.guide.suspend();
+    this.showMoment(link, at);
+  }
+
+  /**
+   * Shows a step at once.
+   * @param {number} index
+   * @param {boolean} [keepView] true to stay in the current view
+   */
+  goTo(index, keepView = false) {
+    const step = this.guide.example?.steps[index];
+    if (!step) return;
+    // Opening another run ends the current step.
+    this.guide.active = false;
+    this.showMoment(step.link, step.at);
+    if (!keepView) this.figure.stage.lookAt(step.view);
+    if (index === OPENING) this.figure.playback.startPreview();
+    this.enter(index);
+  }
+
+  /**
+   * Shows a moment of a run, paused, without counting as a change by the reader.
+   * @param {string} link the run's link, in the form that `plain` has
+   * @param {number} at
+   */
+  showMoment(link, at) {
+    const { figure } = this;
+    figure.pause();
+    figure.asked?.close();
+    if (link !== figure.plain) {
+      if (!figure.load(link)) return;
+      figure.known();
+      figure.voice.hush();
+      figure.notice.showIssues([], true);
+      figure.stage.frame();
+      figure.refresh(at);
+    }
+    // `figure.seek` would limit the time to the end of the run, which may still be unknown.
+    figure.playback.seek(at);
+    figure.loop.followPlayback();
+  }
+
+  /** @param {number} index the step that the figure has reached */
+  enter(index) {
+    if (index < this.guide.index) this.guide.predictions.length = index;
+    this.guide.index = index;
+    this.guide.active = true;
+    this.changed = this.#changedControls();
+    this.figure.notes?.tasks?.leave();
+    this.guide.commentary.setSubject("run");
+    this.guide.el.style.minHeight = "";
+    this.guide.render();
+  }
+
+  /** Does what the main button says: starts or resumes the guide, continues it, or starts a task. */
+  next() {
+    const { figure, step } = this.guide;
+    if (this.guide.index === OPENING) return this.start();
+    if (!step) return this.goTo(this.guide.index);
+    const following = this.guide.example?.steps[this.guide.index + 1];
+    if (!following) return this.#tasks ? this.#tasks.startNext() : this.start();
+    if (figure.still || figure.playing || !this.following) return this.goTo(this.guide.index + 1);
+    this.#playStep(this.guide.index + 1, following);
+  }
+
+  /**
+   * Shows a step's sentence, and then plays the run up to the step's moment.
+   * @param {number} index
+   * @param {Step} step
+   */
+  #playStep(index, { view, at }) {
+    const { figure } = this;
+    figure.stage.lookAt(view);
+    if (figure.stage.isTimeless || figure.moment >= at) return this.goTo(index);
+    figure.playback.play();
+    figure.playback.pauseAt(at, STEP_DURATION);
+    figure.loop.followPlayback();
+    this.enter(index);
+  }
+
+  /** Starts the guide of the open example, or else of the diagram's first example. */
+  start() {
+    if (!this.guide.example?.steps[OPENING + 1]) [this.guide.example] = this.figure.examples;
+    const first = this.guide.example?.steps[OPENING + 1];
+    // A story opens on its first step, which must therefore be a still picture.
+    if (!first || this.guide.story || this.figure.still) return this.goTo(OPENING + 1);
+    this.guide.active = false;
+    this.showMoment(first.link, 0);
+    this.#playStep(OPENING + 1, first);
+  }
+
+  /** @returns {Step | undefined} the next step, if playback of the current run reaches it */
+  get following() {
+    const { step } = this.guide;
+    const next = this.guide.example?.steps[this.guide.index + 1];
+    return this.guide.guiding && step && next?.link === step.link && next.at > step.at ? next : undefined;
+  }
+
+  /**
+   * Returns the time at which playback must pause, or null if it may go on.
+   * @param {number} from the time of the playhead
+   */
+  stop(from) {
+    const times = [this.guide.step?.at, this.following?.at];
+    return (this.guide.guiding ? times.find((at) => at != null && at > from) : null) ?? null;
+  }
+
+  /**
+   * Keeps the caption in step with a playhead that is played or dragged.
+   * @param {number} now
+   */
+  followPlayhead(now) {
+    const { index: before, example } = this.guide;
+    if (!this.guide.guiding || !example) return;
+    // A step's sentence describes the events that lead up to its moment.
+    while (this.following && example.steps[this.guide.index].at < now) this.guide.index++;
+    /** @param {Step} earlier @param {Step} current */
+    const isEarlier = (earlier, current) => now < earlier.at && earlier.link === current.link && earlier.at < current.at;
+    while (this.guide.index > OPENING + 1 && isEarlier(example.steps[this.guide.index - 1], example.steps[this.guide.index]))
+      this.guide.index--;
+    if (this.guide.index === before) return;
+    const reached = this.guide.index;
+    this.guide.index = before;
+    this.figure.stage.lookAt(example.steps[reached].view);
+    this.enter(reached);
+  }
+
+  /** The tasks with which the guide ends. A story has none, and neither has a figure outside its own page. */
+  get #tasks() {
+    return this.guide.story ? null : this.figure.notes?.tasks;
+  }
+
+  /** @param {string} answer the reader's prediction; empty to see the answer without predicting */
+  predict(answer) {
+    const { index: step } = this.guide;
+    const question = this.guide.step?.question;
+    this.guide.predictions[step] = answer;
+    this.guide.render();
+    this.guide.forward.focus({ preventScroll: true });
+    if (this.guide.example?.steps[step + 1]) this.next();
+    if (question && answer) this.figure.emit("answer", { step, question: question.text, answer, correct: answer === question.correct });
+  }
+
+  /** Returns the visible controls that a diagram's guide has changed since the previous step. A story, or a step that names a control, has none. */
+  #changedControls() {
+    const { figure, index, step } = this.guide;
+    const before = this.guide.example?.steps[index - 1]?.link;
+    if (this.guide.story || index <= OPENING + 1 || !step || !before || before === step.link) return [];
+    if (step.highlight.some((item) => item.startsWith("control:"))) return [];
+    const player = new figure.Player(before);
+    const [earlier, current] = [player.values(), figure.call("values")];
+    player.free();
+    const { specs, controls } = figure.entry;
+    return specs.flatMap(({ id }, at) => (controls.includes(id) && earlier[at].text !== current?.[at].text ? [`control:${id}`] : []));
+  }
+
+  /** @param {Step} step */
+  renderStep({ caption, spans, question }) {
+    const { index, predictions } = this.guide;
+    const steps = this.guide.example?.steps ?? [];
+    const isStory = Boolean(this.guide.story);
+    const last = steps.length - 1;
+    const asking = question && predictions[index] == null ? question : null;
+    const ending = this.#tasks ? tr("Try it yourself") : tr("Start again");
+    const label = index === last ? ending : index === OPENING ? tr("Guide me") : tr("Next", {}, "step");
+    this.guide.fill({
+      words: (index === OPENING && this.guide.commentary.replacingOpening) || caption,
+      spans,
+      styled,
+      asked: asking?.text,
+      count: this.guide.index === OPENING ? "" : tr("Step {number} of {total}", { number: this.guide.index, total: last }),
+      label: asking ? "" : label,
+    });
+    show(this.guide.back, index > OPENING + Number(isStory));
+    if (asking) {
+      this.guide.answers.replaceChildren(...asking.answers.map((answer) => button(answer, () => this.predict(answer))));
+      this.guide.answers.setAttribute("aria-label", asking.text);
+      for (const el of [this.guide.answers, this.guide.skip]) show(el, true);
+    }
+    // The step after a question reveals its answer. The last step reveals its own.
+    const revealed = index === last && question && !asking ? index : index - 1;
+    const [answered, prediction] = [steps[revealed]?.question, predictions[revealed]];
+    if (!answered || prediction == null || !(prediction || isStory)) return;
+    const isRight = prediction === answered.correct;
+    const words = isRight ? tr("Your prediction was right.") : tr("The answer is: {answer}.", { answer: answered.correct });
+    const feedback = answered.feedback?.[answered.answers.indexOf(prediction)];
+    this.showOutcome(
+      isRight || !prediction,
+      words,
+      feedback && !isRight ? `${tr("You chose “{answer}”.", { answer: prediction })} ${feedback}` : feedback,
+    );
+  }
+
+  /** @param {boolean} good @param {string} words @param {string} [feedback] the author's reply to the chosen answer */
+  showOutcome(good, words, feedback = "") {
+    const verdict = `${good ? "✓" : "✕"} ${words}`;
+    const reply = feedback && ` ${feedback}`;
+    this.guide.outcome.classList.toggle("good", good);
+    if (this.guide.outcome.textContent !== verdict + reply)
+      this.guide.outcome.replaceChildren(verdict, reply && h("span.feedback", { lang: this.captionTag }, reply));
+    show(this.guide.outcome, true);
+  }
+}
+
+/**
+ * Creates a part of a caption.
+ * @param {Span} span a span whose link `showStory` has checked
+ * @returns {Node | string}
+ */
+function styled(span) {
+  const { href } = span;
+  const content = ["code", "em", "strong"].reduce((inner, tag) => (span[tag] ? h(tag, {}, inner) : inner), span.text);
+  if (!href) return content;
+  // Only a link within the site may replace the page, and no link may replace the figure in its frame.
+  const isLocal = window === top && href.startsWith(`${location.origin}/`);
+  return h("a", isLocal ? { href } : { href, target: "_blank", rel: "noopener noreferrer" }, content);
+}

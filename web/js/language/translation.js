@@ -1,0 +1,86 @@
+// Translations in the JSON form that the site serves and that stories carry. crates/translations writes that form.
+
+/** @import { Translation } from "../../types/page.d.ts" */
+
+/** The number of counts in a table of plural forms. A larger count has the form of a count from 100 to 199. */
+const PLURAL_COUNTS = 200;
+
+/** The separators in the text that a WebAssembly module reads. See crates/i18n/src/catalogue.rs. */
+const [RECORD_SEPARATOR, FIELD_SEPARATOR] = ["\x1e", "\x1f"];
+
+/** The invisible mark at which a picture may wrap a line. Browsers wrap text without it. */
+const LINE_BREAK = "\u200b";
+
+/**
+ * Returns true if a value has the form of a BCP 47 language tag.
+ * @param {unknown} value
+ * @returns {value is string}
+ */
+export const isTag = (value) => typeof value === "string" && value.length <= 64 && /^[a-z]{2,8}(-[a-z\d]{1,8})*$/i.test(value);
+
+/** @param {string} text @returns {string[]} */
+const placeholdersIn = (text) => text.match(/\{\w+\}/g) ?? [];
+
+/** @param {[string, unknown]} message a key and its translation */
+function isMessage([key, forms]) {
+  if (typeof forms !== "string" || [RECORD_SEPARATOR, FIELD_SEPARATOR].some((separator) => (key + forms).includes(separator))) return false;
+  return placeholdersIn(forms).every((placeholder) => key.includes(placeholder));
+}
+
+/**
+ * Returns true if a value, which anybody may have written, is a translation without unknown placeholders.
+ * @param {any} value
+ * @returns {value is Translation}
+ */
+export function isTranslation(value) {
+  const { language, plurals, messages } = value ?? {};
+  if (!isTag(language) || typeof plurals !== "string" || plurals.length !== PLURAL_COUNTS || /\D/.test(plurals)) return false;
+  return typeof messages === "object" && messages != null && !Array.isArray(messages) && Object.entries(messages).every(isMessage);
+}
+
+/**
+ * Combines translations of one language. A later message replaces an earlier one, and an empty one is left out.
+ * @param {Translation[]} translations at least one
+ * @returns {Translation}
+ */
+export function merged(translations) {
+  const messages = translations.flatMap((translation) => Object.entries(translation.messages)).filter(([, forms]) => forms);
+  return { ...translations[0], messages: Object.fromEntries(messages) };
+}
+
+/**
+ * Returns the translation of a key in the plural form for a count, if there is one.
+ * @param {Translation} translation
+ * @param {string} key
+ * @param {number} [count] a fraction or a negative number has the form of 199
+ */
+export function lookUp({ plurals, messages }, key, count = 1) {
+  if (!Object.hasOwn(messages, key)) return undefined;
+  const forms = messages[key].split("\0");
+  const index = plurals[count < PLURAL_COUNTS ? count : 100 + (count % 100)] ?? plurals[PLURAL_COUNTS - 1];
+  // A translation with too few forms ends with its last one.
+  return withoutLineBreaks(forms[Math.min(Number(index), forms.length - 1)]);
+}
+
+/**
+ * Returns the text from which a WebAssembly module loads a catalogue.
+ * @param {Translation} translation
+ */
+export const records = ({ plurals, messages }) =>
+  [plurals, ...Object.entries(messages).map((message) => message.join(FIELD_SEPARATOR))].join(RECORD_SEPARATOR);
+
+/**
+ * Removes the marks for line breaks from a text, or from all texts in arrays and plain objects.
+ * @template T
+ * @param {T} value
+ * @returns {T}
+ */
+export function withoutLineBreaks(value) {
+  /** @type {any} */
+  let plain = value;
+  if (typeof value === "string") plain = value.replaceAll(LINE_BREAK, "");
+  else if (Array.isArray(value)) plain = value.map(withoutLineBreaks);
+  else if (value && Object.getPrototypeOf(value) === Object.prototype)
+    plain = Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withoutLineBreaks(field)]));
+  return plain;
+}
