@@ -11,6 +11,8 @@ declare const FILES: Record<string, string>;
 declare const EXTRAS: Record<string, string>;
 /** The files that it stores on first use. */
 declare const ON_DEMAND: Record<string, string>;
+/** The files of each translation, by its language's tag. It stores them after a visit to a page in that language. */
+declare const TRANSLATIONS: Record<string, Record<string, string>>;
 
 // Its global scope, of which the library has only the class.
 declare const registration: ServiceWorkerRegistration;

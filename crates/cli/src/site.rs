@@ -1,10 +1,12 @@
 //! `bivalent site`: the command line of the static site generator.
 
 use crate::{ExitStatus, open, terminal};
-use anyhow::{Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use diagrams::ENTRIES;
+use languages::Language;
 use std::io::Write;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 /// Write the site's pages, images and manual
 #[derive(clap::Args)]
@@ -24,6 +26,9 @@ pub struct Args {
     /// Update only the catalogue and the service worker's lists
     #[arg(long, hide = true)]
     lists_only: bool,
+    /// Write only this translation, into a site whose English pages are complete
+    #[arg(long, hide = true, value_name = "LANGUAGE")]
+    translation_only: Option<String>,
 }
 
 const NOTES: &str = "\
@@ -54,6 +59,7 @@ Files for the whole site:
   DIR/check/          The history checker
   DIR/try/            The challenges
   DIR/docs/           The manual
+  DIR/LANGUAGE/       The translated gallery, diagrams, chapter and challenges, such as zh-Hans/
   DIR/card.png        The site's link preview image
   DIR/catalogue.json  The list of diagrams and the size of each module
   DIR/glossary.json   The glossary
@@ -78,7 +84,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         lab::open::entry(id).map_err(|error| open::with_suggestion(&error, Some(&error)))?;
     }
     let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
-    site::build(dir, site::Options { base, only, warn: &warn })?;
+    let options = site::Options { base, only, warn: &warn, translate };
+    if let Some(tag) = &args.translation_only {
+        let language = languages::find(tag).with_context(|| format!("unknown language {tag:?}"))?;
+        // The English build has already printed the warnings about the same runs.
+        let options = site::Options { warn: &|_| (), ..options };
+        return site::build_translation(dir, options, language).map(|()| ExitStatus::Holds);
+    }
+    site::build(dir, options)?;
     for entry in ENTRIES {
         writeln!(out, "{}", dir.join(entry.id).display())?;
     }
@@ -90,6 +103,18 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         ));
     }
     Ok(ExitStatus::Holds)
+}
+
+/// Writes one translation in a child process, because a process has only one language.
+fn translate(dir: &Path, options: site::Options<'_>, language: &Language) -> Result<()> {
+    let failure = || format!("cannot write the pages in {}", dir.join(language.tag).display());
+    let mut command = Command::new(std::env::current_exe().with_context(failure)?);
+    command.args(["site", "--translation-only", language.tag]);
+    command.args(options.base.map(|base| format!("--base={base}")));
+    command.args(options.only.map(|id| format!("--only={id}")));
+    let status = command.arg("--").arg(dir).status().with_context(failure)?;
+    ensure!(status.success(), failure());
+    Ok(())
 }
 
 /// Validates the site's URL and removes its final slashes.

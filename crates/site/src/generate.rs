@@ -4,6 +4,10 @@
 //! poster shows its first example, the cover shows only its title, and the card is for link
 //! previews. Tours, incidents, the manual and the chapter get their own pages.
 
+mod translation;
+
+pub use translation::build_translation;
+
 use crate::assets::Assets;
 use crate::files::write;
 use crate::images::ExampleImage;
@@ -13,6 +17,7 @@ use crate::{catalogue, images, metadata, offline, search, social_card};
 use anyhow::{Context, Result};
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
+use languages::{LANGUAGES, Language};
 use lessons::incidents::{self, Incident};
 use lessons::story::Story;
 use lessons::{Example, Step, Texts, tours};
@@ -38,6 +43,8 @@ pub struct Options<'a> {
     pub only: Option<&'a str>,
     /// Receives each warning about a run, for example that an event limit ended it early.
     pub warn: &'a (dyn Fn(&str) + Sync),
+    /// Calls [`build_translation`] with its arguments, in a new process.
+    pub translate: fn(&Path, Options<'_>, &Language) -> Result<()>,
 }
 
 /// Writes the pages, images and data files into `dir`, which holds the compiled scripts and
@@ -48,7 +55,8 @@ pub struct Options<'a> {
 /// Fails if `dir` does not hold the site's scripts, if a claim of the chapter is false, or if a
 /// file cannot be read or written.
 pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
-    let builder = Builder { dir, options, site: Site::new(options.base, Assets::find(dir)?)? };
+    let builder =
+        Builder { dir, options, site: Site::new(options.base, Assets::find(dir)?, None)? };
     let assets = &builder.site.assets;
     builder.write_public_asset("tokens.css", &tokens::css())?;
     builder.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
@@ -60,8 +68,11 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     builder.write_tour_images()?;
     in_parallel(incidents::all(), |incident| builder.write_incident(incident))?;
     builder.write_other_pages()?;
-    for (path, text) in pages::read::files(&builder.site, options.only)? {
-        builder.write(&path, text)?;
+    builder.write_chapter()?;
+    let tags: Vec<_> = LANGUAGES.iter().map(|language| language.tag).collect();
+    builder.write(&assets.path("languages.json"), serde_json::to_string(&tags)?)?;
+    for language in LANGUAGES {
+        (options.translate)(dir, options, language)?;
     }
     // This step comes after the others because it lists their files.
     offline::write_lists(dir, assets)?;
@@ -102,6 +113,11 @@ impl Builder<'_> {
         write(&file, bytes)
     }
 
+    /// Writes a page or an image that each language has, at `path` within the language's folder.
+    fn write_page(&self, path: &str, text: String) -> Result<()> {
+        self.write(&self.site.in_language(path), text)
+    }
+
     /// Writes a file twice: among the assets for the site's scripts, and at its public address.
     fn write_public_asset(&self, path: &str, text: &str) -> Result<()> {
         self.write(&self.site.assets.path(path), text)?;
@@ -136,9 +152,8 @@ impl Builder<'_> {
         figure
     }
 
-    /// Writes a diagram's page and the files next to it. If [`Options::only`] excludes the diagram,
-    /// this skips the slow parts: the social card and the extra runs that its charts need.
-    fn write_diagram(&self, entry: &Entry) -> Result<()> {
+    /// Writes a diagram's page and the images next to it, and returns the run of its poster.
+    fn write_diagram_page(&self, entry: &Entry) -> Result<Box<dyn Figure>> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let wants_all_images = self.wants_all_images(entry);
         let example = lessons::of(entry.id).first_example();
@@ -148,14 +163,25 @@ impl Builder<'_> {
             main_run(entry, example)
         };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
-        self.write(&file("index.html"), page)?;
-        self.write(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
-        self.write(&file("cover.svg"), images::cover(entry))?;
+        self.write_page(&file("index.html"), page)?;
+        self.write_page(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
+        self.write_page(&file("cover.svg"), images::cover(entry))?;
+        if wants_all_images {
+            let image = images::poster(self.complete_run(entry, "").as_mut(), None);
+            self.write_page(&images::default_path(entry), image)?;
+        }
+        Ok(figure)
+    }
+
+    /// Writes a diagram's page and the files next to it. If [`Options::only`] excludes the diagram,
+    /// this skips the slow parts: the social card and the extra runs that its charts need.
+    fn write_diagram(&self, entry: &Entry) -> Result<()> {
+        let file = |name: &str| format!("{}/{name}", entry.id);
+        let wants_all_images = self.wants_all_images(entry);
+        let mut figure = self.write_diagram_page(entry)?;
         let mut precomputed = Precomputed::default();
         if wants_all_images {
             self.write(&file("card.png"), social_card::for_diagram(figure.as_mut())?)?;
-            let mut default_run = self.complete_run(entry, "");
-            self.write(&images::default_path(entry), images::poster(default_run.as_mut(), None))?;
             precomputed = Precomputed::of(entry);
         }
         // A diagram with a sampler plots a curve for each slider, from many sampled runs.
@@ -188,7 +214,7 @@ impl Builder<'_> {
             if let Some(at) = at {
                 figure.seek(*at);
             }
-            self.write(path, images::poster(figure.as_mut(), view.as_deref()))
+            self.write_page(path, images::poster(figure.as_mut(), view.as_deref()))
         })
     }
 
@@ -241,6 +267,12 @@ impl Builder<'_> {
             }
         }
         Ok(drawn)
+    }
+
+    /// Writes the chapter's page and its static images.
+    fn write_chapter(&self) -> Result<()> {
+        let files = pages::read::files(&self.site, self.options.only)?;
+        files.into_iter().try_for_each(|(path, text)| self.write_page(&path, text))
     }
 
     /// Writes the pages that do not belong to one diagram, and their images.

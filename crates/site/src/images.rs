@@ -2,6 +2,7 @@
 
 use figure::image::render_svg;
 use figure::{Entry, Figure, Frame};
+use i18n::translate;
 use lessons::released;
 use lessons::tours::TourStep;
 use machine::Time;
@@ -68,10 +69,11 @@ pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
 }
 
 /// Draws the diagram's title, as a placeholder for runs that have no static image.
-pub fn cover(Entry { title, purpose, .. }: &Entry) -> String {
+pub fn cover(entry: &Entry) -> String {
+    let (title, purpose) = (translate(entry.title), translate(entry.purpose));
     let mut scene = Scene::default();
     scene.clear(POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
-    scene.text(scene.bounds().center(), *title, TextStyle::new(34.0).bold().middle());
+    scene.text(scene.bounds().center(), title, TextStyle::new(34.0).bold().middle());
     let theme = Coloring::Auto;
     svg::to_svg(&scene, &svg::Options { theme, title, description: purpose, standalone: true })
 }

@@ -10,6 +10,7 @@ pub mod files;
 mod generate;
 mod images;
 mod markdown;
+mod messages;
 mod metadata;
 mod modules;
 mod offline;
@@ -20,5 +21,6 @@ mod search;
 mod social_card;
 pub mod standalone;
 mod templates;
+pub mod versions;
 
-pub use generate::{Options, build, update_lists};
+pub use generate::{Options, build, build_translation, update_lists};

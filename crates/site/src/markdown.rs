@@ -3,7 +3,7 @@
 //! Each file of the manual becomes a page of its own. The chapter is an mdBook whose files, its
 //! sections, are joined into one long page, so their heading ids must be unique across files.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, bail, ensure};
 use pulldown_cmark::{
     Alignment, Event, HeadingLevel, LinkType, Options, Parser, Tag, TagEnd, html,
 };
@@ -63,14 +63,26 @@ pub fn headings(source: &str) -> Vec<Section> {
 }
 
 /// Converts a section of the chapter. Each heading moves one level down, and links to itself.
-/// `used_ids` holds the ids of the headings in the earlier sections.
+/// The headings get their ids from `english`, which is the source or its original. `used_ids` holds
+/// the ids of the headings in the earlier sections.
 pub fn convert_section(
     source: &str,
+    english: &str,
     used_ids: &mut BTreeSet<String>,
     resolve: impl Fn(&str) -> Target,
 ) -> Result<String> {
     let mut events: Vec<Event<'_>> = Parser::new_ext(source, CHAPTER_OPTIONS).collect();
-    assign_heading_ids(&mut events, used_ids);
+    let mut original: Vec<_> = Parser::new_ext(english, CHAPTER_OPTIONS).collect();
+    let headings = assign_heading_ids(&mut original, used_ids);
+    let ids = events.iter_mut().filter_map(|event| match event {
+        Event::Start(Tag::Heading { id, .. }) => Some(id),
+        _ => None,
+    });
+    let ids: Vec<_> = ids.collect();
+    ensure!(ids.len() == headings.len(), "the headings differ from those of the English source");
+    for (id, (_, heading)) in ids.into_iter().zip(headings) {
+        *id = Some(heading.id.into());
+    }
     let demote = |level: HeadingLevel| HeadingLevel::try_from(level as usize + 1).unwrap_or(level);
     let events = events.into_iter().map(|event| match event {
         Event::Start(Tag::Heading { level, id: Some(id), .. }) => {
@@ -230,10 +242,23 @@ mod tests {
         let source = "# CAP\n\n<aside>\n\n## Banks\n\n*Money*\n\n</aside>\n\n## Proof\n";
         let ids: Vec<_> = headings(source).into_iter().map(|section| section.id).collect();
         assert_eq!(ids, ["cap", "banks", "proof"]);
-        let html = convert_section(source, &mut BTreeSet::new(), |it| Target::Url(it.to_owned()));
+        let html =
+            convert_section(source, source, &mut BTreeSet::new(), |it| Target::Url(it.to_owned()));
         let expected = "<aside role=\"note\">\n<h3 id=\"banks\"><a href=\"#banks\">Banks</a></h3>\n\
                         <p><em>Money</em></p>\n</aside>\n<h3 id=\"proof\">";
         assert!(html.as_ref().unwrap().contains(expected), "{html:?}");
+    }
+
+    #[test]
+    fn a_translated_heading_keeps_its_english_id() {
+        let convert = |source| {
+            convert_section(source, "# Proof", &mut BTreeSet::new(), |it| Target::Url(it.into()))
+        };
+        assert_eq!(
+            convert("# 证明").unwrap(),
+            "<h2 id=\"proof\"><a href=\"#proof\">证明</a></h2>\n"
+        );
+        assert!(convert("证明").is_err());
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Files for other programs: the oEmbed responses and the sitemap.
 
 use crate::pages::{Site, attempt, check, incidents, manual, read, reference, tours};
-use crate::social_card;
+use crate::{social_card, versions};
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
@@ -64,11 +64,12 @@ pub fn sitemap(site: &Site<'_>, base: &str) -> Result<String> {
     ]
     .map(str::to_owned);
     let diagrams = ENTRIES.iter().map(|entry| format!("{}/", entry.id));
-    let paths: Value = general
-        .into_iter()
-        .chain(diagrams)
-        .chain(incidents::paths())
-        .chain(manual::paths())
-        .collect();
+    let english =
+        general.into_iter().chain(diagrams).chain(incidents::paths()).chain(manual::paths());
+    let with_translations = |path: String| {
+        let translations = versions::of(&path).into_iter().skip(1).map(|version| version.path);
+        [path].into_iter().chain(translations)
+    };
+    let paths: Value = english.flat_map(with_translations).collect();
     site.templates.render("sitemap.xml", context! { base, paths })
 }

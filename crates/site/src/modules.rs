@@ -15,6 +15,12 @@ pub const FOLDER: &str = "modules/";
 /// The module that workers load. In a draft, all diagrams run in it.
 pub const LAB: &str = "lab";
 
+/// The module that runs every diagram in a page.
+pub const ALL: &str = "all";
+
+/// The module that runs a reader's scripts.
+pub const CHALLENGE: &str = "challenge";
+
 /// Returns true for a draft: a development build in which no diagram has its own module.
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);
@@ -30,6 +36,12 @@ pub fn names(assets: &Assets) -> Vec<String> {
         names.filter_map(|name| Some(name.strip_suffix(WASM)?.to_owned())).collect();
     modules.sort();
     modules
+}
+
+/// Returns a module's WebAssembly code, or `None` if the site does not have that module.
+pub fn code(assets: &Assets, module: &str) -> Result<Option<Vec<u8>>> {
+    let path = assets.dir.join(FOLDER).join(format!("{module}{WASM}"));
+    path.is_file().then(|| fs::read(&path).with_context(|| path.display().to_string())).transpose()
 }
 
 /// Returns the two files of a module: its JavaScript loader and its WebAssembly code.

@@ -6,6 +6,7 @@ use crate::{catalogue, images, modules};
 use anyhow::{Context, Result};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
+use languages::LANGUAGES;
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
 use std::fs;
@@ -23,12 +24,14 @@ const VERSION_LEN: usize = 12;
 /// The digest of each file, by its path within the site.
 type Files = BTreeMap<String, String>;
 
-/// The time at which the worker stores a file. `web/types/sw.d.ts` describes the three lists.
+/// The time at which the worker stores a file. `web/types/sw.d.ts` describes the lists.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stored {
     AtInstallation,
     AfterInstallation,
     OnDemand,
+    /// After a visit to a page in the language with this tag.
+    WithLanguage(&'static str),
 }
 
 /// Writes the lists into the first line of the service worker in `dir`. Does nothing if the site
@@ -37,6 +40,7 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let path = dir.join(WORKER);
     let Ok(script) = fs::read_to_string(&path) else { return Ok(()) };
     let [mut files, mut extras, mut on_demand]: [Files; 3] = Default::default();
+    let mut translations: BTreeMap<&str, Files> = BTreeMap::new();
     for file in files_below(dir, "")? {
         if let Some(stored) = when_stored(&file, &assets.path("")) {
             let bytes = fs::read(dir.join(&file)).with_context(|| file.clone())?;
@@ -46,13 +50,18 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
                 Stored::AtInstallation => &mut files,
                 Stored::AfterInstallation => &mut extras,
                 Stored::OnDemand => &mut on_demand,
+                Stored::WithLanguage(tag) => translations.entry(tag).or_default(),
             };
             list.insert(address, digest(&bytes));
         }
     }
     let [files, extras, on_demand] = [files, extras, on_demand].map(|list| serde_json::json!(list));
     let build = &assets.build;
-    let lists = format!("BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand}");
+    let translations = serde_json::json!(translations);
+    let lists = format!(
+        "BUILD=\"{build}\",FILES={files},EXTRAS={extras},ON_DEMAND={on_demand},\
+         TRANSLATIONS={translations}"
+    );
     let version = &digest(lists.as_bytes())[..VERSION_LEN];
     let header = format!("{HEADER_PREFIX}\"{version}\",{lists};\n");
     let body = match script.split_once('\n') {
@@ -69,10 +78,29 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
 /// One missing file fails the worker's installation, so only known files are listed. A book that
 /// bundles the site may leave out others, such as the README.
 fn when_stored(file: &str, build_folder: &str) -> Option<Stored> {
+    let asset = file.strip_prefix(build_folder);
+    let translated = asset.unwrap_or(file).split_once('/').and_then(|(folder, path)| {
+        Some((LANGUAGES.iter().find(|language| language.tag == folder)?.tag, path))
+    });
+    let Some((tag, path)) = translated else { return when_stored_in_english(file, build_folder) };
+    let is_on_demand = match asset {
+        // The messages of a module are stored like the module.
+        Some(_) => is_large_module(path),
+        None => when_stored_in_english(path, build_folder)? == Stored::OnDemand,
+    };
+    Some(if is_on_demand { Stored::OnDemand } else { Stored::WithLanguage(tag) })
+}
+
+/// Returns true for a file of a module that few readers need.
+fn is_large_module(name: &str) -> bool {
+    [modules::LAB, modules::CHALLENGE].iter().any(|module| name.starts_with(module))
+}
+
+/// Returns the time at which a file that belongs to no translation is stored.
+fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
     if let Some(asset) = file.strip_prefix(build_folder) {
         return match asset.strip_prefix(modules::FOLDER) {
-            Some(name) if name.starts_with(modules::LAB) => Some(Stored::OnDemand),
-            Some(name) if name.starts_with("challenge") => Some(Stored::OnDemand),
+            Some(name) if is_large_module(name) => Some(Stored::OnDemand),
             Some(_) => Some(Stored::AfterInstallation),
             // The editor and the interpreter are large, and only the page `try/` needs them.
             None if asset == "try-page.js" => Some(Stored::OnDemand),
@@ -136,6 +164,12 @@ mod tests {
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/new/modules/challenge_bg.wasm", Some(Stored::OnDemand)),
             ("assets/new/try-page.js", Some(Stored::OnDemand)),
+            ("zh-Hans/cap/index.html", Some(Stored::WithLanguage("zh-Hans"))),
+            ("zh-Hans/read/stills/1.svg", Some(Stored::WithLanguage("zh-Hans"))),
+            ("assets/new/zh-Hans/cap.json", Some(Stored::WithLanguage("zh-Hans"))),
+            ("assets/new/zh-Hans/lab.json", Some(Stored::OnDemand)),
+            ("zh-Hans/cap/stills/inversion.svg", Some(Stored::OnDemand)),
+            ("assets/old/zh-Hans/cap.json", None),
             ("assets/old/page.js", None),
             ("cap_bg.wasm", None),
             ("README.md", None),

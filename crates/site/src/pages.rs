@@ -15,8 +15,11 @@ mod variables;
 
 use crate::assets::Assets;
 use crate::modules;
-use crate::templates::Templates;
+use crate::templates::{Templates, list};
+use crate::versions::{self, Version};
 use anyhow::Result;
+use i18n::translate_content;
+use languages::Language;
 use minijinja::{Value, context};
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -29,6 +32,8 @@ pub struct Site<'a> {
     pub base: Option<&'a str>,
     /// The folder of this build's scripts, styles and modules.
     pub assets: Assets,
+    /// The language of the pages, unless it is English.
+    pub language: Option<&'static Language>,
     /// True if all diagrams run in the draft's single module.
     is_draft: bool,
     /// The alt texts of the images of tour steps, by path. Several threads draw those images.
@@ -41,9 +46,9 @@ pub struct Page<'a> {
     pub template: &'a str,
     /// The page's folder within the site, with a final slash. It is empty for the gallery.
     pub path: &'a str,
-    /// The page's title, without the site's name.
+    /// The page's English title, without the site's name.
     pub title: &'a str,
-    /// A summary for search engines and link previews.
+    /// An English summary for search engines and link previews.
     pub description: &'a str,
 }
 
@@ -56,10 +61,19 @@ impl Page<'_> {
 
 impl<'a> Site<'a> {
     /// Compiles the templates for one build.
-    pub fn new(base: Option<&'a str>, assets: Assets) -> Result<Self> {
+    pub fn new(
+        base: Option<&'a str>,
+        assets: Assets,
+        language: Option<&'static Language>,
+    ) -> Result<Self> {
         let is_draft = modules::is_draft(&assets);
         let templates = Templates::new(assets.imports()?)?;
-        Ok(Self { templates, base, assets, is_draft, alt_texts: Mutex::default() })
+        Ok(Self { templates, base, assets, language, is_draft, alt_texts: Mutex::default() })
+    }
+
+    /// Returns a path within the folder of the pages' language.
+    pub fn in_language(&self, path: &str) -> String {
+        versions::folder(self.language) + path
     }
 
     /// Records the alt text of the image at `path`, for the pages that are rendered later.
@@ -73,27 +87,43 @@ impl<'a> Site<'a> {
 
     /// Renders a page that refers to the site's other files by relative addresses.
     fn render(&self, page: &Page<'_>, content: Value) -> Result<String> {
-        let depth = page.path.matches('/').count();
-        let root = if depth == 0 { "./".to_owned() } else { "../".repeat(depth) };
+        let root = path_to_top(&self.in_language(page.path));
         self.render_with_root(page, &root, content)
     }
 
     /// Renders a page whose addresses start with `root`.
     fn render_with_root(&self, page: &Page<'_>, root: &str, content: Value) -> Result<String> {
+        let translated = self.language.is_some();
+        let public_root = self.base.map_or_else(|| root.to_owned(), |base| format!("{base}/"));
+        let version = |Version { tag, name, path }| context! { tag, name, path };
+        let english = if translated { versions::ENGLISH_LINK } else { "" };
         let variables = context! {
             root,
-            public_root => self.base.map_or_else(|| root.to_owned(), |base| format!("{base}/")),
+            home => if translated { path_to_top(page.path) } else { root.to_owned() },
+            public_home => self.base.map_or_else(|| path_to_top(page.path), |base| format!("{base}/{}", self.in_language(""))),
+            public_root,
+            language => self.language.map_or(versions::ENGLISH, |language| language.tag),
+            translated,
+            english => Value::from_safe_string(english.to_owned()),
+            versions => list(versions::of(page.path), version),
             absolute => self.base.is_some(),
             assets => format!("{root}{}", self.assets.path("")),
             build => &self.assets.build,
             build_query => self.assets.query(),
             path => page.path,
-            title => page.title,
-            description => page.description,
+            title => translate_content(page.title),
+            description => translate_content(page.description),
             alt_texts => Value::from(self.alt_texts().clone()),
-            reference_title => reference::PAGE.title,
+            reference_title => translate_content(reference::PAGE.title),
             ..content
         };
-        self.templates.render(page.template, variables)
+        let html = self.templates.render(page.template, variables)?;
+        Ok(if translated { versions::without_break_marks(&html) } else { html })
     }
+}
+
+/// Returns the relative address that leads from a folder back to the start of its path.
+fn path_to_top(folder: &str) -> String {
+    let depth = folder.matches('/').count();
+    if depth == 0 { "./".to_owned() } else { "../".repeat(depth) }
 }

@@ -6,14 +6,16 @@ use crate::catalogue;
 use crate::markdown::Section;
 use crate::pages::reference::{SECTIONS, row_id, slug};
 use crate::pages::{attempt, check, compare, incidents, manual, read};
+use crate::versions;
 use diagrams::ENTRIES;
+use i18n::{tr, translate, translate_content};
 use lessons::tours::{self, TourStep};
 
 /// A search entry: its title, its kind, its address within the site, and extra keywords.
-type Item = [String; 4];
+pub type Item = [String; 4];
 
 fn item(title: &str, kind: &str, address: String, keywords: &str) -> Item {
-    [title.to_owned(), kind.to_owned(), address, keywords.to_owned()]
+    [translate_content(title).to_owned(), kind.to_owned(), address, keywords.to_owned()]
 }
 
 /// Returns all search entries, with the most important first.
@@ -22,15 +24,15 @@ pub fn index() -> Vec<Item> {
         let question = &lessons::of(entry.id).question;
         item(
             entry.title,
-            "Diagram",
+            tr!("search result" => "Diagram"),
             format!("{}/", entry.id),
-            &[entry.id, question, entry.purpose].join(" "),
+            &[entry.id, question, translate(entry.purpose)].join(" "),
         )
     });
     let terms = reference::terms().iter().map(|term| {
         item(
             &term.name,
-            "Term",
+            tr!("search result" => "Term"),
             format!("chapter/#term-{}", slug(&term.name)),
             &term.forms.join(" "),
         )
@@ -39,8 +41,9 @@ pub fn index() -> Vec<Item> {
         item(&tour_step.title, kind, format!("{page}/#{}", tour_step.id), &tour_step.step.caption)
     };
     let steps = tours::all().iter().flat_map(|tour| &tour.steps);
-    let steps = steps.map(|step| step_item("Tour step", "tours", step));
-    let quiz = tours::quiz().iter().map(|step| step_item("Quiz", "chapter", step));
+    let steps = steps.map(|step| step_item(tr!("search result" => "Tour step"), "tours", step));
+    let quiz =
+        tours::quiz().iter().map(|step| step_item(tr!("search result" => "Quiz"), "chapter", step));
     diagrams
         .chain(terms)
         .chain(chapter_headings())
@@ -53,10 +56,23 @@ pub fn index() -> Vec<Item> {
         .collect()
 }
 
+/// Returns the entries for a translated front page, given the [`index`] of the English site. Their
+/// addresses start at that front page, and an English title also finds its entry.
+pub fn translated_index(english: Vec<Item>) -> Vec<Item> {
+    let combine = |([title, kind, _, keywords], [english_title, _, address, _]): (Item, Item)| {
+        let parent = if versions::is_translated(&address) { "" } else { "../" };
+        let keywords =
+            if title == english_title { keywords } else { format!("{keywords} {english_title}") };
+        [title, kind, format!("{parent}{address}"), keywords]
+            .map(|text| versions::without_break_marks(&text))
+    };
+    index().into_iter().zip(english).map(combine).collect()
+}
+
 fn manual_pages() -> impl Iterator<Item = Item> {
     ENTRIES.iter().map(|entry| {
-        let title = format!("{} (parameters, views and verdicts)", entry.title);
-        item(&title, "Manual", manual::diagram_path(entry.id), entry.id)
+        let title = tr!("{title} (parameters, views and verdicts)", title = translate(entry.title));
+        item(&title, tr!("search result" => "Manual"), manual::diagram_path(entry.id), entry.id)
     })
 }
 
@@ -64,39 +80,58 @@ fn incident_items() -> impl Iterator<Item = Item> {
     lessons::incidents::all().iter().map(|incident| {
         let account = &incident.account;
         let keywords = format!("{} {} {}", account.kind.label(), account.date, account.fix);
-        item(&account.title, "Incident", incidents::path(incident), &keywords)
+        item(
+            &account.title,
+            tr!("search result" => "Incident"),
+            incidents::path(incident),
+            &keywords,
+        )
     })
 }
 
 fn chapter_headings() -> impl Iterator<Item = Item> {
-    let page = item(read::PAGE.title, "Chapter", read::PAGE.path.to_owned(), "");
+    let kind = tr!("Chapter");
+    let page = item(read::PAGE.title, kind, read::PAGE.path.to_owned(), "");
     let heading =
-        |it: Section| item(&it.title, "Chapter", format!("{}#{}", read::PAGE.path, it.id), "");
+        move |it: Section| item(&it.title, kind, format!("{}#{}", read::PAGE.path, it.id), "");
     [page].into_iter().chain(read::outline().flatten().map(heading))
 }
 
 fn examples() -> impl Iterator<Item = Item> {
     catalogue::examples().map(|(entry, example)| {
         let address = format!("{}/?{}", entry.id, example.query().replace('%', "%25"));
-        item(&example.title, &format!("Example in {}", entry.title), address, "")
+        item(
+            &example.title,
+            &tr!("Example in {title}", title = translate(entry.title)),
+            address,
+            "",
+        )
     })
 }
 
 fn reference_items() -> Vec<Item> {
-    let mut items =
-        SECTIONS.map(|(id, title)| item(title, "Reference", format!("chapter/#{id}"), "")).to_vec();
+    let mut items = SECTIONS
+        .map(|(id, title)| {
+            item(title, tr!("search result" => "Reference"), format!("chapter/#{id}"), "")
+        })
+        .to_vec();
     for table in reference::all_tables() {
-        items.push(item(&table.title, "Table", format!("chapter/#{}", table.id), ""));
+        items.push(item(
+            &table.title,
+            tr!("search result" => "Table"),
+            format!("chapter/#{}", table.id),
+            "",
+        ));
         items.extend(table.rows.iter().map(|row| {
             let address = format!("chapter/#{}", row_id(table, row));
             let (name, other_cells) = (&row.cells[0], &row.cells[1..]);
-            item(name, &format!("Row in {}", table.title), address, &other_cells.join(" "))
+            item(name, &tr!("Row in {title}", title = table.title), address, &other_cells.join(" "))
         }));
     }
     for (number, insight) in (1..).zip(reference::insights()) {
         items.push(item(
             &insight.thesis,
-            "Insight",
+            tr!("search result" => "Insight"),
             format!("chapter/#insight-{number}"),
             &insight.why,
         ));
@@ -104,7 +139,7 @@ fn reference_items() -> Vec<Item> {
     for duality in reference::dualities() {
         items.push(item(
             &duality.title(),
-            "Duality",
+            tr!("search result" => "Duality"),
             format!("chapter/#duality-{}", duality.id),
             "",
         ));
@@ -112,20 +147,27 @@ fn reference_items() -> Vec<Item> {
     for node in diagrams::layers::map::NODES {
         items.push(item(
             node.name,
-            "Map of theorems and designs",
+            tr!("Map of theorems and designs"),
             format!("layers/?at={}", node.id),
-            node.kind,
+            translate(node.kind),
         ));
     }
-    for (page, kind) in
-        [(compare::PAGE, "Compare"), (check::PAGE, "Checker"), (attempt::PAGE, "Challenges")]
-    {
-        items.push(item(page.title, kind, page.path.to_owned(), page.description));
+    for (page, kind) in [
+        (compare::PAGE, tr!("search result" => "Compare")),
+        (check::PAGE, tr!("search result" => "Checker")),
+        (attempt::PAGE, tr!("search result" => "Challenges")),
+    ] {
+        items.push(item(
+            page.title,
+            kind,
+            page.path.to_owned(),
+            translate_content(page.description),
+        ));
     }
     for source in reference::sources() {
         items.push(item(
             &source.name,
-            "Source",
+            tr!("search result" => "Source"),
             format!("chapter/#{}", slug(&source.name)),
             &source.title,
         ));
@@ -150,7 +192,7 @@ mod tests {
 
     #[test]
     fn every_indexed_or_linked_anchor_exists_once() {
-        let site = Site::new(None, Assets { build: String::new(), dir: "".into() })
+        let site = Site::new(None, Assets { build: String::new(), dir: "".into() }, None)
             .expect("valid templates");
         // No diagram has an empty id, so no image is drawn, and the page is the only file.
         let (_, chapter) = read::files(&site, Some("")).expect("a page").remove(0);

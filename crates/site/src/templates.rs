@@ -4,6 +4,7 @@ use crate::images::POSTER_SIZE;
 use crate::social_card;
 use anyhow::{Context, Result};
 use minijinja::syntax::SyntaxConfig;
+use minijinja::value::Kwargs;
 use minijinja::{Environment, Error, Output, State, UndefinedBehavior, Value, context};
 use std::collections::BTreeMap;
 
@@ -55,6 +56,8 @@ impl Templates {
         engine.set_syntax(syntax.build()?);
         engine.set_undefined_behavior(UndefinedBehavior::Strict);
         engine.set_formatter(write_value);
+        engine.add_function("tr", |text: &str, arguments: Kwargs| message(text, &arguments));
+        engine.add_function("code", code);
         engine.add_global("policy", POLICY);
         engine.add_global("imports", imports);
         engine.add_global("release", env!("CARGO_PKG_VERSION"));
@@ -84,6 +87,28 @@ fn write_value(out: &mut Output, state: &mut State, value: &Value) -> Result<(),
     }
 }
 
+/// The templates' function `tr`, which formats a message. An argument may be safe HTML, but the
+/// text and its translation are always escaped.
+fn message(text: &str, arguments: &Kwargs) -> Result<Value, Error> {
+    let mut rest = i18n::translate_content(text);
+    let mut html = String::new();
+    while let Some((before, after)) = rest.split_once('{') {
+        let (name, after) = after.split_once('}').unwrap_or((after, ""));
+        let value: Value = arguments.get(name)?;
+        let text = value.to_string();
+        html += &svg::escape(before);
+        html += &if value.is_safe() { text } else { svg::escape(&text) };
+        rest = after;
+    }
+    Ok(Value::from_safe_string(html + &svg::escape(rest)))
+}
+
+/// The templates' function `code`, which makes a piece of code an argument of a message.
+fn code(text: &str) -> Value {
+    let html = svg::escape_content(text).replace('>', "&gt;");
+    Value::from_safe_string(format!("<code>{html}</code>"))
+}
+
 /// Converts each item to a template value and returns the list.
 pub fn list<T, V: Into<Value>>(
     items: impl IntoIterator<Item = T>,
@@ -110,6 +135,17 @@ mod tests {
             .unwrap();
         assert!(frame.contains("src=\"a/?embed\""), "{frame}");
         assert!(frame.contains("title=\"&lt;&quot;&amp;#x2f;'&gt;\""), "{frame}");
+    }
+
+    #[test]
+    fn a_translation_stays_text_and_may_reorder_its_arguments() {
+        let records = "0".repeat(200) + "\u{1e}{a} and {b}\u{1f}<i>{b}\"{a}";
+        i18n::set_catalogue(Some(i18n::Catalogue::load(records)));
+        let Templates(engine) = Templates::new(BTreeMap::new()).unwrap();
+        let source = r#"{{ tr("{a} and {b}", a="<{b}>", b=code("x<y")) }}"#;
+        let html = engine.render_named_str("page.html", source, context! {});
+        i18n::set_catalogue(None);
+        assert_eq!(html.unwrap(), "&lt;i&gt;<code>x&lt;y</code>&quot;&lt;{b}&gt;");
     }
 
     #[test]

@@ -11,7 +11,8 @@ import { legacyCaches, reopenLegacyPage, restoredAddress } from "./sw-legacy.js"
 const SCOPE = registration.scope;
 const PREFIX = `bivalent-site ${SCOPE} `;
 const CACHE = PREFIX + VERSION;
-const DIGESTS = { ...FILES, ...EXTRAS, ...ON_DEMAND };
+/** @type {Record<string, string>} */
+const DIGESTS = Object.assign({}, FILES, EXTRAS, ON_DEMAND, ...Object.values(TRANSLATIONS));
 
 /** The time for which a stored file waits for the host's answer, in milliseconds. */
 const HOST_TIMEOUT = 3000;
@@ -24,7 +25,7 @@ addEventListener("fetch", (event) => {
 });
 addEventListener("message", (event) => {
   if (event.data === "check") event.waitUntil(discardDamagedFiles());
-  else if (event.data?.loaded) event.waitUntil(storeExtras(event.data.loaded));
+  else if (event.data?.loaded) event.waitUntil(storeExtras(event.data.loaded, /** @type {Client} */ (event.source).url));
   else if (event.data?.used) event.waitUntil(storeUsed(event.data.used));
 });
 
@@ -60,13 +61,20 @@ function respond(request) {
   if (!address.startsWith(SCOPE)) return null;
   const restored = restoredAddress(request);
   if (restored) return Response.redirect(restored);
-  // The lists name a page by its folder.
-  const file = address.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
+  const file = listedName(address);
   const isAsset = file.startsWith("assets/");
   if (Object.hasOwn(DIGESTS, file)) return isAsset || searchParams.get("build") === BUILD ? stored(file) : newest(request, file);
   // A page's relative addresses need the final slash, so a redirect adds it, as hosts do.
-  if (Object.hasOwn(FILES, `${file}/`)) return Response.redirect(`${address}/${search}`);
+  if (Object.hasOwn(DIGESTS, `${file}/`)) return Response.redirect(`${address}/${search}`);
   return isAsset ? caches.match(address).then((response) => response ?? fetch(request)) : null;
+}
+
+/**
+ * Returns the name of a file in the lists, which name a page by its folder.
+ * @param {string} address an address within the site, without a query or a fragment
+ */
+function listedName(address) {
+  return address.slice(SCOPE.length).replace(/(^|\/)index\.html$/, "$1");
 }
 
 /**
@@ -102,13 +110,17 @@ async function stored(file) {
 }
 
 /**
- * Stores the files that the open page has loaded, and then EXTRAS unless the reader saves data.
+ * Stores the open page and the files that it has loaded. Unless the reader saves data, it then stores the other files in
+ * the page's language, and EXTRAS.
  * @param {string[]} loaded the addresses of the page's files
+ * @param {string} address the address of the page
  */
-async function storeExtras(loaded) {
-  await storeUsed(loaded);
+async function storeExtras(loaded, address) {
+  const page = listedName(address.split(/[?#]/)[0]);
+  await storeUsed([SCOPE + page, ...loaded]);
   const { connection } = /** @type {{ connection?: { saveData: boolean } }} */ (navigator);
-  if (!connection?.saveData) for (const file of Object.keys(EXTRAS)) await stored(file).catch(() => {});
+  if (connection?.saveData) return;
+  for (const file of Object.keys({ ...TRANSLATIONS[page.split("/")[0]], ...EXTRAS })) await stored(file).catch(() => {});
 }
 
 /**

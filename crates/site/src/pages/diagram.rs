@@ -20,6 +20,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
     let challenges = challenges.filter(|it| it.diagrams.iter().any(|id| id == entry.id));
     let content = context! {
         page_id => entry.id,
+        messages => entry.id,
         live => variables::live_figure(site, entry),
         prompt => &lessons::of(entry.id).prompt,
         table => context! {

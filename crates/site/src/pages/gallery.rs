@@ -5,14 +5,15 @@ use crate::templates::list;
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
+use i18n::{tr, translate};
 use minijinja::{Value, context};
 
 const PAGE: Page<'_> = Page {
     template: "gallery.html",
     path: "",
     title: "Bivalent",
-    description: "Fifteen interactive diagrams of what distributed systems cannot do, and of the \
-                  ways around those limits. Each diagram runs real protocols in your browser.",
+    description: tr!(const "Fifteen interactive diagrams of what distributed systems cannot do, and of the \
+                  ways around those limits. Each diagram runs real protocols in your browser."),
 };
 
 /// Returns the diagram that runs in the page. It is the one that needs the least background.
@@ -24,6 +25,7 @@ pub fn featured() -> &'static Entry {
 pub fn render(site: &Site<'_>) -> Result<String> {
     let content = context! {
         page_id => "",
+        messages => featured().id,
         live => variables::live_figure(site, featured()),
         sections => read::contents(),
         tours => list(lessons::tours::all(), variables::tour),
@@ -42,5 +44,5 @@ fn group(entries: &[&Entry]) -> Value {
 }
 
 fn card(&Entry { id, number, title, .. }: &Entry) -> Value {
-    context! { id, number, title, question => &lessons::of(id).question }
+    context! { id, number, title => translate(title), question => &lessons::of(id).question }
 }

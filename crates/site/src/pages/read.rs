@@ -2,12 +2,14 @@
 //! of the mdBook preprocessor expands its figures.
 
 use super::{Page, Site};
-use crate::images;
 use crate::markdown::{self, Section, Target};
 use crate::templates::list;
+use crate::{images, modules, versions};
 use anyhow::{Result, anyhow};
+use i18n::tr;
 use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand};
 use minijinja::{Value, context};
+use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeSet;
 
@@ -15,9 +17,11 @@ use std::collections::BTreeSet;
 pub const PAGE: Page<'_> = Page {
     template: "read.html",
     path: "read/",
-    title: "What distributed systems cannot do",
-    description: "A chapter on the impossibility results of distributed computing, and on the ways \
-                  that real systems work within them. Every figure is interactive.",
+    title: tr!(const "What distributed systems cannot do"),
+    description: tr!(
+        const "A chapter on the impossibility results of distributed computing, and on the ways \
+               that real systems work within them. Every figure is interactive."
+    ),
 };
 
 /// The name and the text of each Markdown file in `content/chapter/`.
@@ -31,9 +35,23 @@ fn sources() -> impl Iterator<Item = (&'static str, &'static str)> {
     summary.split(['(', ')']).filter_map(file)
 }
 
-/// Returns the headings of each section. The section's own heading comes first.
+/// Returns a section's source in the language of the build.
+fn translated(english: &str) -> Cow<'_, str> {
+    if i18n::catalogue().is_none() {
+        return english.into();
+    }
+    // A claim may quote an English text, and the English build has already checked it.
+    let text = translations::chapter::translate(english);
+    text.split_inclusive('\n').filter(|line| !line.starts_with("expect = ")).collect()
+}
+
+/// Returns the headings of each section. The section's own heading comes first. A translated
+/// heading keeps its English id.
 pub fn outline() -> impl Iterator<Item = Vec<Section>> {
-    sources().map(|(_, text)| markdown::headings(text))
+    sources().map(|(_, text)| {
+        let pairs = markdown::headings(text).into_iter().zip(markdown::headings(&translated(text)));
+        pairs.map(|(english, heading)| Section { id: english.id, ..heading }).collect()
+    })
 }
 
 /// Returns the table of contents, as a template list.
@@ -65,15 +83,37 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
     for (name, text) in sources() {
         let describe =
             |it: &BlockError| format!("content/chapter/{name}:{}: {}", it.line, it.message);
-        let expanded = expand(text, target).map_err(|errors| {
+        let expanded = expand(&translated(text), target).map_err(|errors| {
             anyhow!(errors.iter().map(describe).collect::<Vec<_>>().join("\n"))
         })?;
-        html += &markdown::convert_section(&expanded, &mut ids, resolve)?;
+        html += &markdown::convert_section(&expanded, text, &mut ids, resolve)?;
     }
-    let content = context! { sections => contents(), html => Value::from_safe_string(html) };
+    if site.language.is_some() {
+        html = for_translated_page(&html);
+    }
+    let html = Value::from_safe_string(html);
+    let content = context! { sections => contents(), html, messages => modules::ALL };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
     Ok(files)
+}
+
+/// Adapts the chapter's HTML to a translated page. A link to a page without a translation leaves the
+/// language's folder, and each side section gets the label that the style sheet shows.
+fn for_translated_page(html: &str) -> String {
+    const LINK: &str = " href=\"../";
+    let mut pieces = html.split(LINK);
+    let mut adapted = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let address = piece.split('"').next().unwrap_or_default();
+        adapted += &if versions::is_translated(address) {
+            [LINK, piece].concat()
+        } else {
+            [versions::ENGLISH_LINK, LINK, "../", piece].concat()
+        };
+    }
+    let label = svg::escape(tr!("Side section"));
+    adapted.replace("<aside ", &format!("<aside data-label=\"{label}\" "))
 }
 
 /// Maps a link to another section's file to an anchor in the page. Other links stay as they are.

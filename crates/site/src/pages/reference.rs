@@ -7,6 +7,7 @@ use crate::templates::{list, strings};
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
+use i18n::tr;
 use lessons::{Erratum, tours};
 use minijinja::{Value, context};
 use reference::{Duality, Insight, Pole, Row, Table, Term};
@@ -15,7 +16,7 @@ use reference::{Duality, Insight, Pole, Row, Table, Term};
 pub const PAGE: Page<'_> = Page {
     template: "reference.html",
     path: "chapter/",
-    title: "Tables, insights and sources",
+    title: tr!(const "Tables, insights and sources"),
     description: "The theorems, their practical costs and common misconceptions. Every entry \
                   cites its source, and links to a run if it can be simulated.",
 };

@@ -5,6 +5,7 @@ use crate::images;
 use crate::modules::LAB;
 use crate::templates::{list, strings};
 use figure::Entry;
+use i18n::translate;
 use lessons::tours::{Tour, TourStep, TransferQuestion};
 use minijinja::{Value, context};
 use reference::{Run, Source, source_named};
@@ -18,7 +19,7 @@ pub fn slug(name: &str) -> String {
 
 /// Describes a diagram for a link to its page.
 pub fn diagram(&Entry { id, number, title, purpose, .. }: &Entry) -> Value {
-    context! { id, number, title, purpose }
+    context! { id, number, title => translate(title), purpose => translate(purpose) }
 }
 
 /// Describes the figure that runs in a page. It opens with the diagram's first example.
