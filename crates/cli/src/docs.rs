@@ -41,11 +41,11 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 22] = pages!(
+const PAGES: [(&str, &str); 23] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
     "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
     "compatibility" "contributing" "glossary" "your-data" "challenges" "accessibility"
-    "challenge-files"
+    "challenge-files" "translating"
 );
 
 const REGION_START: &str = "<!-- generated: ";

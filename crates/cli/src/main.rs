@@ -24,6 +24,7 @@ mod render;
 mod story;
 
 mod docs;
+mod messages;
 mod serve;
 mod site;
 
@@ -86,6 +87,8 @@ enum Command {
     Serve(serve::Args),
     Docs(docs::Args),
     Completions(completions::Args),
+    #[command(hide = true)]
+    Messages(messages::Args),
 }
 
 impl Command {
@@ -108,6 +111,7 @@ impl Command {
             Self::Serve(args) => serve::run(args, out),
             Self::Docs(args) => docs::run(args, out),
             Self::Completions(args) => completions::run(args, out),
+            Self::Messages(args) => messages::run(args, out),
         }
     }
 }
@@ -157,7 +161,8 @@ fn usage_error(error: &clap::Error) -> String {
         }
         (_, Some(ContextValue::String(name))) => {
             let cli = Cli::command();
-            let names = cli.get_subcommands().map(clap::Command::get_name);
+            let listed = cli.get_subcommands().filter(|command| !command.is_hide_set());
+            let names = listed.map(clap::Command::get_name);
             format!("unknown command {name:?}{}", text::suggestion(name, names))
         }
         _ => message.to_owned(),
@@ -181,7 +186,8 @@ fn help_texts() -> (String, Vec<(String, String)>) {
         (command.get_name().to_owned(), command.render_help().to_string())
     };
     let overview = cli.render_help().to_string();
-    let commands = cli.get_subcommands_mut().filter(|command| command.get_name() != "help");
+    let listed = cli.get_subcommands_mut().filter(|command| !command.is_hide_set());
+    let commands = listed.filter(|command| command.get_name() != "help");
     (overview, commands.map(help).collect())
 }
 

@@ -9,6 +9,7 @@ mod keys;
 use challenges::Challenge;
 use std::fmt;
 use std::sync::LazyLock;
+use translations::content::{in_process_language, translate_source};
 
 macro_rules! challenge {
     ($name:literal) => {
@@ -27,9 +28,11 @@ pub static CHALLENGES: LazyLock<[Challenge; 7]> = LazyLock::new(|| {
         challenge!("consensus.toml"),
         challenge!("gossip.toml"),
     ]
-    .map(|(name, text)| match file::read(text, &[]) {
-        Ok(challenge) => Challenge { is_built_in: true, ..challenge },
-        Err(problems) => panic!("content/challenges/{name}: {problems:?}"),
+    .map(|(name, text)| {
+        match in_process_language(|| file::read(&translate_source(text), &[])) {
+            Ok(challenge) => Challenge { is_built_in: true, ..challenge },
+            Err(problems) => panic!("content/challenges/{name}: {problems:?}"),
+        }
     })
 });
 

@@ -2,13 +2,14 @@
 
 use crate::story::{self, Account, Story};
 use std::sync::LazyLock;
+use translations::content::{in_process_language, translate_source};
 
 /// The id and the text of each file in `content/incidents/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/incidents.rs"));
 
 static INCIDENTS: LazyLock<Vec<Incident>> = LazyLock::new(|| {
     let read = |&(id, text): &(&'static str, &str)| {
-        Incident::parse(id, text)
+        in_process_language(|| Incident::parse(id, &translate_source(text)))
             .unwrap_or_else(|message| panic!("content/incidents/{id}.toml:{message}"))
     };
     let mut incidents: Vec<_> = FILES.iter().map(read).collect();

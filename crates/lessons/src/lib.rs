@@ -4,6 +4,9 @@
 //!
 //! The files are embedded at build time. No WebAssembly module includes this crate, so editing a
 //! lesson never rebuilds a module.
+//!
+//! The lessons, the incidents and the challenges are translated when they are parsed, if
+//! [`i18n::set_process_catalogue`] was called first.
 
 pub mod challenges;
 mod example;
@@ -29,6 +32,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
+use translations::content;
 
 /// The id and the text of each file in `content/lessons/`.
 const FILES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/lessons.rs"));
@@ -38,7 +42,8 @@ static LESSONS: [OnceLock<Lesson>; FILES.len()] = [const { OnceLock::new() }; FI
 
 /// The definitions of the metrics and verdicts that the diagrams of a replicated store share.
 static STORE_DEFINITIONS: LazyLock<BTreeMap<String, String>> = LazyLock::new(|| {
-    parse("store-definitions.toml", include_str!("../../../content/store-definitions.toml"))
+    let text = include_str!("../../../content/store-definitions.toml");
+    parse_translated("store-definitions.toml", text)
 });
 
 static TABLE_ERRATA: LazyLock<ErrataFile> = LazyLock::new(|| {
@@ -145,7 +150,7 @@ pub fn of(id: &str) -> &'static Lesson {
     let index = ids().position(|known| known == id);
     let index = index.unwrap_or_else(|| panic!("content/lessons/{id}.toml does not exist"));
     let (_, text) = FILES[index];
-    LESSONS[index].get_or_init(|| parse(&format!("lessons/{id}.toml"), text))
+    LESSONS[index].get_or_init(|| parse_translated(&format!("lessons/{id}.toml"), text))
 }
 
 /// Returns the moment at which to show a computed run. If a current or a released example is the
@@ -185,10 +190,15 @@ pub fn all_errata() -> impl Iterator<Item = &'static Erratum> {
     ids().flat_map(|id| &of(id).errata).chain(table_errata())
 }
 
-/// Returns the erratum that corrects exactly this claim.
+/// Returns the erratum that corrects exactly this claim, which is in English.
 #[must_use]
 pub fn erratum(claim: &str) -> Option<&'static Erratum> {
-    all_errata().find(|erratum| erratum.claim == claim)
+    let translated = content::translate_text(claim);
+    all_errata().find(|erratum| erratum.claim == claim || erratum.claim == translated)
+}
+
+fn parse_translated<T: DeserializeOwned>(file: &str, text: &str) -> T {
+    content::parse(text).unwrap_or_else(|error| panic!("content/{file}: {error}"))
 }
 
 fn parse<T: DeserializeOwned>(file: &str, text: &str) -> T {

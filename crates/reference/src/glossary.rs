@@ -1,6 +1,5 @@
 //! The glossary, which defines each technical term in a short paragraph.
 
-use crate::content::load;
 use serde::{Deserialize, Serialize};
 use std::sync::LazyLock;
 
@@ -26,10 +25,14 @@ struct File {
     terms: Vec<Term>,
 }
 
-/// Returns all terms, in alphabetical order.
+/// Returns all terms, in the alphabetical order of their English names. They are translated if
+/// [`i18n::set_process_catalogue`] was called first.
 #[must_use]
 pub fn terms() -> &'static [Term] {
-    static FILE: LazyLock<File> = LazyLock::new(|| load!("glossary.toml"));
+    static FILE: LazyLock<File> = LazyLock::new(|| {
+        translations::content::parse(include_str!("../../../content/glossary.toml"))
+            .unwrap_or_else(|error| panic!("content/glossary.toml: {error}"))
+    });
     &FILE.terms
 }
 

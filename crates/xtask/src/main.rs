@@ -70,6 +70,14 @@ enum Task {
         #[arg(long, value_name = "URL", default_value = "http://127.0.0.1:8080")]
         base: String,
     },
+    /// Update, measure or check the translations
+    Messages {
+        /// The task
+        #[arg(value_parser = ["update", "coverage", "check"])]
+        action: String,
+        /// The only language to update or create, such as de
+        language: Option<String>,
+    },
     /// Build the production site into dist/
     Build,
     /// Pack a release into target/dist/: the site, the commands, the source code and the npm package
@@ -103,6 +111,7 @@ fn main() -> ExitCode {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
         }
         Task::Book { base } => book(&base),
+        Task::Messages { action, language } => messages(&action, language.as_deref()),
         Task::Build => build_site(),
         Task::CompleteSite => complete_site(),
     };
@@ -138,6 +147,11 @@ fn complete_site() -> Result<()> {
 fn book(base: &str) -> Result<()> {
     tools::install(&[Requirement::Browser(Engine::Chromium), Requirement::Epub])?;
     tools::run(tools::command("cargo").args(["run", "-q", "--example", "book", "--", base]))
+}
+
+fn messages(action: &str, language: Option<&str>) -> Result<()> {
+    let command = ["run", "-q", "--bin", "bivalent", "--", "messages", action];
+    tools::run(tools::command("cargo").args(command).args(language))
 }
 
 fn shots(pages: &[String]) -> Result<()> {

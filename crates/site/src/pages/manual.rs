@@ -51,6 +51,7 @@ const TOPICS: &[Topic] = topics![
     "performance": "Measured speeds and sizes, with the commands that measure them.",
     "compatibility": "The links and interfaces that stay stable between releases.",
     "contributing": "The development commands, tests and conventions.",
+    "translating": "Correct a translation of the site, or add a language.",
     "glossary": "Definitions of the technical terms.",
 ];
 

@@ -1,0 +1,159 @@
+//! Extracts the messages of a checkout, and assigns each to a *domain*, which is one PO file.
+
+use super::{children, file_name};
+use anyhow::{Context, Result};
+use diagrams::ENTRIES;
+use params::{Kind, Spec};
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+use translations::{Message, chapter, content, extract};
+
+/// The messages of each domain, in the order of the sources.
+pub type Domains = BTreeMap<&'static str, Vec<Message>>;
+
+/// The domain of the authors' tools and the importers, which the site shows in English.
+pub const TOOLS: &str = "tools";
+const FIGURES: &str = "figures";
+const INTERFACE: &str = "interface";
+
+/// The domains that only the site's generator reads. It has the messages of all domains.
+const GENERATOR_DOMAINS: [&str; 4] = ["chapter", "glossary", "incidents", "site"];
+
+/// The beginnings of the paths in each domain. The first match counts. A diagram's own files are in
+/// the domain with its id, and all other files are in `figures`.
+const PREFIXES: &[(&str, &[&str])] = &[
+    (
+        TOOLS,
+        &[
+            "crates/check/src/import",
+            "crates/histories/",
+            "crates/input/",
+            "crates/site/templates/check.html",
+            "web/js/check/",
+            "web/js/story/draft.js",
+            "web/js/story/editor.js",
+            "web/js/story/object-labels.js",
+            "web/js/story/step-card.js",
+            "web/js/story/story-export.js",
+            "web/js/story/story-form.js",
+            "web/src/bin/check.rs",
+            "web/src/bin/reader.rs",
+        ],
+    ),
+    (
+        "try",
+        &[
+            "content/challenges/",
+            "crates/adversary/",
+            "crates/challenges/",
+            "web/src/bin/challenge.rs",
+        ],
+    ),
+    (INTERFACE, &["web/js/"]),
+    ("site", &["crates/site/"]),
+    ("chapter", &["content/chapter/"]),
+    ("glossary", &["content/glossary.toml"]),
+    ("incidents", &["content/incidents/"]),
+];
+
+/// The paths that are not searched. The tours and the reference stay English.
+const EXCLUDED: [&str; 5] = [
+    "content/reference",
+    "content/table-errata.toml",
+    "content/tours",
+    "content/translations",
+    "crates/i18n",
+];
+
+/// Returns the messages of every domain. The texts of parameters come from this program, because
+/// macros compose them at compile time.
+pub fn extract(root: &Path) -> Result<Domains> {
+    let mut uses = Vec::new();
+    for entry in ENTRIES {
+        let path = format!("crates/diagrams/src/{}.rs", entry.id.replace('-', "_"));
+        let keys = entry.specs.iter().flat_map(parameter_keys);
+        uses.extend(keys.map(|key| (key.to_owned(), path.clone())));
+    }
+    for spec in models::MODELS.iter().flat_map(|model| model.specs) {
+        uses.push((spec.help.to_owned(), "crates/models/src/keys.rs".to_owned()));
+    }
+    for folder in ["crates", "web/src", "web/js", "content"] {
+        search(root, folder, &mut uses)?;
+    }
+    let (mut keys, mut files) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
+    for (key, path) in uses.iter().filter(|(key, _)| !key.is_empty()) {
+        keys.extend((!files.contains_key(key)).then_some(key));
+        files.entry(key).or_default().insert(path.clone());
+    }
+    // A domain without messages keeps its file, which may hold obsolete translations.
+    let names = PREFIXES.iter().map(|it| it.0).chain(ENTRIES.iter().map(|entry| entry.id));
+    let mut domains: Domains = names.map(|name| (name, Vec::new())).collect();
+    for key in keys {
+        let references: Vec<String> = files[key].iter().cloned().collect();
+        let messages = domains.entry(common_domain(&references)).or_default();
+        messages.push(Message { key: key.clone(), references });
+    }
+    Ok(domains)
+}
+
+fn parameter_keys(spec: &Spec) -> Vec<&'static str> {
+    let mut keys = vec![spec.group, spec.label, spec.help, spec.unit_key];
+    match spec.kind {
+        Kind::Count { unit } | Kind::Rate { unit } => keys.push(unit),
+        Kind::Choice(options) => keys.extend(options.iter().flat_map(|it| [it.label, it.help])),
+        Kind::Duration | Kind::Share | Kind::Switch | Kind::Seed => {}
+    }
+    keys
+}
+
+/// Adds the key and the path of each message in a file, or in the files of a folder.
+fn search(root: &Path, path: &str, uses: &mut Vec<(String, String)>) -> Result<()> {
+    let file = root.join(path);
+    if EXCLUDED.contains(&path) || path.ends_with("/tests") || path.ends_with("tests.rs") {
+        return Ok(());
+    }
+    if file.is_dir() {
+        let mut names = children(&file)?.into_iter().map(|child| file_name(&child));
+        return names.try_for_each(|name| search(root, &format!("{path}/{name}"), uses));
+    }
+    let read = || {
+        let text = fs::read_to_string(&file).with_context(|| path.to_owned());
+        text.map(|text| text.replace("\r\n", "\n"))
+    };
+    let without_lines = |found: Vec<(String, u32)>| found.into_iter().map(|it| it.0).collect();
+    let keys: Vec<String> = match path.rsplit('.').next() {
+        Some("rs") => without_lines(extract::rust(&read()?)),
+        Some("js") if path.starts_with("web/") => without_lines(extract::script(&read()?)),
+        Some("html") if path.contains("/templates/") => without_lines(extract::template(&read()?)),
+        Some("toml") if path.starts_with("content/") => content::texts(&read()?),
+        Some("md") if path.starts_with("content/chapter/") => chapter::texts(&read()?),
+        _ => Vec::new(),
+    };
+    uses.extend(keys.into_iter().map(|key| (key, path.to_owned())));
+    Ok(())
+}
+
+fn domain_of(path: &str) -> &'static str {
+    let own = path.strip_prefix("crates/diagrams/src/").or(path.strip_prefix("content/lessons/"));
+    let id = own.and_then(|rest| rest.split(['/', '.']).next()).unwrap_or("").replace('_', "-");
+    let diagram = ENTRIES.iter().map(|entry| entry.id).find(|known| *known == id);
+    let listed = PREFIXES.iter().find(|it| it.1.iter().any(|prefix| path.starts_with(prefix)));
+    diagram.or(listed.map(|it| it.0)).unwrap_or(FIGURES)
+}
+
+/// Returns the domain that every user of a message loads. Each page loads `interface`, and
+/// `figures` has the texts that several diagrams share.
+fn common_domain(references: &[String]) -> &'static str {
+    let domains: BTreeSet<_> = references.iter().map(|path| domain_of(path)).collect();
+    let (generated, loaded): (Vec<&str>, Vec<&str>) = domains
+        .into_iter()
+        .filter(|it| *it != TOOLS)
+        .partition(|it| GENERATOR_DOMAINS.contains(it));
+    match loaded[..] {
+        [] => generated.first().copied().unwrap_or(TOOLS),
+        [only] => only,
+        _ if loaded.contains(&INTERFACE) => INTERFACE,
+        _ => FIGURES,
+    }
+}
