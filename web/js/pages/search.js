@@ -37,10 +37,12 @@ document.addEventListener("keydown", (event) => {
 
 async function search() {
   const items = await (index ??= read("search"));
-  const words = plain(field.value).match(/[\p{L}\p{N}]+/gu) ?? [];
+  const words = (plain(field.value).match(/[\p{L}\p{N}]+/gu) ?? []).flatMap(splitChinese);
   const has = (...texts) => words.length && words.every((word) => plain(texts.join(" ")).includes(word));
   const matches = new Set([...items.filter(([title]) => has(title)), ...items.filter(([title, kind, , more]) => has(title, kind, more))]);
-  const link = ([title, kind, href]) => h("li", {}, h("a", { href }, title, " ", h("small", {}, kind)));
+  // In a translated index, the address of a page that is only in English leaves the language's folder.
+  const attributes = (/** @type {string} */ href) => (href.startsWith("../") ? { href, hreflang: "en" } : { href });
+  const link = ([title, kind, href]) => h("li", {}, h("a", attributes(href), title, " ", h("small", {}, kind)));
   found.replaceChildren(.../** @type {any[]} */ ([...matches]).slice(0, SHOWN).map(link));
   const count =
     matches.size > SHOWN
@@ -56,5 +58,15 @@ async function search() {
 
 /** Converts text to lower case and removes its accents. */
 const plain = (words) => words.normalize("NFD").replace(/\p{M}/gu, "").toLowerCase();
+
+/**
+ * Splits a text that has Chinese characters into words, because Chinese puts no spaces between them.
+ * @param {string} letters
+ * @returns {string[]}
+ */
+const splitChinese = (letters) =>
+  /\p{Script=Han}/u.test(letters)
+    ? [...new Intl.Segmenter("zh", { granularity: "word" }).segment(letters)].map(({ segment }) => segment)
+    : [letters];
 
 const read = async (name) => (await fetchPageData(`${name}.json`)).json();
