@@ -15,6 +15,7 @@ pub use story::{Story, StoryError};
 use caption::Page;
 use figure::image::{self, PrintOptions};
 use figure::{Clock, Entry, Figure, FocusTarget, Narration};
+use i18n::translate;
 use layout::{Layout, Texts};
 use machine::Time;
 use scene::{Scene, Target};
@@ -168,7 +169,7 @@ fn clock_text(entry: &Entry, shot: &Shot) -> String {
     let seconds = shot.at.as_us() as f64 / 1e6;
     match entry.clock {
         _ if is_timeless(entry, shot.view) => String::new(),
-        Clock::Steps(step) => format!("{step} {}", seconds.floor()),
+        Clock::Steps(step) => format!("{} {}", translate(step), seconds.floor()),
         Clock::Time | Clock::Static => format!("{seconds:.2} s"),
     }
 }

@@ -5,7 +5,7 @@
 
 use figure::Cue;
 use machine::Time;
-use scene::metrics::text_width;
+use scene::metrics::{LINE_BREAK, mark_line_breaks, text_width};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The distance of the text from the sides of a slide.
@@ -23,8 +23,6 @@ const NUMBER_WIDTH: f32 = 64.0;
 const LINE_SPACING: f32 = 1.3;
 /// The largest share of a slide's height that the lines of a caption take.
 const HEIGHT_SHARE_MAX: f32 = 0.2;
-/// The start of the Chinese, Japanese and Korean scripts, whose lines may break between letters.
-const FIRST_CJK: char = '\u{2e80}';
 
 #[derive(Clone, Copy)]
 struct Glyph {
@@ -145,17 +143,17 @@ impl Band {
         glyphs.iter().map(width).sum()
     }
 
-    /// Breaks a caption into lines: between words if possible, and otherwise between letters.
+    /// Breaks a caption into lines: where its script allows, and otherwise between letters.
     fn wrap(&self, caption: &Caption) -> Vec<Vec<Glyph>> {
         let mut lines = Vec::new();
         for paragraph in caption.0.split(|glyph| glyph.character == '\n') {
+            let (paragraph, breaks) = with_breaks(paragraph);
             let mut line_start = 0;
             // The index of the latest glyph that may start a line.
             let mut last_break = 0;
             for (index, glyph) in paragraph.iter().enumerate() {
                 let follows_space = index > 0 && paragraph[index - 1].character == ' ';
-                let is_cjk_letter = glyph.character >= FIRST_CJK && glyph.character.is_alphabetic();
-                if follows_space || is_cjk_letter {
+                if follows_space || breaks.contains(&index) {
                     last_break = index;
                 }
                 let overflows = glyph.character != ' '
@@ -172,6 +170,53 @@ impl Band {
     }
 }
 
+/// Returns a paragraph without its [`LINE_BREAK`] marks, and the indices of the glyphs that may start
+/// a line although no space precedes them.
+fn with_breaks(paragraph: &[Glyph]) -> (Vec<Glyph>, Vec<usize>) {
+    let visible = paragraph.iter().filter(|glyph| glyph.character != LINE_BREAK);
+    let mut breaks = Vec::new();
+    for (index, character) in mark_line_breaks(&text_of(paragraph)).chars().enumerate() {
+        if character == LINE_BREAK {
+            breaks.push(index - breaks.len());
+        }
+    }
+    (visible.copied().collect(), breaks)
+}
+
 fn text_of(glyphs: &[Glyph]) -> String {
     glyphs.iter().map(|glyph| glyph.character).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn lines(text: &str, ems: u8) -> Vec<String> {
+        let band = Band { font_size: 10.0, line_width: 10.0 * f32::from(ems), lines_per_page: 9 };
+        band.wrap(&Caption::plain(text)).iter().map(|line| text_of(line)).collect()
+    }
+
+    #[test]
+    fn chinese_punctuation_stays_with_its_word() {
+        let text = "这就是“过期读”的根源。副本（北京）已崩溃，写入失败。";
+        for ems in 3..20 {
+            let lines = lines(text, ems);
+            assert_eq!(lines.concat(), text);
+            let is_torn = |line: &String| {
+                line.starts_with(['。', '，', '）', '”']) || line.ends_with(['（', '“'])
+            };
+            assert!(!lines.iter().any(is_torn), "{lines:?}");
+        }
+    }
+
+    #[test]
+    fn the_marks_of_a_translation_are_not_drawn() {
+        assert_eq!(lines("副\u{200b}本\u{200b}已\u{200b}崩\u{200b}溃。", 5), ["副本已崩", "溃。"]);
+    }
+
+    #[test]
+    fn an_east_asian_character_takes_as_long_to_read_as_five_letters() {
+        let reading_ms = |text: String| Page(vec![Caption::plain(&text).0]).reading_ms();
+        assert_eq!(reading_ms("读".repeat(40)), reading_ms("a".repeat(200)));
+    }
 }

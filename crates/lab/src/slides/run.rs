@@ -4,7 +4,7 @@ use super::caption::{Caption, Page};
 use super::layout::Layout;
 use super::{Format, Part, Shot, Slide, Slides, is_timeless};
 use figure::Figure;
-use i18n::tr;
+use i18n::{tr, translate};
 use machine::Time;
 
 /// The part of a run that an animation shows, and its view.
@@ -34,12 +34,12 @@ impl Slides {
         let plays = !is_timeless(entry, view);
         let caption_at = |time| {
             let cue = narration.cue_at(time).filter(|_| plays);
-            Caption::plain(cue.map_or(entry.purpose, |cue| &cue.text))
+            Caption::plain(cue.map_or(translate(entry.purpose), |cue| &cue.text))
         };
         let later = narration.cues.iter().map(|cue| cue.at).filter(|at| from < *at && *at <= to);
         let cues: Vec<_> = [from].into_iter().chain(later).map(|at| (at, caption_at(at))).collect();
         let mut slides = Self {
-            title: entry.title.to_owned(),
+            title: translate(entry.title).to_owned(),
             verdicts: None,
             runs: vec![figure],
             layout: Layout::new(format, cues.iter().map(|(_, caption)| caption), true),

@@ -5,7 +5,7 @@ use super::layout::Layout;
 use super::{Format, Part, Shot, Slides, is_timeless};
 use crate::{UnknownDiagram, open};
 use figure::image;
-use i18n::tr;
+use i18n::{tr, translate};
 use machine::Time;
 use serde::Deserialize;
 
@@ -148,7 +148,11 @@ impl Slides {
         let verdicts = story.verdict_ids();
         let title: Vec<&str> = story.title.split_whitespace().collect();
         let mut slides = Self {
-            title: if title.is_empty() { entry.title.to_owned() } else { title.join(" ") },
+            title: if title.is_empty() {
+                translate(entry.title).to_owned()
+            } else {
+                title.join(" ")
+            },
             layout: Layout::new(
                 format,
                 captions,
