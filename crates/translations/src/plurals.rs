@@ -23,7 +23,10 @@ impl Plurals {
             PluralRules::create(id, PluralRuleType::CARDINAL)
         };
         let rules = rules(id.region).or_else(|_| rules(None)).map_err(|_| unknown())?;
-        let category = |count| rules.select(count).map(|category| category as usize);
+        let category = |count| {
+            let count = equivalent_count(id.language.as_str(), count);
+            rules.select(count).map(|category| category as usize)
+        };
         let categories: Vec<_> = (0..PLURAL_COUNTS).map(category).collect::<Result<_, _>>()?;
         let reached: BTreeSet<_> = categories.iter().collect();
         let forms = categories.iter().map(|it| reached.range::<&usize, _>(..it).count()).collect();
@@ -75,6 +78,16 @@ impl Plurals {
     }
 }
 
+/// Returns a small count with the same plural form. `intl_pluralrules` 7.0 leaves out the remainder
+/// in rules such as `n % 10 = 2..4`, so in these languages it is right only for small counts.
+fn equivalent_count(language: &str, count: u64) -> u64 {
+    match (language, count % 100) {
+        ("be", 15..) | ("lt" | "lv", 20..) => count % 10,
+        ("be" | "lt" | "lv", end) | ("ar", end @ 3..) | ("mt" | "ro", end @ 2..20) => end,
+        _ => count,
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -95,6 +108,13 @@ mod tests {
         for tag in ["", "german", "../de", "de DE"] {
             assert!(Plurals::of(tag).is_err(), "{tag}");
         }
+    }
+
+    #[test]
+    fn large_counts_follow_their_last_digits() {
+        let digits = |tag| Plurals::of(tag).expect(tag).digits();
+        assert_eq!(digits("be"), digits("ru"));
+        assert_eq!((&digits("lt")[120..123], &digits("ro")[118..121]), ("201", "112"));
     }
 
     #[test]
