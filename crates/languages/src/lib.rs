@@ -88,7 +88,8 @@ mod tests {
 
     #[test]
     fn the_messages_of_the_scripts_are_embedded() {
-        let message = script_messages().iter().find(|message| message.key == "Show the answer");
-        assert!(message.expect("a button").references.iter().all(|it| it.starts_with("web/js/")));
+        let message = script_messages().iter().find(|message| message.key == "Play");
+        let references = &message.expect("a button").references;
+        assert!(!references.is_empty() && references.iter().all(|it| it.starts_with("web/js/")));
     }
 }

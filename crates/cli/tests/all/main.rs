@@ -18,6 +18,7 @@ mod judge_examples;
 mod list;
 mod manual;
 mod manual_examples;
+mod messages;
 mod permalinks;
 mod quorum;
 mod reference;
