@@ -288,7 +288,15 @@ impl Attack {
         });
         let (endings, is_working) = check.search.work(patience);
         let is_over = !is_working || *work >= check.work_limit;
-        endings.into_iter().for_each(|ending| self.record(ending));
+        for ending in endings {
+            // The model checker's runs use the first nodes, so they replace equally long ones.
+            if let Ending::Violated(run) = &ending {
+                let goal = run.violation.goal(self.start.model);
+                let is_as_long = |known: &Counterexample| known.steps.len() == run.steps.len();
+                self.counterexamples.retain(|other, known| *other != goal || !is_as_long(known));
+            }
+            self.record(ending);
+        }
         if is_over {
             self.end_model_check();
         }
