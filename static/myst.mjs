@@ -7,7 +7,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
-const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment"];
+const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment", "language"];
 const SWITCHES = ["autoplay", "controls", "compact", "opening"];
 
 /** The folder for generated files, in the project's folder. */
@@ -141,21 +141,22 @@ function questionOf(questions, answers) {
 }
 
 /** The number of lines before the first step in the result of `storyFile`. */
-const HEAD_LINES = 6;
+const HEAD_LINES = 8;
 
 /**
  * Writes steps as a story file, one step on each line.
- * @param {{ link: string, verdicts?: string, controls?: string }} story
+ * @param {{ link: string, verdicts?: string, controls?: string, language?: string, messages?: string }} story
  * @param {Step[]} steps
  */
-function storyFile({ link, verdicts, controls }, steps) {
+function storyFile({ link, verdicts, controls, language, messages }, steps) {
   const ids = (key, value) => (value ? `${key} = ${JSON.stringify(idsOf(value))}` : "");
   const line = ({ time, caption, view, highlight, link }) => {
     const given = Object.entries({ at: time, caption, view, highlight, link }).filter(([, value]) => value != null);
     return `{ ${given.map(([key, value]) => `${key} = ${JSON.stringify(value)}`).join(", ")} },`;
   };
   const head = ["[[examples]]", 'title = "Story"', `link = ${JSON.stringify(link)}`, ids("verdicts", verdicts), ids("controls", controls)];
-  return [...head, "steps = [", ...steps.map(line), "]\n"].join("\n");
+  const locale = Object.entries({ language, messages }).map(([key, value]) => (value ? `${key} = ${JSON.stringify(value)}` : ""));
+  return [...head, ...locale, "steps = [", ...steps.map(line), "]\n"].join("\n");
 }
 
 /** Returns the ids in an attribute. As in the element, `none` is the empty list. @param {string} value */
@@ -193,13 +194,39 @@ function folderFor(key) {
 }
 
 /**
+ * Returns the keys `language` and `messages` of a story file, for a figure's language and the translation in its steps.
+ * @param {{ language?: string, story?: string }} model
+ */
+function localeOf({ language, story }) {
+  const json = attributesOf(/<ol\s((?:"[^"]*"|'[^']*'|[^'">])*)>/.exec(story ?? "")?.[1] ?? "")["data-translation"];
+  if (!json) return { language };
+  const messages = join(folderFor(json), "translation.json");
+  writeFileSync(messages, json);
+  return { language, messages };
+}
+
+/**
+ * Returns the translations of the labels that are printed, by their English texts.
+ * @param {string} link
+ * @param {ReturnType<typeof localeOf>} locale
+ * @returns {Record<string, string>}
+ */
+function labelsOf(link, locale) {
+  if (!locale.language && !locale.messages) return {};
+  // A story with a question has all labels.
+  const step = '{ caption = "Step", question = { text = "?", answers = ["A", "B"], correct = "A" } },';
+  const input = storyFile({ link, verdicts: "none", ...locale }, []).replace(/\]\n$/, `${step}\n]\n`);
+  return JSON.parse(command(["story", "messages", "-", "--json"], input) ?? "{}");
+}
+
+/**
  * Checks a figure and draws its steps, or else its runs.
- * @param {{ src: string, against?: string, view?: string, names?: string, opening?: boolean }} model
- * @param {{ steps: Step[], verdicts?: string, controls?: string }} story
+ * @param {{ src: string, against?: string, view?: string, names?: string, opening?: boolean, language?: string }} model
+ * @param {{ steps: Step[], verdicts?: string, controls?: string, language?: string, messages?: string }} story
  * @param {(message: string) => void} warn
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
-function draw({ src, against, view: views, names, opening }, { steps, ...choices }, warn) {
+function draw({ src, against, view: views, names, opening, language }, { steps, ...choices }, warn) {
   const view = idsOf(views ?? "")[0];
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
@@ -217,7 +244,8 @@ function draw({ src, against, view: views, names, opening }, { steps, ...choices
   }
   const files = [src, against].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
-    const options = ["--no-link", ...(opening ? ["--opening"] : []), ...(view ? [`--view=${view}`] : []), "--", named(link)];
+    const chosen = [opening && "--opening", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
+    const options = ["--no-link", ...chosen, "--", named(link)];
     if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
     return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "") };
@@ -310,18 +338,25 @@ function styled({ text: value, em, strong, code, href }) {
   return core ? [text(before), ...nodes, text(after)] : [text(value)];
 }
 
-/** Returns the steps for print, with the answers after the last one. @param {Step[]} steps @param {object[]} images */
-function printedSteps(steps, images) {
+/**
+ * Returns the steps for print, with the answers after the last one.
+ * @param {Step[]} steps
+ * @param {object[]} images
+ * @param {Record<string, string>} labels the result of `labelsOf`
+ */
+function printedSteps(steps, images, labels) {
+  const label = (key, index, english) => labels[key]?.replaceAll("{number}", index + 1) ?? english;
   const item = ({ caption, spans, question }, index) => [
-    paragraph(text(`Step ${index + 1}. `), ...(spans ?? [{ text: caption }]).flatMap(styled)),
+    paragraph(...literal(`${label("Step {number}.", index, `Step ${index + 1}.`)} `), ...(spans ?? [{ text: caption }]).flatMap(styled)),
     // The figure itself shows the first step.
     ...(index && images[index] ? [images[index]] : []),
-    ...(question ? [paragraph(...literal(`Question: ${question.text}`)), bullets(question.answers)] : []),
+    ...(question ? [paragraph(...literal(`${labels["Question."] ?? "Question:"} ${question.text}`)), bullets(question.answers)] : []),
   ];
   const answer = ({ question }, index) => {
     if (!question) return [];
     const feedback = question.feedback?.[question.answers.indexOf(question.correct)];
-    return [paragraph(...literal(`Answer to step ${index + 1}: ${question.correct}${feedback ? ` (${feedback})` : ""}`))];
+    const lead = label("Answer to step {number}.", index, `Answer to step ${index + 1}:`);
+    return [paragraph(...literal(`${lead} ${question.correct}${feedback ? ` (${feedback})` : ""}`))];
   };
   return printOnly([...steps.flatMap(item), ...steps.flatMap(answer)]);
 }
@@ -341,7 +376,9 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes, ...(alt && { alt }) };
   const steps = model.story ? readSteps(model.story, (entity) => plainText(context.parseMyst(entity))) : [];
   const { verdicts, params: controls } = story?.attributes ?? {};
-  const files = drawOrWarn(model, { steps, verdicts, controls }, (message) => file.message(message, node));
+  const locale = localeOf(model);
+  const files = drawOrWarn(model, { steps, verdicts, controls, ...locale }, (message) => file.message(message, node));
+  const labels = files.length ? labelsOf(src, locale) : {};
   // Version 0.1.0 numbered no figure, and 0.2.0 all. A directive that 0.1.0 could read must not shift a book's numbers.
   const isNumbered = enumerated ?? Boolean(label || alt || model.story || model.names || model.steps);
 
@@ -361,11 +398,11 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
     ...(label && { label, identifier: label.trim().toLowerCase() }),
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },
-      { type: "caption", children: [paragraph(...lead, text(" "), ...link(src, [text("Open this run")]))] },
+      { type: "caption", children: [paragraph(...lead, text(" "), ...link(src, literal(labels["Open the run"] ?? "Open this run")))] },
       ...(parsed.length ? [{ type: "legend", children: parsed }] : []),
     ],
   };
-  return steps.length ? [container, printedSteps(steps, images)] : [container];
+  return steps.length ? [container, printedSteps(steps, images, labels)] : [container];
 }
 
 const attribute = (type) => (name) => [name, { type, doc: `The attribute ${name} of <bivalent-figure>.` }];

@@ -12,8 +12,9 @@ use figure::Figure;
 use figure::image::{self, PrintOptions};
 use gif::Gif;
 use lab::slides::{Excerpt, Slides};
+use lessons::story::locale::localized;
 use machine::Time;
-use options::{PictureArgs, check_pixels, warn_of_missing_characters};
+use options::{PictureArgs, check_pixels, rasterizer_for, warn_of_missing_characters};
 use site::files;
 use site::raster::Rasterizer;
 use std::io::Write;
@@ -54,6 +55,7 @@ captions. It plays the whole run, or the part that starts at --from and ends at 
 
 Examples:
   bivalent render cap --opening --no-link -o cap.png --scale 2
+  bivalent render cap --opening --lang zh-Hans -o cap.png
   bivalent render 'cap?seed=7' --at 2.2s -o cap.svg
   bivalent render cap --opening --from 0.5s --at 1.5s -o cap.gif
   bivalent render cap --view lanes --from 1s --at 1.5s --legend --no-link -o lanes.svg
@@ -66,6 +68,7 @@ const COMPLETE_RUN: &str =
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let is_gif = args.file.ends_with(".gif");
     let png_scale = if is_gif { None } else { args.png_scale()? };
+    let locale = args.picture.locale(Some("en"))?;
     let opening = args.opening.then(|| lessons::with_opening(&args.link)).flatten();
     let link = opening.as_ref().unwrap_or(&args.link);
     let (mut figure, _) = open::link(link)?;
@@ -82,14 +85,21 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     open::complete(figure.as_mut());
     let options = args.picture.print_options(view, link);
-    let mut rasterizer = Rasterizer::default();
-    let picture = if is_gif {
-        args.animation(figure, &options, &mut rasterizer)?
-    } else {
+    let mut rasterizer = rasterizer_for(locale.as_ref());
+    let picture = localized(locale.as_ref(), || {
+        if locale.is_some() {
+            // The first figure has given its warnings in English. A run keeps the texts that it has
+            // computed, so the picture needs a new figure.
+            figure = figure.entry().open(&parsed);
+            image::run_to_end(figure.as_mut());
+        }
+        if is_gif {
+            return args.animation(figure, &options, &mut rasterizer);
+        }
         let time = args.at.or(link_time);
         figure.seek(time.unwrap_or_else(|| lessons::opening_time(figure.as_ref())));
-        args.static_image(figure.as_mut(), options, png_scale, &mut rasterizer)?
-    };
+        args.static_image(figure.as_mut(), options, png_scale, &mut rasterizer)
+    })?;
     if args.file == "-" {
         out.write_all(&picture)?;
     } else {

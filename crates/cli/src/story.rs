@@ -7,16 +7,19 @@
 mod embed;
 mod html;
 mod link;
+mod messages;
 mod render;
 
+use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, terminal, text};
-use anyhow::{Result, anyhow, bail};
+use anyhow::{Context, Result, anyhow, bail};
 use diagrams::ENTRIES;
 use figure::{Report, Verdict};
 use lessons::Observed;
-use lessons::story::{self, ProblemKind, ReachedStep, Story};
+use lessons::story::locale::Locale;
+use lessons::story::{self, Problem, ProblemKind, ReachedStep, Story};
 use std::io::Write;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 /// Check a story, or turn it into pictures or HTML
 #[derive(clap::Args)]
@@ -38,6 +41,8 @@ enum Action {
     Link(link::Args),
     /// Write one HTML file with the live story, which works offline
     Html(html::Args),
+    /// Write a PO file with the texts to translate for a story's language
+    Messages(messages::Args),
 }
 
 const NOTES: &str = "\
@@ -53,6 +58,7 @@ Examples:
   bivalent story render raft.toml -o pictures
   bivalent story link raft.toml --base https://example.org/bivalent/
   bivalent story html raft.toml -o raft.html
+  bivalent story messages raft.toml --lang de
   bivalent story embed raft.toml --base /bivalent/ --images pictures";
 
 #[derive(clap::Args)]
@@ -87,12 +93,15 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         Action::Html(args) => html::run(args, out),
         Action::Embed(args) => embed::run(args, out),
         Action::Link(args) => link::run(args, out),
+        Action::Messages(args) => messages::run(args, out),
     }
 }
 
 fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut worst = Outcome::Met;
-    for story in source.stories()? {
+    for mut story in source.stories()? {
+        // The report is English, so that its texts can be copied into expectations.
+        let locale = story.locale.take();
         let mut report = format!("{}\n", one_line(&story.title));
         let outcome = source.play(&story, |step| {
             report += &summary(&story, &step);
@@ -105,6 +114,9 @@ fn check(CheckArgs { source, facts }: &CheckArgs, out: &mut dyn Write) -> Result
         out.flush()?;
         // An error is returned only now, so that the steps before it are still printed.
         worst = worst.max(outcome?);
+        if let Some(locale) = locale {
+            worst = worst.max(source.report(messages::warnings(&story, &locale)?));
+        }
     }
     match worst {
         Outcome::Met => writeln!(out, "All steps are valid, and all expectations are met.")?,
@@ -167,8 +179,33 @@ impl StoryFile {
         if self.file == "-" { "standard input" } else { &self.file }
     }
 
-    /// Returns the file's stories, or the one that `--example` selects.
+    /// Returns the selected stories with their translations.
     fn stories(&self) -> Result<Vec<Story>> {
+        let mut stories = self.untranslated_stories()?;
+        for story in stories.iter_mut().filter(|it| it.language.is_some() || it.messages.is_some())
+        {
+            let file = story.messages.as_deref().map(|it| self.sibling(it).display().to_string());
+            let read = |file: &String| {
+                input_file::read_input(file, file).with_context(|| {
+                    let (name, line) = (self.name(), story.line_of("messages"));
+                    format!("{name}:{line}: cannot read the messages, which story messages writes")
+                })
+            };
+            let text = file.as_ref().map(read).transpose()?;
+            let po = file.as_deref().zip(text.as_deref());
+            let locale = Locale::new(story.language.as_deref(), po, built_in);
+            story.locale = Some(locale.map_err(|message| anyhow!(message))?);
+        }
+        Ok(stories)
+    }
+
+    /// Resolves a path that starts at the story file's folder.
+    fn sibling(&self, path: &str) -> PathBuf {
+        Path::new(&self.file).parent().unwrap_or(Path::new("")).join(path)
+    }
+
+    /// Returns the file's stories, or the one that `--example` selects.
+    fn untranslated_stories(&self) -> Result<Vec<Story>> {
         let name = self.name();
         let text = input_file::read_input(&self.file, name)?;
         let mut stories = story::parse(&text).map_err(|problem| anyhow!("{name}:{problem}"))?;
@@ -208,8 +245,14 @@ impl StoryFile {
     fn play(&self, story: &Story, visit: impl FnMut(ReachedStep<'_>)) -> Result<Outcome> {
         let name = self.name();
         let unmet = story.play(ENTRIES, visit).map_err(|problem| anyhow!("{name}:{problem}"))?;
+        Ok(self.report(unmet))
+    }
+
+    /// Prints problems on standard error.
+    fn report(&self, problems: Vec<Problem>) -> Outcome {
+        let name = self.name();
         let mut worst = Outcome::Met;
-        for problem in unmet {
+        for problem in problems {
             let is_tolerated = match problem.kind {
                 ProblemKind::Error => false,
                 ProblemKind::Warning => !self.strict,
@@ -220,6 +263,6 @@ impl StoryFile {
             terminal::print_stderr(&format!("{prefix}{name}:{problem}\n"));
             worst = worst.max(outcome);
         }
-        Ok(worst)
+        worst
     }
 }

@@ -44,6 +44,10 @@ pub struct Example {
     /// True if a story's captions are inline Markdown.
     #[serde(default)]
     pub(crate) markdown: bool,
+    /// The tag of the language of a story's pictures and buttons.
+    pub(crate) language: Option<String>,
+    /// The PO file with a story's own translations, relative to the story file.
+    pub(crate) messages: Option<String>,
     /// The guided steps.
     #[serde(default)]
     steps: Vec<Step>,

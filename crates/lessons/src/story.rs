@@ -9,6 +9,7 @@
 pub mod html;
 mod incident;
 mod link;
+pub mod locale;
 mod markdown;
 mod playback;
 pub mod print;
@@ -21,6 +22,7 @@ pub use syntax::syntax_advice;
 
 use crate::{Example, Lesson, Question, Span, Step};
 use figure::names::Names;
+use locale::Locale;
 use params::Link;
 use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -48,12 +50,19 @@ pub struct Story {
     /// The parameters whose controls are shown, as the value of the element's attribute `params`:
     /// ids separated by commas, or `none`. The element's attribute `controls` is unrelated.
     pub controls: Option<String>,
+    /// The value of the key `language`, which is a BCP 47 tag.
+    pub language: Option<String>,
+    /// The value of the key `messages`, which names a PO file relative to the story file.
+    pub messages: Option<String>,
+    /// The translations that those two keys select. The caller loads them, because parsing reads
+    /// no other file.
+    pub locale: Option<Locale>,
     /// The steps, each with its link. There is at least one. An opening moment with a caption is
     /// the first step.
     pub steps: Vec<Step>,
     /// The line of the file on which each step starts.
     lines: Vec<usize>,
-    /// The lines of the keys `verdicts` and `controls`, and the line of each name by its id.
+    /// The lines of the story's optional keys, and the line of each name by its id.
     key_lines: BTreeMap<String, usize>,
     /// The warnings that parsing found in this story's lines.
     warnings: Vec<Problem>,
@@ -120,6 +129,8 @@ struct Outline {
 struct ExampleOutline {
     verdicts: Option<Spanned<IgnoredAny>>,
     controls: Option<Spanned<IgnoredAny>>,
+    language: Option<Spanned<IgnoredAny>>,
+    messages: Option<Spanned<IgnoredAny>>,
     #[serde(default)]
     names: BTreeMap<String, Spanned<IgnoredAny>>,
     #[serde(default)]
@@ -127,9 +138,14 @@ struct ExampleOutline {
 }
 
 impl ExampleOutline {
-    /// Returns the lines of `verdicts` and `controls`, and the line of each name by its id.
+    /// Returns the lines of the optional keys, and the line of each name by its id.
     fn key_lines(&self, text: &str) -> BTreeMap<String, usize> {
-        let lists = [("verdicts", &self.verdicts), ("controls", &self.controls)];
+        let lists = [
+            ("verdicts", &self.verdicts),
+            ("controls", &self.controls),
+            ("language", &self.language),
+            ("messages", &self.messages),
+        ];
         let lists = lists.into_iter().filter_map(|(key, value)| Some((key, value.as_ref()?)));
         let keys = self.names.iter().map(|(id, name)| (id.trim(), name)).chain(lists);
         keys.map(|(key, value)| (key.to_owned(), line_at(text, value.span().start))).collect()
@@ -225,12 +241,18 @@ impl Story {
         };
         let verdicts = list_attribute("verdicts", example.verdicts.as_deref())?;
         let controls = list_attribute("controls", example.controls.as_deref())?;
+        if let Some(Err(message)) = example.language.as_deref().map(locale::check_tag) {
+            return Err(Problem::new(key_lines["language"], format!("language: {message}")));
+        }
         Ok(Self {
             id,
             title,
             names,
             verdicts,
             controls,
+            language: example.language.clone(),
+            messages: example.messages.clone(),
+            locale: None,
             steps,
             lines,
             key_lines,
@@ -256,8 +278,14 @@ impl Story {
         self.lines.iter().rposition(|start| *start <= line).unwrap_or(0)
     }
 
-    /// Returns the line of a key in `key_lines`, or else that of the first step.
-    fn line_of(&self, key: &str) -> usize {
+    /// Calls `action` in the story's language.
+    pub fn localized<T>(&self, action: impl FnOnce() -> T) -> T {
+        locale::localized(self.locale.as_ref(), action)
+    }
+
+    /// Returns the line of an optional key or of a name, or else that of the first step.
+    #[must_use]
+    pub fn line_of(&self, key: &str) -> usize {
         self.key_lines.get(key).copied().unwrap_or(self.lines[0])
     }
 

@@ -8,6 +8,7 @@
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
 use diagrams::ENTRIES;
+use lessons::story::locale::check_tag;
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -21,6 +22,8 @@ pub struct Block {
     pub options: Vec<BlockOption>,
     /// The steps of the story. Empty if the block has no story.
     pub steps: Vec<BlockStep>,
+    /// The JSON of the author's translations, if the list of steps has them.
+    pub translation: Option<String>,
     /// The figure's number, if the book numbers its figures.
     pub number: Option<usize>,
 }
@@ -50,7 +53,7 @@ const CHOICES: [(&str, &[&str]); 3] = [
 ];
 
 /// The attributes that take any text.
-const TEXT_ATTRIBUTES: [&str; 10] = [
+const TEXT_ATTRIBUTES: [&str; 11] = [
     "against",
     "view",
     "verdicts",
@@ -61,6 +64,7 @@ const TEXT_ATTRIBUTES: [&str; 10] = [
     "clock",
     "names",
     "alt",
+    "language",
 ];
 
 impl Block {
@@ -78,6 +82,7 @@ impl Block {
                 // The list of steps takes the rest of the block.
                 let html = body.lines().skip(index).collect::<Vec<_>>().join("\n");
                 block.steps = steps::parse(&html, line)?;
+                block.translation = steps::translation(&html);
                 break;
             } else if text.is_empty() {
                 continue;
@@ -204,6 +209,9 @@ fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
         Some((_, values)) if !values.contains(&&*value) => invalid(&value, &values.join(", ")),
         _ if key == "label" && (value.is_empty() || !value.chars().all(is_id_char)) => {
             invalid(&value, "an id such as fig-raft")
+        }
+        _ if key == "language" => {
+            check_tag(&value).map(|()| value).map_err(|it| format!("language: {it}"))
         }
         _ => Ok(value),
     }

@@ -9,7 +9,9 @@ use crate::markup::Embedding;
 use crate::output::{OutputTarget, Site};
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
-use crate::{links, markup, story};
+use crate::{language, links, markup, story};
+use lessons::story::Story;
+use lessons::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -20,17 +22,34 @@ use std::ops::Range;
 /// # Errors
 /// Returns one error for each invalid block.
 pub fn expand(chapter: &str, book: OutputTarget<'_>) -> Result<String, Vec<BlockError>> {
+    expand_in(None, chapter, book)
+}
+
+/// Does the same as [`expand`]. `language` is the tag for every figure that names none.
+///
+/// # Errors
+/// Returns one error for each invalid block.
+pub fn expand_in(
+    language: Option<&str>,
+    chapter: &str,
+    book: OutputTarget<'_>,
+) -> Result<String, Vec<BlockError>> {
     let reference = ReferenceWriter::new(book);
-    let mut writer = Writer { book, reference, needs_script: true, labels: BTreeSet::new() };
+    let mut writer =
+        Writer { book, language, reference, needs_script: true, labels: BTreeSet::new() };
     let linked_site = book.site.filter(|_| book.site_links);
     let with_site_links = linked_site.map(|site| links::to_site(chapter, site));
-    let expanded = expand_with(with_site_links.as_deref().unwrap_or(chapter), &mut writer)?;
-    Ok(expanded + &writer.reference.answers())
+    localized(language::of_book(language).as_ref(), || {
+        let expanded = expand_with(with_site_links.as_deref().unwrap_or(chapter), &mut writer)?;
+        Ok(expanded + &writer.reference.answers())
+    })
 }
 
 /// The state that the blocks of one chapter share.
 struct Writer<'a> {
     book: OutputTarget<'a>,
+    /// The tag of the book's language.
+    language: Option<&'a str>,
     reference: ReferenceWriter<'a>,
     /// True until the `<script>` tag that loads the custom element has been written.
     needs_script: bool,
@@ -63,7 +82,22 @@ impl Writer<'_> {
             let message = "against cannot be combined with steps; give a step data-src instead";
             return Err(BlockError::new(against.line, message));
         }
-        let pictures = Pictures::of(&block, story.as_ref(), self.book)?;
+        let locale = language::load(&mut block, story.as_ref(), self.language, self.book.folder)?;
+        localized(locale.as_ref(), || {
+            self.write_figure(block, story.as_ref(), locale.as_ref(), line)
+        })
+    }
+
+    /// Draws and writes a valid block. `locale` is its language, unless that is the book's.
+    fn write_figure(
+        &mut self,
+        mut block: Block,
+        story: Option<&Story>,
+        locale: Option<&Locale>,
+        line: usize,
+    ) -> Result<String, BlockError> {
+        let translation = locale.and_then(|locale| locale.own.as_ref());
+        let pictures = Pictures::of(&block, story, self.book)?;
         if let Some(count) = self.book.figure_count {
             count.update(|count| count + 1);
             block.number = Some(count.get());
@@ -73,7 +107,7 @@ impl Writer<'_> {
             return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.reference));
         }
         if self.book.page.is_some() {
-            return Ok(markup::element(&block, &pictures, Embedding::InHostPage));
+            return Ok(markup::element(&block, &pictures, translation, Embedding::InHostPage));
         }
         let Some(site) = self.book.site else {
             let message = "book.toml does not set the URL of the Bivalent site; add base = \
@@ -85,7 +119,12 @@ impl Writer<'_> {
         } else {
             String::new()
         };
-        Ok(markup::element(&block, &pictures, Embedding::Standalone { script: &script }))
+        Ok(markup::element(
+            &block,
+            &pictures,
+            translation,
+            Embedding::Standalone { script: &script },
+        ))
     }
 }
 

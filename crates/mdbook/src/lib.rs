@@ -20,6 +20,7 @@ mod caption;
 mod claim;
 mod error;
 mod expansion;
+mod language;
 mod links;
 mod markup;
 mod output;
@@ -29,6 +30,6 @@ mod steps;
 mod story;
 
 pub use error::BlockError;
-pub use expansion::expand;
+pub use expansion::{expand, expand_in};
 pub use output::{HostPage, OutputTarget, Site};
 pub use steps::{BlockStep, parse as parse_steps};

@@ -4,7 +4,8 @@
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use mdbook_bivalent::{BlockError, OutputTarget, Site, expand};
+use lessons::story::locale::check_tag;
+use mdbook_bivalent::{BlockError, OutputTarget, Site, expand_in};
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
@@ -58,6 +59,8 @@ struct Settings {
     /// True if a relative link that leaves the book leads to the site.
     site_links: bool,
     number_figures: bool,
+    /// The tag of the figures' language.
+    language: Option<String>,
     /// True if a warning about a block fails the build, unless it is about a highlight.
     strict: bool,
     /// True if a highlight that is not drawn fails the build.
@@ -87,7 +90,12 @@ impl Settings {
         if site_links && base.is_none() {
             bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
         }
-        Ok(Self { base, site_links, number_figures, strict, strict_highlights })
+        let language = context.config.get::<String>("preprocessor.bivalent.language");
+        let language = language.context("book.toml: invalid language")?;
+        if let Some(Err(message)) = language.as_deref().map(check_tag) {
+            bail!("book.toml: invalid language: {message}");
+        }
+        Ok(Self { base, site_links, number_figures, language, strict, strict_highlights })
     }
 }
 
@@ -95,8 +103,12 @@ fn run() -> Result<()> {
     let input = parse_input(io::stdin());
     let (context, mut book) =
         input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
-    let Settings { base, site_links, number_figures, strict, strict_highlights } =
+    let Settings { base, site_links, number_figures, language, strict, strict_highlights } =
         Settings::read(&context)?;
+    if let Some(built_in) = language.as_deref().and_then(languages::find) {
+        // Tours and reference tables are translated once, when they are first read.
+        i18n::set_process_catalogue(built_in.whole().catalogue());
+    }
     let source_dir = context.root.join(&context.config.book.src);
     // `expand` updates both cells. Figure numbers continue from one chapter to the next.
     let figure_count = Cell::new(0);
@@ -119,7 +131,7 @@ fn run() -> Result<()> {
             warnings: if strict { None } else { Some(&warnings) },
             highlight_warnings: if strict_highlights { None } else { Some(&warnings) },
         };
-        let expanded = expand(&chapter.content, target);
+        let expanded = expand_in(language.as_deref(), &chapter.content, target);
         let with_location = |BlockError { line, message }: &BlockError| {
             format!("{}:{line}: {message}", path_in_book.display())
         };

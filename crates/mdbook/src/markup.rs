@@ -8,9 +8,11 @@ use crate::output::Site;
 use crate::pictures::{POSTER_SIZE, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
-use lessons::story::html::Syntax;
+use i18n::tr;
+use lessons::story::html::{Syntax, list_start};
 use lessons::story::print::{self as markdown, literal};
 use std::fmt::Write;
+use translations::Translation;
 
 /// The script that loads the element from a relative `base`.
 const RELATIVE_LOADER: &str = include_str!("relative-loader.js");
@@ -40,7 +42,12 @@ pub enum Embedding<'a> {
 }
 
 /// Returns the live figure. It is one line, so that it can appear in a list or a quotation.
-pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> String {
+pub fn element(
+    block: &Block,
+    pictures: &Pictures,
+    translation: Option<&Translation>,
+    embedding: Embedding<'_>,
+) -> String {
     let id = block.value("label").map(|label| format!(" id=\"{label}\"")).unwrap_or_default();
     let caption = caption(block, pictures);
     // A story's poster is its first step, because the run's own image might give an answer away.
@@ -64,7 +71,8 @@ pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> 
     for option in block.attributes() {
         html += &attribute(option.key, &option.value);
     }
-    let number = block.number.map(|number| format!("<b>Figure {number}.</b> ")).unwrap_or_default();
+    let label = block.number.map(markdown::figure_label);
+    let number = label.map(|label| format!("<b>{}</b> ", escaped(&label))).unwrap_or_default();
     _ = write!(html, ">{poster_html}<div slot=\"caption\">{number}{}</div>", escaped(caption));
     if let Some(text) = block.value("instruction") {
         // The element reveals it, so that it stays hidden in print and without scripts.
@@ -73,7 +81,7 @@ pub fn element(block: &Block, pictures: &Pictures, embedding: Embedding<'_>) -> 
     if !block.steps.is_empty() {
         let item = |(index, step)| list_item(step, pictures.steps.get(index), &image_attributes);
         let items: String = block.steps.iter().enumerate().map(item).collect();
-        _ = write!(html, "<ol slot=\"steps\">{items}</ol>");
+        _ = write!(html, "{}{items}</ol>", list_start(translation));
     }
     html + "</bivalent-figure></div>"
 }
@@ -102,7 +110,7 @@ pub fn print(
 ) -> String {
     let caption = caption(block, pictures);
     let anchor = block.value("label").map(|label| format!("<span id=\"{label}\"></span>"));
-    let figure_prefix = block.number.map(|number| format!("Figure {number}. ")).unwrap_or_default();
+    let figure_prefix = block.number.map(|it| markdown::figure_label(it) + " ").unwrap_or_default();
     // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
     let zoom = block.link.split(['?', '&']).find(|pair| pair.starts_with("zoom="));
     let zoom = zoom.map(|pair| format!("&{pair}")).unwrap_or_default();
@@ -114,24 +122,30 @@ pub fn print(
     let mut parts = Vec::new();
     if block.steps.is_empty() {
         let is_comparison = pictures.runs.len() > 1;
-        let suffixes = if is_comparison { [": first run", ": second run"] } else { [""; 2] };
-        for (picture, suffix) in pictures.runs.iter().zip(suffixes) {
-            let own = block.value("alt").map(|alt| format!("{alt}{suffix}"));
+        for (index, picture) in pictures.runs.iter().enumerate() {
+            let of_run = |caption: &str| match index {
+                _ if !is_comparison => caption.to_owned(),
+                0 => tr!("{caption}: first run"),
+                _ => tr!("{caption}: second run"),
+            };
+            let own = block.value("alt").map(of_run);
             let alt = own.unwrap_or_else(|| picture.description.clone());
-            parts.push(captioned(picture, &alt, &format!("{figure_prefix}{caption}{suffix}")));
+            parts.push(captioned(picture, &alt, &format!("{figure_prefix}{}", of_run(caption))));
         }
     } else {
-        parts.push(format!("**{figure_prefix}{}**", literal(caption.trim())));
+        let label = block.number.map(|it| markdown::label_text(&markdown::figure_label(it)) + " ");
+        parts.push(format!("**{}{}**", label.unwrap_or_default(), literal(caption.trim())));
         parts.extend(block.value("alt").map(literal));
     }
     for (number, (block_step, picture)) in (1..).zip(block.steps.iter().zip(&pictures.steps)) {
         let alt = &picture.description;
+        let label = markdown::step_label(number);
         let has_plain_caption = block_step.step.spans.is_empty();
         parts.push(if has_plain_caption {
-            captioned(picture, alt, &format!("Step {number}. {}", block_step.step.caption))
+            captioned(picture, alt, &format!("{label} {}", block_step.step.caption))
         } else {
             // The caption's own emphasis and links cannot be nested in the link to the run.
-            let lead = captioned(picture, alt, &format!("Step {number}."));
+            let lead = captioned(picture, alt, &label);
             format!("{lead} {}", markdown::caption(&block_step.step))
         });
         if let Some(question) = &block_step.step.question {

@@ -1,6 +1,7 @@
 //! The kind of book that is being written, and the site that its figures refer to.
 
 use crate::error::BlockError;
+use lessons::story::locale::is_translating;
 use std::cell::{Cell, RefCell};
 use std::path::Path;
 
@@ -23,6 +24,13 @@ pub struct OutputTarget<'a> {
     pub warnings: Option<&'a RefCell<Vec<BlockError>>>,
     /// Collects the highlights that are not drawn. Without a collector, they are errors.
     pub highlight_warnings: Option<&'a RefCell<Vec<BlockError>>>,
+}
+
+impl OutputTarget<'_> {
+    /// Returns false for the translation of a host page, whose original has checked the claims.
+    pub(crate) fn checks_claims(self) -> bool {
+        self.page.is_none() || !is_translating()
+    }
 }
 
 /// A page that loads the element's script itself, and serves the static images as files.

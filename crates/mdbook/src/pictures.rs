@@ -14,7 +14,9 @@ use base64::engine::general_purpose::STANDARD;
 use diagrams::ENTRIES;
 use figure::Figure;
 use figure::image::{self, PrintOptions};
+use i18n::translate;
 use lessons::Unmet;
+use lessons::story::locale::{in_english, is_translating};
 use lessons::story::{ReachedStep, Story};
 use machine::Time;
 use params::Link;
@@ -81,7 +83,7 @@ impl Pictures {
         if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == diagram)
             && book.page.is_some_and(|page| !page.wants_images(entry.id))
         {
-            return Ok(Self { title: entry.title, runs: Vec::new(), steps: Vec::new() });
+            return Ok(Self { title: translate(entry.title), runs: Vec::new(), steps: Vec::new() });
         }
         let mut style = PrintOptions::for_view(MAIN_VIEW, &block.link);
         if book.html {
@@ -89,8 +91,15 @@ impl Pictures {
         }
         let names = block.names();
         let block_error = |message| BlockError::new(block.line, message);
-        let mut run = Run::new(&block.shown_link(&block.link), &names).map_err(block_error)?;
-        run.check_options(block, book)?;
+        let new_run = || Run::new(&block.shown_link(&block.link), &names).map_err(block_error);
+        if is_translating() && book.checks_claims() {
+            // Claims quote English texts, and a run keeps the texts that it has computed.
+            in_english(|| new_run()?.check_options(block, book))?;
+        }
+        let mut run = new_run()?;
+        if !is_translating() {
+            run.check_options(block, book)?;
+        }
         let view = block.view();
         if let Err(message) = run.choose_curve(block) {
             let is_warning = true;
@@ -131,7 +140,7 @@ impl Pictures {
                 },
             )?;
         }
-        Ok(Self { title: run.figure.entry().title, runs, steps })
+        Ok(Self { title: translate(run.figure.entry().title), runs, steps })
     }
 }
 

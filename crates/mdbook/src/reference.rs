@@ -5,7 +5,8 @@
 //! single step is `stop`. A duality is a trade-off whose two sides, or poles, each have a run.
 
 use crate::output::{OutputTarget, Site};
-use lessons::story::print::literal;
+use i18n::tr;
+use lessons::story::print::{self, bold, label_text, literal};
 use lessons::tours::{self, Tour, TourStep, TransferQuestion};
 use reference::{Duality, Insight, Row, Run, Source, Table, all_tables, dualities, insights};
 
@@ -50,7 +51,11 @@ impl<'a> ReferenceWriter<'a> {
     pub fn answers(self) -> String {
         let line = |(number, answer)| format!("{number}. {answer}\n");
         let lines: String = (1..).zip(self.answers).map(line).collect();
-        if lines.is_empty() { lines } else { format!("\n\n## Answers\n\n{lines}") }
+        if lines.is_empty() {
+            lines
+        } else {
+            format!("\n\n## {}\n\n{lines}", label_text(print::answers_heading()))
+        }
     }
 
     /// Renders a table as a grid, followed by a note on each row. A wide table has no grid, and its
@@ -62,7 +67,11 @@ impl<'a> ReferenceWriter<'a> {
             let name = literal(&row.cells[0]);
             let cells = if is_wide { cells_as_sublist(columns, row) } else { String::new() };
             let erratum = lessons::erratum(&row.misconception).map(|it| {
-                format!("Common misconception: {} Correction: {} ", it.claim, it.correction)
+                tr!(
+                    "Common misconception: {claim} Correction: {correction}",
+                    claim = it.claim,
+                    correction = it.correction
+                ) + " "
             });
             let erratum = literal(&erratum.unwrap_or_default());
             let references = self.runs_and_sources(&row.runs, &row.sources);
@@ -86,10 +95,12 @@ impl<'a> ReferenceWriter<'a> {
     fn tour(&mut self, tour: &Tour) -> String {
         let steps: String = tour.steps.iter().map(|it| self.step(it)).collect();
         let transfer = |TransferQuestion { distance, question, answer }: &TransferQuestion| {
-            format!("*{distance} transfer.* {}", self.question(question, answer))
+            let label = label_text(&tr!("{distance} transfer."));
+            format!("*{label}* {}", self.question(question, answer))
         };
         let transfer: String = tour.transfer.iter().map(transfer).collect();
-        format!("{}\n\n{steps}### Transfer tests\n\n{transfer}", literal(&tour.about))
+        let heading = label_text(tr!("Transfer tests"));
+        format!("{}\n\n{steps}### {heading}\n\n{transfer}", literal(&tour.about))
     }
 
     fn step(&mut self, tour_step: &TourStep) -> String {
@@ -105,10 +116,9 @@ impl<'a> ReferenceWriter<'a> {
         .map(|text| literal(text));
         let choices: String =
             question.answers.iter().map(|answer| format!("- {}\n", literal(answer))).collect();
-        let link = self
-            .book
-            .site
-            .map(|site| format!("[Open the run](<{}{}>). ", site.url(), tour_step.page()));
+        let link = self.book.site.map(|site| {
+            format!("[{}](<{}{}>). ", label_text(print::link_label()), site.url(), tour_step.page())
+        });
         let link = link.unwrap_or_default();
         let answer = self.answer(format!("**{correct}.** {explanation} {link}({source})"));
         let figure = format!(
@@ -118,24 +128,35 @@ impl<'a> ReferenceWriter<'a> {
             view_option(step.view.as_deref())
         );
         let follow_up = self.question(&follow_up.question, &follow_up.answer);
+        let predict = bold(tr!("Predict."));
         format!(
-            "### {title}\n\n{caption}\n\n**Predict.** {prediction}\n\n{choices}\n{figure}\n\n\
+            "### {title}\n\n{caption}\n\n{predict} {prediction}\n\n{choices}\n{figure}\n\n\
              {answer}{follow_up}"
         )
     }
 
     fn question(&mut self, question: &str, answer: &str) -> String {
-        format!("**Question.** {}\n\n{}", literal(question), self.answer(literal(answer)))
+        format!(
+            "{} {}\n\n{}",
+            bold(print::question_label()),
+            literal(question),
+            self.answer(literal(answer))
+        )
     }
 
     /// Adds an answer to the end of the chapter, and returns a reference to it. In HTML, the
     /// reference is a collapsed copy of the answer.
     pub fn answer(&mut self, answer: String) -> String {
         let number = self.answers.len() + 1;
+        let summary = svg::escape(&tr!("Answer {number}"));
         let collapsed =
-            format!("<details><summary>Answer {number}</summary>\n\n{answer}\n\n</details>\n\n");
+            format!("<details><summary>{summary}</summary>\n\n{answer}\n\n</details>\n\n");
         self.answers.push(answer);
-        if self.book.html { collapsed } else { format!("*See answer {number}.*\n\n") }
+        if self.book.html {
+            collapsed
+        } else {
+            format!("*{}*\n\n", label_text(&print::answer_reference(number)))
+        }
     }
 
     /// Returns links to the runs, followed by the names of the sources.

@@ -62,15 +62,8 @@ pub struct BlockStep {
 /// # Errors
 /// Fails if the text is not one complete list, or if a step or its question is malformed.
 pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError> {
-    let input = BufferQueue::default();
-    input.push_back(html.into());
-    let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
-    // One call reads all input, because `Tokens` never suspends the tokenizer.
-    _ = tokenizer.feed(&input);
-    tokenizer.end();
     let mut parser = Parser::default();
-    let Tokens(tokens) = &tokenizer.sink;
-    for (line_in_html, token) in tokens.take() {
+    for (line_in_html, token) in tokenize(html) {
         let line = first_line + line_in_html - 1;
         parser.consume(&token, line).map_err(|message| BlockError::new(line, message))?;
     }
@@ -81,6 +74,26 @@ pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError
         return Err(BlockError::new(first_line, "the list of steps has no <li>"));
     }
     parser.drafts.into_iter().map(Draft::finish).collect()
+}
+
+/// Returns the attribute `data-translation` of a list of steps.
+pub fn translation(html: &str) -> Option<String> {
+    let first_tag = tokenize(html).into_iter().find_map(|(_, token)| match token {
+        Token::TagToken(tag) => Some(tag),
+        _ => None,
+    });
+    attribute(&first_tag?, "data-translation")
+}
+
+fn tokenize(html: &str) -> Vec<(usize, Token)> {
+    let input = BufferQueue::default();
+    input.push_back(html.into());
+    let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
+    // One call reads all input, because `Tokens` never suspends the tokenizer.
+    _ = tokenizer.feed(&input);
+    tokenizer.end();
+    let Tokens(tokens) = &tokenizer.sink;
+    tokens.take()
 }
 
 /// The tokens of an HTML text, each with its line number.

@@ -56,6 +56,9 @@ pub fn play(
             BlockError::new(line, format!("step {}: {}", index + 1, problem.message))
         }
     };
+    if !book.checks_claims() {
+        return story.play_once(ENTRIES, visit).map(drop).map_err(|problem| located(&problem));
+    }
     for problem in story.play(ENTRIES, visit).unwrap_or_else(|problem| vec![problem]) {
         let warnings = match problem.kind {
             ProblemKind::Error => None,
@@ -67,9 +70,8 @@ pub fn play(
     Ok(())
 }
 
-/// Reads the story that `FILE` or `FILE#ID` names.
-fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
-    let (file, id) = name.split_once('#').unwrap_or((name, ""));
+/// Reads a file whose path starts at the chapter's folder.
+pub fn read_text(file: &str, folder: Option<&Path>) -> Result<String, String> {
     let bytes = fs::read(folder.unwrap_or(Path::new("")).join(file)).map_err(|error| {
         format!("cannot read {file}: {error}; the path starts at the chapter's folder")
     })?;
@@ -78,6 +80,13 @@ fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
     if let Some(note) = note {
         _ = writeln!(io::stderr(), "mdbook-bivalent: note: {}: {note}", input::escape(file));
     }
+    Ok(text)
+}
+
+/// Reads the story that `FILE` or `FILE#ID` names.
+fn read(name: &str, folder: Option<&Path>) -> Result<Story, String> {
+    let (file, id) = name.split_once('#').unwrap_or((name, ""));
+    let text = read_text(file, folder)?;
     let mut stories = story::parse(&text).map_err(|problem| in_file(name, &problem))?;
     let ids = stories.iter().map(|story| story.id.as_str()).collect::<Vec<_>>().join(", ");
     stories.retain(|story| id.is_empty() || story.id == id);

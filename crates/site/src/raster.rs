@@ -1,5 +1,6 @@
 //! Converts SVG to PNG and GIF.
 
+mod east_asian;
 mod fonts;
 mod palette;
 
@@ -57,11 +58,26 @@ pub struct Rasterizer {
 
 impl Default for Rasterizer {
     fn default() -> Self {
-        Self { fonts: Fonts::with_installed() }
+        Self::for_language("en")
     }
 }
 
 impl Rasterizer {
+    /// Draws East Asian text with a font that has the letter forms of this language.
+    #[must_use]
+    pub fn for_language(tag: &str) -> Self {
+        Self { fonts: Fonts::with_installed(east_asian::families(tag)) }
+    }
+
+    /// Returns the names of the fonts of which one should be installed, if East Asian characters
+    /// have been drawn as boxes.
+    #[must_use]
+    pub fn fonts_to_install(&self) -> Option<&'static [&'static str]> {
+        self.missing_characters()
+            .any(east_asian::contains)
+            .then(|| self.fonts.east_asian_families())
+    }
+
     /// Returns the characters that have been drawn as boxes so far, sorted by code point.
     pub fn missing_characters(&self) -> impl Iterator<Item = char> {
         self.fonts.missing_characters()

@@ -16,14 +16,27 @@ use anyhow::{Context, Result, bail};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::{Compression, write::GzEncoder};
+use i18n::tr;
 use lessons::story::{Story, html::image_attributes};
 use params::Link;
+use scene::metrics::LINE_BREAK;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
+use translations::Translation;
 
 /// The path of the template among the assets.
 const TEMPLATE: &str = "standalone/template.txt";
+
+/// The start tag and the footer's text in the template, which a story's language replaces.
+const ENGLISH_START: &str = "<html lang=\"en\">";
+const FOOTER: &str = tr!(const "Made with Bivalent. Licence notices");
+
+/// Returns the text of the file's footer.
+#[must_use]
+pub fn footer() -> &'static str {
+    i18n::translate(FOOTER)
+}
 
 /// Returns true if `dir` is a built site that has the template.
 #[must_use]
@@ -42,6 +55,8 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
         format!("the site in {} cannot make offline files; use a newer release", dir.display())
     })?;
     let diagram = Link::parse(&story.steps[0].link).0.diagram;
+    let story = &with_built_in_messages(story, &diagram);
+    let template = story.localized(|| translated(&template, story));
     let module = if modules::is_draft(&assets) { modules::LAB } else { &diagram };
     let read = |path: &str| {
         let file = assets.dir.join(path.replace("DIAGRAM", &diagram).replace("MODULE", module));
@@ -58,7 +73,7 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
         html += &match field.split_once(' ').unwrap_or((field, "")) {
             ("title", _) => svg::escape_content(&story.title),
             ("diagram", _) => svg::escape_content(&diagram),
-            ("figure", _) => story.element_html(image) + &answer_key(story),
+            ("figure", _) => story.element_html(image) + &story.localized(|| answer_key(story)),
             ("text", path) => svg::escape_content(&String::from_utf8(read(path)?)?),
             ("code", path) => inline_code(&String::from_utf8(read(path)?)?),
             ("data", path) => gzip_base64(&read(path)?)?,
@@ -69,11 +84,41 @@ pub fn html(dir: &Path, story: &Story, pictures: &[(String, String)]) -> Result<
     Ok(html)
 }
 
+/// Adds the messages of a built-in language to the author's, because the file cannot fetch them.
+fn with_built_in_messages(story: &Story, diagram: &str) -> Story {
+    let mut story = story.clone();
+    if let Some(locale) = &mut story.locale
+        && let Some(language) = languages::find(&locale.tag)
+    {
+        let built_in = ["figures", "interface", diagram].map(|name| language.domain(name));
+        locale.own =
+            built_in.into_iter().chain(locale.own.take()).reduce(|mut all: Translation, part| {
+                all.extend(part);
+                all
+            });
+    }
+    story
+}
+
+/// Returns the template with the story's language and a translated footer.
+fn translated(template: &str, story: &Story) -> String {
+    let Some(locale) = &story.locale else { return template.to_owned() };
+    let start = format!("<html lang=\"{}\">", svg::escape(&locale.tag));
+    // Two braces would start a field.
+    let footer = plain(footer()).replace('{', "&#123;");
+    template.replacen(ENGLISH_START, &start, 1).replacen(FOOTER, &footer, 1)
+}
+
+/// Escapes a translated text, and removes its marks for line breaks.
+fn plain(text: &str) -> String {
+    svg::escape_content(&text.replace(LINE_BREAK, ""))
+}
+
 /// Returns the answers for a reader without JavaScript. Otherwise, the element prints them.
 fn answer_key(story: &Story) -> String {
     let lines = (1..).zip(&story.steps).filter_map(|(number, step)| {
-        let answer = svg::escape_content(&step.question.as_ref()?.correct);
-        Some(format!("<p>Answer to step {number}: {answer}</p>"))
+        let answer = &step.question.as_ref()?.correct;
+        Some(format!("<p>{}</p>", plain(&tr!("Answer to step {number}: {answer}"))))
     });
     format!("<noscript>{}</noscript>", lines.collect::<String>())
 }

@@ -1,12 +1,14 @@
 //! The options that `render` and `story render` share, and the limits of their pictures.
 
-use crate::{parsers, terminal, text};
+use crate::{input_file, parsers, terminal, text};
 use anyhow::{Result, anyhow, bail, ensure};
 use figure::Entry;
 use figure::image::PrintOptions;
+use lessons::story::locale::Locale;
 use scene::tokens::Theme;
 use site::raster::Rasterizer;
 use svg::Coloring;
+use translations::Translation;
 
 #[derive(clap::Args)]
 pub struct PictureArgs {
@@ -29,6 +31,10 @@ pub struct PictureArgs {
     /// Add a legend of the symbols in the picture, which makes the image taller
     #[arg(long)]
     pub legend: bool,
+    /// The language of the picture's texts: en, a built-in language such as zh-Hans,
+    /// or a PO file whose name ends in .po. The default is English, or a story's own
+    #[arg(long, verbatim_doc_comment, value_name = "LANGUAGE")]
+    lang: Option<String>,
     /// Print the link below the picture. This is the default, except for a story
     #[arg(long = "link", overrides_with = "no_link")]
     pub with_link: bool,
@@ -65,6 +71,25 @@ pub const FRAME_AREA_MAX: f32 = 3840.0 * 2160.0;
 const LISTED_CHARACTERS_MAX: usize = 20;
 
 impl PictureArgs {
+    /// Returns the language that `--lang` selects, unless that is the `default` tag.
+    pub fn locale(&self, default: Option<&str>) -> Result<Option<Locale>> {
+        let Some(name) = self.lang.as_deref().filter(|name| Some(*name) != default) else {
+            return Ok(None);
+        };
+        let locale = if name.ends_with(".po") {
+            Locale::new(None, Some((name, &input_file::read_input(name, name)?)), built_in)
+        } else if name == "en" || languages::find(name).is_some() {
+            Locale::new(Some(name), None, built_in)
+        } else {
+            let tags: Vec<_> = languages::LANGUAGES.iter().map(|language| language.tag).collect();
+            bail!(
+                "--lang {name:?} is not built in; use en, {}, or a PO file whose name ends in .po",
+                tags.join(", ")
+            );
+        };
+        locale.map(Some).map_err(|message| anyhow!(message))
+    }
+
     /// Returns the index of the view that `--view` names, or else of the view with the id
     /// `fallback`. `None` means all views side by side.
     pub fn view_index(&self, entry: &Entry, fallback: Option<&str>) -> Result<Option<usize>> {
@@ -88,6 +113,16 @@ impl PictureArgs {
     pub fn raster_theme(&self) -> Theme {
         if self.theme == Coloring::Dark { Theme::Dark } else { Theme::Light }
     }
+}
+
+/// Returns the translations of a built-in language.
+pub fn built_in(tag: &str) -> Option<Translation> {
+    languages::find(tag).map(languages::Language::whole)
+}
+
+/// Returns a rasterizer with the fonts for a language.
+pub fn rasterizer_for(locale: Option<&Locale>) -> Rasterizer {
+    locale.map_or_else(Rasterizer::default, |locale| Rasterizer::for_language(&locale.tag))
 }
 
 /// Checks that a PNG of this size in CSS pixels is within the limits.
@@ -125,6 +160,13 @@ pub fn warn_of_missing_characters(rasterizer: &Rasterizer) {
             "warning: these letters appear as boxes in PNG and GIF files: {}\nInstall a font that \
              has them, or use SVG, which is drawn with the reader's fonts.\n",
             characters.join(" ")
+        ));
+    }
+    if let Some(families) = rasterizer.fonts_to_install() {
+        terminal::print_stderr(&format!(
+            "Any of these fonts has the East Asian letters: {}. On Debian and Ubuntu, install the \
+             package fonts-noto-cjk.\n",
+            families.join(", ")
         ));
     }
 }

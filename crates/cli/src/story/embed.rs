@@ -45,11 +45,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut alt_texts = Vec::new();
     let status = args.source.play(&story, |step| alt_texts.push(step.alt_text()))?.status();
     let embed = Embed { args, stem: args.source.stem(&story), story, alt_texts };
-    let markup = match args.host {
+    let markup = embed.story.localized(|| match args.host {
         None => embed.html(),
         Some(Host::Docusaurus) => embed.docusaurus(),
         Some(Host::Quarto) => embed.quarto(),
-    };
+    });
     writeln!(out, "{markup}")?;
     Ok(status)
 }
@@ -122,11 +122,16 @@ impl Embed<'_> {
         let picture = self.quarto_picture(1);
         let (mut steps, mut answers) = (Vec::new(), Vec::new());
         for (number, step) in (1..).zip(&self.story.steps) {
-            steps.push(format!("**Step {number}.** {}", print::caption(step)));
+            steps.push(format!(
+                "{} {}",
+                print::bold(&print::step_label(number)),
+                print::caption(step)
+            ));
             steps.extend((number > 1).then(|| self.quarto_picture(number)));
             if let Some(question) = &step.question {
                 steps.push(guard_answers(&print::question(question)));
-                answers.push(format!("**Answer to step {number}.** {}", print::answer(question)));
+                let label = print::bold(&print::answer_label(number));
+                answers.push(format!("{label} {}", print::answer(question)));
             }
         }
         let steps = [steps, answers].concat().join("\n\n");

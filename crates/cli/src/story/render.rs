@@ -7,7 +7,7 @@ use super::StoryFile;
 use crate::render::checked_svg;
 use crate::render::gif::{Gif, to_svg};
 use crate::render::options::{
-    MAIN_VIEW, PictureArgs, check_frame_pixels, warn_of_missing_characters,
+    MAIN_VIEW, PictureArgs, check_frame_pixels, rasterizer_for, warn_of_missing_characters,
 };
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
@@ -81,8 +81,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         "--scale applies only to PNG and GIF output; add --png"
     );
     let mut story = args.source.only_story()?;
+    // `--lang` with the story's own language keeps the story's translations.
+    let own_tag = story.locale.as_ref().map(|own| own.tag.as_str());
+    let chosen = args.picture.locale(own_tag)?;
+    story.locale = chosen.or(story.locale);
     let size = args.apply_view(&mut story)?;
-    let mut rasterizer = Rasterizer::default();
+    let mut rasterizer = rasterizer_for(story.locale.as_ref());
     let mut step_pictures = Vec::new();
     let outcome = args.source.play(&story, |step| {
         step_pictures.push(args.step_picture(step, size, &mut rasterizer));
@@ -94,9 +98,10 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         outputs.push((format!("{stem}-{number}.{extension}"), picture?));
     }
     if args.gif {
-        outputs.push((format!("{stem}-animation.gif"), args.gif(&story, &mut rasterizer)?));
+        let gif = story.localized(|| args.gif(&story, &mut rasterizer))?;
+        outputs.push((format!("{stem}-animation.gif"), gif));
     } else if !args.no_animation {
-        let png = args.animated_png(&story, size, &mut rasterizer)?;
+        let png = story.localized(|| args.animated_png(&story, size, &mut rasterizer))?;
         outputs.push((format!("{stem}-animation.png"), png));
     }
     fs::create_dir_all(&args.folder).with_context(|| args.folder.display().to_string())?;

@@ -3,6 +3,7 @@
 use super::Story;
 use super::markdown::checked_address;
 use crate::{Question, Span, Step};
+use translations::Translation;
 
 /// The characters that MDX or one of its common plugins reads as syntax between tags.
 const MDX_SYNTAX: &str = "{}*_`[]\\~$";
@@ -42,6 +43,7 @@ impl Story {
             attribute("names", &self.names),
             attribute("verdicts", self.verdicts.as_deref().unwrap_or_default()),
             attribute("params", self.controls.as_deref().unwrap_or_default()),
+            attribute("language", self.locale.as_ref().map_or("", |locale| &locale.tag)),
         ];
         format!(
             "<bivalent-figure{} compact=\"\">\n<span slot=\"caption\"{caption_attributes}>{}</span>\n{}\n\
@@ -53,7 +55,7 @@ impl Story {
     }
 
     fn step_list(&self, syntax: Syntax, image: impl Fn(usize) -> Option<String>) -> String {
-        let mut html = "<ol slot=\"steps\">\n".to_owned();
+        let mut html = list_start(self.own_translation()) + "\n";
         let mut previous = &self.steps[0].link;
         for (number, step) in (1..).zip(&self.steps) {
             let link = if step.link == *previous { "" } else { &step.link };
@@ -117,6 +119,18 @@ impl Syntax {
             Self::Jsx => format!("{{{}}}", serde_json::Value::from(single_spaced(text))),
         }
     }
+}
+
+/// Returns the start tag of the list of steps, which carries the author's translations as JSON.
+#[must_use]
+pub fn list_start(translation: Option<&Translation>) -> String {
+    let json = translation.map(|it| serde_json::json!(it).to_string()).unwrap_or_default();
+    // An attribute's spaces are collapsed. Template engines, such as Jinja and Hugo, read `{{`, `{%`
+    // and `{#` even in an attribute. JSON has none of these outside its strings.
+    let escapes =
+        [("  ", "\\u0020\\u0020"), ("{{", "{\\u007b"), ("{%", "{\\u0025"), ("{#", "{\\u0023")];
+    let json = escapes.iter().fold(json, |json, (text, escape)| json.replace(text, escape));
+    format!("<ol slot=\"steps\"{}>", attribute("data-translation", &json))
 }
 
 /// Returns the attributes of a step's picture, each with a space before it.

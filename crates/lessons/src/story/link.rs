@@ -6,6 +6,7 @@ use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use serde::Serialize;
+use translations::Translation;
 
 const VERSION: u32 = 1;
 const COMPRESSION_LEVEL: u8 = 9;
@@ -22,10 +23,30 @@ struct LinkedStory<'a> {
     verdicts: Option<&'a str>,
     #[serde(skip_serializing_if = "Option::is_none")]
     controls: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    language: Option<&'a str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    translation: Option<&'a Translation>,
     steps: Vec<Step>,
 }
 
 impl Story {
+    /// Returns the author's own translations, which travel with the story.
+    #[must_use]
+    pub fn own_translation(&self) -> Option<&Translation> {
+        self.locale.as_ref()?.own.as_ref()
+    }
+
+    /// Returns the end of the error about a link's size, if translations contribute to that size.
+    fn size_advice(&self) -> String {
+        let Some(own) = self.own_translation() else { return String::new() };
+        let size = serde_json::json!(own).to_string().len().div_ceil(1024);
+        format!(
+            ", of which its translations take {size} KiB; remove translations from the end of the \
+             PO file, or use story embed or story html, which have no limit"
+        )
+    }
+
     /// Returns the story as the JSON that a link holds. Each step's link has the story's names.
     #[must_use]
     pub fn link_json(&self) -> String {
@@ -35,6 +56,8 @@ impl Story {
             title: &self.title,
             verdicts: self.verdicts.as_deref(),
             controls: self.controls.as_deref(),
+            language: self.locale.as_ref().map(|locale| locale.tag.as_str()),
+            translation: self.own_translation(),
             steps: self.steps.iter().map(named).collect(),
         };
         serde_json::to_string(&story).expect("a story has only texts, numbers and lists")
@@ -56,9 +79,10 @@ impl Story {
             if count > STEPS_MAX || json.len() > BYTES_MAX {
                 return Err(format!(
                     "a story in a link may have at most {STEPS_MAX} steps and {} KiB, but this \
-                     story has {count} and {} KiB",
+                     story has {count} and {} KiB{}",
                     BYTES_MAX / 1024,
-                    json.len().div_ceil(1024)
+                    json.len().div_ceil(1024),
+                    self.size_advice()
                 ));
             }
             let data =

@@ -3,7 +3,7 @@
 //! A story is a list of steps, each a captioned moment in the run that its link identifies.
 //! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
-use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story};
+use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale};
 use crate::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
@@ -44,9 +44,29 @@ impl Story {
     /// Computes the story with the diagrams in `entries`, and calls `visit` at each step. Returns
     /// the expectations that are not met and the warnings, in the order of their lines.
     ///
+    /// `visit` gets the figure in the story's language. Expectations are checked in English.
+    ///
     /// # Errors
     /// Fails at the first step whose link, moment or view is invalid.
     pub fn play(
+        &self,
+        entries: &[&Entry],
+        visit: impl FnMut(ReachedStep<'_>),
+    ) -> Result<Vec<Problem>, Problem> {
+        self.localized(|| {
+            if !locale::is_translating() {
+                return self.play_once(entries, visit);
+            }
+            let problems = locale::in_english(|| self.play_once(entries, |_| {}))?;
+            self.play_once(entries, visit).map(|_| problems)
+        })
+    }
+
+    /// Plays the story in the present language. Expected wording is found only in English.
+    ///
+    /// # Errors
+    /// Fails as [`Story::play`] does.
+    pub fn play_once(
         &self,
         entries: &[&Entry],
         mut visit: impl FnMut(ReachedStep<'_>),

@@ -1,8 +1,64 @@
 //! Writes the texts of steps as Markdown, for books on paper. CommonMark and Pandoc read it alike.
 
 use super::html::single_spaced;
-use super::markdown::checked_address;
+use super::markdown::{checked_address, is_east_asian};
 use crate::{Question, Span, Step};
+use i18n::tr;
+use scene::metrics::LINE_BREAK;
+
+/// Returns the plain text that precedes a step's caption.
+#[must_use]
+pub fn step_label(number: usize) -> String {
+    tr!("Step {number}.")
+}
+
+/// Returns the plain text that precedes a question.
+#[must_use]
+pub fn question_label() -> &'static str {
+    tr!("Question.")
+}
+
+/// Returns the plain text that precedes the answer to a step's question.
+#[must_use]
+pub fn answer_label(number: usize) -> String {
+    tr!("Answer to step {number}.")
+}
+
+/// Returns the plain text that precedes a numbered figure's caption.
+#[must_use]
+pub fn figure_label(number: usize) -> String {
+    tr!("Figure {number}.")
+}
+
+/// Returns the plain text that refers to an answer at the end of a chapter.
+#[must_use]
+pub fn answer_reference(number: usize) -> String {
+    tr!("See answer {number}.")
+}
+
+/// Returns the plain text of the heading above a chapter's answers.
+#[must_use]
+pub fn answers_heading() -> &'static str {
+    tr!("heading" => "Answers")
+}
+
+/// Returns the plain text of a link to a live run.
+#[must_use]
+pub fn link_label() -> &'static str {
+    tr!("Open the run")
+}
+
+/// Returns a translated label as Markdown in bold.
+#[must_use]
+pub fn bold(label: &str) -> String {
+    format!("**{}**", label_text(label))
+}
+
+/// Escapes a translated label that follows other markup on its line, where it cannot start a list.
+#[must_use]
+pub fn label_text(label: &str) -> String {
+    literal(label.replace(LINE_BREAK, "").trim()).replace("\\.", ".")
+}
 
 /// Escapes text so that Markdown renders it literally, without emphasis, links, lists or HTML.
 #[must_use]
@@ -57,7 +113,7 @@ pub fn destination(address: &str) -> String {
 #[must_use]
 pub fn question(Question { text, answers, .. }: &Question) -> String {
     let items: Vec<_> = answers.iter().map(|it| format!("- {}", literal(it.trim()))).collect();
-    format!("**Question.** {}\n\n{}", literal(text.trim()), items.join("\n"))
+    format!("{} {}\n\n{}", bold(question_label()), literal(text.trim()), items.join("\n"))
 }
 
 /// Returns the correct answer, with its feedback.
@@ -81,10 +137,22 @@ fn emphasised(spans: &[Span], kinds: &[Emphasis]) -> String {
         // A delimiter next to a space is not emphasis, so surrounding spaces stay outside.
         match text.trim() {
             trimmed if trimmed.is_empty() || !applies(&spans[0]) => text,
-            trimmed => text.replacen(trimmed, &format!("{delimiter}{trimmed}{delimiter}"), 1),
+            trimmed => {
+                text.replacen(trimmed, &format!("{delimiter}{}{delimiter}", padded(trimmed)), 1)
+            }
         }
     };
     spans.chunk_by(|a, b| applies(a) == applies(b)).map(group).collect()
+}
+
+/// Puts an invisible character beside the punctuation at either end of East Asian text. Without
+/// spaces around it, CommonMark would not read such a text's delimiters as emphasis.
+fn padded(text: &str) -> String {
+    let pad = |end: Option<char>| {
+        let is_punctuation = end.is_some_and(|end| !end.is_alphanumeric() && !end.is_ascii());
+        if is_punctuation && text.contains(is_east_asian) { "\u{200b}" } else { "" }
+    };
+    format!("{}{text}{}", pad(text.chars().next()), pad(text.chars().next_back()))
 }
 
 /// Returns a code span whose fence is longer than any run of backticks in the text.

@@ -52,7 +52,8 @@ fn wrong_type(message: &str, before: &str, found: &str) -> Option<String> {
     // The message lists the valid fields, and only a step has the field `highlight`.
     if message.starts_with("unknown field") && message.contains("`highlight`") {
         let belongs_to_story =
-            ["title", "names", "verdicts", "controls", "markdown"].contains(&found);
+            ["title", "names", "verdicts", "controls", "markdown", "language", "messages"]
+                .contains(&found);
         return belongs_to_story.then(|| {
             format!(
                 "{found} belongs to the whole story; move it above the first [[examples.steps]]"

@@ -7,7 +7,7 @@ use crate::templates::list;
 use crate::{images, modules, versions};
 use anyhow::{Result, anyhow};
 use i18n::tr;
-use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand};
+use mdbook_bivalent::{BlockError, HostPage, OutputTarget, expand_in};
 use minijinja::{Value, context};
 use std::borrow::Cow;
 use std::cell::{Cell, RefCell};
@@ -83,7 +83,8 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
     for (name, text) in sources() {
         let describe =
             |it: &BlockError| format!("content/chapter/{name}:{}: {}", it.line, it.message);
-        let expanded = expand(&translated(text), target).map_err(|errors| {
+        let language = site.language.map(|language| language.tag);
+        let expanded = expand_in(language, &translated(text), target).map_err(|errors| {
             anyhow!(errors.iter().map(describe).collect::<Vec<_>>().join("\n"))
         })?;
         html += &markdown::convert_section(&expanded, text, &mut ids, resolve)?;

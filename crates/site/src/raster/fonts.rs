@@ -1,5 +1,6 @@
 //! The fonts of a PNG or GIF: the embedded fonts, with installed fonts as fallbacks.
 
+use super::east_asian;
 use anyhow::Result;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
 use resvg::usvg::{Group, Node, Options, Tree};
@@ -28,6 +29,8 @@ pub struct Fonts {
     options: Options<'static>,
     /// All installed fonts. They are read only if the embedded fonts lack a character.
     installed: LazyCell<Database>,
+    /// The families that East Asian characters come from, best first, if one is installed.
+    east_asian_families: &'static [&'static str],
     /// The characters that no font has.
     in_no_font: BTreeSet<char>,
     /// The characters that the renderer has failed to draw with the font that has them.
@@ -37,19 +40,19 @@ pub struct Fonts {
 impl Fonts {
     /// Uses only the embedded fonts.
     pub fn embedded() -> Self {
-        Self::new(Database::new)
+        Self::new(&[], Database::new)
     }
 
     /// Also uses the fonts of this machine.
-    pub fn with_installed() -> Self {
-        Self::new(|| {
+    pub fn with_installed(east_asian_families: &'static [&'static str]) -> Self {
+        Self::new(east_asian_families, || {
             let mut installed = Database::new();
             installed.load_system_fonts();
             installed
         })
     }
 
-    fn new(installed: fn() -> Database) -> Self {
+    fn new(east_asian_families: &'static [&'static str], installed: fn() -> Database) -> Self {
         let mut options = Options { font_family: FAMILY.to_owned(), ..Options::default() };
         let fonts = options.fontdb_mut();
         EMBEDDED.iter().for_each(|font| fonts.load_font_data(font.to_vec()));
@@ -62,7 +65,17 @@ impl Fonts {
             Some(faces.min_by_key(|face| face.weight.0.abs_diff(weight.0))?.id)
         });
         let (in_no_font, failed_to_draw) = Default::default();
-        Self { options, installed: LazyCell::new(installed), in_no_font, failed_to_draw }
+        Self {
+            options,
+            installed: LazyCell::new(installed),
+            east_asian_families,
+            in_no_font,
+            failed_to_draw,
+        }
+    }
+
+    pub fn east_asian_families(&self) -> &'static [&'static str] {
+        self.east_asian_families
     }
 
     pub fn missing_characters(&self) -> impl Iterator<Item = char> {
@@ -108,8 +121,15 @@ impl Fonts {
         if faces.is_empty() {
             self.in_no_font.insert(character);
         }
+        let named = if east_asian::contains(character) { self.east_asian_families } else { &[] };
+        let position = |face: &FaceInfo| {
+            let is_family = |name: &&str| face.families.iter().any(|(family, _)| family == name);
+            named.iter().position(is_family).unwrap_or(named.len())
+        };
         for weight in [Weight::NORMAL, Weight::BOLD] {
-            if let Some(face) = faces.iter().copied().min_by_key(|face| rank(face, weight)) {
+            let best =
+                faces.iter().copied().min_by_key(|face| (position(face), rank(face, weight)));
+            if let Some(face) = best {
                 Arc::make_mut(&mut self.options.fontdb).push_face_info(face.clone());
             }
         }

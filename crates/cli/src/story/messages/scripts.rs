@@ -1,0 +1,169 @@
+//! Chooses the messages of the page's scripts that a story's figure shows.
+
+use super::place::Place;
+use super::survey::is_small;
+use lessons::story::Story;
+
+/// A kind of story.
+#[derive(Clone, Copy)]
+enum Condition {
+    Always,
+    Question,
+    Feedback,
+    /// The story shows the diagram's result.
+    Result,
+    /// The story shows some verdicts instead.
+    Verdicts,
+    /// The figure has the buttons "Controls" and "Share".
+    Whole,
+}
+
+/// The messages that a figure shows without its controls, each group with its script.
+const LISTED: &[(Place, Condition, &str, &[&str])] = &[
+    (
+        Place::Buttons,
+        Condition::Always,
+        "figure/guide.js",
+        &["Back", "Next", "Start again", "Step {number} of {total}"],
+    ),
+    (
+        Place::Buttons,
+        Condition::Question,
+        "figure/guide.js",
+        &["Show me", "Your prediction was right.", "The answer is: {answer}."],
+    ),
+    (Place::Buttons, Condition::Feedback, "figure/guide.js", &["You chose “{answer}”."]),
+    (Place::Buttons, Condition::Always, "figure/transport.js", &["Play", "Pause"]),
+    (Place::Buttons, Condition::Result, "figure/headline.js", &["Why?"]),
+    (Place::Buttons, Condition::Verdicts, "figure/panel.js", &["Why?"]),
+    (Place::Buttons, Condition::Whole, "element/footer.js", &["Controls", "Share"]),
+    (Place::Buttons, Condition::Always, "element/footer.js", &["Open the full page"]),
+    (
+        Place::Print,
+        Condition::Question,
+        "element/story-source.js",
+        &["Answer to step {number}: {answer}"],
+    ),
+    (
+        Place::Print,
+        Condition::Always,
+        "story/story.js",
+        &["Written by the author of this link, not by Bivalent: “{title}”"],
+    ),
+    (
+        Place::Pointer,
+        Condition::Always,
+        "figure/guide.js",
+        &["Resume the guide", "The guide is paused."],
+    ),
+    (Place::Pointer, Condition::Always, "figure/menu.js", &["More", "Close"]),
+    (Place::Pointer, Condition::Result, "figure/reason.js", &["Show the formal check"]),
+    (Place::Pointer, Condition::Verdicts, "figure/panel.js", &["Go to {time}"]),
+    (Place::ScreenReader, Condition::Always, "figure/guide.js", &["Guide"]),
+    (
+        Place::ScreenReader,
+        Condition::Always,
+        "figure/transport.js",
+        &["Playback", "Time in the run", "{time} of {end}"],
+    ),
+    (Place::ScreenReader, Condition::Always, "figure/canvas.js", &["In the picture"]),
+    (
+        Place::ScreenReader,
+        Condition::Always,
+        "figure/objects.js",
+        &["List messages and other objects"],
+    ),
+    (Place::ScreenReader, Condition::Result, "figure/headline.js", &["Result"]),
+    (
+        Place::ScreenReader,
+        Condition::Verdicts,
+        "figure/panel.js",
+        &["Verdicts", "holds", "violated", "unknown", "not tested yet"],
+    ),
+];
+
+/// The scripts whose other messages a reader may meet while exploring.
+const EXPLORED: &[(Condition, &[&str])] = &[
+    (
+        Condition::Always,
+        &[
+            "element/placeholder.js",
+            "figure/canvas.js",
+            "figure/edits.js",
+            "figure/moments.js",
+            "figure/objects.js",
+            "figure/panel.js",
+            "panels/why.js",
+        ],
+    ),
+    (
+        Condition::Whole,
+        &[
+            "figure/chart.js",
+            "figure/controls.js",
+            "figure/dom.js",
+            "figure/figure.js",
+            "figure/notes.js",
+            "figure/tabs.js",
+            "figure/transport.js",
+        ],
+    ),
+];
+
+impl Condition {
+    fn holds(self, story: &Story) -> bool {
+        let mut questions = story.steps.iter().filter_map(|step| step.question.as_ref());
+        match self {
+            Self::Always => true,
+            Self::Question => questions.next().is_some(),
+            Self::Feedback => questions.any(|question| !question.feedback.is_empty()),
+            Self::Result => story.verdicts.is_none(),
+            Self::Verdicts => story.verdict_ids().is_some_and(|ids| !ids.is_empty()),
+            Self::Whole => !is_small(story),
+        }
+    }
+}
+
+/// Returns the keys of the messages in a script, whose path starts at `web/js/`.
+fn keys_in(script: &str) -> impl Iterator<Item = &'static str> {
+    let in_script = languages::script_messages()
+        .iter()
+        .filter(move |it| it.references.iter().any(|file| file.ends_with(script)));
+    in_script.map(|message| message.key.as_str())
+}
+
+/// Returns the keys of the scripts' messages that a story shows, each with its place.
+pub fn messages(story: &Story) -> Vec<(Place, &'static str)> {
+    let mut chosen = Vec::new();
+    for (place, _, script, texts) in
+        LISTED.iter().filter(|(_, condition, ..)| condition.holds(story))
+    {
+        let keys = keys_in(script).filter(|key| texts.contains(&i18n::english(key, 1)));
+        chosen.extend(keys.map(|key| (*place, key)));
+    }
+    for (_, scripts) in EXPLORED.iter().filter(|(condition, _)| condition.holds(story)) {
+        let keys = scripts.iter().flat_map(|script| keys_in(script));
+        chosen.extend(keys.map(|key| (Place::Exploring, key)));
+    }
+    chosen
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_listed_message_and_script_exists() {
+        for (_, _, script, texts) in LISTED {
+            for text in *texts {
+                assert!(
+                    keys_in(script).any(|key| i18n::english(key, 1) == *text),
+                    "{script}: {text}"
+                );
+            }
+        }
+        for script in EXPLORED.iter().flat_map(|(_, scripts)| *scripts) {
+            assert!(keys_in(script).next().is_some(), "{script}");
+        }
+    }
+}

@@ -1,0 +1,148 @@
+//! The language of a story's pictures and buttons.
+//!
+//! The author's translations come first, then those of a built-in language, and then English.
+
+use i18n::Catalogue;
+use std::fmt;
+use std::sync::LazyLock;
+use translations::Translation;
+
+/// The longest language tag that is accepted.
+const TAG_LENGTH_MAX: usize = 35;
+
+/// An empty catalogue, which also hides the catalogue of the process.
+static ENGLISH: LazyLock<&Catalogue> = LazyLock::new(|| Catalogue::load(String::new()));
+
+/// A language with its translations.
+#[derive(Clone)]
+pub struct Locale {
+    /// The BCP 47 tag.
+    pub tag: String,
+    /// The author's own translations, if there are any.
+    pub own: Option<Translation>,
+    catalogue: &'static Catalogue,
+}
+
+impl fmt::Debug for Locale {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.tag)
+    }
+}
+
+impl Locale {
+    /// Combines a language's built-in translations with an author's PO file. `po` has the file's
+    /// name and its text. Without a `tag`, the file's header names the language. `built_in` returns
+    /// the built-in translations for a tag. A file named `*.json` is read by [`Locale::from_json`].
+    ///
+    /// # Errors
+    /// Fails if the file is invalid, or is for another language. The message names the file.
+    pub fn new(
+        tag: Option<&str>,
+        po: Option<(&str, &str)>,
+        built_in: impl FnOnce(&str) -> Option<Translation>,
+    ) -> Result<Self, String> {
+        if let Some((name, json)) = po.filter(|(name, _)| name.ends_with(".json")) {
+            return Self::from_json(tag, json, built_in).map_err(|it| format!("{name}: {it}"));
+        }
+        let own = po.map(|(name, text)| parse_po(name, text, tag)).transpose()?;
+        Ok(Self::of_translation(tag, own, built_in))
+    }
+
+    /// Does the same as [`Locale::new`] with the JSON in a story's attribute `data-translation`.
+    ///
+    /// # Errors
+    /// Fails if the text is not a translation.
+    pub fn from_json(
+        tag: Option<&str>,
+        json: &str,
+        built_in: impl FnOnce(&str) -> Option<Translation>,
+    ) -> Result<Self, String> {
+        let own: Translation = serde_json::from_str(json)
+            .map_err(|error| format!("the translation is damaged: {error}"))?;
+        check_tag(&own.language)?;
+        Ok(Self::of_translation(tag, Some(own), built_in))
+    }
+
+    fn of_translation(
+        tag: Option<&str>,
+        own: Option<Translation>,
+        built_in: impl FnOnce(&str) -> Option<Translation>,
+    ) -> Self {
+        let tag = tag.or(own.as_ref().map(|own| own.language.as_str())).unwrap_or("en").to_owned();
+        let all = [built_in(&tag), own.clone()].into_iter().flatten().reduce(|mut all, own| {
+            all.extend(own);
+            all
+        });
+        let catalogue = all.map_or(*ENGLISH, |all| all.catalogue());
+        Self { tag, own: own.filter(|own| !own.messages.is_empty()), catalogue }
+    }
+
+    /// Calls `action`, and translates the messages that it formats on this thread.
+    pub fn apply<T>(&self, action: impl FnOnce() -> T) -> T {
+        with_catalogue(self.catalogue, action)
+    }
+
+    /// Returns the translation of a message, in the singular.
+    #[must_use]
+    pub fn get(&self, key: &str) -> Option<&'static str> {
+        self.catalogue.get(key, 1)
+    }
+}
+
+/// Calls `action` in the language of `locale`, or else in the present language.
+pub fn localized<T>(locale: Option<&Locale>, action: impl FnOnce() -> T) -> T {
+    match locale {
+        Some(locale) => locale.apply(action),
+        None => action(),
+    }
+}
+
+/// Calls `action` in English, whatever the present language is.
+pub fn in_english<T>(action: impl FnOnce() -> T) -> T {
+    with_catalogue(*ENGLISH, action)
+}
+
+/// Returns true if messages are translated at present.
+#[must_use]
+pub fn is_translating() -> bool {
+    i18n::catalogue().is_some_and(|catalogue| !std::ptr::eq(catalogue, *ENGLISH))
+}
+
+fn with_catalogue<T>(catalogue: &'static Catalogue, action: impl FnOnce() -> T) -> T {
+    let previous = i18n::set_catalogue(Some(catalogue));
+    let result = action();
+    i18n::set_catalogue(previous);
+    result
+}
+
+/// Checks that a text has the form of a language tag.
+///
+/// # Errors
+/// Returns a message with examples of valid tags.
+pub fn check_tag(tag: &str) -> Result<(), String> {
+    let is_subtag = |part: &str| {
+        (1..=8).contains(&part.len()) && part.bytes().all(|c| c.is_ascii_alphanumeric())
+    };
+    let language = tag.split('-').next().unwrap_or_default();
+    let is_language =
+        (2..=3).contains(&language.len()) && language.bytes().all(|c| c.is_ascii_lowercase());
+    if is_language && tag.len() <= TAG_LENGTH_MAX && tag.split('-').all(is_subtag) {
+        return Ok(());
+    }
+    Err(format!("{tag:?} is not a language tag such as de, pt-BR or zh-Hans"))
+}
+
+/// Reads a PO file for the language `tag`, or else for the language in its header.
+fn parse_po(name: &str, text: &str, tag: Option<&str>) -> Result<Translation, String> {
+    let mut own = Translation::parse(text)
+        .map_err(|error| format!("{name}:{}: {}", error.line, error.message))?;
+    // Editors of PO files write `pt_BR` for `pt-BR`, and `zh_CN` for `zh-Hans`.
+    let declared = own.language.replace('_', "-");
+    let tag = tag.unwrap_or(&declared);
+    check_tag(tag).map_err(|message| format!("{name}: {message}"))?;
+    if tag.split('-').next() != declared.split('-').next() {
+        return Err(format!("{name}: the file's language is {declared:?}, and not {tag:?}"));
+    }
+    tag.clone_into(&mut own.language);
+    Ok(own)
+}

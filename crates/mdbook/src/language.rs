@@ -1,0 +1,66 @@
+//! The language of a block's images, printed labels and live figure.
+
+use crate::block::{Block, BlockOption};
+use crate::error::BlockError;
+use crate::story::read_text;
+use lessons::story::Story;
+use lessons::story::locale::Locale;
+use std::path::Path;
+use translations::Translation;
+
+fn built_in(tag: &str) -> Option<Translation> {
+    languages::find(tag).map(languages::Language::whole)
+}
+
+/// Returns the language of a book, unless the book names none.
+pub fn of_book(book_language: Option<&str>) -> Option<Locale> {
+    // Only a PO file can be invalid.
+    Locale::new(Some(book_language?), None, built_in).ok()
+}
+
+/// Returns the language of a block, unless it is the book's. Also gives the block the option
+/// `language`, for the element. The block's own option comes first, then its story's language, and
+/// then the book's. `folder` holds the chapter.
+///
+/// # Errors
+/// Fails if the story's translations are invalid.
+pub fn load(
+    block: &mut Block,
+    story: Option<&Story>,
+    book_language: Option<&str>,
+    folder: Option<&Path>,
+) -> Result<Option<Locale>, BlockError> {
+    let of_story = story.and_then(|story| story.language.as_deref());
+    let tag = block.value("language").or(of_story);
+    // A block that asks for another language than its story does not use the story's translations.
+    let messages = story.and_then(|story| story.messages.as_deref());
+    let messages = messages.filter(|_| of_story.is_none() || of_story == tag);
+    let locale = match (messages.zip(block.value("story")), &block.translation) {
+        (Some((messages, story_name)), _) => Some(read_po(tag, messages, story_name, folder)),
+        (None, Some(json)) => Some(Locale::from_json(tag, json, built_in)),
+        _ if tag.is_none() || tag == book_language => None,
+        _ => Some(Locale::new(tag, None, built_in)),
+    };
+    let locale = locale.transpose().map_err(|message| BlockError::new(block.line, message))?;
+    let chosen = locale.as_ref().map(|locale| locale.tag.as_str()).or(book_language);
+    if let Some(tag) = chosen.filter(|_| block.option("language").is_none()) {
+        block.options.push(BlockOption {
+            line: block.line,
+            key: "language",
+            value: tag.to_owned(),
+        });
+    }
+    Ok(locale)
+}
+
+/// Reads the PO file `messages`, which is beside the story that `FILE` or `FILE#ID` names.
+fn read_po(
+    tag: Option<&str>,
+    messages: &str,
+    story_name: &str,
+    folder: Option<&Path>,
+) -> Result<Locale, String> {
+    let story_file = story_name.split('#').next().unwrap_or_default();
+    let file = Path::new(story_file).with_file_name(messages).display().to_string();
+    Locale::new(tag, Some((&file, &read_text(&file, folder)?)), built_in)
+}
