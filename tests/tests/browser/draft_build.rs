@@ -44,6 +44,7 @@ impl Visit {
         for page in cases(site::pages(), 0) {
             self.open(&page, ".alternative");
         }
+        self.open("zh-Hans/cap/", ".alternative");
         self.open("cap/?embed", "canvas");
         self.open("cap/?embed&against=cap%3Fmode%3Dcp", ".differs");
         let recorded = include_str!("../../compatibility/browser-0.2.0.json");
@@ -78,6 +79,16 @@ impl Visit {
             self.reader.press_in_header_menu(name);
             self.wait_for_element("dialog[open]", name);
         }
+        self.open("cap/", ".alternative");
+        self.reader.wait_for_text(".headline .link", "Why?");
+        self.reader.click(".headline .link");
+        self.wait_for_element(".reason", "asking why");
+        let pack = "return (await imported(arguments[0], 'shell.js')).packed(`cap?v=1&ev=${'a'.repeat(400)}`)";
+        let packed = self.reader.run_async(pack, &[self.url.as_str().into()]);
+        assert!(packed.to_string().contains("#z="), "{packed}");
+        self.open("cap/?t=0.21", ".alternative");
+        self.reader.run("document.querySelector('.area .objects').click()", &[]);
+        self.wait_for_element(".menu", "listing the objects");
         self.open("cap/", ".alternative");
         self.reader.choose_from_menu("Replica A", "Crash A");
         self.open("flp-triangle/#explore", ".below.explore option");

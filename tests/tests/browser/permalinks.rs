@@ -190,8 +190,8 @@ fn a_compressed_link_never_ends_in_punctuation() {
                     `cap?v=1&table=${Array.from({ length: 150 + count }, (_, at) => at % 97).join('.')}`); \
                   return [plain, await Promise.all(plain.map(packed))]";
     let reader = Reader::without_motion("cap/");
-    let source = include_str!("../../../web/js/figure/fragment.js").replace("export ", "");
-    let links = reader.run_async(&format!("{source}; {script}"), &[]);
+    let import = "const { packed } = await imported(arguments[0], 'shell.js')";
+    let links = reader.run_async(&format!("{import}; {script}"), &[json!(site::url())]);
     let [plain, packed] = [0, 1].map(|index| crate::reader::strings(&links[index]));
     for (plain, packed) in plain.iter().zip(&packed) {
         assert!(packed.contains("#z=") && packed.ends_with(char::is_alphanumeric), "{packed}");

@@ -1,19 +1,6 @@
 // The script of a story's offline file: the element, with everything that it would load from the site.
 // web/standalone.html is the file's template.
 
-import * as narration from "../element/narration.js";
-import * as language from "../language/language.js";
-import * as shell from "../figure/shell.js";
-import { asset, inlinedScripts } from "../site/addresses.js";
+// The element asks for scripts as soon as it is defined, so it comes second.
+import "./inlined.js";
 import "../element/bivalent.js";
-
-/** The template's first script is the loader of the diagram's module, and leaves its exports here. */
-const { diagram, start, ...exports } = /** @type {any} */ (globalThis).bivalentModule;
-
-async function startModule() {
-  await start({ module_or_path: await (await fetch(asset("module.wasm"))).arrayBuffer() });
-}
-
-inlinedScripts.set("shell.js", shell).set("narration.js", narration).set("language.js", language);
-// The element prefers the module `all` if the page has figures of many diagrams, which this page does not.
-inlinedScripts.set(`modules/${diagram}.js`, { ...exports, default: startModule });

@@ -1,0 +1,103 @@
+//! The site's Chinese pages: the language switch, the figures, the search and offline use.
+
+use crate::reader::Reader;
+use crate::static_host::{LIVE, StaticHost, wait_until_stored};
+use suite::browser::{Browser, BrowserConfig, Screen, Theme};
+use suite::site;
+
+const TAG: &str = "zh-Hans";
+
+const SWITCH: &str = ".top a[lang]";
+
+/// Returns the Chinese translation of a text, as a page shows it.
+fn chinese(text: &str) -> String {
+    let language = ::languages::find(TAG).expect("a built-in language");
+    language.whole().messages[text].replace('\u{200b}', "")
+}
+
+/// Follows the language switch, and waits for the figure of the page in the language `tag`.
+fn switch_to(reader: &Reader, tag: &str) {
+    reader.click(SWITCH);
+    reader.wait_for(tag, &format!("return document.documentElement.lang === '{tag}'"));
+    reader.wait_for_figure();
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_switch_opens_the_same_moment_in_both_directions() {
+    let reader = Reader::without_motion("cap/?mode=cp&seed=9&t=2.5#place");
+    reader.wait_for_text(".time", "2.500");
+    for (tag, folder) in [(TAG, "zh-Hans/"), ("en", "")] {
+        switch_to(&reader, tag);
+        reader.wait_for_text(".time", "2.500");
+        let address = reader.address();
+        assert!(address.starts_with(&format!("{}{folder}cap/?", site::url())), "{address}");
+        for part in ["mode=cp", "seed=9", "t=2.5", "#place"] {
+            assert!(address.contains(part), "{part} is not in {address}");
+        }
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_chinese_diagram_goes_live_with_chinese_texts() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
+    reader.open_page("zh-Hans/cap/");
+    assert_eq!(reader.text("h1"), chinese(diagrams::cap::ENTRY.title));
+    reader.wait_for_text(".caption", &chinese(&lessons::of("cap").first_example().caption));
+    // The module writes the result, and the scripts label the button.
+    let result =
+        r"return /\p{Script=Han}/u.test(document.querySelector('.headline b').textContent)";
+    reader.wait_for("a Chinese result", result);
+    assert_eq!(
+        reader.run("return document.querySelector('.play').ariaLabel", &[]),
+        chinese("Play")
+    );
+    reader.assert_no_errors("in Chinese");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_header_with_the_switch_fits_the_narrowest_phone() {
+    let browser = Browser::start(Screen::NARROW, Theme::Light);
+    for page in ["cap/", "try/", "zh-Hans/cap/", "zh-Hans/try/"] {
+        browser.open(&format!("{}{page}", site::url()));
+        browser.wait_for("the buttons", "return !document.querySelector('#share')?.hidden");
+        let overflow = "return document.querySelector('.top').scrollWidth - innerWidth";
+        assert!(browser.number(overflow) <= 0.0, "the header of {page} is too wide");
+        assert_ne!(browser.text(SWITCH), "", "{page}");
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_chinese_search_finds_words_without_spaces_between_them() {
+    let reader = Reader::without_motion("zh-Hans/");
+    reader.type_into(".search input", "分区cap");
+    reader.wait_for_text(".search ul", &chinese(diagrams::cap::ENTRY.title));
+    let first = reader.run("return document.querySelector('.search ul a').href", &[]);
+    assert_eq!(first, format!("{}zh-Hans/cap/", site::url()));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn only_a_visit_to_a_chinese_page_stores_the_chinese_pages() {
+    let host = StaticHost::new("languages");
+    let browser = host.open_with_service_worker("cap/");
+    wait_until_stored(&browser);
+    let count = "const cache = await caches.open((await caches.keys())[0]); \
+                 return (await cache.keys()).filter(({ url }) => url.includes('/zh-Hans/')).length";
+    assert_eq!(browser.run_async(count, &[]), 0);
+
+    browser.open(&format!("{}zh-Hans/cap/", host.url));
+    // The worker stores the files in the order of their paths.
+    let last = format!("return caches.match('{}zh-Hans/try/').then(Boolean)", host.url);
+    browser.wait_for("the Chinese pages to be stored", &last);
+    host.disconnect();
+    browser.open(&format!("{}zh-Hans/hol/", host.url));
+    browser.wait_for("a figure", LIVE);
+    let label = "return document.querySelector('.play').ariaLabel";
+    let label = browser.run(label, &[]);
+    assert!(label == chinese("Play") || label == chinese("Pause"), "{label}");
+}

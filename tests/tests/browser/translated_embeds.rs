@@ -1,0 +1,121 @@
+//! Figures in other languages: the element's attribute `language`, and a story's own translation.
+
+use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wait_until_true};
+use crate::reader::Reader;
+use serde_json::{Value, json};
+use suite::browser::{Browser, Screen, Theme};
+use suite::site;
+
+/// A script's expression that is true if `text` has a Chinese character.
+const IS_CHINESE: &str = "/\\p{Script=Han}/u.test(text)";
+
+/// Returns a translation of one message of the scripts and one of the module.
+fn german() -> Value {
+    let messages = json!({
+        "Step {number} of {total}": "<b>Schritt</b> {number} von {total}",
+        "Heal the partition": "Partition beheben",
+    });
+    json!({ "language": "de", "plurals": format!("10{}", "1".repeat(198)), "messages": messages })
+}
+
+/// Returns an element with a story of two steps during a partition.
+fn story(attributes: &str, translation: Option<&Value>) -> String {
+    let data = translation.map(|json| format!("data-translation='{json}'")).unwrap_or_default();
+    format!(
+        "<bivalent-figure src='cap?{}' {attributes}><ol slot=steps {data}>\
+         <li data-t=1>Eins</li><li data-t=1.1>Zwei</li></ol></bivalent-figure>",
+        lessons::opening_link("cap").query()
+    )
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn an_english_figure_stays_english_beside_a_german_one() {
+    let german = story("language=de clock=one", Some(&german()));
+    let browser = open_host_page(&(german + &story("clock=one", None)));
+    browser.run("document.querySelectorAll('bivalent-figure').forEach(el => el.start())", &[]);
+    wait_for_live_figures(&browser, 2);
+    browser.run(
+        "window.said = (at, css) => document.querySelectorAll('bivalent-figure')[at]\
+           .shadowRoot.querySelector(css)",
+        &[],
+    );
+    eval_on_figure(&browser, "[0, 1].forEach(at => said(at, '.caption .go').click())");
+    wait_until_true(&browser, "said(0, '.steps small').textContent === '<b>Schritt</b> 2 von 2'");
+    wait_until_true(&browser, "said(1, '.steps small').textContent === 'Step 2 of 2'");
+    let labels = "[...document.querySelectorAll('bivalent-figure')]\
+        .map(el => el.figure.call('menu', '').find(({ id }) => id === 'heal')?.label)";
+    assert_eq!(
+        eval_on_figure(&browser, labels),
+        json!(["Partition beheben", "Heal the partition"])
+    );
+    assert_eq!(browser.console_errors(), Vec::<String>::new());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn captions_have_the_language_of_the_page_and_buttons_their_own() {
+    let browser = open_host_page(&format!("<div lang=de>{}</div>", story("", None)));
+    let tags =
+        "['.caption .serif', '.caption .go'].map(css => shown(css)[0]?.closest('[lang]').lang)";
+    wait_until_true(&browser, &format!("{tags}.join() === 'de,en'"));
+    // The site has no French, so the figure's own texts stay English.
+    eval_on_figure(&browser, "figure.language = 'fr'");
+    wait_until_true(&browser, &format!("{tags}.join() === 'fr,en'"));
+    eval_on_figure(&browser, "figure.language = 'zh-Hans'");
+    wait_until_true(&browser, &format!("{tags}.join() === 'zh-Hans,zh-Hans'"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_built_in_language_keeps_the_run_and_shows_no_marks_for_line_breaks() {
+    let browser = open_host_page("<bivalent-figure src='cap?n=3&t=1' controls></bivalent-figure>");
+    wait_for_live_figures(&browser, 1);
+    let run = "[figure.link(true), figure.figure.call('hash')]";
+    let english = eval_on_figure(&browser, run);
+    eval_on_figure(&browser, "figure.language = 'zh-Hans'");
+    wait_for_live_figures(&browser, 2);
+    for css in [".headline b", ".tabs", ".foot button", ".examples"] {
+        let text = format!("shown('.root')[0].querySelector('{css}')?.textContent ?? ''");
+        wait_until_true(&browser, &format!("(text => {IS_CHINESE})({text})"));
+    }
+    assert_eq!(eval_on_figure(&browser, run), english);
+    assert_eq!(eval_on_figure(&browser, "inside('.root').outerHTML.includes('\\u200b')"), false);
+    assert_eq!(eval_on_figure(&browser, "inside('.foot a').href.includes('/zh-Hans/cap/')"), true);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn an_invalid_tag_or_translation_is_reported() {
+    let mut unknown_placeholder = german();
+    unknown_placeholder["messages"]["Controls"] = json!("{other}");
+    let cases = [
+        (story("language=../de", None), "is not a language tag"),
+        (story("language=de", Some(&unknown_placeholder)), "translation is damaged"),
+    ];
+    for (element, reason) in cases {
+        let browser = open_host_page(&element);
+        wait_until_true(&browser, &format!("event('error')?.detail.message.includes('{reason}')"));
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_story_link_carries_its_translation() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    browser.open(&format!("{}docs/", site::url()));
+    let encode = "const { encodeStory } = await imported(arguments[0], 'story-link.js'); \
+        const steps = [{ link: 'cap', at: 1e6, highlight: [], caption: 'Eins' }]; \
+        return encodeStory({ title: 'Meine', language: 'de', translation: arguments[1], steps })";
+    let data = browser.run_async(encode, &[site::url().into(), german()]);
+    let fragment = format!("#story={}", data.as_str().expect("a story"));
+    drop(browser);
+
+    let reader = Reader::on_desktop(&format!("cap/{fragment}"));
+    reader.wait_for_text(".caption .steps small", "<b>Schritt</b> 1 von 1");
+    assert_eq!(reader.count(".caption .serif[lang=de]"), 1);
+    drop(reader);
+
+    let host = open_host_page(&format!("<bivalent-figure src='cap{fragment}'></bivalent-figure>"));
+    wait_until_true(&host, "shown('.steps small')[0]?.textContent.includes('1 von 1')");
+}
