@@ -23,10 +23,10 @@ fn wait_for_menu(reader: &Reader, is_open: bool) {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn the_header_has_five_entries_and_a_menu_that_closes() {
+fn the_header_has_five_entries_a_language_switch_and_a_menu_that_closes() {
     let reader = Reader::without_motion("cap/");
     let entries = ".top nav a, .top nav button";
-    assert_eq!(shown(&reader, entries), [&MAIN_ENTRIES[..], &["More", "Share"]].concat());
+    assert_eq!(shown(&reader, entries), [&MAIN_ENTRIES[..], &["More", "简体中文", "Share"]].concat());
     let frame_top = "return document.querySelector('.plate').getBoundingClientRect().top + scrollY";
     assert!(reader.number(frame_top) <= 135.0, "the heading is too tall");
 
@@ -62,7 +62,7 @@ fn a_phone_without_scripts_reaches_every_page_through_the_menu() {
     let config = BrowserConfig::new(Screen::PHONE, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { scripts: false, ..config });
     reader.open(&format!("{}cap/", site::url()));
-    assert_eq!(shown(&reader, ".top nav a, .top nav button"), ["Menu"]);
+    assert_eq!(shown(&reader, ".top nav a, .top nav button"), ["简体中文", "Menu"]);
     reader.click(".top button.narrow");
     wait_for_menu(&reader, true);
     let entries = shown(&reader, "#site-menu a, #site-menu button");

@@ -9,10 +9,10 @@ const TAG: &str = "zh-Hans";
 
 const SWITCH: &str = ".top a[lang]";
 
-/// Returns the Chinese translation of a text, as a page shows it.
+/// Returns the Chinese translation of a text, as a page shows it. English is the fallback.
 fn chinese(text: &str) -> String {
     let language = ::languages::find(TAG).expect("a built-in language");
-    language.whole().messages[text].replace('\u{200b}', "")
+    language.whole().messages.get(text).map_or(text, String::as_str).replace('\u{200b}', "")
 }
 
 /// Follows the language switch, and waits for the figure of the page in the language `tag`.

@@ -32,7 +32,7 @@ fn story(attributes: &str, translation: Option<&Value>) -> String {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn an_english_figure_stays_english_beside_a_german_one() {
     let german = story("language=de clock=one", Some(&german()));
-    let browser = open_host_page(&(german + &story("clock=one", None)));
+    let browser = open_host_page(&[german, story("clock=one", None)].concat());
     browser.run("document.querySelectorAll('bivalent-figure').forEach(el => el.start())", &[]);
     wait_for_live_figures(&browser, 2);
     browser.run(

@@ -1,5 +1,7 @@
 //! Tests of `bivalent site`.
 
+mod translations;
+
 use crate::call::{call, folder, root};
 use figure::{Entry, Frame, image};
 use params::Link;
@@ -29,6 +31,7 @@ fn illustrated() -> impl Iterator<Item = &'static Entry> {
 fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     let dir = site_folder("site");
     fs::write(dir.join("sw.js"), "listen();\n").expect("written");
+    translations::write_built_files(&dir);
     let mut args = vec!["site", dir.to_str().expect("text")];
     args.extend((!all_seeds()).then_some("--only=cap"));
     assert_eq!(call(&args, b"").status, 0);
@@ -82,6 +85,7 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     assert!(tours.contains(" alt=\"The cluster at "), "no image of a step is described");
     assert_cards_have_a_title_and_a_picture(&dir);
     assert_metadata(&dir, None);
+    translations::assert_complete(&dir);
     assert!(worker.contains("\"chapter/\""), "not cached: {worker}");
     for absolute in ["sitemap.xml", "404.html"] {
         assert!(!dir.join(absolute).exists(), "{absolute} needs the site's address");
@@ -219,6 +223,7 @@ fn a_base_url_makes_the_metadata_absolute() {
     });
     assert_eq!(first, second, "a second run writes the same files");
     assert_metadata(&dir, Some("https://example.org/atlas"));
+    translations::assert_announced(&dir, "https://example.org/atlas");
     // A host can serve 404.html in any folder, so its links must be absolute.
     let missing = fs::read_to_string(dir.join("404.html")).expect("a page");
     assert!(missing.contains("<a href=\"https://example.org/atlas/cap/\">"), "{missing}");

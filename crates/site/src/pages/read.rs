@@ -40,9 +40,7 @@ fn translated(english: &str) -> Cow<'_, str> {
     if i18n::catalogue().is_none() {
         return english.into();
     }
-    // A claim may quote an English text, and the English build has already checked it.
-    let text = translations::chapter::translate(english);
-    text.split_inclusive('\n').filter(|line| !line.starts_with("expect = ")).collect()
+    translations::chapter::translate(english).into()
 }
 
 /// Returns the headings of each section. The section's own heading comes first. A translated
