@@ -1,5 +1,5 @@
-//! Writes the chapter to target/book/ as an mdBook, an EPUB and a PDF. `cargo xtask book` runs this
-//! program, with the URL of the site as its argument.
+//! Writes the chapter to target/book/ as an mdBook, an EPUB and a PDF, and each translation to a
+//! folder below it. `cargo xtask book` runs this program, with the URL of the site as its argument.
 
 use std::{env, fs, io};
 use suite::book::BuiltBook;
@@ -13,6 +13,19 @@ fn main() -> io::Result<()> {
     book.write_epub_and_pdf();
     for file in ["html/index.html", "chapter.epub", "chapter.pdf"] {
         println!("{}", book.dir.join(file).display());
+    }
+    for language in languages::LANGUAGES {
+        let translation =
+            BuiltBook::translated_chapter(book.dir.join(language.tag), &base, language);
+        translation.write_translated_epub();
+        let mut files = vec!["html/index.html", "chapter.epub"];
+        match translation.write_translated_pdf(language) {
+            Ok(()) => files.push("chapter.pdf"),
+            Err(message) => eprintln!("note: {message}"),
+        }
+        for file in files {
+            println!("{}", translation.dir.join(file).display());
+        }
     }
     Ok(())
 }

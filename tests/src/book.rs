@@ -3,6 +3,8 @@
 //! The *preprocessor* is `mdbook-bivalent`, which puts live figures into a book. *The chapter* is
 //! the project's own book, in `content/chapter`.
 
+mod translation;
+
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
 use serde_json::{Map, Value, json};
@@ -90,21 +92,33 @@ impl BuiltBook {
     /// # Panics
     /// Panics if Pandoc or Chromium fails.
     pub fn write_epub_and_pdf(&self) {
+        self.run_pandoc(&chapter_source(), &["--from=gfm+smart"]);
+        self.print_pdf();
+    }
+
+    /// Writes `chapter.epub`, and `chapter.html` for printing. The folder `source` has the book's
+    /// settings and style sheets.
+    fn run_pandoc(&self, source: &Path, options: &[&str]) {
         fs::write(self.dir.join("chapter.md"), self.joined_sections()).expect("a file");
-        let config = Config::from_disk(chapter_source().join("book.toml")).expect("book.toml");
+        let config = Config::from_disk(source.join("book.toml")).expect("book.toml");
         let title = format!("title={}", config.book.title.unwrap_or_default());
+        let language = format!("lang={}", config.book.language.unwrap_or_default());
         let outputs: [(_, &[_]); 2] =
             [("chapter.epub", &["epub.css"]), ("chapter.html", &["epub.css", "print.css"])];
         for (output, style_sheets) in outputs {
             let mut pandoc = tools::command("pandoc");
-            pandoc.current_dir(&self.dir).args(["chapter.md", "--from=gfm+smart", "--standalone"]);
+            pandoc.current_dir(&self.dir).args(["chapter.md", "--standalone"]).args(options);
             pandoc.args(["--toc", "--toc-depth=1"]);
-            pandoc.args(["-M", &title, "-M", "lang=en", "-o", output]);
+            pandoc.args(["-M", &title, "-M", &language, "-o", output]);
             for file in style_sheets {
-                pandoc.arg("--css").arg(chapter_source().join(file));
+                pandoc.arg("--css").arg(source.join(file));
             }
             tools::run(&mut pandoc).expect("Pandoc");
         }
+    }
+
+    /// Prints `chapter.html` to `chapter.pdf`.
+    fn print_pdf(&self) {
         let program = Engine::Chromium.browser().expect("Chromium");
         let mut chromium = tools::command(&program.to_string_lossy());
         chromium.current_dir(&self.dir).args(PRINT_FLAGS);
@@ -168,10 +182,13 @@ fn with_html_aside_headings(text: &str) -> String {
             _ => {}
         }
         match line.strip_prefix("## ").filter(|_| in_aside) {
-            Some(title) => {
+            Some(heading) => {
+                // A translated heading has the form `TITLE {#ID}`.
+                let explicit = heading.strip_suffix('}').and_then(|it| it.rsplit_once(" {#"));
+                let (title, id) = explicit.unwrap_or((heading, heading));
                 // Use the typographic apostrophe, as Pandoc does in Markdown text.
                 let html = svg::escape_content(title).replace('\'', "\u{2019}");
-                _ = write!(out, "<h2 id=\"{}\">{html}</h2>", anchor(title));
+                _ = write!(out, "<h2 id=\"{}\">{html}</h2>", anchor(id));
             }
             None => out += line,
         }

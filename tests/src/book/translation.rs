@@ -1,0 +1,165 @@
+//! The chapter as a book in another language.
+
+use super::{BuiltBook, anchor, chapter_files, chapter_source};
+use i18n::translate_content;
+use languages::Language;
+use mdbook_driver::config::Config;
+use std::fmt::Write;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// The fonts of a language whose letters the English book's fonts lack.
+struct Fonts {
+    language: &'static str,
+    /// The family that the PDF needs.
+    family: &'static str,
+    /// The Debian package that has this family.
+    package: &'static str,
+    /// The style rules that the script needs.
+    rules: &'static str,
+}
+
+const FONTS: [Fonts; 1] = [Fonts {
+    language: "zh-Hans",
+    family: "Noto Serif CJK SC",
+    package: "fonts-noto-cjk",
+    rules: "body{line-height:1.7}\nem{font-style:normal;font-weight:600}\n",
+}];
+
+/// The folder within the book's output folder that receives the translated source.
+const SOURCE_FOLDER: &str = "source";
+
+impl BuiltBook {
+    /// Translates the chapter, and builds it into the folder `dir`.
+    ///
+    /// # Panics
+    /// Panics if the build fails.
+    pub fn translated_chapter(dir: PathBuf, base: &str, language: &Language) -> Self {
+        let source = dir.join(SOURCE_FOLDER);
+        fs::create_dir_all(&source).expect("a folder");
+        let previous = i18n::set_catalogue(Some(language.whole().catalogue()));
+        write_sections(&source, language);
+        write_style_sheets(&source, language);
+        i18n::set_catalogue(previous);
+        let book = Self::build(dir, &source, base);
+        assert!(book.succeeded, "{}", book.preprocessor_log());
+        book
+    }
+
+    /// Converts the translated chapter to `chapter.epub`, which uses the reader's own fonts.
+    ///
+    /// # Panics
+    /// Panics if Pandoc fails.
+    pub fn write_translated_epub(&self) {
+        // The extension `attributes` reads the ids of the headings.
+        self.run_pandoc(&self.dir.join(SOURCE_FOLDER), &["--from=gfm+smart+attributes"]);
+    }
+
+    /// Prints the translated chapter to `chapter.pdf`, after [`Self::write_translated_epub`].
+    ///
+    /// # Errors
+    /// Returns a message that names the font to install, if the language needs one that is missing.
+    ///
+    /// # Panics
+    /// Panics if Chromium fails.
+    pub fn write_translated_pdf(&self, language: &Language) -> Result<(), String> {
+        if let Some(Fonts { family, package, .. }) = fonts(language) {
+            let listed = Command::new("fc-list").arg(family).output();
+            if !listed.is_ok_and(|output| !output.stdout.is_empty()) {
+                return Err(format!(
+                    "The {} PDF was not written, because `fc-list` does not find the font \
+                     {family}. Install that font and fontconfig. On Debian or Ubuntu, run `apt \
+                     install {package} fontconfig`.",
+                    language.tag
+                ));
+            }
+        }
+        self.print_pdf();
+        Ok(())
+    }
+}
+
+fn fonts(language: &Language) -> Option<&'static Fonts> {
+    FONTS.iter().find(|fonts| fonts.language == language.tag)
+}
+
+fn read_source(file: &str) -> String {
+    fs::read_to_string(chapter_source().join(file)).expect("a file of the chapter")
+}
+
+/// Writes the translated sections, the summary and `book.toml`.
+fn write_sections(source: &Path, language: &Language) {
+    let config = Config::from_disk(chapter_source().join("book.toml")).expect("book.toml");
+    let english_title = config.book.title.unwrap_or_default();
+    let title = translate_content(&english_title).replace('\u{200b}', "");
+    let mut summary = format!("# {title}\n\n");
+    for file in chapter_files() {
+        let english = read_source(&file);
+        let text = translations::chapter::translate(&english);
+        let heading = text.lines().next().unwrap_or_default().trim_start_matches("# ");
+        _ = writeln!(summary, "- [{heading}]({file})");
+        let text = with_translated_links(&with_english_ids(&text, &english), language);
+        fs::write(source.join(file), text).expect("a file");
+    }
+    let notice = [
+        "A language model wrote this translation, and no native speaker has reviewed it.",
+        "How to correct the translation",
+    ];
+    let [notice, link] = notice.map(translate_content);
+    let first = source.join(&chapter_files()[0]);
+    let text = fs::read_to_string(&first).expect("the first section");
+    let notice = format!("\n\n> {notice} [{link}](../docs/translating/)\n\n");
+    fs::write(first, text.replacen("\n\n", &notice, 1)).expect("a file");
+    fs::write(source.join("SUMMARY.md"), summary).expect("a file");
+
+    let setting = format!("language = {:?}", language.tag);
+    let settings = read_source("book.toml")
+        .replace(&format!("{english_title:?}"), &serde_json::json!(title).to_string())
+        .replace("language = \"en\"", &setting)
+        .replace("[preprocessor.bivalent]", &format!("[preprocessor.bivalent]\n{setting}"));
+    fs::write(source.join("book.toml"), settings).expect("a file");
+}
+
+/// Gives each heading of a translated section the id of its original, so that links still work.
+fn with_english_ids(text: &str, english: &str) -> String {
+    let title = |line: &'_ str| {
+        let (marks, title) = line.split_once(' ')?;
+        ["#", "##", "###"].contains(&marks).then(|| anchor(title))
+    };
+    let mut ids = english.lines().filter_map(title);
+    let mut out = String::new();
+    for line in text.lines() {
+        _ = match title(line).and_then(|_| ids.next()) {
+            Some(id) => writeln!(out, "{line} {{#{id}}}"),
+            None => writeln!(out, "{line}"),
+        };
+    }
+    out
+}
+
+/// Makes each link to the site lead to the translated page, if there is one.
+fn with_translated_links(text: &str, language: &Language) -> String {
+    const LINK: &str = "](../";
+    let mut pieces = text.split(LINK);
+    let mut out = pieces.next().unwrap_or_default().to_owned();
+    for piece in pieces {
+        let address = piece.split(')').next().unwrap_or_default();
+        let folder =
+            site::versions::folder(site::versions::is_translated(address).then_some(language));
+        _ = write!(out, "{LINK}{folder}{piece}");
+    }
+    out
+}
+
+/// Writes the English style sheets, with the language's label for side sections and its fonts.
+fn write_style_sheets(source: &Path, language: &Language) {
+    let label = translate_content("Side section").replace(['"', '\\', '\n', '\u{200b}'], "");
+    for file in ["epub.css", "print.css"] {
+        let mut css = read_source(file).replace("Side section: ", &format!("{label} · "));
+        if let Some(Fonts { family, rules, .. }) = fonts(language) {
+            _ = write!(css, "body{{font-family:\"Liberation Serif\",\"{family}\",serif}}\n{rules}");
+        }
+        fs::write(source.join(file), css).expect("a file");
+    }
+}
