@@ -23,6 +23,8 @@ const NUMBER_WIDTH: f32 = 64.0;
 const LINE_SPACING: f32 = 1.3;
 /// The largest share of a slide's height that the lines of a caption take.
 const HEIGHT_SHARE_MAX: f32 = 0.2;
+/// The start of the Chinese, Japanese and Korean scripts.
+const FIRST_EAST_ASIAN: char = '\u{2e80}';
 
 #[derive(Clone, Copy)]
 struct Glyph {
@@ -138,8 +140,14 @@ impl Band {
     }
 
     fn width(&self, glyphs: &[Glyph]) -> f32 {
-        let width =
-            |glyph: &Glyph| text_width(&String::from(glyph.character), self.style(*glyph).font);
+        // An East Asian font also draws the quotation marks in its text, and gives each a full em.
+        let is_east_asian = glyphs
+            .iter()
+            .any(|glyph| glyph.character >= FIRST_EAST_ASIAN && glyph.character.is_alphabetic());
+        let width = |glyph: &Glyph| match glyph.character {
+            '‘' | '’' | '“' | '”' if is_east_asian => self.font_size,
+            character => text_width(&String::from(character), self.style(*glyph).font),
+        };
         glyphs.iter().map(width).sum()
     }
 
@@ -207,6 +215,12 @@ mod tests {
             };
             assert!(!lines.iter().any(is_torn), "{lines:?}");
         }
+    }
+
+    #[test]
+    fn a_quotation_mark_in_chinese_text_is_as_wide_as_a_character() {
+        let band = Band { font_size: 10.0, line_width: 100.0, lines_per_page: 1 };
+        assert_eq!(band.width(&Caption::plain("“过期读”").0).round() as u32, 50);
     }
 
     #[test]
