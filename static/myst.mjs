@@ -248,7 +248,7 @@ function draw({ src, against, view: views, names, opening, language }, { steps, 
     const options = ["--no-link", ...chosen, "--", named(link)];
     if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
-    return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "") };
+    return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "").replaceAll("\u200b", "") };
   });
   return files.includes(null) ? null : files;
 }

@@ -165,8 +165,8 @@ fn captioned_image(url: &str, alt: &str, caption: &str, address: Option<String>)
     }
 }
 
-fn caption<'a>(block: &'a Block, pictures: &Pictures) -> &'a str {
-    block.value("caption").unwrap_or(pictures.title)
+fn caption<'a>(block: &'a Block, pictures: &'a Pictures) -> &'a str {
+    block.value("caption").unwrap_or(&pictures.title)
 }
 
 fn attribute(name: &str, value: &str) -> String {

@@ -17,7 +17,7 @@ use figure::image::{self, PrintOptions};
 use i18n::translate;
 use lessons::Unmet;
 use lessons::story::locale::{in_english, is_translating};
-use lessons::story::{ReachedStep, Story};
+use lessons::story::{ReachedStep, Story, print};
 use machine::Time;
 use params::Link;
 use std::collections::btree_map::{BTreeMap, Entry};
@@ -54,7 +54,7 @@ impl Picture {
                 None => format!("data:image/svg+xml;base64,{}", STANDARD.encode(svg)),
             },
             link: Link { fingerprint: figure.permalink(false).fingerprint, ..link },
-            description: figure::alt_text(figure, options.view, true),
+            description: print::unmarked(&figure::alt_text(figure, options.view, true)),
         }
     }
 }
@@ -62,7 +62,7 @@ impl Picture {
 /// The static images of a block.
 pub struct Pictures {
     /// The title of the diagram.
-    pub title: &'static str,
+    pub title: String,
     /// The block's run, followed by the run of `against` if there is one.
     pub runs: Vec<Picture>,
     /// One image for each step.
@@ -83,7 +83,11 @@ impl Pictures {
         if let Some(entry) = ENTRIES.iter().find(|entry| entry.id == diagram)
             && book.page.is_some_and(|page| !page.wants_images(entry.id))
         {
-            return Ok(Self { title: translate(entry.title), runs: Vec::new(), steps: Vec::new() });
+            return Ok(Self {
+                title: print::unmarked(translate(entry.title)),
+                runs: Vec::new(),
+                steps: Vec::new(),
+            });
         }
         let mut style = PrintOptions::for_view(MAIN_VIEW, &block.link);
         if book.html {
@@ -134,13 +138,14 @@ impl Pictures {
                     if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {
                         picture.description.clone_from(alt);
                     } else if written.step.question.is_some() {
-                        picture.description = figure::alt_text(figure, view, false);
+                        picture.description =
+                            print::unmarked(&figure::alt_text(figure, view, false));
                     }
                     steps.push(picture);
                 },
             )?;
         }
-        Ok(Self { title: translate(run.figure.entry().title), runs, steps })
+        Ok(Self { title: print::unmarked(translate(run.figure.entry().title)), runs, steps })
     }
 }
 

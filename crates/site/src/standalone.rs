@@ -17,9 +17,8 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use flate2::{Compression, write::GzEncoder};
 use i18n::tr;
-use lessons::story::{Story, html::image_attributes};
+use lessons::story::{Story, html::image_attributes, print::unmarked};
 use params::Link;
-use scene::metrics::LINE_BREAK;
 use std::fs;
 use std::io::Write;
 use std::path::Path;
@@ -111,7 +110,7 @@ fn translated(template: &str, story: &Story) -> String {
 
 /// Escapes a translated text, and removes its marks for line breaks.
 fn plain(text: &str) -> String {
-    svg::escape_content(&text.replace(LINE_BREAK, ""))
+    svg::escape_content(&unmarked(text))
 }
 
 /// Returns the answers for a reader without JavaScript. Otherwise, the element prints them.

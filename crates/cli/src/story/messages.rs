@@ -13,9 +13,9 @@ use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, text};
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use lessons::story::locale::{Locale, check_tag};
+use lessons::story::print::unmarked;
 use lessons::story::{Problem, ProblemKind, Story};
 use place::Place;
-use scene::metrics::LINE_BREAK;
 use site::files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
@@ -88,8 +88,12 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 fn print_json(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let mut story = args.source.only_story()?;
     let locale = story.locale.take();
-    let shown = shown_messages(&[story], args.all)?;
-    let translated = |(_, key)| Some((key, locale.as_ref()?.get(key)?.replace(LINE_BREAK, "")));
+    let stories = [story];
+    let mut shown = shown_messages(&stories)?;
+    if args.all {
+        add_explored(&mut shown, &stories)?;
+    }
+    let translated = |(_, key)| Some((key, unmarked(locale.as_ref()?.get(key)?)));
     let messages: BTreeMap<_, _> = shown.into_iter().filter_map(translated).collect();
     writeln!(out, "{}", serde_json::json!(messages))?;
     Ok(ExitStatus::Holds)
@@ -126,10 +130,10 @@ impl Args {
         tag: &str,
         kept: &BTreeMap<String, Status>,
     ) -> Result<Vec<Message>> {
-        let mut shown = shown_messages(stories, self.all)?;
+        let mut shown = shown_messages(stories)?;
         let is_shown = |key: &String| shown.iter().any(|(_, shown)| shown == key);
-        if !self.all && !kept.keys().all(is_shown) {
-            shown = shown_messages(stories, true)?;
+        if self.all || !kept.keys().all(is_shown) {
+            add_explored(&mut shown, stories)?;
         }
         let built_in = built_in(tag).map(|it| it.messages).unwrap_or_default();
         shown.retain(|(place, key)| {
@@ -145,16 +149,27 @@ impl Args {
 }
 
 /// Returns each message of the stories once, with its most visible place, in the order of the places.
-fn shown_messages(stories: &[Story], explores: bool) -> Result<Vec<(Place, &'static str)>> {
+/// Of the figure's own messages, those that a reader meets only by exploring are left out.
+fn shown_messages(stories: &[Story]) -> Result<Vec<(Place, &'static str)>> {
     let mut messages = Vec::new();
     for story in stories {
         messages.extend(scripts::messages(story));
-        messages.extend(survey::messages(story, explores)?);
+        messages.extend(survey::messages(story, false)?);
     }
     messages.sort_by_key(|(place, _)| *place);
     let mut seen = BTreeSet::new();
     messages.retain(|(_, key)| seen.insert(*key));
     Ok(messages)
+}
+
+/// Appends the messages that a reader meets only by exploring. Finding them takes a few seconds.
+fn add_explored(messages: &mut Vec<(Place, &'static str)>, stories: &[Story]) -> Result<()> {
+    let mut seen: BTreeSet<_> = messages.iter().map(|(_, key)| *key).collect();
+    for story in stories {
+        let keys = survey::messages(story, true)?.into_iter().map(|(_, key)| key);
+        messages.extend(keys.filter(|key| seen.insert(key)).map(|key| (Place::Exploring, key)));
+    }
+    Ok(())
 }
 
 /// Returns the warnings about the messages that a valid story still shows in English.
@@ -166,7 +181,8 @@ pub fn warnings(story: &Story, locale: &Locale) -> Result<Vec<Problem>> {
         return Ok(Vec::new());
     }
     let stories = std::slice::from_ref(story);
-    let mut missing = shown_messages(stories, false)?;
+    let mut shown = shown_messages(stories)?;
+    let mut missing = shown.clone();
     missing.retain(|(place, key)| *place < Place::Exploring && locale.get(key).is_none());
     if missing.is_empty() {
         return Ok(Vec::new());
@@ -180,10 +196,14 @@ pub fn warnings(story: &Story, locale: &Locale) -> Result<Vec<Problem>> {
     let heading = "messages that appear in English; run story messages, and translate them";
     let mut warnings = vec![warning(heading, missing.into_iter().map(|(_, key)| key).collect())];
     if let Some(own) = &locale.own {
-        let shown: BTreeSet<_> =
-            shown_messages(stories, true)?.into_iter().map(|it| it.1).collect();
-        let keys = own.messages.keys().map(String::as_str);
-        let unused: Vec<_> = keys.filter(|key| !shown.contains(key)).collect();
+        let unused = |shown: &[(Place, &str)]| -> Vec<&str> {
+            let keys = own.messages.keys().map(String::as_str);
+            keys.filter(|key| shown.iter().all(|(_, other)| other != key)).collect()
+        };
+        if !unused(&shown).is_empty() {
+            add_explored(&mut shown, stories)?;
+        }
+        let unused = unused(&shown);
         if !unused.is_empty() {
             let heading = "translated messages that this release has reworded, or that the story \
                            no longer shows";

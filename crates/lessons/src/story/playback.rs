@@ -3,7 +3,7 @@
 //! A story is a list of steps, each a captioned moment in the run that its link identifies.
 //! Consecutive steps with the same link share one computed run, which a [`Figure`] holds.
 
-use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale};
+use super::{EVENTS_PER_SLICE, Problem, ProblemKind, Story, locale, print};
 use crate::{Observed, Step, Unmet};
 use figure::{Entry, Figure, FocusTarget, Frame, LogLine};
 use machine::Time;
@@ -35,7 +35,7 @@ impl ReachedStep<'_> {
     pub fn alt_text(&self) -> String {
         let own = self.step.alt.clone().filter(|alt| !alt.trim().is_empty());
         own.unwrap_or_else(|| {
-            figure::alt_text(self.figure, self.view, self.step.question.is_none())
+            print::unmarked(&figure::alt_text(self.figure, self.view, self.step.question.is_none()))
         })
     }
 }

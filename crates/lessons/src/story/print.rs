@@ -48,6 +48,12 @@ pub fn link_label() -> &'static str {
     tr!("Open the run")
 }
 
+/// Removes the marks at which a picture may wrap a translated text. Pages and books need none.
+#[must_use]
+pub fn unmarked(text: &str) -> String {
+    text.replace(LINE_BREAK, "")
+}
+
 /// Returns a translated label as Markdown in bold.
 #[must_use]
 pub fn bold(label: &str) -> String {
@@ -57,7 +63,7 @@ pub fn bold(label: &str) -> String {
 /// Escapes a translated label that follows other markup on its line, where it cannot start a list.
 #[must_use]
 pub fn label_text(label: &str) -> String {
-    literal(label.replace(LINE_BREAK, "").trim()).replace("\\.", ".")
+    literal(unmarked(label).trim()).replace("\\.", ".")
 }
 
 /// Escapes text so that Markdown renders it literally, without emphasis, links, lists or HTML.

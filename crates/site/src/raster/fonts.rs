@@ -4,6 +4,7 @@ use super::east_asian;
 use anyhow::Result;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
 use resvg::usvg::{Group, Node, Options, Tree};
+use scene::metrics::LINE_BREAK;
 use skrifa::{FontRef, MetadataProvider, Tag};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
@@ -98,7 +99,10 @@ impl Fonts {
 
     /// Returns the picture, and the characters in it that have no glyph.
     fn parse(&self, svg: &str) -> Result<(Tree, BTreeSet<char>)> {
-        let svg = svg.replace(|character| self.in_no_font.contains(&character), BOX);
+        // The lines are already wrapped, and most fonts have no glyph for the marks.
+        let svg = svg
+            .replace(LINE_BREAK, "")
+            .replace(|character| self.in_no_font.contains(&character), BOX);
         let (tree, mut lacking) = (Tree::from_str(&svg, &self.options)?, BTreeSet::new());
         collect_lacking(tree.root(), &mut lacking);
         Ok((tree, lacking))

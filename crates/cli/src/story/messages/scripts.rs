@@ -18,67 +18,59 @@ enum Condition {
     Whole,
 }
 
-/// The messages that a figure shows without its controls, each group with its script.
-const LISTED: &[(Place, Condition, &str, &[&str])] = &[
+/// The keys of the messages that a figure shows without its controls.
+const LISTED: &[(Place, Condition, &[&str])] = &[
     (
         Place::Buttons,
         Condition::Always,
-        "figure/guide.js",
-        &["Back", "Next", "Start again", "Step {number} of {total}"],
+        &[
+            "step\u{4}Next",
+            "step\u{4}Back",
+            "Start again",
+            "Step {number} of {total}",
+            "Play",
+            "Pause",
+        ],
     ),
     (
         Place::Buttons,
         Condition::Question,
-        "figure/guide.js",
         &["Show me", "Your prediction was right.", "The answer is: {answer}."],
     ),
-    (Place::Buttons, Condition::Feedback, "figure/guide.js", &["You chose “{answer}”."]),
-    (Place::Buttons, Condition::Always, "figure/transport.js", &["Play", "Pause"]),
-    (Place::Buttons, Condition::Result, "figure/headline.js", &["Why?"]),
-    (Place::Buttons, Condition::Verdicts, "figure/panel.js", &["Why?"]),
-    (Place::Buttons, Condition::Whole, "element/footer.js", &["Controls", "Share"]),
-    (Place::Buttons, Condition::Always, "element/footer.js", &["Open the full page"]),
-    (
-        Place::Print,
-        Condition::Question,
-        "element/story-source.js",
-        &["Answer to step {number}: {answer}"],
-    ),
+    (Place::Buttons, Condition::Feedback, &["You chose “{answer}”."]),
+    (Place::Buttons, Condition::Result, &["Why?"]),
+    (Place::Buttons, Condition::Verdicts, &["Why?"]),
+    (Place::Buttons, Condition::Whole, &["Controls", "button\u{4}Share"]),
+    (Place::Buttons, Condition::Always, &["Open the full page"]),
+    (Place::Print, Condition::Question, &["Answer to step {number}: {answer}"]),
     (
         Place::Print,
         Condition::Always,
-        "story/story.js",
         &["Written by the author of this link, not by Bivalent: “{title}”"],
     ),
     (
         Place::Pointer,
         Condition::Always,
-        "figure/guide.js",
-        &["Resume the guide", "The guide is paused."],
+        &["Resume the guide", "The guide is paused.", "More", "Close"],
     ),
-    (Place::Pointer, Condition::Always, "figure/menu.js", &["More", "Close"]),
-    (Place::Pointer, Condition::Result, "figure/reason.js", &["Show the formal check"]),
-    (Place::Pointer, Condition::Verdicts, "figure/panel.js", &["Go to {time}"]),
-    (Place::ScreenReader, Condition::Always, "figure/guide.js", &["Guide"]),
+    (Place::Pointer, Condition::Result, &["Show the formal check"]),
+    (Place::Pointer, Condition::Verdicts, &["Go to {time}"]),
     (
         Place::ScreenReader,
         Condition::Always,
-        "figure/transport.js",
-        &["Playback", "Time in the run", "{time} of {end}"],
+        &["noun\u{4}Guide", "Playback", "Time in the run", "{time} of {end}"],
     ),
-    (Place::ScreenReader, Condition::Always, "figure/canvas.js", &["In the picture"]),
     (
         Place::ScreenReader,
         Condition::Always,
-        "figure/objects.js",
-        &["List messages and other objects"],
+        &["In the picture", "List messages and other objects"],
     ),
-    (Place::ScreenReader, Condition::Result, "figure/headline.js", &["Result"]),
+    (Place::ScreenReader, Condition::Result, &["Result"]),
+    (Place::ScreenReader, Condition::Verdicts, &["Verdicts", "not tested yet"]),
     (
         Place::ScreenReader,
         Condition::Verdicts,
-        "figure/panel.js",
-        &["Verdicts", "holds", "violated", "unknown", "not tested yet"],
+        &["verdict\u{4}holds", "verdict\u{4}violated", "verdict\u{4}unknown"],
     ),
 ];
 
@@ -135,11 +127,8 @@ fn keys_in(script: &str) -> impl Iterator<Item = &'static str> {
 /// Returns the keys of the scripts' messages that a story shows, each with its place.
 pub fn messages(story: &Story) -> Vec<(Place, &'static str)> {
     let mut chosen = Vec::new();
-    for (place, _, script, texts) in
-        LISTED.iter().filter(|(_, condition, ..)| condition.holds(story))
-    {
-        let keys = keys_in(script).filter(|key| texts.contains(&i18n::english(key, 1)));
-        chosen.extend(keys.map(|key| (*place, key)));
+    for (place, _, keys) in LISTED.iter().filter(|(_, condition, _)| condition.holds(story)) {
+        chosen.extend(keys.iter().map(|key| (*place, *key)));
     }
     for (_, scripts) in EXPLORED.iter().filter(|(condition, _)| condition.holds(story)) {
         let keys = scripts.iter().flat_map(|script| keys_in(script));
@@ -154,13 +143,8 @@ mod tests {
 
     #[test]
     fn every_listed_message_and_script_exists() {
-        for (_, _, script, texts) in LISTED {
-            for text in *texts {
-                assert!(
-                    keys_in(script).any(|key| i18n::english(key, 1) == *text),
-                    "{script}: {text}"
-                );
-            }
+        for key in LISTED.iter().flat_map(|(_, _, keys)| *keys) {
+            assert!(languages::script_messages().iter().any(|it| it.key == *key), "{key}");
         }
         for script in EXPLORED.iter().flat_map(|(_, scripts)| *scripts) {
             assert!(keys_in(script).next().is_some(), "{script}");
