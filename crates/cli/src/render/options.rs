@@ -31,8 +31,9 @@ pub struct PictureArgs {
     /// Add a legend of the symbols in the picture, which makes the image taller
     #[arg(long)]
     pub legend: bool,
-    /// The language of the picture's texts: en, a built-in language such as zh-Hans,
-    /// or a PO file whose name ends in .po. The default is English, or a story's own
+    /// The language of the picture's texts: en, a built-in language such
+    /// as zh-Hans, or a PO file whose name ends in .po. The default is
+    /// English, or a story's own language
     #[arg(long, verbatim_doc_comment, value_name = "LANGUAGE")]
     lang: Option<String>,
     /// Print the link below the picture. This is the default, except for a story

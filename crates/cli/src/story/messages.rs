@@ -40,8 +40,8 @@ pub struct Args {
     /// intervening in the run, and those that a built-in language translates
     #[arg(long, verbatim_doc_comment)]
     all: bool,
-    /// Write no file, but print a JSON object with the translation of each message
-    /// that has one. A message with plural forms has its singular
+    /// Write no file, but print a JSON object with the translation of
+    /// each message that has one. A plural message has its singular
     #[arg(long, verbatim_doc_comment, conflicts_with_all = ["output", "lang"])]
     json: bool,
 }
