@@ -35,6 +35,7 @@ mod story;
 mod story_embed;
 mod story_files;
 mod story_html;
+mod story_language;
 mod sweep;
 mod sweep_curve;
 mod tours;

@@ -14,7 +14,7 @@ steps = [{ at = "0.2s", caption = "First." }, { at = "0.4s", caption = "Second."
 "#;
 
 /// Writes a site with the real template, whose diagram `cap` is in `module`.
-fn write_site(dir: &Path, module: &str) {
+pub fn write_site(dir: &Path, module: &str) {
     let assets = dir.join("assets/b1");
     let template = fs::read_to_string(root().join("web/standalone.html")).expect("the template");
     let fields = template.split("{{").filter_map(|part| part.split_once("}}")?.0.split_once(' '));

@@ -1,6 +1,6 @@
 //! The optional parts of a story and of a figure, in HTML and on paper.
 
-use mdbook_bivalent::{OutputTarget, Site, expand};
+use mdbook_bivalent::{OutputTarget, Site, expand, expand_in};
 use pulldown_cmark::{Event, Parser, Tag};
 use std::cell::RefCell;
 
@@ -102,5 +102,52 @@ fn mdbook_accepts_no_other_spelling_of_a_status() {
         let chapter = format!("```bivalent\ncap?len=1s\nexpect = \"{claim}\"\n```\n");
         let errors = expand(&chapter, book).expect_err(claim);
         assert!(errors[0].message.contains("expected one of holds, "), "{errors:?}");
+    }
+}
+
+const GERMAN_STORY: &str = "story = \"../crates/cli/tests/all/story_language/preis.toml\"";
+
+#[test]
+fn a_story_file_brings_its_language_and_is_checked_in_english() {
+    let body = format!("{GERMAN_STORY}\nexpect = \"result: A read missed a write\"");
+    let html = expanded(&body, true);
+    for part in
+        [" language=\"de\"", "<ol slot=\"steps\" data-translation=\"", "Schreibzugriff verpasst."]
+    {
+        assert!(html.contains(part), "{part}: {html}");
+    }
+    let paper = expanded(&body, false);
+    assert!(paper.contains("\\*Schritt\\* 2") && paper.contains("**Frage.**"), "{paper}");
+    let english = expanded(&format!("{GERMAN_STORY}\nlanguage = en"), true);
+    assert!(!english.contains("Schreibzugriff"), "{english}");
+}
+
+#[test]
+fn a_list_of_steps_keeps_its_translation() {
+    let plurals = "0".repeat(200);
+    let json = format!(
+        r#"{{"language":"de","plurals":"{plurals}","messages":{{"Step {{number}}.":"Schritt {{number}}"}}}}"#
+    );
+    let body = format!("cap?len=1s\n<ol slot='steps' data-translation='{json}'><li>Eins</li></ol>");
+    assert!(expanded(&body, false).contains("Schritt 1 Eins"));
+    assert!(expanded(&body, true).contains(" language=\"de\""));
+}
+
+#[test]
+fn a_book_has_a_language_and_a_false_claim_still_fails() {
+    let build = |body: &str| {
+        expand_in(
+            Some("zh-Hans"),
+            &format!("```bivalent\ncap?mode=cp&len=1s\n{body}\n```\n"),
+            strict_book(true),
+        )
+    };
+    assert!(build("").expect("a valid block").contains(" language=\"zh-Hans\""));
+    assert!(build("language = fr").expect("a valid block").contains(" language=\"fr\""));
+    for (body, message) in [
+        ("language = French", "language tag"),
+        ("expect = \"linearizable: violated\"", "expected violated"),
+    ] {
+        assert!(build(body).expect_err(body)[0].message.contains(message), "{body}");
     }
 }
