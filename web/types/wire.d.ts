@@ -1397,13 +1397,9 @@ words: string,
 target: string, };
 
 /**
- * The contents of `content/challenges/ID.toml`.
+ * A problem that a reader solves with a script.
  */
 export type ChallengeText = {
-workload: "register" | "consensus" | "set",
-nodes: number,
-faults: { restarts: boolean, duplication: boolean, },
-timing: { timers: boolean, },
 /**
  * The id of the challenge.
  */
@@ -1425,21 +1421,42 @@ diagrams: Array<string>,
  */
 proof: string | null,
 /**
- * The rules of the network, the clients and the faults.
+ * The rules of the network, the clients and the faults, as text. A file or a link without
+ * rules is read with [`SystemModel::standard_rules`].
  */
 rules: Array<string>,
 /**
- * A small nudge, and then the idea of the answer.
+ * The hints, from a small nudge to the idea of the answer.
  */
-hints: [string, string],
+hints: Array<string>,
 /**
- * A script that wins, if the challenge can be won.
+ * A script that wins.
  */
 solution: string | null,
 /**
- * Tempting scripts that lose.
+ * The scripts from which a reader can start. There is at least one.
  */
-starts: Array<StartingPoint>, };
+starts: Array<StartingPoint>,
+/**
+ * The inputs of the nodes.
+ */
+workload: Workload,
+/**
+ * The number of nodes.
+ */
+nodes: number,
+/**
+ * The properties that a protocol must have.
+ */
+goals: Array<Goal>,
+/**
+ * The faults that the adversary may cause.
+ */
+faults: Faults,
+/**
+ * The guarantees about time.
+ */
+timing: Timing, };
 
 /**
  * A script from which a reader can start.
@@ -1459,14 +1476,63 @@ title: string,
 script: string, };
 
 /**
- * A problem for three nodes, with the faults that the adversary may use.
- */
-export type Challenge = "cap" | "flp" | "register" | "converge" | "rounds";
-
-/**
  * A property that a challenge requires.
  */
 export type Goal = "linearizable" | "converges" | "agreement" | "validity" | "answers" | "termination";
+
+/**
+ * The service that a protocol provides.
+ */
+export type Workload = "register" | "consensus" | "set";
+
+/**
+ * The faults that the adversary may cause.
+ */
+export type Faults = {
+/**
+ * The number of nodes that may be down at once. A node may stay down forever.
+ */
+crashes: number,
+/**
+ * True if a node may restart, and keep only the field `disk` of its state.
+ */
+restarts: boolean,
+/**
+ * The partitions, each of which cuts off at most half of the nodes.
+ */
+partitions: Partitions,
+/**
+ * True if any finite number of messages may be lost.
+ */
+loss: boolean,
+/**
+ * True if a message may arrive any finite number of times.
+ */
+duplication: boolean, };
+
+/**
+ * The partitions that the adversary may cause.
+ */
+export type Partitions = "none" | "permanent" | "temporary";
+
+/**
+ * The guarantees about time.
+ */
+export type Timing = {
+/**
+ * True if a script may set timers.
+ */
+timers: boolean,
+/**
+ * The longest delay of a message. While this bound holds, timers are exact. Otherwise a timer
+ * can expire at any time.
+ */
+"max-delay-ms": number | null,
+/**
+ * True if the network becomes calm at some unknown time. From then on, crashes are the only
+ * faults. The bound on delays holds only from then on, and a node may wait until then.
+ */
+calm: boolean, };
 
 /**
  * The outcome for the reader.
@@ -1477,13 +1543,10 @@ export type ChallengeStatus = "won" | "lost" | "unknown" | "invalid";
  * The result of an attempt at a challenge.
  */
 export type ChallengeReport = {
-unfinished: Array<string>,
-advice: Array<string>,
-warnings: Array<ScriptError>,
 /**
  * The challenge.
  */
-challenge: Challenge,
+challenge: string,
 /**
  * The outcome.
  */
@@ -1501,7 +1564,7 @@ summary: string,
  */
 goals: Array<GoalResult>,
 /**
- * The shortest run that was found for each violated goal.
+ * The shortest run that was found for each violated goal, or else a stalled run.
  */
 runs: Array<RunReport>,
 /**
@@ -1509,9 +1572,21 @@ runs: Array<RunReport>,
  */
 error: ScriptError | null,
 /**
+ * The parts of the script that are legal, but probably mistakes.
+ */
+warnings: Array<ScriptError>,
+/**
  * The bounds within which every run was examined.
  */
 complete: Array<string>,
+/**
+ * The bounds whose search the model checker has given up.
+ */
+unfinished: Array<string>,
+/**
+ * The habits of the script that enlarge the search.
+ */
+advice: Array<string>,
 /**
  * The number of states that the model checker has searched.
  */
@@ -1525,7 +1600,6 @@ seeded_runs: number, };
  * One goal of the challenge.
  */
 export type GoalResult = {
-is_searched: boolean,
 /**
  * The goal.
  */
@@ -1537,22 +1611,26 @@ label: string,
 /**
  * The index of the run that violates it, if one was found.
  */
-run: number | null, };
+run: number | null,
+/**
+ * False if no search has tested the goal, as in a replayed link.
+ */
+is_searched: boolean, };
 
 /**
- * A run that breaks the script, or that leads to an error.
+ * A run of the script.
  */
 export type RunReport = {
-kind: "violation" | "error" | "stall" | "played",
-steps: Array<string>,
-repeats_from: number | null,
-moves: Array<Move>,
 /**
- * The reason why the run is lost.
+ * The way in which the run ends.
+ */
+kind: RunKind,
+/**
+ * The reason why the run is lost, or the state that it has reached.
  */
 cause: string,
 /**
- * The line that is responsible.
+ * The line that is responsible, or 0 if the run violates nothing.
  */
 line: number,
 /**
@@ -1566,16 +1644,26 @@ link: string,
 /**
  * The start, and the system after each step.
  */
-moments: Array<Moment>, };
+moments: Array<Moment>,
+/**
+ * The steps, as the link writes them.
+ */
+steps: Array<string>,
+/**
+ * The number of the first step of the repeating part, counted from 1.
+ */
+repeats_from: number | null,
+/**
+ * The legal steps after the last one. There are none after a violation or an error.
+ */
+moves: Array<Move>, };
 
 /**
  * The system after one step of a run.
  */
 export type Moment = {
-prints: Array<string>,
-valency: "both" | "zero" | "one" | null,
 /**
- * The step, in one or two sentences.
+ * The step, in a few sentences.
  */
 sentence: string,
 /**
@@ -1589,7 +1677,68 @@ states: Array<string>,
 /**
  * The messages in flight and the running timers.
  */
-pending: Array<string>, };
+pending: Array<string>,
+/**
+ * The lines that the script has printed in the step, each after the name of its node.
+ */
+prints: Array<string>,
+/**
+ * The possible decisions. Only a stalled run of asynchronous consensus has them.
+ */
+valency: MomentValency | null, };
+
+/**
+ * The way in which a run ends.
+ */
+export type RunKind = "violation" | "error" | "stall" | "played";
+
+/**
+ * The decisions to which the adversary has found a run from some configuration.
+ */
+export type MomentValency = "both" | "zero" | "one";
+
+/**
+ * A legal next step.
+ */
+export type Move = {
+/**
+ * The step, as a link writes it.
+ */
+step: string,
+/**
+ * Its group.
+ */
+kind: MoveKind,
+/**
+ * The text of its button.
+ */
+label: string,
+/**
+ * The index of its message or timer among the pending events of the last moment.
+ */
+event: number | null, };
+
+/**
+ * The group to which a move belongs.
+ */
+export type MoveKind = "deliver" | "timer" | "lose" | "duplicate" | "request" | "propose" | "fault" | "time";
+
+/**
+ * The point of a picture at which a reader can deliver a message or fire a timer.
+ */
+export type Handle = {
+/**
+ * The step, as a link writes it.
+ */
+step: string,
+/**
+ * The distance from the left edge, in CSS pixels.
+ */
+x: number,
+/**
+ * The distance from the top edge, in CSS pixels.
+ */
+y: number, };
 
 /**
  * A mistake in a script, or a limit that it has exceeded.
@@ -1604,8 +1753,52 @@ line: number,
  */
 message: string, };
 
-export type Move = { step: string, kind: "deliver" | "timer" | "lose" | "duplicate" | "request" | "propose" | "fault" | "time", label: string, event: number | null, };
+/**
+ * The result of a measurement.
+ */
+export type Costs = {
+/**
+ * The number of requests, or of instances of consensus. It is smaller than usual if the
+ * measurement has stopped early.
+ */
+requests: number,
+/**
+ * The requests that were answered within 10 s, and before any violation in their trial. An
+ * instance of consensus is answered once every node has decided.
+ */
+answered: number,
+/**
+ * All messages between different nodes, divided by `requests`. Lost messages, retries and
+ * periodic messages such as gossip count too.
+ *
+ * Timers run until each request of a trial is answered or has timed out, and in a store for
+ * at least one second per request. The messages in flight are then still delivered, and the
+ * messages that they cause count, up to the time at which the last request would time out.
+ */
+messages_per_request: number | null,
+/**
+ * The median latency of the answered requests, to a tenth of a millisecond.
+ */
+median_ms: number | null,
+/**
+ * The 95th percentile of the same latencies, by nearest rank.
+ */
+p95_ms: number | null,
+/**
+ * The caveats: settings beyond the challenge's rules, a violation, timeouts, an early stop.
+ */
+sentence: string | null, };
 
-export type Handle = { step: string, x: number, y: number, };
-
-export type Costs = { requests: number, answered: number, messages_per_request: number | null, median_ms: number | null, p95_ms: number | null, sentence: string | null, };
+/**
+ * The network of a measurement. A node's message to itself is neither delayed nor lost.
+ */
+export type Network = {
+/**
+ * The mean one-way delay. Delays vary uniformly by up to a fifth in either direction, but by
+ * less where that keeps them within the challenge's bound.
+ */
+latency_ms: number,
+/**
+ * The probability that a message is lost. Each message is lost independently.
+ */
+loss_percent: number, };

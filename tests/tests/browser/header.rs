@@ -26,7 +26,10 @@ fn wait_for_menu(reader: &Reader, is_open: bool) {
 fn the_header_has_five_entries_a_language_switch_and_a_menu_that_closes() {
     let reader = Reader::without_motion("cap/");
     let entries = ".top nav a, .top nav button";
-    assert_eq!(shown(&reader, entries), [&MAIN_ENTRIES[..], &["More", "简体中文", "Share"]].concat());
+    assert_eq!(
+        shown(&reader, entries),
+        [&MAIN_ENTRIES[..], &["More", "简体中文", "Share"]].concat()
+    );
     let frame_top = "return document.querySelector('.plate').getBoundingClientRect().top + scrollY";
     assert!(reader.number(frame_top) <= 135.0, "the heading is too tall");
 

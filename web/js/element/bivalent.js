@@ -1,6 +1,7 @@
 // The element <bivalent-figure src="LINK">, which shows a live figure in another site's page.
 // It shows a static image at once, and loads the simulation when the figure comes near the window.
 
+import { applyLayoutClasses, applyTheme } from "./appearance.js";
 import {
   ATTRIBUTES,
   diagramOf,
@@ -20,12 +21,12 @@ import { exposeParts, makeFooter } from "./footer.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
-import { applyHostStyles, applyStyles, ENGLISH, make, STEP_PICTURE } from "./markup.js";
+import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
 import { Selection } from "./selection.js";
-import { answerKey, hasStory, hasStrayStep, stepElements, stepSources } from "./story-source.js";
-import { isOnDark, unwatchSurroundings, watchSurroundings } from "./surroundings.js";
+import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.js";
+import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
@@ -108,7 +109,7 @@ class BivalentFigure extends HTMLElement {
     this.#connected = true;
     watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
-    this.#applyTheme();
+    applyTheme(this, this.#root);
     this.#applyLayout();
     // An element that was only moved keeps running.
     if (!this.#figure && !this.#pair) this.#wait();
@@ -140,7 +141,7 @@ class BivalentFigure extends HTMLElement {
     if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
-    if (name === "theme") this.#applyTheme();
+    if (name === "theme") applyTheme(this, this.#root);
     if (["steps", "verdicts", "params"].includes(name)) this.#narrate();
     if (name === "moment") this.#openAtMoment(this.#source);
     if (!this.#starting && this.#connected && (name === "reveal" || name === "alt" || PARTS.includes(name))) this.#wait();
@@ -484,31 +485,17 @@ class BivalentFigure extends HTMLElement {
     this.#footer?.firstElementChild?.setAttribute("aria-expanded", String(on));
   }
 
-  /** Sets the classes that the style sheets select by. */
   #applyLayout() {
-    const { classList, dataset } = this.#root;
-    const illustrated = stepElements(this).some((step) => step.querySelector(STEP_PICTURE));
-    classList.toggle("small", isSmall(this));
-    classList.toggle("guided", hasStory(this));
-    classList.toggle("illustrated", illustrated);
-    dataset.transport = this.getAttribute("transport") ?? (isOn(this, "compact") ? "play" : "full");
+    applyLayoutClasses(this, this.#root);
     selectLanguage(this.#language);
     this.#key.replaceChildren(...answerKey(this).map((line) => make("p", {}, line)));
     this.#pair?.fold(isSmall(this));
     if (hasStory(this) || this.hasAttribute("steps")) applyHostStyles(this);
   }
 
-  #applyTheme() {
-    const asked = this.getAttribute("theme");
-    const fixed = asked === "light" || asked === "dark";
-    if (!fixed && !this.isConnected) return;
-    const theme = fixed ? asked : isOnDark(this) ? "dark" : "light";
-    if (this.#root.dataset.theme !== theme) this.#root.dataset.theme = theme;
-  }
-
   /** @param {boolean} settled true if the change is over, so that it is worth measuring the figure */
   #followSurroundings(settled) {
-    this.#applyTheme();
+    applyTheme(this, this.#root);
     const stage = settled && this.#figure?.player && this.#figure.stage;
     if (stage && stage.scale !== stage.enlarged) stage.measure();
   }

@@ -5,7 +5,7 @@ import { AddressBar, search } from "./address.js";
 import { Stage } from "./canvas.js";
 import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
-import { clamp, h, seconds, section } from "./dom.js";
+import { clamp, h, section } from "./dom.js";
 import { Guide } from "./guide.js";
 import { Highlights } from "./highlights.js";
 import { Loop } from "./loop.js";
@@ -18,9 +18,9 @@ import { Playback } from "./playback.js";
 import { Results } from "./results.js";
 import { follow, stillness } from "./surroundings.js";
 import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
+import { failureAlert, momentText } from "./wording.js";
 import { Transport } from "./transport.js";
 import { Voice } from "./voice.js";
-import { isStandalone } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 let figures = 0;
@@ -349,15 +349,13 @@ export class Figure extends EventTarget {
    * @returns {Answer<Player, M>}
    */
   call(method, ...args) {
-    const none = /** @type {any} */ (null);
-    if (!this.player) return none;
     this.useLanguage();
     try {
-      return /** @type {any} */ (this.player)[method](...args);
+      if (this.player) return /** @type {any} */ (this.player)[method](...args);
     } catch (error) {
       this.fail(error);
-      return none;
     }
+    return /** @type {any} */ (null);
   }
 
   fail(error, link = this.addressBar?.link ?? this.#opened) {
@@ -365,11 +363,7 @@ export class Figure extends EventTarget {
     this.#player = null;
     this.playback.pause();
     const reason = String(error.message ?? error);
-    const reload = () => h("a", { href: this.address(link) }, tr("reload with this link", {}, "link in: You can {link}."));
-    const parts = isStandalone
-      ? [tr("This figure stopped: {reason}. You can reload this page.", { reason })]
-      : tr("This figure stopped: {reason}. You can {link}.", { reason, link: reload() });
-    this.root.replaceChildren(h("p.failed", { role: "alert" }, ...parts));
+    this.root.replaceChildren(failureAlert(reason, () => this.address(link)));
     this.emit("error", { message: reason });
   }
 
@@ -402,10 +396,7 @@ export class Figure extends EventTarget {
 
   /** A moment in words, as this figure counts. */
   says(time, digits) {
-    const { clock } = this.entry;
-    return clock
-      ? tr("{unit} {number}", { unit: clock, number: Math.floor(time / 1e6) }, "moment, such as: step 3")
-      : seconds(time, digits);
+    return momentText(this.entry.clock, time, digits);
   }
 
   // What a reader can do.

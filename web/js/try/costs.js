@@ -9,7 +9,7 @@ import { tr } from "../i18n.js";
 
 /** The values of each slider, in milliseconds and in percent. */
 const STOPS = {
-  latency: [1, 2, 3, 5, 7, 10, 15, 20, 30, 40, 50, 70, 100, 150, 200, 300, 500],
+  delay: [1, 2, 3, 5, 7, 10, 15, 20, 30, 40, 50, 70, 100, 150, 200, 300, 500],
   loss: [0, 1, 2, 3, 5, 7, 10, 15, 20, 25, 30, 40, 50],
 };
 const INITIAL_LATENCY_MS = 10;
@@ -50,7 +50,7 @@ export class CostsView {
     for (const [id, stops] of Object.entries(STOPS)) {
       Object.assign(part(id), { max: stops.length - 1, value: 0, oninput: () => this.#update() });
     }
-    part("latency").value = STOPS.latency.indexOf(INITIAL_LATENCY_MS);
+    part("delay").value = STOPS.delay.indexOf(INITIAL_LATENCY_MS);
   }
 
   /**
@@ -91,7 +91,7 @@ export class CostsView {
 
   /** Measures at the sliders' values. Only one measurement runs at a time, so that a drag builds no queue. */
   async #update() {
-    const [latency, loss, change] = [this.#read("latency", milliseconds), this.#read("loss", percent), ++this.#changes];
+    const [latency, loss, change] = [this.#read("delay", milliseconds), this.#read("loss", percent), ++this.#changes];
     part("cost-table").setAttribute("aria-busy", "true");
     if (this.#isMeasuring || !this.#subject) return;
     const { challenge, scripts } = this.#subject;

@@ -123,8 +123,8 @@ fn is_valid_cargo_call(args: &[&str]) -> bool {
             exists(format!("{example}.rs")) || exists(format!("{example}/main.rs"))
         }
         ["test", "-p", "bivalent", "--test", "all", args @ ..] => has_tests("crates/cli", args),
-        ["test", "-p", "diagrams", "--test", "all", args @ ..] => {
-            has_tests("crates/diagrams", args)
+        ["test", "-p", package @ ("adversary" | "diagrams"), "--test", "all", args @ ..] => {
+            has_tests(&format!("crates/{package}"), args)
         }
         ["test", "--test", "all", args @ ..] => has_tests("tests", args),
         _ => false,

@@ -122,7 +122,7 @@ impl Survey<'_> {
             self.log.see(Place::Pointer.max(floor), scene.hits.iter().map(|hit| &hit.label));
             let is_drawn = |id: &str| scene.hits.iter().any(|hit| hit.symbol == id);
             let symbols = figure.entry().legend.iter().filter(|symbol| is_drawn(symbol.id));
-            self.log.see(Place::Exploring, symbols.map(|symbol| symbol.label()));
+            self.log.see(Place::Exploring, symbols.map(figure::LegendSymbol::label));
             targets.extend(scene.hits.iter().map(|hit| hit.target.as_str().to_owned()));
         }
         for target in targets.iter().map(|target| Target::parse(target)) {

@@ -1,0 +1,30 @@
+// Sets the classes and the attributes inside the element by which its style sheets select.
+
+import { isOn, isSmall } from "./attributes.js";
+import { STEP_PICTURE } from "./markup.js";
+import { hasStory, stepElements } from "./story-source.js";
+import { isOnDark } from "./surroundings.js";
+
+/**
+ * @param {HTMLElement} element
+ * @param {HTMLElement} root the outermost element of its shadow tree
+ */
+export function applyLayoutClasses(element, { classList, dataset }) {
+  const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
+  classList.toggle("small", isSmall(element));
+  classList.toggle("guided", hasStory(element));
+  classList.toggle("illustrated", illustrated);
+  dataset.transport = element.getAttribute("transport") ?? (isOn(element, "compact") ? "play" : "full");
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {HTMLElement} root the outermost element of its shadow tree
+ */
+export function applyTheme(element, root) {
+  const asked = element.getAttribute("theme");
+  const fixed = asked === "light" || asked === "dark";
+  if (!fixed && !element.isConnected) return;
+  const theme = fixed ? asked : isOnDark(element) ? "dark" : "light";
+  if (root.dataset.theme !== theme) root.dataset.theme = theme;
+}

@@ -1,0 +1,27 @@
+// The texts that a figure words for itself: a moment of its run, and its failure.
+
+import { h, seconds } from "./dom.js";
+import { isStandalone } from "../site/addresses.js";
+import { tr } from "../i18n.js";
+
+/**
+ * @param {string | null | undefined} clock the unit of a figure that counts steps instead of seconds
+ * @param {number} time in microseconds
+ * @param {number} [digits]
+ */
+export function momentText(clock, time, digits) {
+  return clock ? tr("{unit} {number}", { unit: clock, number: Math.floor(time / 1e6) }, "moment, such as: step 3") : seconds(time, digits);
+}
+
+/**
+ * Returns the alert that replaces a figure which has stopped.
+ * @param {string} reason
+ * @param {() => string} address returns the address that opens the run again
+ */
+export function failureAlert(reason, address) {
+  const reload = () => h("a", { href: address() }, tr("reload with this link", {}, "link in: You can {link}."));
+  const parts = isStandalone
+    ? [tr("This figure stopped: {reason}. You can reload this page.", { reason })]
+    : tr("This figure stopped: {reason}. You can {link}.", { reason, link: reload() });
+  return h("p.failed", { role: "alert" }, ...parts);
+}
