@@ -12,6 +12,10 @@ const MESSAGE_TICKS: u32 = 4;
 /// The delay of a timer that expires only after many messages.
 const PATIENT_TICKS: u32 = 100;
 
+/// The number of steps among three nodes after which a timer is due at once. With many messages in
+/// flight, it would otherwise outlast the run, which would then seem to have stalled.
+const TIMER_STEPS_MAX: usize = 100;
+
 /// One fair schedule, named by a seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FairOrder(pub u32);
@@ -103,12 +107,15 @@ impl Scheduler {
         }
         protocol.count_step(2 * world.pending.len());
         let now = self.ticks[self.ticks.len() - 1];
-        self.ticks.resize(usize::from(world.next.step - self.first_step) + 1, now);
+        let steps = usize::from(world.next.step - self.first_step);
+        self.ticks.resize(steps + 1, now);
+        let timer_steps = world.scaled(TIMER_STEPS_MAX);
         let bound = world.model.timing.max_delay_ms.filter(|_| world.has_clocks());
         let keys = world.pending.iter().map(|pending| {
             let sent = pending.origin.step.saturating_sub(self.first_step);
             let due = match bound {
                 Some(bound) => self.order.due_in_ms(protocol, pending, bound),
+                None if pending.event.is_timer() && steps - usize::from(sent) > timer_steps => now,
                 None => self.ticks[usize::from(sent)] + self.order.ticks(protocol, pending.event),
             };
             let index = if sent == 0 { 0 } else { pending.origin.index };
