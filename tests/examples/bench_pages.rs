@@ -2,7 +2,8 @@
 //! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id.
 //!
 //! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to
-//! it.
+//! it. `--language=TAG` instead measures only the loading of the translated pages, and prints each
+//! ratio to the English page.
 
 use figure::{Entry, image};
 use flate2::{Compression, read::GzEncoder};
@@ -29,8 +30,19 @@ fn main() -> io::Result<()> {
     let is_wanted = |entry: &&&Entry| wanted.is_empty() || wanted.iter().any(|id| id == entry.id);
     let copies = xtask::root().join("target/compressed-sites");
     let site = serve(&xtask::site::dist(), &copies.join("current"))?;
+    if let Some(tag) = options.first().and_then(|option| option.strip_prefix("--language=")) {
+        let sites = [format!("{site}{tag}/"), site];
+        for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
+            let times = load_times(&sites, entry);
+            for ((name, translated), (_, english)) in times[0].into_iter().zip(times[1]) {
+                let name = format!("{name} relative to English, {}", entry.id);
+                print(&name, translated / english, "times");
+            }
+        }
+        return fs::remove_dir_all(copies);
+    }
     let baseline = options.first().map(|option| {
-        let folder = option.strip_prefix("--baseline=").expect("the only option is --baseline=DIR");
+        let folder = option.strip_prefix("--baseline=").expect("--baseline=DIR or --language=TAG");
         serve(Path::new(folder), &copies.join("baseline"))
     });
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();

@@ -65,6 +65,7 @@ const LISTED: &[(Place, Condition, &[&str])] = &[
         Condition::Always,
         &["In the picture", "List messages and other objects"],
     ),
+    (Place::ScreenReader, Condition::Whole, &["{label}, typed"]),
     (Place::ScreenReader, Condition::Result, &["Result"]),
     (Place::ScreenReader, Condition::Verdicts, &["Verdicts", "not tested yet"]),
     (
@@ -98,6 +99,7 @@ const EXPLORED: &[(Condition, &[&str])] = &[
             "figure/notes.js",
             "figure/tabs.js",
             "figure/transport.js",
+            "figure/wording.js",
         ],
     ),
 ];
