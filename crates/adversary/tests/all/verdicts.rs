@@ -49,8 +49,8 @@ fn local_reads_lose_by_the_proof_of_cap() {
     assert_eq!(report.title, "The adversary wins in 5 steps");
     assert_eq!(
         replays[0].cause,
-        "Line 13 answers the read at B with x = 0. That value is stale, because the write x = 1 at \
-         A had finished before this read began. B would have answered 1 if “store 1” from A had \
+        "Line 13 answers the read at C with x = 0. That value is stale, because the write x = 1 at \
+         A had finished before this read began. C would have answered 1 if “store 1” from A had \
          arrived just before step 5. The partition drops that message in step 2."
     );
     assert_eq!(replays[0].line, 13);
