@@ -151,7 +151,10 @@ fn every_cited_work_is_among_the_sources() {
     let bibliography = Bibliography(reference::sources());
     let (mut count, mut missing) = (0, BTreeSet::new());
     for file in FOLDERS.iter().flat_map(|folder| files(&root().join(folder))) {
-        if file.ends_with("reference/sources.toml") {
+        // A catalogue repeats English texts that are checked in their own files, and it may keep
+        // outdated ones.
+        let is_catalogue = file.extension().is_some_and(|extension| extension == "po");
+        if is_catalogue || file.ends_with("reference/sources.toml") {
             continue;
         }
         let texts = texts(&fs::read_to_string(&file).expect("a text file"));
