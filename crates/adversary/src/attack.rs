@@ -6,7 +6,7 @@
 //! [`Bounds`], and seeded runs sample longer ones. Where FLP holds, a third search follows its
 //! proof. Each counterexample is shortened at once.
 
-use crate::ending::{Counterexample, Ending, Patience};
+use crate::ending::{Counterexample, Ending, Horizon};
 use crate::exhaustive::{Bounds, Exhaustive};
 use crate::fair_order::FairOrder;
 use crate::procrastinator::Procrastinator;
@@ -272,12 +272,12 @@ impl Attack {
         self.protocol.borrow().work()
     }
 
-    fn patience(&self) -> Patience {
-        if self.coverage.has_stalled { Patience::Short } else { Patience::Full }
+    fn horizon(&self) -> Horizon {
+        if self.coverage.has_stalled { Horizon::Short } else { Horizon::Full }
     }
 
     fn search_state(&mut self, turn: usize) {
-        let (Account { budget, work, .. }, patience) = (&self.accounts[turn], self.patience());
+        let (Account { budget, work, .. }, horizon) = (&self.accounts[turn], self.horizon());
         let check = self.model_check.get_or_insert_with(|| {
             let bounds = self.remaining_bounds.remove(0);
             // An endless search must leave work for the bounds that follow it.
@@ -286,7 +286,7 @@ impl Attack {
             let search = Exhaustive::new(Rc::clone(&self.protocol), self.start.clone(), bounds);
             ModelCheck { search, work_limit: work + allowance }
         });
-        let (endings, is_working) = check.search.work(patience);
+        let (endings, is_working) = check.search.work(horizon);
         let is_over = !is_working || *work >= check.work_limit;
         for ending in endings {
             // The model checker's runs use the first nodes, so they replace equally long ones.
@@ -327,8 +327,8 @@ impl Attack {
     }
 
     fn search_run(&mut self, strategy: Strategy) {
-        let (seed, patience) = (self.coverage.runs, self.patience());
-        let ending = strategy.run(&mut self.protocol.borrow_mut(), &self.start, seed, patience);
+        let (seed, horizon) = (self.coverage.runs, self.horizon());
+        let ending = strategy.run(&mut self.protocol.borrow_mut(), &self.start, seed, horizon);
         self.coverage.runs += u32::from(!self.is_interrupted());
         self.record(ending);
     }
@@ -358,7 +358,7 @@ impl Attack {
     /// Keeps a stalled run, unless a better one is known. A run with a period is best, then one that
     /// follows the proof, and then a short one.
     fn record_stall(&mut self, steps: &[Step], follows_proof: bool) {
-        // With short patience, only a period shows that the run was not merely slow.
+        // With a short horizon, only a period shows that the run was not merely slow.
         let is_certain = follows_proof || !self.coverage.has_stalled;
         self.coverage.has_stalled = true;
         let stall = Stall::of(&mut self.protocol.borrow_mut(), &self.start, steps);

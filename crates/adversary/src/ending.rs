@@ -43,7 +43,7 @@ pub enum Ending {
 
 /// The number of fair steps after which a run that has not met a goal counts as stalled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Patience {
+pub enum Horizon {
     /// The run may use all its steps, so that a slow protocol is not mistaken for a stalled one.
     Full,
     /// A stalled run is known already, or the run is only an attempt to shorten another.
@@ -59,24 +59,24 @@ struct Finisher<'a> {
     fair_from: usize,
     /// The longest delay during those steps.
     delay_before_fairness: usize,
-    patience: usize,
+    horizon: usize,
 }
 
 impl Execution {
     /// Continues the run in a fair order, until all goals can be checked.
-    pub fn finish(self, protocol: &mut Protocol, order: FairOrder, patience: Patience) -> Ending {
-        let patience = match patience {
-            Patience::Full if self.world.model.liveness_goal().is_some() => limits::STEPS,
+    pub fn finish(self, protocol: &mut Protocol, order: FairOrder, horizon: Horizon) -> Ending {
+        let horizon = match horizon {
+            Horizon::Full if self.world.model.liveness_goal().is_some() => limits::STEPS,
             _ => self.world.scaled(2 * QUIET_STEPS[0]),
         };
-        Finisher::new(protocol, self, order, patience).finish()
+        Finisher::new(protocol, self, order, horizon).finish()
     }
 
     /// Begins the final reads now, even if the nodes are still busy. Returns the system after a read
     /// that violates convergence, if there is one.
     pub fn divergence(&self, protocol: &mut Protocol, order: FairOrder) -> Option<World> {
-        let patience = self.world.scaled(QUIET_STEPS[1]);
-        let mut finisher = Finisher::new(protocol, self.clone(), order, patience);
+        let horizon = self.world.scaled(QUIET_STEPS[1]);
+        let mut finisher = Finisher::new(protocol, self.clone(), order, horizon);
         finisher.read_everywhere();
         let world = finisher.run.world;
         (world.violation.as_ref()?.goal(world.model) == Some(Goal::Converges)).then_some(world)
@@ -84,9 +84,9 @@ impl Execution {
 }
 
 impl<'a> Finisher<'a> {
-    fn new(protocol: &'a mut Protocol, run: Execution, order: FairOrder, patience: usize) -> Self {
+    fn new(protocol: &'a mut Protocol, run: Execution, order: FairOrder, horizon: usize) -> Self {
         let scheduler = Scheduler::new(order, &run);
-        Self { protocol, run, scheduler, fair_from: 0, delay_before_fairness: 0, patience }
+        Self { protocol, run, scheduler, fair_from: 0, delay_before_fairness: 0, horizon }
     }
 
     fn finish(mut self) -> Ending {
@@ -98,7 +98,7 @@ impl<'a> Finisher<'a> {
         }
         (self.fair_from, self.delay_before_fairness) =
             (self.run.steps.len(), self.run.longest_delay);
-        if !self.run_until(self.patience, |world| world.waiting_node().is_none()) {
+        if !self.run_until(self.horizon, |world| world.waiting_node().is_none()) {
             return self.ending();
         }
         if model.goals.contains(Goal::Converges) {
@@ -116,7 +116,7 @@ impl<'a> Finisher<'a> {
     }
 
     fn quiet_steps(&self) -> usize {
-        let is_long = self.scheduler.order.draw(Choice::Patience, 0, LONG_QUIET_ODDS) == 1;
+        let is_long = self.scheduler.order.draw(Choice::QuietSteps, 0, LONG_QUIET_ODDS) == 1;
         self.run.world.scaled(QUIET_STEPS[usize::from(is_long)])
     }
 
@@ -153,7 +153,7 @@ impl<'a> Finisher<'a> {
             }
             let length = self.run.steps.len();
             let fair_steps = length - self.fair_from;
-            if fair_steps >= self.patience || length + RESERVED_STEPS >= limits::STEPS {
+            if fair_steps >= self.horizon || length + RESERVED_STEPS >= limits::STEPS {
                 return Ending::Stalled(self.run.steps);
             }
             self.run_until(fair_steps.max(1), |_| false);
@@ -176,7 +176,7 @@ impl<'a> Finisher<'a> {
             let [_, Some(read)] = world.next_requests(node) else { continue };
             if !has_read
                 && self.take(read)
-                && !self.run_until(self.patience, |world| world.waiting_node().is_none())
+                && !self.run_until(self.horizon, |world| world.waiting_node().is_none())
             {
                 return;
             }

@@ -7,7 +7,7 @@ mod script_model;
 
 pub use bounds::Bounds;
 
-use crate::ending::{Ending, Patience};
+use crate::ending::{Ending, Horizon};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
@@ -70,12 +70,12 @@ impl Exhaustive {
     }
 
     /// Expands one more state. Returns the runs that fail, and false if the search has ended.
-    pub fn work(&mut self, patience: Patience) -> (Vec<Ending>, bool) {
+    pub fn work(&mut self, horizon: Horizon) -> (Vec<Ending>, bool) {
         if self.search.graph().is_complete() {
             return (Vec::new(), self.verify());
         }
-        if patience == Patience::Short {
-            self.search.model_mut().patience = patience;
+        if horizon == Horizon::Short {
+            self.search.model_mut().horizon = horizon;
         }
         let is_working = self.search.work(1) == Progress::Working;
         let failures = std::mem::take(&mut self.search.model_mut().failures);
@@ -83,7 +83,7 @@ impl Exhaustive {
             let state = self.search.number(&failure.encoding)?;
             let path = self.search.graph().path_to(state);
             let actions = path.steps.iter().map(|step| step.action).chain(failure.action);
-            self.replay(actions, failure.order, patience)
+            self.replay(actions, failure.order, horizon)
         });
         (endings.collect(), is_working || self.search.graph().is_complete())
     }
@@ -112,7 +112,7 @@ impl Exhaustive {
             return None;
         };
         let actions = witness.steps.iter().map(|step| step.action);
-        let ending = self.replay(actions, FairOrder::PLAIN, Patience::Short);
+        let ending = self.replay(actions, FairOrder::PLAIN, Horizon::Short);
         ending.filter(|ending| matches!(ending, Ending::Violated(_)))
     }
 
@@ -121,7 +121,7 @@ impl Exhaustive {
         &mut self,
         actions: impl Iterator<Item = u32>,
         order: FairOrder,
-        patience: Patience,
+        horizon: Horizon,
     ) -> Option<Ending> {
         let model = self.search.model_mut();
         let shared = Rc::clone(&model.protocol);
@@ -141,7 +141,7 @@ impl Exhaustive {
                 }
             }
         }
-        Some(run.finish(protocol, order, patience))
+        Some(run.finish(protocol, order, horizon))
     }
 }
 
@@ -166,7 +166,7 @@ mod tests {
             let bounds = Bounds { is_safety_only, faults: 0, ..Bounds::of(&start, 1)[1] };
             let mut search = Exhaustive::new(Rc::new(RefCell::new(protocol)), start, bounds);
             loop {
-                let (endings, is_working) = search.work(Patience::Short);
+                let (endings, is_working) = search.work(Horizon::Short);
                 let is_error = |ending: &Ending| {
                     matches!(ending, Ending::Violated(run) if matches!(run.violation, Violation::Error(_)))
                 };

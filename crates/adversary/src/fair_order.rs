@@ -10,7 +10,7 @@ use machine::hash_words;
 /// The shortest delay of a message without clocks, in the ticks of a [`Scheduler`].
 const MESSAGE_TICKS: u32 = 4;
 /// The delay of a timer that expires only after many messages.
-const PATIENT_TICKS: u32 = 100;
+const SLOW_TIMER_TICKS: u32 = 100;
 
 /// The number of steps among three nodes after which a timer is due at once. With many messages in
 /// flight, it would otherwise outlast the run, which would then seem to have stalled.
@@ -28,7 +28,7 @@ pub enum Choice {
     Delay,
     Blackout,
     FirstReader,
-    Patience,
+    QuietSteps,
 }
 
 impl FairOrder {
@@ -59,9 +59,9 @@ impl FairOrder {
         }
         match self.draw(Choice::Timers, 0, 4) {
             // The nodes' timers take turns.
-            0 => PATIENT_TICKS + PATIENT_TICKS / 5 * u32::from(event.to),
+            0 => SLOW_TIMER_TICKS + SLOW_TIMER_TICKS / 5 * u32::from(event.to),
             // They expire together, so that the nodes' messages cross.
-            1 => PATIENT_TICKS,
+            1 => SLOW_TIMER_TICKS,
             // They expire before any reply can arrive.
             2 => MESSAGE_TICKS,
             _ => MESSAGE_TICKS * (1 + self.draw(Choice::Delay, subject, 4)),

@@ -9,7 +9,7 @@ mod mixed;
 mod phases;
 mod priorities;
 
-use crate::ending::{Ending, Patience};
+use crate::ending::{Ending, Horizon};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
@@ -58,7 +58,7 @@ impl Strategy {
         protocol: &mut Protocol,
         start: &World,
         seed: u32,
-        patience: Patience,
+        horizon: Horizon,
     ) -> Ending {
         let mut dice = Dice(Rng::new(seed.into()));
         let (loss_percent, duplicate_percent) = (dice.pick(&[0, 10, 40]), dice.pick(&[0, 10, 30]));
@@ -95,7 +95,7 @@ impl Strategy {
             walk.fault();
         }
         let order = FairOrder(walk.dice.pick(&[FairOrder::PLAIN.0, seed, seed, seed]));
-        walk.run.finish(walk.protocol, order, patience)
+        walk.run.finish(walk.protocol, order, horizon)
     }
 }
 

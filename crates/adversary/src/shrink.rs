@@ -1,7 +1,7 @@
 //! Shortens a counterexample by delta debugging: it removes ever smaller stretches of steps while
 //! the same goal still fails.
 
-use crate::ending::{Counterexample, Ending, Patience};
+use crate::ending::{Counterexample, Ending, Horizon};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
@@ -74,7 +74,7 @@ fn replay(
             run.world.next.step
         }));
     }
-    match run.finish(protocol, order, Patience::Short) {
+    match run.finish(protocol, order, Horizon::Short) {
         // After an interruption, the violation is an error that the script did not cause.
         Ending::Violated(counterexample) if !protocol.script.is_interrupted() => {
             Some(counterexample)

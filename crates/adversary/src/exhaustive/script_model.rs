@@ -9,7 +9,7 @@
 
 use super::bounds::{Bounds, Extent};
 use super::reduction::{DeadMessages, Subsumption};
-use crate::ending::{Ending, Patience};
+use crate::ending::{Ending, Horizon};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
@@ -63,7 +63,7 @@ pub struct ScriptModel {
     pub protocol: Rc<RefCell<Protocol>>,
     pub start: World,
     pub bounds: Bounds,
-    pub patience: Patience,
+    pub horizon: Horizon,
     pub dead_messages: DeadMessages,
     subsumption: Subsumption,
     /// The failures that have not been collected yet.
@@ -87,7 +87,7 @@ impl ScriptModel {
             protocol,
             start,
             bounds,
-            patience: Patience::Full,
+            horizon: Horizon::Full,
             dead_messages,
             subsumption: Subsumption::default(),
             failures: Vec::new(),
@@ -240,14 +240,14 @@ impl ScriptModel {
         let is_plain = self.bounds.extent == Extent::Inputs || self.finished.is_multiple_of(2);
         let order = if is_plain { FairOrder::PLAIN } else { FairOrder(self.finished) };
         self.finished += 1;
-        let kind = match Execution::new(world).finish(protocol, order, self.patience) {
+        let kind = match Execution::new(world).finish(protocol, order, self.horizon) {
             Ending::Correct => return,
             Ending::Abandoned => {
                 self.has_abandoned |= self.bounds.extent == Extent::Inputs;
                 return;
             }
             Ending::Stalled(_) => {
-                self.patience = Patience::Short;
+                self.horizon = Horizon::Short;
                 FailureKind::Stalled
             }
             Ending::Violated(run) => FailureKind::Violated(run.violation.goal(self.start.model)),
