@@ -59,7 +59,7 @@ Files for the whole site:
   DIR/check/          The history checker
   DIR/try/            The challenges
   DIR/docs/           The manual
-  DIR/LANGUAGE/       The translated gallery, diagrams, chapter and challenges, such as zh-Hans/
+  DIR/LANGUAGE/       The translated pages, such as zh-Hans/
   DIR/card.png        The site's link preview image
   DIR/catalogue.json  The list of diagrams and the size of each module
   DIR/glossary.json   The glossary

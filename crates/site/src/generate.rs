@@ -66,7 +66,7 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
     builder.write_example_images()?;
     builder.write_tour_images()?;
-    in_parallel(incidents::all(), |incident| builder.write_incident(incident))?;
+    builder.write_incidents()?;
     builder.write_other_pages()?;
     builder.write_chapter()?;
     let tags: Vec<_> = LANGUAGES.iter().map(|language| language.tag).collect();
@@ -235,6 +235,12 @@ impl Builder<'_> {
         })
     }
 
+    /// Writes the list of incidents, and each incident.
+    fn write_incidents(&self) -> Result<()> {
+        in_parallel(incidents::all(), |incident| self.write_incident(incident))?;
+        self.write_page(&pages::incidents::PAGE.file(), pages::incidents::render_list(&self.site)?)
+    }
+
     /// Writes an incident's page and the static images of its steps.
     fn write_incident(&self, incident: &Incident) -> Result<()> {
         let folder = pages::incidents::path(incident);
@@ -243,26 +249,32 @@ impl Builder<'_> {
         for (story, texts) in incident.stories().into_iter().zip(&mut alt_texts) {
             for (image, alt) in self.step_images(incident, story)? {
                 texts.push(alt);
-                self.write(
+                self.write_page(
                     &(folder.clone() + &pages::incidents::image_path(story, texts.len())),
                     image,
                 )?;
             }
         }
         let page = pages::incidents::render(&self.site, incident, &alt_texts)?;
-        self.write(&format!("{folder}index.html"), page)
+        self.write_page(&format!("{folder}index.html"), page)
     }
 
-    /// Draws the steps of an incident's story, unless `only` excludes its diagram. Warns of each
-    /// step that disagrees with its run. Returns each image with its alt text.
+    /// Draws the steps of an incident's story, unless `only` excludes its diagram. In English, warns
+    /// of each step that disagrees with its run. Returns each image with its alt text.
     fn step_images(&self, incident: &Incident, story: &Story) -> Result<Vec<(String, String)>> {
         let mut drawn = Vec::new();
         if self.wants_all_images(diagram_of(&story.steps[0].link)?) {
-            let played = story.play(ENTRIES, |reached| {
+            let played = story.play_once(ENTRIES, |reached| {
                 let image = images::poster(reached.figure, reached.step.view.as_deref());
                 drawn.push((image, reached.alt_text()));
             });
-            for problem in played.unwrap_or_else(|problem| vec![problem]) {
+            let problems = match played {
+                // Expectations have the English wording and the English names of nodes.
+                Ok(_) if self.site.language.is_some() => Vec::new(),
+                Ok(problems) => problems,
+                Err(problem) => vec![problem],
+            };
+            for problem in problems {
                 (self.options.warn)(&format!("content/incidents/{}.toml:{problem}", incident.id));
             }
         }
@@ -284,7 +296,6 @@ impl Builder<'_> {
         self.write("card.png", social_card::for_site(figure.as_mut())?)?;
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
-        self.write(&pages::incidents::PAGE.file(), pages::incidents::render_list(site)?)?;
         self.write(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
         self.write(&pages::check::PAGE.file(), pages::check::render(site)?)?;
         self.write(&pages::compare::PAGE.file(), pages::compare::render(site)?)?;

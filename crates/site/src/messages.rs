@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use translations::Translation;
 
 /// The name of the scripts' domain, and of the file for a page that has no module.
-const INTERFACE: &str = "interface";
+pub const INTERFACE: &str = "interface";
 
 /// The number of leading bytes by which a key is looked up.
 const PREFIX_LEN: usize = 4;

@@ -166,6 +166,7 @@ mod tests {
             ("assets/new/try-page.js", Some(Stored::OnDemand)),
             ("zh-Hans/cap/index.html", Some(Stored::WithLanguage("zh-Hans"))),
             ("zh-Hans/read/stills/1.svg", Some(Stored::WithLanguage("zh-Hans"))),
+            ("zh-Hans/incidents/a/stills/fix-1.svg", Some(Stored::WithLanguage("zh-Hans"))),
             ("assets/new/zh-Hans/cap.json", Some(Stored::WithLanguage("zh-Hans"))),
             ("assets/new/zh-Hans/lab.json", Some(Stored::OnDemand)),
             ("zh-Hans/cap/stills/inversion.svg", Some(Stored::OnDemand)),

@@ -149,6 +149,23 @@ mod tests {
     }
 
     #[test]
+    fn no_text_of_a_translated_page_bypasses_the_catalogue() {
+        const NAMES: [&str; 3] = ["Bivalent", "LearningResource", "WebSite"];
+        let layouts = ["base", "figure_page", "text_page"];
+        let pages = ["diagram", "gallery", "incident", "incidents", "read", "try"];
+        for name in layouts.into_iter().chain(pages).map(|name| format!("{name}.html")) {
+            let (_, source) = SOURCES.iter().find(|it| it.0 == name).expect("a template");
+            let without_comments = source.split("{#").filter_map(|it| it.rsplit("#}").next());
+            let code = without_comments.collect::<String>().replace("tr(\"", "");
+            // A text follows a tag or a quotation mark, and starts with a capitalized word.
+            for text in code.split(['>', '"']).map(str::trim_start) {
+                let is_text = matches!(text.as_bytes(), [b'A'..=b'Z', b'a'..=b'z', ..]);
+                assert!(!is_text || NAMES.iter().any(|it| text.starts_with(it)), "{name}: {text}");
+            }
+        }
+    }
+
+    #[test]
     fn an_undefined_variable_is_an_error() {
         assert!(
             Templates::new(BTreeMap::new())

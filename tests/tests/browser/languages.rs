@@ -100,4 +100,18 @@ fn only_a_visit_to_a_chinese_page_stores_the_chinese_pages() {
     let label = "return document.querySelector('.play').ariaLabel";
     let label = browser.run(label, &[]);
     assert!(label == chinese("Play") || label == chinese("Pause"), "{label}");
+
+    let incident = &lessons::incidents::all()[0];
+    browser.open(&format!("{}zh-Hans/incidents/{}/", host.url, incident.id));
+    let is_chinese = format!(
+        "const figure = document.querySelector('#failure bivalent-figure'); \
+         figure.scrollIntoView(); \
+         const text = (css) => figure.shadowRoot?.querySelector(css)?.textContent ?? ''; \
+         return text('.caption.authored').includes({:?}) && text('.narrated').includes({:?}) \
+             && document.getElementById('theme').textContent === {:?}",
+        chinese(&incident.failure.steps[0].caption),
+        chinese("step\u{4}Next"),
+        chinese("Theme: automatic"),
+    );
+    browser.wait_for("a Chinese incident", &is_chinese);
 }

@@ -1,17 +1,18 @@
 // The pages of the incidents. The style sheet shows the run that the switch selects, and this script
 // keeps the switch in the address, as the fragment #fix.
 
-import { later, themeButton } from "../figure/shell.js";
+import { later, pageLanguage, themeButton } from "../figure/shell.js";
 
 const FIX = "#fix";
 
+const toggle = document.getElementById("apply-fix");
+if (toggle instanceof HTMLInputElement) connect(toggle);
+
+await pageLanguage();
 themeButton(document.getElementById("theme"));
 later("glossary")
   .then(({ offer }) => offer())
   .catch(() => {});
-
-const toggle = document.getElementById("apply-fix");
-if (toggle instanceof HTMLInputElement) connect(toggle);
 
 /** @param {HTMLInputElement} toggle the switch that applies the fix */
 function connect(toggle) {

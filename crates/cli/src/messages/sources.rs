@@ -51,20 +51,15 @@ const PREFIXES: &[(&str, &[&str])] = &[
         ],
     ),
     (INTERFACE, &["web/js/"]),
-    ("site", &["crates/site/"]),
+    ("site", &["content/tours/", "crates/site/"]),
     ("chapter", &["content/chapter/"]),
     ("glossary", &["content/glossary.toml"]),
-    ("incidents", &["content/incidents/"]),
+    ("incidents", &["content/incidents/", "crates/lessons/src/story/incident.rs"]),
 ];
 
-/// The paths that are not searched. The tours and the reference stay English.
-const EXCLUDED: [&str; 5] = [
-    "content/reference",
-    "content/table-errata.toml",
-    "content/tours",
-    "content/translations",
-    "crates/i18n",
-];
+/// The paths that are not searched. The reference stays English.
+const EXCLUDED: [&str; 4] =
+    ["content/reference", "content/table-errata.toml", "content/translations", "crates/i18n"];
 
 /// Returns the messages of every domain. The texts of parameters come from this program, because
 /// macros compose them at compile time.
@@ -99,10 +94,8 @@ pub fn extract(root: &Path) -> Result<Domains> {
 
 fn parameter_keys(spec: &Spec) -> Vec<&'static str> {
     let mut keys = vec![spec.group, spec.label, spec.help, spec.unit_key];
-    match spec.kind {
-        Kind::Count { unit } | Kind::Rate { unit } => keys.push(unit),
-        Kind::Choice(options) => keys.extend(options.iter().flat_map(|it| [it.label, it.help])),
-        Kind::Duration | Kind::Share | Kind::Switch | Kind::Seed => {}
+    if let Kind::Choice(options) = spec.kind {
+        keys.extend(options.iter().flat_map(|it| [it.label, it.help]));
     }
     keys
 }

@@ -34,7 +34,9 @@ fn a_site_has_a_page_and_a_poster_for_every_diagram() {
     translations::write_built_files(&dir);
     let mut args = vec!["site", dir.to_str().expect("text")];
     args.extend((!all_seeds()).then_some("--only=cap"));
-    assert_eq!(call(&args, b"").status, 0);
+    let built = call(&args, b"");
+    assert_eq!(built.status, 0);
+    assert!(!built.err.contains("content/incidents/"), "{}", built.err);
     let worker = fs::read_to_string(dir.join("sw.js")).expect("the service worker");
     for entry in diagrams::ENTRIES {
         let read = |name: &str| fs::read_to_string(dir.join(entry.id).join(name)).expect(name);

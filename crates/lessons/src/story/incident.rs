@@ -1,5 +1,6 @@
 //! The table `[incident]`, which ties a story file to a real event and its sources.
 
+use i18n::{tr, translate};
 use serde::Deserialize;
 use std::fmt;
 
@@ -65,10 +66,10 @@ impl Kind {
     #[must_use]
     pub fn label(self) -> &'static str {
         match self {
-            Self::Outage => "Outage",
-            Self::Test => "Jepsen test",
-            Self::Bug => "Bug",
-            Self::Argument => "Published argument",
+            Self::Outage => tr!("kind of incident" => "Outage"),
+            Self::Test => tr!("kind of incident" => "Jepsen test"),
+            Self::Bug => tr!("kind of incident" => "Bug"),
+            Self::Argument => tr!("kind of incident" => "Published argument"),
         }
     }
 }
@@ -83,18 +84,18 @@ pub struct Date {
 }
 
 const MONTHS: [&str; 12] = [
-    "January",
-    "February",
-    "March",
-    "April",
-    "May",
-    "June",
-    "July",
-    "August",
-    "September",
-    "October",
-    "November",
-    "December",
+    tr!(const "January"),
+    tr!(const "February"),
+    tr!(const "March"),
+    tr!(const "April"),
+    tr!(const "May"),
+    tr!(const "June"),
+    tr!(const "July"),
+    tr!(const "August"),
+    tr!(const "September"),
+    tr!(const "October"),
+    tr!(const "November"),
+    tr!(const "December"),
 ];
 
 impl TryFrom<String> for Date {
@@ -115,13 +116,12 @@ impl TryFrom<String> for Date {
 /// Writes the date with the name of its month, as in `21 October 2018`.
 impl fmt::Display for Date {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(day) = self.day {
-            write!(f, "{day} ")?;
-        }
-        if let Some(month) = self.month {
-            write!(f, "{} ", MONTHS[month - 1])?;
-        }
-        write!(f, "{}", self.year)
+        let year = self.year;
+        f.write_str(&match (self.month.map(|month| translate(MONTHS[month - 1])), self.day) {
+            (Some(month), Some(day)) => tr!("date" => "{day} {month} {year}"),
+            (Some(month), None) => tr!("date" => "{month} {year}"),
+            (None, _) => tr!("date" => "{year}"),
+        })
     }
 }
 

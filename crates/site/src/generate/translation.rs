@@ -44,6 +44,7 @@ pub fn build_translation(
     builder.write_translated_asset("search.json", &index)?;
     in_parallel(ENTRIES, |entry| builder.write_translated_diagram(entry))?;
     builder.write_example_images()?;
+    builder.write_incidents()?;
     builder.write_page("index.html", pages::gallery::render(site)?)?;
     builder.write_page(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
     builder.write_chapter()

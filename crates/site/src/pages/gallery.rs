@@ -5,7 +5,8 @@ use crate::templates::list;
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
-use i18n::{tr, translate};
+use i18n::{tr, translate, translate_content};
+use lessons::tours::{self, Tour};
 use minijinja::{Value, context};
 
 const PAGE: Page<'_> = Page {
@@ -28,7 +29,7 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         messages => featured().id,
         live => variables::live_figure(site, featured()),
         sections => read::contents(),
-        tours => list(lessons::tours::all(), variables::tour),
+        tours => list(tours::all(), tour_card),
         groups => list(ENTRIES.chunk_by(|a, b| group_title(a) == group_title(b)), group),
     };
     site.render(&PAGE, content)
@@ -41,6 +42,12 @@ fn group_title(entry: &Entry) -> &'static str {
 /// Lists the cards of consecutive diagrams that share a heading.
 fn group(entries: &[&Entry]) -> Value {
     context! { title => group_title(entries[0]), cards => list(entries.iter().copied(), card) }
+}
+
+/// Describes a tour for its card, which is translated although the tour is not.
+fn tour_card(Tour { title, about, steps, .. }: &Tour) -> Value {
+    let [title, about] = [title, about].map(|text| translate_content(text));
+    context! { title, about, first_step => &steps[0].id }
 }
 
 fn card(&Entry { id, number, title, .. }: &Entry) -> Value {

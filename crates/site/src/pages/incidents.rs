@@ -1,20 +1,24 @@
 //! The list of real incidents, and the page of each incident.
 
 use super::{Page, Site, variables};
-use crate::images;
 use crate::templates::{list, strings};
+use crate::{images, messages};
 use anyhow::{Context, Result};
+use i18n::tr;
 use lessons::incidents::{self, Incident};
 use lessons::story::{Source, Story};
 use minijinja::{Value, context};
+use params::Link;
 
 /// The list's address, title and description.
 pub const PAGE: Page<'_> = Page {
     template: "incidents.html",
     path: "incidents/",
-    title: "Incidents",
-    description: "Real outages, bugs and test results, replayed on running protocols. Watch each \
-                  failure step by step, then apply the fix and replay the same faults.",
+    title: tr!(const "Incidents"),
+    description: tr!(
+        const "Real outages, bugs and test results, replayed on running protocols. Watch each \
+               failure step by step, then apply the fix and replay the same faults."
+    ),
 };
 
 /// Returns the folder of an incident's page within the site, with a final slash.
@@ -34,7 +38,8 @@ pub fn image_path(story: &Story, number: usize) -> String {
 
 /// Renders the list.
 pub fn render_list(site: &Site<'_>) -> Result<String> {
-    site.render(&PAGE, context! { incidents => list(incidents::all(), summary) })
+    let incidents = list(incidents::all(), summary);
+    site.render(&PAGE, context! { incidents, messages => messages::INTERFACE })
 }
 
 /// Renders an incident's page. `alt_texts` describes the static images of the failure, and then
@@ -51,6 +56,7 @@ pub fn render(
     let source = |Source { title, author, url }: &Source| context! { title, author, url };
     let [failure_images, fix_images] = alt_texts;
     let content = context! {
+        messages => Link::parse(&incident.failure.steps[0].link).0.diagram,
         incident => summary(incident),
         failure => run(site, &incident.failure, failure_images),
         fix => run(site, &incident.fix, fix_images),

@@ -3,6 +3,7 @@
 use super::{assert_links_resolve, attribute, tags};
 use ::translations::Translation;
 use languages::{LANGUAGES, Language};
+use lessons::incidents;
 use serde_json::Value;
 use std::fs;
 use std::path::Path;
@@ -13,7 +14,9 @@ const NOTICE: &str =
 /// Returns the folders of the pages that have translations.
 fn pages() -> impl Iterator<Item = String> {
     let diagrams = diagrams::ENTRIES.iter().map(|entry| format!("{}/", entry.id));
-    ["", "read/", "try/"].map(str::to_owned).into_iter().chain(diagrams)
+    let incidents = incidents::all().iter().map(|incident| format!("incidents/{}/", incident.id));
+    let others = ["", "incidents/", "read/", "try/"].map(str::to_owned);
+    others.into_iter().chain(diagrams).chain(incidents)
 }
 
 /// Returns a text as a page shows it. A reworded text is English until it is translated again.
@@ -50,6 +53,11 @@ pub fn assert_complete(dir: &Path) {
                 .collect::<Vec<_>>()
         });
         assert_eq!(translated, english, "the chapter's anchors");
+        assert_incidents_are_translated(dir, language.tag, &whole);
+        let front_page = read(&dir.join(language.tag), "index.html");
+        for text in lessons::tours::all().iter().flat_map(|tour| [&tour.title, &tour.about]) {
+            assert!(front_page.contains(&svg::escape(&shown(&whole, text))), "{text}");
+        }
         assert_data_is_translated(dir, language, &whole);
         assert_only_its_readers_store_it(dir, language.tag);
     }
@@ -80,6 +88,25 @@ fn assert_is_translated(dir: &Path, page: &str, language: &Language, whole: &Tra
         assert_eq!(is_marked, address.starts_with(&leaves_the_language), "{page}: <{link}>");
     }
     assert_links_resolve(&file);
+}
+
+fn assert_incidents_are_translated(dir: &Path, tag: &str, whole: &Translation) {
+    for incident in incidents::all() {
+        let (id, account) = (incident.id, &incident.account);
+        let html = read(dir, &format!("{tag}/incidents/{id}/index.html"));
+        let texts = [&account.summary, &account.explanation, &incident.fix.steps[0].caption];
+        for text in texts.into_iter().chain(&account.reported) {
+            assert!(html.contains(&svg::escape(&shown(whole, text))), "{id}: {text}");
+        }
+        let figures = tags(&html).filter(|it| it.starts_with("bivalent-figure "));
+        let languages: Vec<_> = figures.map(|figure| attribute(figure, "language")).collect();
+        assert_eq!(languages, [Some(tag); 2], "{id}");
+        for source in &account.sources {
+            assert!(html.contains(&svg::escape(&source.title)), "{id}: {}", source.title);
+        }
+    }
+    let image = |folder| read(&dir.join(folder), "incidents/cloudflare-2020/stills/fix-1.svg");
+    assert!(image(tag).contains(&shown(whole, "Node 1")) && image("").contains("Node 1"));
 }
 
 fn assert_data_is_translated(dir: &Path, language: &Language, whole: &Translation) {
