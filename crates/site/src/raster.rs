@@ -1,6 +1,5 @@
 //! Converts SVG to PNG and GIF.
 
-mod east_asian;
 mod fonts;
 mod palette;
 
@@ -10,6 +9,7 @@ use gif::{AnyExtension, Extension, Repeat};
 use palette::{Palette, TRANSPARENT};
 use resvg::tiny_skia::{Pixmap, Transform};
 use scene::tokens::Theme;
+use translations::east_asian;
 
 /// The number of an animation's pictures from which its palette is chosen.
 const PALETTE_SAMPLES: usize = 8;

@@ -1,5 +1,7 @@
 //! Finds and translates the texts of the TOML files in `content/`. A text's key is the text itself.
 
+pub(crate) mod comments;
+
 use scene::metrics::LINE_BREAK;
 use serde::de::DeserializeOwned;
 use std::ops::Range;
@@ -7,7 +9,7 @@ use toml::de::{DeTable, DeValue};
 use toml::{Spanned, Table, Value};
 
 /// The paths of the values that readers see, without the indices of arrays. A table's path stands
-/// for all its values. Ids, links, expectations, solutions, scripts and sources are never translated.
+/// for all its values. Ids, links, expectations, code and sources are never translated.
 const TEXT_PATHS: &[&str] = &[
     // Lessons, and the stories of incidents
     "group",
@@ -37,6 +39,10 @@ const TEXT_PATHS: &[&str] = &[
     "rules",
     "hints",
     "starts.title",
+    "starts.script",
+    "solution",
+    // The card of a tour, which also has a `title`
+    "about",
     // Incidents
     "incident.title",
     "incident.summary",
@@ -46,6 +52,9 @@ const TEXT_PATHS: &[&str] = &[
     "incident.modelled",
     "incident.omitted",
 ];
+
+/// The paths in [`TEXT_PATHS`] whose values are scripts. Only their comments are translated.
+const SCRIPT_PATHS: [&str; 2] = ["starts.script", "solution"];
 
 /// The path of the table whose keys are a question's answers.
 const FEEDBACK: &str = "examples.steps.question.feedback";
@@ -70,6 +79,11 @@ fn is_text(path: &str, value: &str) -> bool {
 #[must_use]
 pub fn translate_text(text: &str) -> String {
     i18n::translate_content(text).replace(LINE_BREAK, "")
+}
+
+/// Returns the translation of the value at a path.
+fn translate_at(path: &str, value: &str) -> String {
+    if SCRIPT_PATHS.contains(&path) { comments::translate(value) } else { translate_text(value) }
 }
 
 /// Calls `action` without this thread's own catalogue. A file that is parsed only once must have
@@ -100,7 +114,10 @@ pub fn parse<T: DeserializeOwned>(toml: &str) -> Result<T, toml::de::Error> {
 /// Returns the texts of a file in their order, with repeats. A malformed file has none.
 #[must_use]
 pub fn texts(toml: &str) -> Vec<String> {
-    located_texts(toml).into_iter().map(|(_, text)| text).collect()
+    let keys = |Located { path, value, .. }| {
+        if SCRIPT_PATHS.contains(&path.as_str()) { comments::texts(&value) } else { vec![value] }
+    };
+    located_texts(toml).into_iter().flat_map(keys).collect()
 }
 
 /// Translates the texts of a parsed file.
@@ -118,7 +135,7 @@ fn translate_table(table: &mut Table, path: &str) {
 
 fn translate_value(value: &mut Value, path: &str) {
     match value {
-        Value::String(text) if is_text(path, text) => *text = translate_text(text),
+        Value::String(text) if is_text(path, text) => *text = translate_at(path, text),
         Value::Array(items) => items.iter_mut().for_each(|item| translate_value(item, path)),
         Value::Table(table) => translate_table(table, path),
         _ => {}
@@ -130,35 +147,42 @@ fn translate_value(value: &mut Value, path: &str) {
 pub fn translate_source(toml: &str) -> String {
     let mut source = toml.to_owned();
     if i18n::catalogue().is_some() {
-        for (range, text) in located_texts(toml).into_iter().rev() {
+        for Located { range, path, value } in located_texts(toml).into_iter().rev() {
             // A JSON string is also a TOML string.
-            let quoted = serde_json::Value::from(translate_text(&text)).to_string();
+            let quoted = serde_json::Value::from(translate_at(&path, &value)).to_string();
             source.replace_range(range, &quoted);
         }
     }
     source
 }
 
-/// Returns each text with the range of its literal, in order.
-fn located_texts(toml: &str) -> Vec<(Range<usize>, String)> {
+/// A string of a file that readers see.
+struct Located {
+    /// The range of the string's literal.
+    range: Range<usize>,
+    path: String,
+    value: String,
+}
+
+/// Returns the strings that readers see, in order.
+fn located_texts(toml: &str) -> Vec<Located> {
     let table = DeTable::parse(toml).map(Spanned::into_inner).unwrap_or_default();
     let path = root_path(table.values().all(|value| value.get_ref().is_str()));
     let mut found = Vec::new();
     locate(&Spanned::new(0..toml.len(), DeValue::Table(table)), path, &mut found);
-    found.sort_by_key(|(range, _)| range.start);
+    found.sort_by_key(|text| text.range.start);
     found
 }
 
-fn locate(value: &Spanned<DeValue<'_>>, path: &str, found: &mut Vec<(Range<usize>, String)>) {
+fn locate(value: &Spanned<DeValue<'_>>, path: &str, found: &mut Vec<Located>) {
+    let located = |range, text: &str| Located { range, path: path.to_owned(), value: text.into() };
     match value.get_ref() {
-        DeValue::String(text) if is_text(path, text) => {
-            found.push((value.span(), text.to_string()));
-        }
+        DeValue::String(text) if is_text(path, text) => found.push(located(value.span(), text)),
         DeValue::Array(items) => items.iter().for_each(|item| locate(item, path, found)),
         DeValue::Table(table) => {
             for (key, value) in table {
                 if path == FEEDBACK && is_text(path, key.get_ref()) {
-                    found.push((key.span(), key.get_ref().to_string()));
+                    found.push(located(key.span(), key.get_ref()));
                 }
                 locate(value, &child_path(path, key.get_ref()), found);
             }
@@ -185,6 +209,8 @@ mod tests {
     fn only_the_readers_texts_are_extracted() {
         assert_eq!(texts(LESSON), ["Title", "Yes", "Yes", "Yes", "Right"]);
         assert_eq!(texts("stale = 'Stale reads.'"), ["Stale reads."]);
+        let challenge = "solution = '// Wait.'\nstarts = [{ script = \"// Go.\\nfn go() {}\" }]";
+        assert_eq!(texts(challenge), ["Wait.", "Go."]);
     }
 
     #[test]

@@ -8,6 +8,7 @@
 
 pub mod chapter;
 pub mod content;
+pub mod east_asian;
 pub mod extract;
 mod merge;
 mod placeholders;

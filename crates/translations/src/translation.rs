@@ -1,5 +1,6 @@
 //! Checks the translations of a PO file, and compiles them for programs and pages.
 
+use crate::content::comments;
 use crate::plurals::Plurals;
 use crate::po::{Entry, File, PoError, Status};
 use crate::{chapter, placeholders};
@@ -85,6 +86,9 @@ fn check(entry: &Entry, plurals: &Plurals) -> Result<(), String> {
         if references.iter().any(|reference| reference.starts_with("content/chapter/")) {
             chapter::check(key, form)?;
         }
+        if references.iter().any(|reference| reference.starts_with("content/challenges/")) {
+            comments::check(key, form)?;
+        }
     }
     Ok(())
 }
@@ -123,6 +127,7 @@ mod tests {
     #[test]
     fn a_mistake_is_reported_with_its_line() {
         let chapter = "#: content/chapter/a.md\nmsgid \"a\"\nmsgstr \"<b>a</b>\"";
+        let comment = "#: content/challenges/a.toml\nmsgid \"a\\nb\"\nmsgstr \"a b\"";
         for (language, entries, line, message) in [
             ("de", "msgid \"{a}\"\nmsgstr \"{a} {b}\"", 4, "no placeholder {b}"),
             ("de", "msgid \"{count}\"\nmsgstr \"a\"", 4, "lacks the placeholder {count}"),
@@ -140,6 +145,7 @@ mod tests {
             ("de", "\"Plural-Forms: nplurals=3; plural=0;\"", 3, "nplurals=2"),
             ("de", "\"Content-Type: text/plain; charset=GBK\"", 3, "UTF-8"),
             ("de", chapter, 5, "<b>"),
+            ("de", comment, 5, "as many lines"),
             ("", "", 2, "must name the language"),
         ] {
             let error = parse(language, entries).expect_err(message);

@@ -40,5 +40,6 @@ mod store_models;
 mod store_scripts;
 mod store_wrapper;
 mod tidy;
+mod translated_scripts;
 mod txn_scripts;
 mod txn_sweep;

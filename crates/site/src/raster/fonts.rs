@@ -1,6 +1,5 @@
 //! The fonts of a PNG or GIF: the embedded fonts, with installed fonts as fallbacks.
 
-use super::east_asian;
 use anyhow::Result;
 use resvg::usvg::fontdb::{Database, FaceInfo, ID, Stretch, Style, Weight};
 use resvg::usvg::{Group, Node, Options, Tree};
@@ -9,6 +8,7 @@ use skrifa::{FontRef, MetadataProvider, Tag};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use translations::east_asian;
 
 /// The family used for all sans-serif text. It derives from Liberation Sans, whose metrics the
 /// scenes use for layout.

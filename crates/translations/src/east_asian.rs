@@ -7,6 +7,7 @@ const JAPANESE: &[&str] = &["Noto Sans CJK JP", "Hiragino Sans", "Yu Gothic"];
 const KOREAN: &[&str] = &["Noto Sans CJK KR", "Apple SD Gothic Neo", "Malgun Gothic"];
 
 /// Returns the font families for a language, best first. Other languages get Simplified Chinese.
+#[must_use]
 pub fn families(tag: &str) -> &'static [&'static str] {
     let mut subtags = tag.split('-');
     match (subtags.next(), subtags.next()) {
@@ -18,6 +19,7 @@ pub fn families(tag: &str) -> &'static [&'static str] {
 }
 
 /// Returns true for the letters and punctuation of these languages.
+#[must_use]
 pub fn contains(character: char) -> bool {
     matches!(character, '\u{2e80}'..='\u{d7ff}' | '\u{f900}'..='\u{faff}' | '\u{ff00}'..='\u{ffef}' | '\u{20000}'..='\u{3ffff}')
 }
