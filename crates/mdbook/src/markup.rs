@@ -4,6 +4,7 @@
 //! shows until it runs. A block with steps is a story, which has one image per step.
 
 use crate::block::Block;
+use crate::language;
 use crate::output::Site;
 use crate::pictures::{POSTER_SIZE, Picture, Pictures};
 use crate::reference::ReferenceWriter;
@@ -114,6 +115,8 @@ pub fn print(
     // A picture's parsed link has lost `zoom`, the span of the time axis, so copy the author's.
     let zoom = block.link.split(['?', '&']).find(|pair| pair.starts_with("zoom="));
     let zoom = zoom.map(|pair| format!("&{pair}")).unwrap_or_default();
+    let base = base.map(|base| base.to_owned() + &language::site_folder(block));
+    let base = base.as_deref();
     let captioned = |picture: &Picture, alt: &str, caption: &str| {
         let Picture { url, link, .. } = picture;
         let address = base.map(|base| format!("{base}{}/?{}{zoom}", link.diagram, link.query()));

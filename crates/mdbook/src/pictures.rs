@@ -8,7 +8,7 @@ use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
-use crate::story;
+use crate::{language, story};
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use diagrams::ENTRIES;
@@ -46,8 +46,9 @@ impl Picture {
         options: &PrintOptions,
         link: Link,
         book: OutputTarget<'_>,
+        language: Option<&str>,
     ) -> Self {
-        let svg = image::render_print(figure, options);
+        let svg = language::with_fonts(image::render_print(figure, options), language);
         Self {
             url: match book.page {
                 Some(page) => page.add_image(svg),
@@ -104,7 +105,7 @@ impl Pictures {
         if !is_translating() {
             run.check_options(block, book)?;
         }
-        let view = block.view();
+        let (view, language) = (block.view(), block.value("language"));
         if let Err(message) = run.choose_curve(block) {
             let is_warning = true;
             claim::report(block_error(message), is_warning, book)?;
@@ -112,7 +113,7 @@ impl Pictures {
         let prefers_example_moment = block.value("moment") == Some("poster");
         let draw_opening = |run: &mut Run| {
             run.seek_opening(prefers_example_moment);
-            run.picture(view.as_deref(), &style, book)
+            run.picture(view.as_deref(), &style, book, language)
         };
         let mut runs = vec![draw_opening(&mut run).map_err(block_error)?];
         if let Some(against) = block.option("against") {
@@ -132,8 +133,8 @@ impl Pictures {
                 |ReachedStep { number, step, figure, view, .. }| {
                     let mut link = story.named_link(step);
                     (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
-                    let mut picture =
-                        Picture::of(figure, &PrintOptions { view, ..style.clone() }, link, book);
+                    let options = PrintOptions { view, ..style.clone() };
+                    let mut picture = Picture::of(figure, &options, link, book, language);
                     let written = &block.steps[number - 1];
                     if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {
                         picture.description.clone_from(alt);
@@ -285,6 +286,7 @@ impl Run {
         view: Option<&str>,
         style: &PrintOptions,
         book: OutputTarget<'_>,
+        language: Option<&str>,
     ) -> Result<Picture, String> {
         let view = self.figure.entry().view_index(view.or(self.link.view.as_deref()));
         let options = PrintOptions { view: view.map_err(|it| it.message)?, ..style.clone() };
@@ -293,7 +295,7 @@ impl Run {
         if self.figure.entry().is_many_runs(options.view) {
             link.view = Some("runs".to_owned());
         }
-        Ok(Picture::of(self.figure.as_mut(), &options, link, book))
+        Ok(Picture::of(self.figure.as_mut(), &options, link, book, language))
     }
 }
 

@@ -95,7 +95,11 @@ impl<'a> ReferenceWriter<'a> {
     fn tour(&mut self, tour: &Tour) -> String {
         let steps: String = tour.steps.iter().map(|it| self.step(it)).collect();
         let transfer = |TransferQuestion { distance, question, answer }: &TransferQuestion| {
-            let label = label_text(&tr!("{distance} transfer."));
+            let label = label_text(match distance.as_str() {
+                "Near" => tr!("Near transfer."),
+                "Medium" => tr!("Medium transfer."),
+                _ => tr!("Far transfer."),
+            });
             format!("*{label}* {}", self.question(question, answer))
         };
         let transfer: String = tour.transfer.iter().map(transfer).collect();

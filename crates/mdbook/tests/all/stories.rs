@@ -1,5 +1,7 @@
 //! The optional parts of a story and of a figure, in HTML and on paper.
 
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
 use mdbook_bivalent::{OutputTarget, Site, expand, expand_in};
 use pulldown_cmark::{Event, Parser, Tag};
 use std::cell::RefCell;
@@ -150,4 +152,26 @@ fn a_book_has_a_language_and_a_false_claim_still_fails() {
     ] {
         assert!(build(body).expect_err(body)[0].message.contains(message), "{body}");
     }
+}
+
+#[test]
+fn a_chinese_picture_names_its_fonts_and_links_to_the_chinese_page() {
+    let print = |language| {
+        let block = "```bivalent\ncap?len=1s&names=A:北京\n```\n";
+        let paper = expand_in(language, block, strict_book(false)).expect("a valid block");
+        let (_, rest) = paper.split_once(";base64,").expect("an image");
+        let (image, caption) = rest.split_once(')').expect("a caption");
+        let image = String::from_utf8(STANDARD.decode(image).expect("base64")).expect("UTF-8");
+        (image, caption.split(['<', '>']).nth(1).expect("a link").to_owned())
+    };
+    let (image, link) = print(None);
+    assert!(!image.contains("xml:lang") && !image.contains("CJK"), "{image}");
+    let (image, chinese_link) = print(Some("zh-Hans"));
+    assert!(image.starts_with("<svg xml:lang=\"zh-Hans\" "), "{image}");
+    assert!(image.contains(",\"Noto Sans CJK SC\","), "{image}");
+    assert_eq!(chinese_link, link.replace("/atlas/cap/", "/atlas/zh-Hans/cap/"));
+    assert_ne!(chinese_link, link);
+    // The site has no Japanese pages.
+    let (image, japanese_link) = print(Some("ja"));
+    assert!(image.contains(",\"Noto Sans CJK JP\",") && japanese_link == link, "{image}");
 }

@@ -90,7 +90,9 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
     if site.language.is_some() {
         html = for_translated_page(&html);
     }
-    let html = Value::from_safe_string(html);
+    // The style sheet shows this label above each side section.
+    let aside = format!("<aside data-label=\"{}\" ", svg::escape(tr!("Side section")));
+    let html = Value::from_safe_string(html.replace("<aside ", &aside));
     let content = context! { sections => contents(), html, messages => modules::ALL };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
@@ -98,7 +100,7 @@ pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)
 }
 
 /// Adapts the chapter's HTML to a translated page. A link to a page without a translation leaves the
-/// language's folder, and each side section gets the label that the style sheet shows.
+/// language's folder.
 fn for_translated_page(html: &str) -> String {
     const LINK: &str = " href=\"../";
     let mut pieces = html.split(LINK);
@@ -111,8 +113,7 @@ fn for_translated_page(html: &str) -> String {
             [versions::ENGLISH_LINK, LINK, "../", piece].concat()
         };
     }
-    let label = svg::escape(tr!("Side section"));
-    adapted.replace("<aside ", &format!("<aside data-label=\"{label}\" "))
+    adapted
 }
 
 /// Maps a link to another section's file to an anchor in the page. Other links stay as they are.
