@@ -142,7 +142,7 @@ pub struct Parameter {
     id: &'static str,
     label: &'static str,
     kind: KindName,
-    unit: &'static str,
+    unit: String,
     /// True if the control adds the unit to its label. Other controls show it with their value, or
     /// have a label that names it.
     shows_unit: bool,

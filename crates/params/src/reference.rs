@@ -10,7 +10,7 @@ pub fn reference(specs: &[Spec]) -> String {
     for spec in specs {
         let id = format!("`{}`", spec.id);
         let default = format!("`{}`", spec.text(spec.default));
-        let cells = [&id, spec.label, spec.unit(), &range(spec), &default, &help(spec)];
+        let cells = [&id, spec.label, &spec.unit(), &range(spec), &default, &help(spec)];
         for cell in cells {
             out.push_str("| ");
             out.push_str(&cell.replace('|', "\\|"));

@@ -111,12 +111,13 @@ impl Spec {
 
     /// Returns the unit that a bare number is read in, or an empty string if there is none.
     #[must_use]
-    pub fn unit(&self) -> &'static str {
+    pub fn unit(&self) -> String {
         match self.kind {
-            Kind::Count { unit } | Kind::Rate { unit } => translate(unit),
-            Kind::Duration => "ms",
-            Kind::Share => "%",
-            Kind::Switch | Kind::Choice(_) | Kind::Seed => "",
+            // The noun alone may also be a label, which some languages word differently.
+            Kind::Count { .. } | Kind::Rate { .. } => self.unit_for(2),
+            Kind::Duration => "ms".to_owned(),
+            Kind::Share => "%".to_owned(),
+            Kind::Switch | Kind::Choice(_) | Kind::Seed => String::new(),
         }
     }
 

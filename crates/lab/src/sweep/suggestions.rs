@@ -12,7 +12,7 @@ pub struct SuggestedParam {
     /// The parameter's label.
     pub label: &'static str,
     /// The parameter's unit.
-    pub unit: &'static str,
+    pub unit: String,
     /// The suggested values, separated by commas.
     pub values: String,
 }

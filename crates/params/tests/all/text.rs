@@ -145,6 +145,16 @@ fn bare_numbers_have_a_unit() {
     assert_eq!(units, ["servers", "ms", "%", "operations/s", "", "", ""]);
 }
 
+#[test]
+fn a_translated_unit_is_the_noun_that_follows_a_number() {
+    let chinese = |key, _| match key {
+        "servers" => Some("服务器数"),
+        "server\0servers" => Some("台服务器"),
+        _ => None,
+    };
+    assert_eq!(i18n::with_translator(chinese, || COUNT.unit()), "台服务器");
+}
+
 proptest! {
     #[test]
     fn every_value_is_read_back(index in 0..Store::SPECS.len(), any in any::<u64>()) {

@@ -72,6 +72,8 @@ impl Survey<'_> {
             self.see_steps(figure.as_mut(), steps);
             self.see_run(figure.as_mut(), &views, Place::Picture);
             self.see_controls(figure.as_mut(), &views);
+            // The caption shows the hint after a reader has left the story's run.
+            self.log.see(Place::Changed, [translate(entry.hint)]);
             if self.explores {
                 self.explore(figure.as_mut(), &views);
             }
@@ -166,7 +168,7 @@ impl Survey<'_> {
         let usual = usual.iter().copied().take(entry.choices).filter(applies).collect();
         let ids = self.story.control_ids().unwrap_or(usual);
         for spec in entry.specs.iter().filter(|spec| ids.contains(&spec.id)) {
-            self.log.see(Place::Buttons, [translate(spec.label), spec.unit()]);
+            self.log.see(Place::Buttons, [translate(spec.label), &spec.unit()]);
             if let Kind::Choice(options) = spec.kind {
                 self.log.see(Place::Buttons, options.iter().map(|option| translate(option.label)));
             }

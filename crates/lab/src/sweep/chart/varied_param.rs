@@ -53,6 +53,8 @@ impl<'a> VariedParam<'a> {
         let Some((numbers, unit)) = self.numbers() else { return self.categorical_axis() };
         let title = if unit.is_empty() || unit == self.spec.label {
             self.label().to_owned()
+        } else if let Kind::Count { .. } = self.spec.kind {
+            format!("{}, {}", self.label(), self.spec.unit())
         } else {
             format!("{}, {}", self.label(), translate(unit))
         };
