@@ -151,6 +151,7 @@ fn shortened_names_stay_distinct() {
         ("A:europe-west1,B:europe-west4,C:europe-north1", DESKTOP, ["west1", "west4", "north1"]),
         ("A:eu-west-1,B:eu-west-2,C:us-east-1", PHONE, ["west-1", "west-2", "us"]),
         ("A:WarehouseNumber1,B:WarehouseNumber2,C:Wien", PHONE, ["Wa1", "Wa2", "Wien"]),
+        ("A:广州数据中心,B:北京东部机房,C:北京西部机房", PHONE, ["广州…", "北…东", "北…西"]),
     ] {
         let mut figure = run(&format!("{RAFT}&names={names}"));
         let texts = texts_in(&picture(figure.as_mut(), 0, size));

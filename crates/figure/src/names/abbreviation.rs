@@ -3,6 +3,9 @@
 /// The length of a typical abbreviation, in characters.
 const TYPICAL_LENGTH: usize = 3;
 
+/// The first character of the blocks for Chinese, Japanese and Korean.
+const EAST_ASIAN_START: char = '\u{2e80}';
+
 /// Returns the first `length` characters of a text.
 pub(super) fn prefix(text: &str, length: usize) -> &str {
     text.char_indices().nth(length).map_or(text, |(end, _)| text.split_at(end).0)
@@ -36,7 +39,8 @@ pub(super) fn are_distinct<T: PartialEq>(names: &[&str], short: &[T]) -> bool {
 }
 
 /// Shortens each name to at most `length` characters. If names start alike, each abbreviation ends
-/// with the characters that differ: `we1` and `we4` for `west1` and `west4`.
+/// with the characters that differ: `we1` and `we4` for `west1` and `west4`. A cut after an East
+/// Asian character is marked, because the start of such a name reads as a different word.
 pub(super) fn abbreviations(names: &[&str], length: usize) -> Vec<String> {
     let stems: Vec<&str> = names.iter().map(|name| stem(name, names)).collect();
     let stems = if are_distinct(names, &stems) { &stems[..] } else { names };
@@ -44,10 +48,12 @@ pub(super) fn abbreviations(names: &[&str], length: usize) -> Vec<String> {
         if name.chars().count() <= length {
             return (*name).to_owned();
         }
+        let is_marked = length > 1 && prefix(name, length).ends_with(|c| c >= EAST_ASIAN_START);
+        let (length, mark) = if is_marked { (length - 1, "…") } else { (length, "") };
         let end =
             split_shared(name, stems, length).map_or("", |(_, rest)| prefix(rest, length - 1));
         let start = prefix(name, length - end.chars().count());
-        [start, end].concat().trim_end_matches([' ', '-', '_', '.']).to_owned()
+        [start, mark, end].concat().trim_end_matches([' ', '-', '_', '.']).to_owned()
     };
     stems.iter().map(abbreviate).collect()
 }
