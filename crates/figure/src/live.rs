@@ -505,7 +505,11 @@ impl Figure for LiveFigure {
                 if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
                     lines.push(LogLine::new(
                         at,
-                        format!("{}: {}", verdict.label, verdict.explanation),
+                        tr!(
+                            "{name}: {meaning}",
+                            name = verdict.label,
+                            meaning = verdict.explanation
+                        ),
                     ));
                 }
             }

@@ -1,7 +1,8 @@
-//! Every label is readable: at each size, in print, when texts are wider, and with long names.
+//! Every label is readable: at each size, in print, in translation, and with long names.
 
 use crate::first_screen::{SIZES, draw, picture_problems};
 use crate::helpers::{assert_none, finish, open, selected};
+use crate::messages::pseudo_language;
 use figure::image::{PrintOptions, print_scene};
 use figure::{Entry, Figure};
 use scene::metrics::with_wider_text;
@@ -97,16 +98,36 @@ fn every_example_and_step_is_legible_and_has_all_its_labels() {
     assert_none(&problems);
 }
 
+/// Returns the texts that a translation must not have: those that are missing or illegible.
+fn translation_problems(scene: &Scene) -> Vec<String> {
+    let dropped = scene.unfitted.iter().filter(|it| matches!(it, Unfitted::Dropped(_)));
+    dropped.map(|it| format!("{it:?}")).chain(scene.illegible_texts(0.0)).collect()
+}
+
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn wider_texts_are_legible_and_none_is_dropped() {
-    let problems = |scene: &Scene| {
-        let dropped = scene.unfitted.iter().filter(|it| matches!(it, Unfitted::Dropped(_)));
-        dropped.map(|it| format!("{it:?}")).chain(scene.illegible_texts(0.0)).collect()
-    };
     check_openings("", |figure, view| {
-        with_wider_text(TRANSLATED_WIDTH, || in_scenes(figure, view, problems))
+        with_wider_text(TRANSLATED_WIDTH, || in_scenes(figure, view, translation_problems))
     });
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_pseudo_language_is_legible_and_loses_no_text() {
+    i18n::with_translator(pseudo_language, || {
+        check_openings("", |figure, view| in_scenes(figure, view, translation_problems));
+    });
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn each_built_in_language_is_legible_and_loses_no_text() {
+    for language in languages::LANGUAGES {
+        i18n::set_catalogue(Some(language.whole().catalogue()));
+        check_openings("", |figure, view| in_scenes(figure, view, translation_problems));
+    }
+    i18n::set_catalogue(None);
 }
 
 #[test]

@@ -18,7 +18,7 @@ const SYMBOLS: [&str; 4] = ["ms", "km", "kB", "Mbit"];
 const VERBATIM: &str = "verbatim data\u{4}";
 const RANDOM_RUNS: u32 = 76;
 
-fn pseudo_language(key: &'static str, count: u64) -> Option<&'static str> {
+pub fn pseudo_language(key: &'static str, count: u64) -> Option<&'static str> {
     thread_local! {
         static TEXTS: RefCell<BTreeMap<&'static str, &'static str>> = RefCell::default();
     }

@@ -205,7 +205,8 @@ impl Curves {
             // Labels with values choose their places first, from the bottom up.
             if !is_band || here.thickness() > 0.0 {
                 if let Some(value) = self.present_value(index, below) {
-                    label.text = format!("{name}: {}", series.unit.format(value));
+                    label.text =
+                        tr!("{label}: {value}", label = name, value = series.unit.format(value));
                 }
                 request(label, Some(view.marker), -here.lower_y as i32);
             } else if columns.iter().any(|it| it.thickness() > VISIBLE_THICKNESS) {

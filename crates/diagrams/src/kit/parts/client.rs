@@ -103,7 +103,7 @@ impl ClientBox {
             labelled_box(scene, rect, outline, &lines);
         } else {
             let [name, short_name] = names;
-            let line = format!("{name}: {}", activity[0]);
+            let line = tr!("{label}: {value}", label = name, value = activity[0]);
             let wordings = [&line, name, short_name];
             labelled_box(scene, rect, outline, &[(&wordings, style.token(self.token))]);
         }

@@ -129,8 +129,10 @@ impl LargeCluster<'_> {
                 (_, true) => tr!("{side_voters} of {total} replicas"),
                 (_, false) => tr!("{side_voters} of {total} voters"),
             };
-            let (title, brief) =
-                (format!("{name}: {size}"), tr!("{name}: {side_voters} of {total}"));
+            let (title, brief) = (
+                tr!("{label}: {value}", label = name, value = size),
+                tr!("{name}: {side_voters} of {total}"),
+            );
             let brief = if zones.len() == 1 { name } else { &brief };
             if let Some(bounds) = self.draw_title(scene, *rect, [&title, brief, name])
                 && let Some(index) = index

@@ -375,7 +375,8 @@ impl Table<'_> {
         let texts = [&*tr!("version {version}", version = server.version), &server.version];
         let texts = if server.version_needs_label { &texts[..] } else { &texts[1..] };
         if let Some(bounds) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
-            let label = format!("{}: {}", server.version, server.version_help);
+            let label =
+                tr!("{name}: {meaning}", name = server.version, meaning = server.version_help);
             scene.add_hit(
                 Hit::pointer_only(ClusterTarget::Version, label, bounds).symbol("version"),
             );
