@@ -70,17 +70,17 @@ export const records = ({ plurals, messages }) =>
   [plurals, ...Object.entries(messages).map((message) => message.join(FIELD_SEPARATOR))].join(RECORD_SEPARATOR);
 
 /**
- * Removes the marks for line breaks from a text, or from all texts in arrays and plain objects.
+ * Removes the marks for line breaks from a text, or from all texts in arrays and plain objects. It changes the arrays
+ * and objects in place, because copying every result of a module delays the first picture.
  * @template T
  * @param {T} value
  * @returns {T}
  */
 export function withoutLineBreaks(value) {
   /** @type {any} */
-  let plain = value;
-  if (typeof value === "string") plain = value.replaceAll(LINE_BREAK, "");
-  else if (Array.isArray(value)) plain = value.map(withoutLineBreaks);
-  else if (value && Object.getPrototypeOf(value) === Object.prototype)
-    plain = Object.fromEntries(Object.entries(value).map(([name, field]) => [name, withoutLineBreaks(field)]));
-  return plain;
+  const any = value;
+  if (typeof any === "string") return /** @type {T} */ (any.replaceAll(LINE_BREAK, ""));
+  if (Array.isArray(any) || (any && Object.getPrototypeOf(any) === Object.prototype))
+    for (const key in any) any[key] = withoutLineBreaks(any[key]);
+  return value;
 }
