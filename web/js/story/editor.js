@@ -4,7 +4,7 @@
 import { draftOf, DraftStore, emptyDraft, namesIn, problemIn, withNames, without } from "./draft.js";
 import { objectLabels } from "./object-labels.js";
 import { relabel, stepCard } from "./step-card.js";
-import { namedStory, storyFile } from "./story-export.js";
+import { namedStory, poFile, storyFile } from "./story-export.js";
 import { storyForm } from "./story-form.js";
 import { storyHtml } from "./story-html.js";
 import { storyAddress } from "./story-link.js";
@@ -83,15 +83,25 @@ class Editor {
     this.about = h("div.about-story");
     this.cards = h("ol.cards");
     this.fields = [new CopyField(tr("Story link"), this.status), new CopyField(tr("Embed code"), this.status)];
-    const download = () => save(`${figure.entry.id}-story.toml`, new Blob([storyFile(this.draft)], { type: "application/toml" }));
+    const [tomlName, poName] = ["toml", "po"].map((extension) => `${figure.entry.id}-story.${extension}`);
+    const download = () => save(tomlName, new Blob([storyFile(this.draft, poName)], { type: "application/toml" }));
+    const downloadPo = () =>
+      this.draft.translation && save(poName, new Blob([poFile(this.draft.translation)], { type: "text/x-gettext-translation" }));
+    this.translationNote = h(
+      "p",
+      {},
+      tr("The story file reads its translations from {name}. Download both files into one folder.", { name: poName }),
+    );
+    this.translationButton = button(tr("Download the translations"), downloadPo);
     const exports = h(
       "div.buttons",
       {},
       button(tr("Preview the story"), () => this.setPreview(true)),
       button(tr("Download the story file"), download),
+      this.translationButton,
       button(tr("Show the link as a QR code"), () => this.address && showQrCode(figure, this.address, namedStory(this.draft).title)),
     );
-    this.results = h("div", {}, exports, ...this.fields.map(({ el }) => el));
+    this.results = h("div", {}, this.translationNote, exports, ...this.fields.map(({ el }) => el));
     this.results.append(exportControls(figure, () => namedStory(this.draft)));
     const parts = [h("p", {}, instructions()), this.makeTools(), this.about, this.cards, this.status, this.results];
     this.el = h("section.editor", { "aria-label": tr("Make a story") }, h("h2", {}, tr("Make a story")), ...parts);
@@ -308,6 +318,7 @@ class Editor {
     text(this.status, `${problem} ${saved}`.trim());
     show(this.results, !problem);
     if (problem) return;
+    for (const el of [this.translationNote, this.translationButton]) show(el, Boolean(draft.translation));
     const [link, code] = this.fields;
     const story = namedStory(draft);
     code.show(storyHtml(story, figure.base));

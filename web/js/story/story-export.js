@@ -1,10 +1,11 @@
-// Writes a draft as a story and as a story file.
+// Writes a draft as a story, and as a story file with its PO file.
 
 import { namedIds, storyOf, withNames } from "./draft.js";
 import { markdownOf } from "./markdown.js";
 import { moment } from "./story-html.js";
+import { withoutLineBreaks } from "../language/translation.js";
 
-/** @import { Question, Story } from "../../types/page.d.ts" */
+/** @import { Question, Story, Translation } from "../../types/page.d.ts" */
 /** @import { Draft } from "./draft.js" */
 
 /**
@@ -36,14 +37,16 @@ function questionLines({ feedback = [], ...question }) {
 /**
  * Returns the story file.
  * @param {Draft} draft
+ * @param {string} messages the name of the PO file, which applies if the draft has a translation
  */
-export function storyFile(draft) {
-  const { title, steps, verdicts, controls, language } = storyOf(draft);
+export function storyFile(draft, messages) {
+  const { title, steps, verdicts, controls, language, translation } = storyOf(draft);
   const names = namedIds(draft).map(([id, name]) => `names.${id} = ${toml(name)}`);
   const lines = ["[[examples]]", `title = ${toml(title)}`, `link = ${toml(steps[0].link)}`, ...names];
   for (const [key, ids] of Object.entries({ verdicts, controls }))
     if (ids != null) lines.push(`${key} = ${toml(ids.split(/[\s,]+/).filter((id) => id && id !== "none"))}`);
   if (language) lines.push(`language = ${toml(language)}`);
+  if (translation) lines.push(`messages = ${toml(messages)}`);
   const isMarkdown = steps.some(({ spans }) => spans);
   if (isMarkdown) lines.push("markdown = true");
   for (const [index, step] of steps.entries()) {
@@ -60,4 +63,32 @@ export function storyFile(draft) {
     if (verdict) lines.push(`expect.verdict.${verdict[0]} = ${toml(verdict[1])}`);
   }
   return `${lines.join("\n")}\n`;
+}
+
+/**
+ * Writes a line of a PO file, whose escapes for the characters of a valid translation are those of JSON.
+ * @param {string} keyword
+ * @param {string} text
+ */
+const poLine = (keyword, text) => `${keyword} ${JSON.stringify(text)}`;
+
+/**
+ * Returns the PO file from which the command compiles this translation.
+ * @param {Translation} translation
+ */
+export function poFile({ language, messages }) {
+  const entries = Object.entries(messages).map(([key, translated]) => {
+    const [english, context] = key.split("\x04").reverse();
+    const [singular, plural] = english.split("\0");
+    const forms = withoutLineBreaks(translated).split("\0");
+    return [
+      ...(context == null ? [] : [poLine("msgctxt", context)]),
+      poLine("msgid", singular),
+      ...(plural == null ? [] : [poLine("msgid_plural", plural)]),
+      ...forms.map((form, index) => poLine(plural == null ? "msgstr" : `msgstr[${index}]`, form)),
+    ];
+  });
+  // eslint-disable-next-line messages/no-bare-text -- This is the file's header.
+  const header = [poLine("msgid", ""), poLine("msgstr", `Language: ${language}\nContent-Type: text/plain; charset=UTF-8\n`)];
+  return [header, ...entries].map((lines) => `${lines.join("\n")}\n`).join("\n");
 }
