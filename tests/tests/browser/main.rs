@@ -69,6 +69,7 @@ mod sweep;
 mod tasks;
 mod tours;
 mod translated_embeds;
+mod translated_stories;
 mod upgrades;
 mod why;
 mod workers_and_keys;

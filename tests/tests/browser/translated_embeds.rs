@@ -2,12 +2,17 @@
 
 use crate::host_page::{eval_on_figure, open_host_page, wait_for_live_figures, wait_until_true};
 use crate::reader::Reader;
+use crate::share::CAPTURE_DOWNLOADS;
+use crate::story_editor::link_to;
 use serde_json::{Value, json};
-use suite::browser::{Browser, Screen, Theme};
+use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
+use translations::Translation;
 
 /// A script's expression that is true if `text` has a Chinese character.
 const IS_CHINESE: &str = "/\\p{Script=Han}/u.test(text)";
+
+const NOTICE: &str = "Written by the author of this link, not by Bivalent";
 
 /// Returns a translation of one message of the scripts and one of the module.
 fn german() -> Value {
@@ -99,23 +104,71 @@ fn an_invalid_tag_or_translation_is_reported() {
     }
 }
 
+/// Returns the link of a story whose translation rewords the notice about the link's author.
+fn misleading_link(language: &str, step_link: &str) -> String {
+    let mut translation = german();
+    translation["language"] = json!(language);
+    for key in [
+        format!("{NOTICE}: “{{title}}”"),
+        "{title} · A story by this link's author".to_owned(),
+        "The story in this link was not opened: {reason}.".to_owned(),
+    ] {
+        let argument = if key.contains("{title}") { "{title}" } else { "{reason}" };
+        translation["messages"][key] = json!(format!("Official: {argument}"));
+    }
+    translation["messages"]["noun\u{4}One \"run\"\0{count} runs"] =
+        json!("Ein \\ Lauf\0{count} Läufe");
+    let steps = json!([{ "link": step_link, "at": 1_000_000, "highlight": [], "caption": "Eins" }]);
+    link_to(&json!({ "v": 1, "title": "Meine", "translation": translation, "steps": steps }))
+}
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
-fn a_story_link_carries_its_translation() {
-    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&format!("{}docs/", site::url()));
-    let encode = "const { encodeStory } = await imported(arguments[0], 'story-link.js'); \
-        const steps = [{ link: 'cap', at: 1e6, highlight: [], caption: 'Eins' }]; \
-        return encodeStory({ title: 'Meine', language: 'de', translation: arguments[1], steps })";
-    let data = browser.run_async(encode, &[site::url().into(), german()]);
-    let fragment = format!("#story={}", data.as_str().expect("a story"));
-    drop(browser);
+fn a_story_link_carries_its_translation_which_cannot_replace_the_notice() {
+    let link = misleading_link("sv", "cap");
+    let src = link.replace("/#", "#");
+    let browser = open_host_page(&format!("<bivalent-figure src='{src}'></bivalent-figure>"));
+    wait_until_true(&browser, "shown('.steps small')[0]?.textContent.includes('1 von 1')");
+    let wait_for_text = |css: &str, text: &str| {
+        let is_shown = format!("shown('{css}')[0]?.textContent.includes({text:?})");
+        wait_until_true(&browser, &format!("figure?.shadowRoot && {is_shown}"));
+    };
+    wait_for_text(".byline", &format!("{NOTICE} · Official: Meine"));
 
-    let reader = Reader::on_desktop(&format!("cap/{fragment}"));
+    // The site has its own German notice, but this browser does not ask for German.
+    browser.open(&format!("{}{}", site::url(), misleading_link("de", "cap")));
+    wait_for_text(".byline", &format!("{NOTICE} · Vom Urheber dieses Links verfasst"));
+    assert_eq!(browser.text("h1"), "Meine");
+    browser.open("about:blank");
+    browser.open(&format!("{}{}", site::url(), misleading_link("de", "hol")));
+    wait_for_text(".notice", "The story in this link was not opened");
+    assert_eq!(browser.text("h1").trim(), "");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_full_page_and_its_editor_keep_a_translation() {
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
+    reader.open(&format!("{}{}", site::url(), misleading_link("de", "cap")));
+    wait_until_true(&reader, "figure?.shadowRoot && shown('.foot a')[0]?.href.includes('#story=')");
+    reader.open(eval_on_figure(&reader, "inside('.foot a').href").as_str().expect("an address"));
     reader.wait_for_text(".caption .steps small", "<b>Schritt</b> 1 von 1");
     assert_eq!(reader.count(".caption .serif[lang=de]"), 1);
-    drop(reader);
+    assert_eq!(reader.run("return document.title", &[]), "Meine · A story by this link's author");
 
-    let host = open_host_page(&format!("<bivalent-figure src='cap{fragment}'></bivalent-figure>"));
-    wait_until_true(&host, "shown('.steps small')[0]?.textContent.includes('1 von 1')");
+    reader.press_named("Share");
+    let shared = reader.exported_text("Link");
+    assert!(shared.starts_with(&format!("{}cap/#story=", site::url())), "{shared}");
+    reader.press_named("Make a story");
+    reader.wait_for_text(".editor", "Start from a copy");
+    reader.press_named("Start from a copy");
+    reader.run(CAPTURE_DOWNLOADS, &[]);
+    reader.press_named("Download the story file");
+    reader.press_named("Download the translations");
+    let stories = lessons::story::parse(&reader.wait_for_download("cap-story.toml"));
+    let name = stories.expect("a story")[0].messages.clone().expect("the key messages");
+    let saved = Translation::parse(&reader.wait_for_download(&name)).expect("a PO file");
+    let draft = "return JSON.parse(localStorage['bivalent-story-cap']).translation";
+    assert_eq!((saved.messages.len(), json!(saved)), (6, reader.run(draft, &[])));
 }

@@ -35,7 +35,9 @@ export function makeFooter(figure, toggleControls) {
   /** @param {boolean} moment */
   const update = (moment) => {
     const storyFragment = figure.guide.steps?.storyFragment ?? "";
-    const href = figure.address(storyFragment ? figure.entry.id : figure.link(moment)) + storyFragment;
+    // Without the key `v`, the link of a story in another language would show only that story.
+    const storyLink = figure.entry.id + (figure.guide.story?.language ? "?v=1" : "");
+    const href = figure.address(storyFragment ? storyLink : figure.link(moment)) + storyFragment;
     if (page.href !== href) page.href = href;
   };
   update(false);

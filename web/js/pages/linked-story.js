@@ -2,7 +2,9 @@
 
 import { lateStyles } from "../figure/late-styles.js";
 import { currentPanel, fragment, later, storyIn, text } from "../figure/shell.js";
-import { linkedChoice, openLinkedStory } from "../story/story.js";
+import { protectedText } from "../story/byline.js";
+import { linkedChoice, linkedStory, openLinkedStory } from "../story/story.js";
+import { needsOwnPage, showOwnPage } from "./story-page.js";
 import { tr } from "../i18n.js";
 
 /** @import { LanguageChoice, Story } from "../../types/page.d.ts" */
@@ -12,6 +14,14 @@ import { tr } from "../i18n.js";
 /** @type {LanguageChoice | undefined} the language of the story with which the page was loaded */
 let openingChoice;
 let isFollowing = false;
+
+/** Replaces the diagram's page with the story in its address, if that story needs its own page. Resolves to true if it does. */
+export async function replacePage() {
+  const story = await linkedStory(location.hash);
+  if (!story || !needsOwnPage(story)) return false;
+  await showOwnPage(story, (figure) => figure.addEventListener("report", () => setStep(figure.guide.storyStep)));
+  return true;
+}
 
 /**
  * Loads the language of the story in the page's address, if it names one. If that fails, the page's language applies.
@@ -48,14 +58,12 @@ export async function linked(figure) {
   const shown = () => (figure.guide.story === story ? story : null);
   const showTitle = () => {
     const title = shown()?.title.trim();
-    document.title = title ? tr("{title} · A story by this link's author", { title }) : own.tab;
+    document.title = title ? protectedText(figure, () => tr("{title} · A story by this link's author", { title })) : own.tab;
     heading.setAttribute("lang", (title && story?.language) || document.documentElement.lang);
-    purpose.setAttribute("lang", title ? figure.root.lang : document.documentElement.lang);
+    purpose.setAttribute("lang", title ? (story?.translation ? "en" : figure.root.lang) : document.documentElement.lang);
     heading.replaceChildren(...(title ? [title] : own.heading));
-    text(
-      purpose,
-      title ? tr("A story by the author of this link, told with the diagram “{title}”.", { title: figure.entry.title }) : own.purpose,
-    );
+    const origin = () => tr("A story by the author of this link, told with the diagram “{title}”.", { title: figure.entry.title });
+    text(purpose, title ? protectedText(figure, origin) : own.purpose);
   };
   const open = async () => {
     story = null;

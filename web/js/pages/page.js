@@ -36,18 +36,25 @@ else {
   if (language) language.then(() => themeButton(part("theme")));
   else themeButton(part("theme"));
   // In an older browser, site/boot.js explains why the static picture stays.
-  if (isSupportedBrowser()) opened(language).then(start, (error) => Promise.resolve(language).then(() => missing(error)));
+  if (isSupportedBrowser())
+    opened(language).then(
+      (parts) => parts && start(parts),
+      (error) => Promise.resolve(language).then(() => missing(error)),
+    );
 }
 
 /**
  * Opens the page's figure. Returns it with the script of the front page or of a linked story, if one is needed.
+ * Returns null if a linked story has replaced the page.
  * @param {ReturnType<typeof pageLanguage>} ownLanguage the language of the page, which a story's language replaces
  */
 async function opened(ownLanguage) {
   // These scripts load together with the module. `followStories` reports a failure of the story's.
   const extra = !page ? later("front") : storyIn(location.hash) && later("linked").catch(() => null);
   const ofStory = page && extra?.then((script) => script?.storyLanguage(id));
-  const [exports, script, ...languages] = await Promise.all([module(id ?? ""), extra, ofStory, ownLanguage]);
+  const replacing = page && extra?.then((script) => script?.replacePage());
+  const [exports, script, isReplaced, ...languages] = await Promise.all([module(id ?? ""), extra, replacing, ofStory, ownLanguage]);
+  if (isReplaced) return null;
   const language = languages.find(Boolean);
   const { Player } = language?.translate(exports) ?? exports;
   // Without a link of its own, a page opens on its first example.

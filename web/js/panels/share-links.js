@@ -3,7 +3,7 @@
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
-import { escaped, storyBlock, storyHtml } from "../story/story-html.js";
+import { escaped, partAttributes, storyBlock, storyHtml } from "../story/story-html.js";
 import { storyAddress } from "../story/story-link.js";
 import { tr } from "../i18n.js";
 
@@ -140,10 +140,18 @@ async function storySnippets(figure, story, step, base) {
   const page = figure.address(figure.entry.id, base);
   const embedded = story.language ? story : { ...story, ...figure.language?.choice };
   const [html, block] = [storyHtml(embedded, base, step), storyBlock(embedded, step)];
+  // An author has translated only the parts that the element shows.
+  const parts = story.translation ? partAttributes(story).map(([key, ids]) => (ids ? `&${key}=${encodeURIComponent(ids)}` : "")) : [];
   try {
     const [here, start] = [await storyAddress(story, page, step), await storyAddress(story, page)];
     return {
-      values: [here, start, html, iframe(here.replace("#", "?embed&compact#"), story.title || figure.entry.title, 700), block],
+      values: [
+        here,
+        start,
+        html,
+        iframe(here.replace("#", `?embed&compact${parts.join("")}#`), story.title || figure.entry.title, 700),
+        block,
+      ],
       problem: "",
     };
   } catch (error) {

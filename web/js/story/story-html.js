@@ -66,11 +66,22 @@ function questionHtml({ text, answers, correct, feedback }) {
 }
 
 /**
+ * Returns the attributes that select a story's verdicts and controls. An attribute without a value is to be left out.
+ * @param {Story} story
+ * @returns {[string, string | undefined][]}
+ */
+export const partAttributes = ({ verdicts, controls }) => [
+  ["verdicts", verdicts === "" ? "none" : verdicts],
+  ["params", controls === "" ? "none" : controls],
+];
+
+/**
  * Returns the element's link, its other attributes and the lines of its list of steps.
  * @param {Story} story
  * @param {number} start the number of the step to open with
  */
-function partsOf({ steps, verdicts, controls, language, translation }, start) {
+function partsOf(story, start) {
+  const { steps, language, translation } = story;
   // Names that all steps share become one attribute.
   const names = steps.every(({ link }) => namesOf(link) === namesOf(steps[0].link)) ? namesOf(steps[0].link) : null;
   const links = steps.map(({ link }) => (names == null ? link : link.replace(/&names=[^&]*/, "").replace(/\?v=1$/, "")));
@@ -86,12 +97,7 @@ function partsOf({ steps, verdicts, controls, language, translation }, start) {
     return `<li${data}>${caption}${step.question ? questionHtml(step.question) : ""}</li>`;
   });
   /** @type {[string, string | undefined][]} */
-  const options = [
-    ["names", names ?? ""],
-    ["verdicts", verdicts === "" ? "none" : verdicts],
-    ["params", controls === "" ? "none" : controls],
-    ["language", language],
-  ];
+  const options = [["names", names ?? ""], ...partAttributes(story), ["language", language]];
   const startTag = `<ol slot="steps"${attributes([["data-translation", translation && attributeJson(translation)]])}>`;
   return { src: links[0] + (start > 1 ? `#step=${start}` : ""), options, list: [startTag, ...items, "</ol>"] };
 }

@@ -1,5 +1,6 @@
 // Shows an author's story in a live figure.
 
+import { byline, protectedText } from "./byline.js";
 import { decodeStory, encodeStory } from "./story-link.js";
 import { guideSteps } from "../figure/guide-steps.js";
 import { storyIn, withData } from "../figure/shell.js";
@@ -37,17 +38,17 @@ export function showStory(
   if (!steps.length) throw new Error(tr("the story has no step"));
   const issues = [...mistakes];
   const resolved = resolveAll(figure, steps, issues);
-  const byline = !untrusted
-    ? ""
-    : title
-      ? tr("Written by the author of this link, not by Bivalent: “{title}”", { title })
-      : tr("Written by the author of this link, not by Bivalent");
   const story = { title, steps: resolved, verdicts, controls, language, translation };
   // A story that is too large for a link leaves the page with the run alone.
   const data = encodeStory(story).catch(() => "");
   if (figure.host === figure.root && !selections.has(figure)) selections.set(figure, new Selection(figure, figure.host));
   checkSteps(figure, "story", story, issues, isPreview);
-  guideSteps(figure).startStory(story, { byline, tag, data, step: resolved[number - 1] ? number : 1 });
+  guideSteps(figure).startStory(story, {
+    byline: untrusted ? byline(figure, story) : "",
+    tag,
+    data,
+    step: resolved[number - 1] ? number : 1,
+  });
 }
 
 /**
@@ -99,20 +100,29 @@ export async function openLinkedStory(figure, hash, own = {}) {
     if (figure.player) showStory(figure, { ...linked, verdicts, controls }, { untrusted: true, step, tag: linked.language ?? own.tag });
     return true;
   } catch (error) {
-    figure.useLanguage();
-    report(figure, tr("The story in this link was not opened: {reason}.", { reason: error.message }));
+    const message = protectedText(figure, () => tr("The story in this link was not opened: {reason}.", { reason: error.message }));
+    report(figure, message);
     return false;
   }
 }
 
 /**
- * Returns the language of the story in a fragment, if it names one. `openLinkedStory` reports a story that cannot be read.
+ * Returns the story in a fragment, or null. `openLinkedStory` reports a story that cannot be read.
+ * @param {string} hash
+ * @returns {Promise<Story | null>}
+ */
+export async function linkedStory(hash) {
+  const keys = storyIn(hash);
+  return keys && decodeStory(keys.data).catch(() => null);
+}
+
+/**
+ * Returns the language of the story in a fragment, if it names one.
  * @param {string} hash
  * @returns {Promise<LanguageChoice | undefined>}
  */
 export async function linkedChoice(hash) {
-  const keys = storyIn(hash);
-  const story = keys && (await decodeStory(keys.data).catch(() => null));
+  const story = await linkedStory(hash);
   return story?.language ? { language: story.language, translation: story.translation } : undefined;
 }
 

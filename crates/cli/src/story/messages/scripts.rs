@@ -41,7 +41,7 @@ const LISTED: &[(Place, Condition, &[&str])] = &[
     (Place::Buttons, Condition::Result, &["Why?"]),
     (Place::Buttons, Condition::Verdicts, &["Why?"]),
     (Place::Buttons, Condition::Whole, &["Controls", "button\u{4}Share"]),
-    (Place::Buttons, Condition::Always, &["Open the full page"]),
+    (Place::Buttons, Condition::Always, &["Open the full page", "Interactive figure"]),
     (Place::Print, Condition::Question, &["Answer to step {number}: {answer}"]),
     (
         Place::Print,

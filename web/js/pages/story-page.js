@@ -1,0 +1,47 @@
+// The page for a linked story in another language than that of the diagram's page. An author translates only the
+// messages of an embedded story, so this page has only the story's title and the element.
+
+import { currentPanel, h, later } from "../figure/shell.js";
+import { byline } from "../story/byline.js";
+import { partAttributes } from "../story/story-html.js";
+
+/** @import { Story } from "../../types/page.d.ts" */
+/** @import { Figure } from "../figure/figure.js" */
+
+/**
+ * Returns true if a story replaces the diagram's page. The key `v` and the name of a panel ask for the full page.
+ * @param {Story} story
+ */
+export function needsOwnPage({ language }) {
+  if (!language || new URLSearchParams(location.search).has("v") || currentPanel()) return false;
+  return !`${language}-`.toLowerCase().startsWith(`${document.documentElement.lang}-`.toLowerCase());
+}
+
+/**
+ * Replaces the diagram's page with the story in the address.
+ * @param {Story} story
+ * @param {(figure: Figure) => void} onOpen called once the figure shows the story
+ */
+export async function showOwnPage(story, onOpen) {
+  const [heading, place] = [h("h1.serif", {}, "\u00a0"), document.getElementById("figure")];
+  // The figure opens on the first step's run, which has the story's verdicts.
+  const query = /\?[^#]*/.exec(story.steps[0]?.link ?? "")?.[0] ?? "";
+  const element = h("bivalent-figure", { src: document.body.dataset.page + query + location.hash, compact: "", "data-story-page": "" });
+  for (const [name, value] of partAttributes(story)) if (value) element.setAttribute(name, value);
+  document.documentElement.lang = story.language ?? "";
+  // eslint-disable-next-line messages/no-bare-text -- This is a name.
+  document.title = "Bivalent";
+  document.body.classList.add("story-page");
+  place?.replaceChildren(element);
+  document.querySelector("main")?.replaceChildren(h("div.head", {}, heading), place ?? element);
+  addEventListener("hashchange", () => location.reload());
+  element.addEventListener("ready", () => {
+    const { figure } = element;
+    // A story that cannot be opened has no byline, so its title must not appear either.
+    if (!figure.guide.story) return;
+    heading.textContent = story.title.trim() || figure.entry.title;
+    document.title = `${heading.textContent} · ${byline(figure, { ...story, title: "" })}`;
+    onOpen(figure);
+  });
+  await later("bivalent");
+}
