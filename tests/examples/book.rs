@@ -2,7 +2,7 @@
 //! folder below it. `cargo xtask book` runs this program, with the URL of the site as its argument.
 
 use std::{env, fs, io};
-use suite::book::BuiltBook;
+use suite::book::{BuiltBook, chapter_files};
 
 fn main() -> io::Result<()> {
     let base = env::args().nth(1).ok_or_else(|| io::Error::other("the site's URL is missing"))?;
@@ -15,8 +15,8 @@ fn main() -> io::Result<()> {
         println!("{}", book.dir.join(file).display());
     }
     for language in languages::LANGUAGES {
-        let translation =
-            BuiltBook::translated_chapter(book.dir.join(language.tag), &base, language);
+        let dir = book.dir.join(language.tag);
+        let translation = BuiltBook::translated_chapter(dir, &base, language, &chapter_files());
         translation.write_translated_epub();
         let mut files = vec!["html/index.html", "chapter.epub"];
         match translation.write_translated_pdf(language) {

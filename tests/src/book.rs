@@ -99,7 +99,7 @@ impl BuiltBook {
     /// Writes `chapter.epub`, and `chapter.html` for printing. The folder `source` has the book's
     /// settings and style sheets.
     fn run_pandoc(&self, source: &Path, options: &[&str]) {
-        fs::write(self.dir.join("chapter.md"), self.joined_sections()).expect("a file");
+        fs::write(self.dir.join("chapter.md"), self.joined_sections(source)).expect("a file");
         let config = Config::from_disk(source.join("book.toml")).expect("book.toml");
         let title = format!("title={}", config.book.title.unwrap_or_default());
         let language = format!("lang={}", config.book.language.unwrap_or_default());
@@ -129,8 +129,8 @@ impl BuiltBook {
     }
 
     /// Returns the chapter's Markdown output as one text, in which links between files are anchors.
-    fn joined_sections(&self) -> String {
-        let files = chapter_files();
+    fn joined_sections(&self, source: &Path) -> String {
+        let files = files_in(source);
         let section = |file: &String| {
             let text = self.read(&format!("markdown/{file}"));
             let (heading, rest) = text.split_once('\n').expect("a heading");
@@ -211,7 +211,12 @@ pub fn chapter_source() -> PathBuf {
 
 /// Returns the file names of the chapter's sections, in reading order.
 pub fn chapter_files() -> Vec<String> {
-    let summary = fs::read_to_string(chapter_source().join("SUMMARY.md")).expect("SUMMARY.md");
+    files_in(&chapter_source())
+}
+
+/// Returns the file names of the sections of the book whose source is in a folder.
+fn files_in(source: &Path) -> Vec<String> {
+    let summary = fs::read_to_string(source.join("SUMMARY.md")).expect("SUMMARY.md");
     summary.split(['(', ')']).filter(|word| word.ends_with(".md")).map(str::to_owned).collect()
 }
 

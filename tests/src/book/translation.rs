@@ -1,6 +1,6 @@
 //! The chapter as a book in another language.
 
-use super::{BuiltBook, anchor, chapter_files, chapter_source};
+use super::{BuiltBook, anchor, chapter_source};
 use i18n::translate_content;
 use languages::Language;
 use mdbook_driver::config::Config;
@@ -12,34 +12,44 @@ use std::process::Command;
 /// The fonts of a language whose letters the English book's fonts lack.
 struct Fonts {
     language: &'static str,
-    /// The family that the PDF needs.
-    family: &'static str,
-    /// The Debian package that has this family.
+    /// The families that the PDF needs, for its text and for its pictures.
+    families: [&'static str; 2],
+    /// The Debian package that has these families.
     package: &'static str,
+    /// The punctuation marks that Latin fonts also have, but draw too narrow, as a CSS range.
+    punctuation: &'static str,
     /// The style rules that the script needs.
     rules: &'static str,
 }
 
 const FONTS: [Fonts; 1] = [Fonts {
     language: "zh-Hans",
-    family: "Noto Serif CJK SC",
+    families: ["Noto Serif CJK SC", "Noto Sans CJK SC"],
     package: "fonts-noto-cjk",
-    rules: "body{line-height:1.7}\nem{font-style:normal;font-weight:600}\n",
+    punctuation: "U+2014,U+201C-201D,U+2026",
+    // Chinese has no italics. The references are English.
+    rules: "body{line-height:1.7}\nem{font-style:normal;font-weight:600}\n\
+            img~a em{font-weight:inherit}\n#references~ul em{font-style:italic;font-weight:inherit}\n",
 }];
 
 /// The folder within the book's output folder that receives the translated source.
 const SOURCE_FOLDER: &str = "source";
 
 impl BuiltBook {
-    /// Translates the chapter, and builds it into the folder `dir`.
+    /// Translates the chapter's sections in `files`, and builds them into the folder `dir`.
     ///
     /// # Panics
     /// Panics if the build fails.
-    pub fn translated_chapter(dir: PathBuf, base: &str, language: &Language) -> Self {
+    pub fn translated_chapter(
+        dir: PathBuf,
+        base: &str,
+        language: &Language,
+        files: &[String],
+    ) -> Self {
         let source = dir.join(SOURCE_FOLDER);
         fs::create_dir_all(&source).expect("a folder");
         let previous = i18n::set_catalogue(Some(language.whole().catalogue()));
-        write_sections(&source, language);
+        write_sections(&source, language, files);
         write_style_sheets(&source, language);
         i18n::set_catalogue(previous);
         let book = Self::build(dir, &source, base);
@@ -52,8 +62,10 @@ impl BuiltBook {
     /// # Panics
     /// Panics if Pandoc fails.
     pub fn write_translated_epub(&self) {
-        // The extension `attributes` reads the ids of the headings.
-        self.run_pandoc(&self.dir.join(SOURCE_FOLDER), &["--from=gfm+smart+attributes"]);
+        // The extension `attributes` reads the ids of the headings. Pandoc's search for bare
+        // addresses would hide the emphasis between a link and the next space.
+        let format = "--from=gfm+smart+attributes-autolink_bare_uris";
+        self.run_pandoc(&self.dir.join(SOURCE_FOLDER), &[format]);
     }
 
     /// Prints the translated chapter to `chapter.pdf`, after [`Self::write_translated_epub`].
@@ -64,16 +76,15 @@ impl BuiltBook {
     /// # Panics
     /// Panics if Chromium fails.
     pub fn write_translated_pdf(&self, language: &Language) -> Result<(), String> {
-        if let Some(Fonts { family, package, .. }) = fonts(language) {
-            let listed = Command::new("fc-list").arg(family).output();
-            if !listed.is_ok_and(|output| !output.stdout.is_empty()) {
-                return Err(format!(
-                    "The {} PDF was not written, because `fc-list` does not find the font \
-                     {family}. Install that font and fontconfig. On Debian or Ubuntu, run `apt \
-                     install {package} fontconfig`.",
-                    language.tag
-                ));
-            }
+        if let Some(Fonts { families, package, .. }) = fonts(language)
+            && let Some(family) = families.iter().find(|family| !is_installed(family))
+        {
+            return Err(format!(
+                "The {} PDF was not written, because `fc-list` does not find the font {family}. \
+                 Install that font and fontconfig. On Debian or Ubuntu, run `apt install {package} \
+                 fontconfig`.",
+                language.tag
+            ));
         }
         self.print_pdf();
         Ok(())
@@ -84,18 +95,22 @@ fn fonts(language: &Language) -> Option<&'static Fonts> {
     FONTS.iter().find(|fonts| fonts.language == language.tag)
 }
 
+fn is_installed(family: &str) -> bool {
+    Command::new("fc-list").arg(family).output().is_ok_and(|output| !output.stdout.is_empty())
+}
+
 fn read_source(file: &str) -> String {
     fs::read_to_string(chapter_source().join(file)).expect("a file of the chapter")
 }
 
 /// Writes the translated sections, the summary and `book.toml`.
-fn write_sections(source: &Path, language: &Language) {
+fn write_sections(source: &Path, language: &Language, files: &[String]) {
     let config = Config::from_disk(chapter_source().join("book.toml")).expect("book.toml");
     let english_title = config.book.title.unwrap_or_default();
     let title = translate_content(&english_title).replace('\u{200b}', "");
     let mut summary = format!("# {title}\n\n");
-    for file in chapter_files() {
-        let english = read_source(&file);
+    for file in files {
+        let english = read_source(file);
         let text = translations::chapter::translate(&english);
         let heading = text.lines().next().unwrap_or_default().trim_start_matches("# ");
         _ = writeln!(summary, "- [{heading}]({file})");
@@ -107,7 +122,7 @@ fn write_sections(source: &Path, language: &Language) {
         "How to correct the translation",
     ];
     let [notice, link] = notice.map(translate_content);
-    let first = source.join(&chapter_files()[0]);
+    let first = source.join(&files[0]);
     let text = fs::read_to_string(&first).expect("the first section");
     let notice = format!("\n\n> {notice} [{link}](../docs/translating/)\n\n");
     fs::write(first, text.replacen("\n\n", &notice, 1)).expect("a file");
@@ -157,8 +172,17 @@ fn write_style_sheets(source: &Path, language: &Language) {
     let label = translate_content("Side section").replace(['"', '\\', '\n', '\u{200b}'], "");
     for file in ["epub.css", "print.css"] {
         let mut css = read_source(file).replace("Side section: ", &format!("{label} · "));
-        if let Some(Fonts { family, rules, .. }) = fonts(language) {
-            _ = write!(css, "body{{font-family:\"Liberation Serif\",\"{family}\",serif}}\n{rules}");
+        // The notice is a quotation, and its link must be visible on paper too.
+        css += "blockquote a{text-decoration:underline}\n";
+        if let Some(Fonts { families: [family, _], punctuation, rules, .. }) = fonts(language) {
+            css += rules;
+            if file == "print.css" {
+                _ = writeln!(
+                    css,
+                    "@font-face{{font-family:Marks;src:local({family:?});unicode-range:{punctuation}}}\n\
+                     body{{font-family:Marks,\"Liberation Serif\",{family:?},serif}}"
+                );
+            }
         }
         fs::write(source.join(file), css).expect("a file");
     }

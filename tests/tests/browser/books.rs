@@ -4,10 +4,12 @@
 use crate::chapter_page::{BUDGET, gzipped_size};
 use crate::host_page::open_in_column;
 use serde_json::json;
+use std::collections::BTreeSet;
 use std::fs;
 use std::sync::OnceLock;
-use suite::book::{BuiltBook, LOAD_ALL_FIGURES, folder};
+use suite::book::{BuiltBook, LOAD_ALL_FIGURES, chapter_files, folder};
 use suite::browser::{Browser, BrowserConfig, Capability, Screen, Theme};
+use translations::east_asian;
 use xtask::server::Server;
 
 /// Returns the chapter, built once, and the server that only its figures use.
@@ -75,6 +77,40 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
     for side_section in book.read("chapter.md").split("<aside>").skip(1) {
         let inside = side_section.split("</aside>").next().unwrap_or_default();
         assert!(!inside.contains("\n#"), "a Markdown heading would break the EPUB's <aside>");
+    }
+}
+
+#[test]
+#[ignore = "needs pandoc and a browser: cargo xtask test"]
+fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
+    let language = ::languages::find("zh-Hans").expect("a built-in language");
+    let (dir, files) = (folder("chinese-chapter"), seeds::cases(chapter_files(), 3));
+    let book = BuiltBook::translated_chapter(dir, "https://example.org", language, &files);
+    book.write_translated_epub();
+    let mut pandoc = xtask::tools::command("pandoc");
+    pandoc.current_dir(&book.dir).args(["chapter.epub", "--wrap=none", "-o", "epub.html"]);
+    xtask::tools::run(&mut pandoc).expect("pandoc");
+    for text in [book.read("html/index.html"), book.read("epub.html"), book.read("chapter.html")] {
+        assert!(text.contains("https://example.org/docs/translating/"), "the notice is missing");
+    }
+    let epub = book.read("epub.html");
+    assert!(epub.contains("https://example.org/zh-Hans/cap/?"));
+    let has_unread_emphasis =
+        epub.split('*').skip(1).any(|rest| rest.starts_with(east_asian::contains));
+    assert!(!has_unread_emphasis, "the EPUB shows asterisks");
+    for figure::Entry { id, .. } in diagrams::ENTRIES {
+        assert!(!epub.contains(&format!("https://example.org/{id}/")), "{id} opens in English");
+    }
+    match book.write_translated_pdf(language) {
+        Ok(()) => {
+            let pdf = fs::read(book.dir.join("chapter.pdf")).expect("the PDF");
+            let pdf = String::from_utf8_lossy(&pdf);
+            // A font's name has the form `ABCDEF+NotoSansCJKsc-Bold`.
+            let names = pdf.split("+Noto").skip(1).filter_map(|rest| rest.split('-').next());
+            let variants = names.filter_map(|name| Some(name.split_once("CJK")?.1));
+            assert_eq!(variants.collect::<BTreeSet<_>>(), BTreeSet::from(["sc"]));
+        }
+        Err(message) => assert!(message.contains(" CJK SC. Install that font"), "{message}"),
     }
 }
 
