@@ -282,9 +282,10 @@ impl Canvas<'_> {
         let crashed = self.replicas().filter(Option::is_none).count();
         let value = self.value(index, state);
         let (text, brief) = match (role, value) {
-            (Role::Store(_), _) if crashed > 0 => {
-                (tr!("{count} replica down" | "{count} replicas down" % crashed), tr!("degraded"))
-            }
+            (Role::Store(_), _) if crashed > 0 => (
+                tr!("{count} replica down" | "{count} replicas down" % crashed),
+                tr!("service" => "degraded"),
+            ),
             (_, Some(value)) => (assignment(key, value), ""),
             (Role::Cache(_), None) => match state.expired(index, key) {
                 Some(value) => {

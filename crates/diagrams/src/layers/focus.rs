@@ -5,6 +5,7 @@ use super::params::{Params, RouteStart};
 use figure::page_text;
 use i18n::{tr, translate};
 use params::{TextParams, TextSpec, WithTexts};
+use scene::metrics::LINE_BREAK;
 
 /// All settings in a link: the parameters, the selection and the search text.
 pub type Settings = WithTexts<Params, Focus>;
@@ -58,7 +59,7 @@ impl Focus {
         let contains = |text: &str| {
             text.as_bytes().windows(query.len()).any(|part| part.eq_ignore_ascii_case(query))
         };
-        !query.is_empty() && (contains(key) || contains(translate(key)))
+        !query.is_empty() && (contains(key) || contains(&translate(key).replace(LINE_BREAK, "")))
     }
 }
 

@@ -264,6 +264,14 @@ fn a_search_offers_nodes_and_choosing_another_limit_clears_the_selection() {
 }
 
 #[test]
+fn a_search_finds_a_translated_name_across_its_marks_for_line_breaks() {
+    let chinese =
+        |key, _| (key == "reliable broadcast").then_some("可\u{200b}靠\u{200b}广\u{200b}播");
+    let found = i18n::with_translator(chinese, || page("find=广播").0.menu(&Target::default()));
+    assert_eq!(found.len(), 1, "{found:?}");
+}
+
+#[test]
 fn the_main_picture_shows_the_selected_node_and_keeps_its_boxes_under_other_assumptions() {
     let shown = |query: &str, (width, height)| {
         let mut scene = Scene::default();

@@ -64,7 +64,12 @@ impl MapView<'_> {
             }
             if can_unfold {
                 // An index beyond the layers closes the list.
-                button(scene, back, LayersTarget::Layer(TITLES.len()), tr!("Back"));
+                button(
+                    scene,
+                    back,
+                    LayersTarget::Layer(TITLES.len()),
+                    tr!("closes a list" => "Back"),
+                );
             }
         }
         if shows_card {
