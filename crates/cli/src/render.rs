@@ -148,7 +148,7 @@ impl Args {
                 let svg = checked_svg(figure, &options, scale)?;
                 rasterizer.png(&svg, scale, &replay_url)
             }
-            None => Ok(image::render_print(figure, &options).into_bytes()),
+            None => Ok(rasterizer.svg_file(image::render_print(figure, &options))),
         }
     }
 

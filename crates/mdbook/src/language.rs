@@ -6,7 +6,7 @@ use crate::story::read_text;
 use lessons::story::Story;
 use lessons::story::locale::Locale;
 use std::path::Path;
-use translations::{Translation, east_asian};
+use translations::Translation;
 
 fn built_in(tag: &str) -> Option<Translation> {
     languages::find(tag).map(languages::Language::whole)
@@ -58,16 +58,6 @@ pub fn load(
 pub fn site_folder(block: &Block) -> String {
     let language = block.value("language").and_then(languages::find);
     language.map(|language| format!("{}/", language.tag)).unwrap_or_default()
-}
-
-/// Names the language and its fonts in an SVG image with East Asian text. An image does not inherit
-/// the language of its page, so a viewer might otherwise draw Chinese with Japanese letter forms.
-pub fn with_fonts(image: String, tag: Option<&str>) -> String {
-    const GENERIC: &str = ",system-ui,sans-serif}";
-    let Some(tag) = tag.filter(|_| image.contains(east_asian::contains)) else { return image };
-    let families = east_asian::families(tag).join("\",\"");
-    let root = format!("<svg xml:lang=\"{}\"", svg::escape(tag));
-    image.replacen("<svg", &root, 1).replacen(GENERIC, &format!(",\"{families}\"{GENERIC}"), 1)
 }
 
 /// Reads the PO file `messages`, which is beside the story that `FILE` or `FILE#ID` names.

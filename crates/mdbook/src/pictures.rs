@@ -8,7 +8,7 @@ use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
-use crate::{language, story};
+use crate::story;
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use diagrams::ENTRIES;
@@ -22,6 +22,7 @@ use machine::Time;
 use params::Link;
 use std::collections::btree_map::{BTreeMap, Entry};
 use svg::Coloring;
+use translations::east_asian::with_fonts;
 
 /// The size of the image that an HTML page shows until the figure is live, in CSS pixels.
 pub const POSTER_SIZE: (f32, f32) = (640.0, 360.0);
@@ -48,7 +49,7 @@ impl Picture {
         book: OutputTarget<'_>,
         language: Option<&str>,
     ) -> Self {
-        let svg = language::with_fonts(image::render_print(figure, options), language);
+        let svg = with_fonts(image::render_print(figure, options), language);
         Self {
             url: match book.page {
                 Some(page) => page.add_image(svg),

@@ -28,7 +28,7 @@ const MS_PER_GIF_TICK: u32 = 10;
 /// # Errors
 /// Fails if `svg` is invalid or the image is too large to allocate.
 pub fn png(svg: &str, scale: f32, description: &str) -> Result<Vec<u8>> {
-    Rasterizer { fonts: Fonts::embedded() }.png(svg, scale, description)
+    Rasterizer { fonts: Fonts::embedded(), language: None }.png(svg, scale, description)
 }
 
 /// One picture of an animation.
@@ -54,11 +54,13 @@ pub struct Animation<'a> {
 /// Renders pictures. A character that the embedded fonts lack comes from an installed font.
 pub struct Rasterizer {
     fonts: Fonts,
+    /// The tag of the pictures' language, if they have one.
+    language: Option<String>,
 }
 
 impl Default for Rasterizer {
     fn default() -> Self {
-        Self::for_language("en")
+        Self { language: None, ..Self::for_language("en") }
     }
 }
 
@@ -66,7 +68,14 @@ impl Rasterizer {
     /// Draws East Asian text with a font that has the letter forms of this language.
     #[must_use]
     pub fn for_language(tag: &str) -> Self {
-        Self { fonts: Fonts::with_installed(east_asian::families(tag)) }
+        let fonts = Fonts::with_installed(east_asian::families(tag));
+        Self { fonts, language: Some(tag.to_owned()) }
+    }
+
+    /// Returns the bytes of an SVG file that names the fonts which a PNG would use.
+    #[must_use]
+    pub fn svg_file(&self, svg: String) -> Vec<u8> {
+        east_asian::with_fonts(svg, self.language.as_deref()).into_bytes()
     }
 
     /// Returns the names of the fonts of which one should be installed, if East Asian characters

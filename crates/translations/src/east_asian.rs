@@ -23,3 +23,17 @@ pub fn families(tag: &str) -> &'static [&'static str] {
 pub fn contains(character: char) -> bool {
     matches!(character, '\u{2e80}'..='\u{d7ff}' | '\u{f900}'..='\u{faff}' | '\u{ff00}'..='\u{ffef}' | '\u{20000}'..='\u{3ffff}')
 }
+
+/// Names the language and its fonts in an SVG image with East Asian text. An image does not inherit
+/// the language of its page, so a viewer might otherwise draw Chinese with Japanese letter forms.
+#[must_use]
+pub fn with_fonts(image: String, tag: Option<&str>) -> String {
+    const ROOT: &str = "<svg xml:lang=";
+    const GENERIC: &str = ",system-ui,sans-serif}";
+    let is_tag = |tag: &&str| tag.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
+    let needs_fonts = image.contains(contains) && !image.starts_with(ROOT);
+    let Some(tag) = tag.filter(|tag| needs_fonts && is_tag(tag)) else { return image };
+    let families = families(tag).join("\",\"");
+    let image = image.replacen("<svg", &format!("{ROOT}\"{tag}\""), 1);
+    image.replacen(GENERIC, &format!(",\"{families}\"{GENERIC}"), 1)
+}

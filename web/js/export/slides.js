@@ -47,7 +47,7 @@ export async function withSlides(figure, { story, frameDuration }, progress, use
     const [context, isDark] = [newContext(WIDTH, HEIGHT), dark(figure.themed)];
     /** @param {number} index */
     const paint = async (index) => {
-      const bitmap = await job.ask("bitmap", index, isDark);
+      const bitmap = await job.ask("bitmap", index, isDark, language ?? figure.language?.textTag ?? "en");
       context.drawImage(bitmap, 0, 0);
       bitmap.close();
     };

@@ -158,7 +158,8 @@ class Files {
     await this.write(tr("Picture as {format}", { format: format.toUpperCase() }), `${this.id}.${format}`, async (job) => {
       const note = await job.ask("compose", this.legend.checked, this.link.checked, from);
       if (format === "svg") return [new Blob([await job.ask("svg", this.dark.checked)], { type: "image/svg+xml" }), note];
-      return [described(await png(await job.ask("bitmap", this.dark.checked, PNG_SCALE)), this.address), note];
+      const bitmap = await job.ask("bitmap", this.dark.checked, PNG_SCALE, this.figure.language?.textTag ?? "en");
+      return [described(await png(bitmap), this.address), note];
     });
   }
 

@@ -53,14 +53,14 @@ impl Animation {
         Ok(self.slides.insert(Slides::of_run(figure, excerpt, &self.format)).durations_ms())
     }
 
-    /// Paints a frame.
+    /// Paints a frame, with the fonts for the tag `language`.
     ///
     /// # Errors
     /// Fails if there is no such frame, or if the browser has no `OffscreenCanvas`.
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
-    pub fn bitmap(&mut self, index: usize, dark: bool) -> Result<JsValue, JsValue> {
+    pub fn bitmap(&mut self, index: usize, dark: bool, language: &str) -> Result<JsValue, JsValue> {
         let frame = self.slides.as_mut().and_then(|it| Some((it.draw(index)?, it.scale())));
         let (scene, scale) = frame.ok_or_else(|| JsError::new("there is no such frame"))?;
-        bitmap(&scene, dark, scale.into())
+        bitmap(&scene, dark, scale.into(), language)
     }
 }

@@ -8,14 +8,21 @@ use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
 
 /// Returns an `ImageBitmap` of a scene and its background, with `scale` pixels per CSS pixel. Fails
-/// if the browser has no `OffscreenCanvas`.
-pub(super) fn bitmap(scene: &Scene, dark: bool, scale: f64) -> Result<JsValue, JsValue> {
+/// if the browser has no `OffscreenCanvas`. The tag `language` selects the font for characters that
+/// Chinese and Japanese share.
+pub(super) fn bitmap(
+    scene: &Scene,
+    dark: bool,
+    scale: f64,
+    language: &str,
+) -> Result<JsValue, JsValue> {
     let (width, height) = (f64::from(scene.width), f64::from(scene.height));
     let size = Array::of2(&(width * scale).round().into(), &(height * scale).round().into());
     // In JavaScript: `new OffscreenCanvas(...size).getContext("2d")`.
     let canvas = Reflect::construct(&method(&js_sys::global(), "OffscreenCanvas")?, &size)?;
     let context: CanvasRenderingContext2d =
         method(&canvas, "getContext")?.call1(&canvas, &"2d".into())?.unchecked_into();
+    Reflect::set(&context, &"lang".into(), &language.into())?;
     let theme = if dark { Theme::Dark } else { Theme::Light };
     crate::paint(&context, scene, theme, scale);
     // `paint` leaves the background transparent, so fill it in behind the picture, up to the last

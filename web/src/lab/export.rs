@@ -103,14 +103,15 @@ impl Whole {
     }
 
     /// Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
-    /// a page's content security policy may forbid loading the SVG as an image.
+    /// a page's content security policy may forbid loading the SVG as an image. The tag `language`
+    /// selects the fonts.
     ///
     /// # Errors
     /// Fails if the browser has no `OffscreenCanvas`.
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
-    pub fn bitmap(&mut self, dark: bool, scale: f64) -> Result<JsValue, JsValue> {
+    pub fn bitmap(&mut self, dark: bool, scale: f64, language: &str) -> Result<JsValue, JsValue> {
         let scene = image::print_scene(self.figure.as_mut(), &self.print_options);
-        bitmap(&scene, dark, scale)
+        bitmap(&scene, dark, scale, language)
     }
 
     /// Returns the causal past for a target and a time, such as `o:3@1.5`.

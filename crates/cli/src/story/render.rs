@@ -139,7 +139,7 @@ impl Args {
         let mut options = PrintOptions { size, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
         if !self.png {
-            return Ok(image::render_print(figure, &options).into_bytes());
+            return Ok(rasterizer.svg_file(image::render_print(figure, &options)));
         }
         let scale = self.picture.scale.unwrap_or(PNG_SCALE);
         rasterizer.png(&checked_svg(figure, &options, scale)?, scale, &step.caption)

@@ -235,5 +235,8 @@ fn a_missing_font_is_named_for_the_language() {
         let output = output.expect("the command starts");
         assert!(output.status.success());
         assert_has(&String::from_utf8_lossy(&output.stderr), &[font, "fonts-noto-cjk"]);
+        let svg =
+            project.command(&format!("render cap?len=1s&names=A:東京 --lang {language}")).output();
+        assert_has(&String::from_utf8_lossy(&svg.expect("started").stdout), &[font, "xml:lang"]);
     }
 }

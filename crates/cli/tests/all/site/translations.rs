@@ -125,6 +125,7 @@ fn assert_data_is_translated(dir: &Path, language: &Language, whole: &Translatio
     assert_eq!(texts["precomputed"], english["precomputed"]);
     let poster = |folder: &str| read(&dir.join(folder), "cap/poster.svg");
     assert_ne!(poster(language.tag), poster(""));
+    assert!(poster("zh-Hans").contains("Noto Sans CJK SC") && !poster("").contains("CJK"));
 
     let index: Vec<[String; 4]> = serde_json::from_value(translated("search.json")).expect("items");
     let [found, .., keywords] = index.iter().find(|item| item[2] == "cap/").expect("an entry");
