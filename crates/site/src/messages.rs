@@ -4,7 +4,7 @@
 //! whose keys occur among the module's bytes, and those of the scripts.
 
 use crate::assets::Assets;
-use crate::modules::{self, ALL, CHALLENGE, LAB};
+use crate::modules::{self, ALL, CHALLENGE, LAB, READER};
 use anyhow::Result;
 use diagrams::ENTRIES;
 use languages::Language;
@@ -37,7 +37,7 @@ pub fn files(
     for name in ENTRIES.iter().map(|entry| entry.id).chain([ALL]) {
         files.push((name, if is_draft { lab.clone() } else { of_module(name)? }));
     }
-    files.extend([(CHALLENGE, of_module(CHALLENGE)?), (LAB, lab)]);
+    files.extend([(CHALLENGE, of_module(CHALLENGE)?), (READER, of_module(READER)?), (LAB, lab)]);
     Ok(files.into_iter().map(|(name, json)| (format!("{name}.json"), json)).collect())
 }
 

@@ -21,6 +21,9 @@ pub const ALL: &str = "all";
 /// The module that runs a reader's scripts.
 pub const CHALLENGE: &str = "challenge";
 
+/// The module that reads the text of paste boxes.
+pub const READER: &str = "reader";
+
 /// Returns true for a draft: a development build in which no diagram has its own module.
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);

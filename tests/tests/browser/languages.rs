@@ -59,6 +59,15 @@ fn a_chinese_diagram_goes_live_with_chinese_texts() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_paste_box_of_a_chinese_page_answers_in_chinese() {
+    let reader = Reader::on_desktop("zh-Hans/quorums/");
+    reader.fill_paste_box("reads: A + B\nwrites: A*B");
+    reader.wait_for_text(".samples", &chinese("The quorums are valid."));
+    reader.assert_no_errors("with pasted quorums");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
 fn the_header_with_the_switch_fits_the_narrowest_phone() {
     let browser = Browser::start(Screen::NARROW, Theme::Light);
     for page in ["cap/", "try/", "zh-Hans/cap/", "zh-Hans/try/"] {

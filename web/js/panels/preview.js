@@ -1,7 +1,8 @@
 // Shows what a paste box has read, and applies it to the figure on request.
 
-import { button, h, module, show, text } from "../figure/shell.js";
+import { button, h, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
+import { jobModule } from "../workers/job-module.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -27,9 +28,9 @@ const unitOptions = () => [
  * @param {Box} box
  */
 export async function preview(figure, box) {
-  const [reader] = await Promise.all([module("reader"), addStyles(box.el)]);
+  const [reader] = await Promise.all([jobModule("reader", figure.language?.choice), addStyles(box.el)]);
   figure.useLanguage();
-  return new Preview(figure, box, /** @type {any} */ (figure.language?.translate(reader) ?? reader));
+  return new Preview(figure, box, /** @type {any} */ (reader));
 }
 
 /**

@@ -1,4 +1,4 @@
-// Loads the module of a job, in a worker or on the page's thread.
+// Loads a module with its own catalogue, in a worker or on the page's thread.
 
 import { later, module } from "../figure/modules.js";
 

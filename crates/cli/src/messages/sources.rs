@@ -28,7 +28,6 @@ const PREFIXES: &[(&str, &[&str])] = &[
         &[
             "crates/check/src/import",
             "crates/histories/",
-            "crates/input/",
             "crates/site/templates/check.html",
             "web/js/check/",
             "web/js/story/draft.js",
@@ -38,7 +37,6 @@ const PREFIXES: &[(&str, &[&str])] = &[
             "web/js/story/story-export.js",
             "web/js/story/story-form.js",
             "web/src/bin/check.rs",
-            "web/src/bin/reader.rs",
         ],
     ),
     (
