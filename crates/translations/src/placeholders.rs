@@ -19,7 +19,10 @@ pub fn check(key: &str, translation: &str, is_singular: bool) -> Result<(), Stri
     let (many, _) = scan(i18n::english(key, 2));
     let (used, stray_braces) = scan(translation);
     if let Some(name) = used.iter().find(|name| !one.contains(*name) && !many.contains(*name)) {
-        return Err(format!("the English text has no placeholder {{{name}}}"));
+        let missing = many.difference(&used).next();
+        let advice = missing.map(|it| format!("; keep the English name, such as {{{it}}}"));
+        let advice = advice.unwrap_or_default();
+        return Err(format!("the English text has no placeholder {{{name}}}{advice}"));
     }
     // A lesson may write a set in braces.
     if stray_braces > 0 && other_braces == 0 {

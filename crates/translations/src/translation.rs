@@ -130,6 +130,7 @@ mod tests {
         let comment = "#: content/challenges/a.toml\nmsgid \"a\\nb\"\nmsgstr \"a b\"";
         for (language, entries, line, message) in [
             ("de", "msgid \"{a}\"\nmsgstr \"{a} {b}\"", 4, "no placeholder {b}"),
+            ("de", "msgid \"{a}\"\nmsgstr \"{b}\"", 4, "keep the English name, such as {a}"),
             ("de", "msgid \"{count}\"\nmsgstr \"a\"", 4, "lacks the placeholder {count}"),
             ("de", "msgid \"{a}\"\nmsgstr \"{a} {\"", 4, "braces"),
             ("zh", &format!("{RUNS}msgstr[0] \"a\""), 5, "lacks the placeholder {count}"),
