@@ -24,6 +24,10 @@ const ROUND_TRIP: u32 = 60;
 /// The factor by which the CPU is slowed down while a page loads.
 const SLOWDOWN: u32 = 4;
 
+/// The number of loads for a time, and for the ratio of two languages, which needs more precision.
+const LOADS: usize = 5;
+const LOADS_FOR_A_LANGUAGE: usize = 11;
+
 fn main() -> io::Result<()> {
     let (options, wanted): (Vec<_>, Vec<_>) =
         env::args().skip(1).partition(|arg| arg.starts_with('-'));
@@ -33,7 +37,7 @@ fn main() -> io::Result<()> {
     if let Some(tag) = options.first().and_then(|option| option.strip_prefix("--language=")) {
         let sites = [format!("{site}{tag}/"), site];
         for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
-            let times = load_times(&sites, entry);
+            let times = load_times(&sites, entry, LOADS_FOR_A_LANGUAGE);
             for ((name, translated), (_, english)) in times[0].into_iter().zip(times[1]) {
                 let name = format!("{name} relative to English, {}", entry.id);
                 print(&name, translated / english, "times");
@@ -48,7 +52,7 @@ fn main() -> io::Result<()> {
     let sites: Vec<String> = [site].into_iter().chain(baseline.transpose()?).collect();
     let mut worst = BTreeMap::new();
     for entry in diagrams::ENTRIES.iter().filter(is_wanted) {
-        let loads = load_times(&sites, entry).into_iter().zip(&sites);
+        let loads = load_times(&sites, entry, LOADS).into_iter().zip(&sites);
         let mut per_site = loads.map(|(loads, site)| [loads, response_times(site, entry)].concat());
         let (times, before) =
             (per_site.next().expect("the site"), per_site.next().unwrap_or_default());
@@ -106,9 +110,9 @@ fn instrumented_browser() -> Browser {
 }
 
 /// Returns the times to the first picture and to the live figure, without a cache, on a slow
-/// network and a slow CPU, for each site. Each is the median of five loads. The sites take turns,
+/// network and a slow CPU, for each site. Each is the median of `count` loads. The sites take turns,
 /// so that a busy moment of the machine affects them alike.
-fn load_times(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> {
+fn load_times(sites: &[String], entry: &Entry, count: usize) -> Vec<[(&'static str, f64); 2]> {
     let browser = instrumented_browser();
     let network = json!({
         "offline": false,
@@ -126,9 +130,10 @@ fn load_times(sites: &[String], entry: &Entry) -> Vec<[(&'static str, f64); 2]> 
         browser.open(&format!("{site}{}/", entry.id));
         browser.run_async("return bench.loadTimes()", &[])
     };
-    let rounds: [Vec<Value>; 5] = std::array::from_fn(|_| sites.iter().map(load).collect());
+    let rounds: Vec<Vec<Value>> = (0..count).map(|_| sites.iter().map(load).collect()).collect();
     let median = |site: usize, name| {
-        let mut times = rounds.each_ref().map(|loads| loads[site][name].as_f64().expect("a time"));
+        let time = |loads: &Vec<Value>| loads[site][name].as_f64().expect("a time");
+        let mut times: Vec<f64> = rounds.iter().map(time).collect();
         times.sort_by(f64::total_cmp);
         (name, times[times.len() / 2])
     };
