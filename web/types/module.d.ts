@@ -10,12 +10,12 @@ export class Animation {
     free(): void;
     [Symbol.dispose](): void;
     /**
-     * Paints a frame.
+     * Paints a frame, with the fonts for the tag `language`.
      *
      * # Errors
      * Fails if there is no such frame, or if the browser has no `OffscreenCanvas`.
      */
-    bitmap(index: number, dark: boolean): ImageBitmap;
+    bitmap(index: number, dark: boolean, language: string): ImageBitmap;
     /**
      * Creates an animation without frames. By default, it has the frame rate of a GIF.
      */
@@ -496,12 +496,13 @@ export class Whole {
     [Symbol.dispose](): void;
     /**
      * Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
-     * a page's content security policy may forbid loading the SVG as an image.
+     * a page's content security policy may forbid loading the SVG as an image. The tag `language`
+     * selects the fonts.
      *
      * # Errors
      * Fails if the browser has no `OffscreenCanvas`.
      */
-    bitmap(dark: boolean, scale: number): ImageBitmap;
+    bitmap(dark: boolean, scale: number, language: string): ImageBitmap;
     /**
      * Renders a link as a QR code in SVG.
      *
