@@ -124,6 +124,8 @@ fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
     let page = reader.run("return [document.documentElement.lang, document.title]", &[]);
     assert_eq!(page, json!(["de", format!("DER PREIS · {NOTICE}")]));
     wait_until_true(&reader, &format!("shown('.byline')[0].textContent === '{NOTICE}: DER PREIS'"));
+    // This result has only a formal check, which is not among the author's messages.
+    assert_eq!(eval_on_figure(&reader, "inside('.headline .link').hidden"), true);
     eval_on_figure(&reader, "inside('.caption .go').click()");
     reader.wait_for("the step in the address", "return location.hash.endsWith('&step=2')");
 

@@ -56,7 +56,11 @@ export class Panel {
 
   /** @param {Report} report */
   show({ headline, verdicts, readout }) {
-    this.headline.show(headline);
+    // The result leads to no formal check that a story's author has left untranslated.
+    const { language } = this.figure;
+    // eslint-disable-next-line messages/no-bare-text -- This is the key of the section's title.
+    const isUntranslated = language?.choice.translation && !language.find("All checks");
+    this.headline.show(isUntranslated ? { ...headline, verdict: undefined } : headline);
     const { only } = this;
     list(this.chips, only ? verdicts.filter(({ id }) => only.includes(id)) : verdicts, {
       key: ({ id }) => id,

@@ -53,7 +53,6 @@ const LISTED: &[(Place, Condition, &[&str])] = &[
         Condition::Always,
         &["Resume the guide", "The guide is paused.", "More", "Close"],
     ),
-    (Place::Pointer, Condition::Result, &["Show the formal check"]),
     (Place::Pointer, Condition::Verdicts, &["Go to {time}"]),
     (
         Place::ScreenReader,
@@ -86,6 +85,7 @@ const EXPLORED: &[(Condition, &[&str])] = &[
             "figure/moments.js",
             "figure/objects.js",
             "figure/panel.js",
+            "figure/reason.js",
             "panels/why.js",
         ],
     ),
