@@ -81,6 +81,6 @@ export function withoutLineBreaks(value) {
   const any = value;
   if (typeof any === "string") return /** @type {T} */ (any.replaceAll(LINE_BREAK, ""));
   if (Array.isArray(any) || (any && Object.getPrototypeOf(any) === Object.prototype))
-    for (const key in any) any[key] = withoutLineBreaks(any[key]);
+    for (const key of Object.keys(any)) any[key] = withoutLineBreaks(any[key]);
   return value;
 }
