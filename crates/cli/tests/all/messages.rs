@@ -78,7 +78,10 @@ fn of_a_tour_only_the_card_is_extracted() {
 #[test]
 fn a_mistake_names_its_file_and_line() {
     for (translation, problem) in [
-        (&b"Lies {Seite}."[..], "the English text has no placeholder {Seite}"),
+        (
+            &b"Lies {Seite}."[..],
+            "the English text has no placeholder {Seite}; keep the English name, such as {page}",
+        ),
         (b"{page} \xfcberfliegen", "the encoding is wrong; save the file as UTF-8"),
     ] {
         let checkout = checkout("messages-mistake", translation);
