@@ -25,7 +25,6 @@ use params::Link;
 use scene::tokens;
 use std::fs;
 use std::path::Path;
-use translations::east_asian;
 
 /// The top-level scripts that `bivalent.js` imported up to release 0.2.0, besides one script per
 /// diagram. A browser that has cached that `bivalent.js` still requests them.
@@ -116,8 +115,8 @@ impl Builder<'_> {
 
     /// Writes a page or an image that each language has, at `path` within the language's folder.
     fn write_page(&self, path: &str, mut text: String) -> Result<()> {
-        if text.starts_with("<svg") {
-            text = east_asian::with_fonts(text, self.site.language.map(|language| language.tag));
+        if let Some(language) = self.site.language.filter(|_| text.starts_with("<svg")) {
+            text = images::in_language(&text, language.tag);
         }
         self.write(&self.site.in_language(path), text)
     }

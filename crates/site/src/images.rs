@@ -1,5 +1,6 @@
 //! The site's static SVG images and their paths.
 
+use crate::versions::without_break_marks;
 use figure::image::render_svg;
 use figure::{Entry, Figure, Frame};
 use i18n::translate;
@@ -8,6 +9,7 @@ use lessons::tours::TourStep;
 use machine::Time;
 use scene::{Scene, TextStyle};
 use svg::Coloring;
+use translations::east_asian;
 
 /// The width and height of a static image, in CSS pixels.
 pub const POSTER_SIZE: (u16, u16) = (816, 459);
@@ -66,6 +68,14 @@ pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
     let main_view = Some(0);
     let view = figure.entry().view_index(view).unwrap_or(main_view);
     render_svg(figure, Frame { width, height, view, zoom: 1.0 }, Coloring::Auto)
+}
+
+/// Adapts an SVG image to a translated page, where loading its fonts delays the live figure. Each
+/// mark for a line break switches the font, and hinted text needs a font for each displayed size.
+pub fn in_language(image: &str, tag: &str) -> String {
+    let image = without_break_marks(image);
+    let image = image.replacen(" text{", " text{text-rendering:geometricPrecision;", 1);
+    east_asian::with_fonts(image, Some(tag))
 }
 
 /// Draws the diagram's title, as a placeholder for runs that have no static image.

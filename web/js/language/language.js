@@ -103,9 +103,11 @@ export async function loadLanguage({ language, translation }, name) {
   if (translation !== undefined && !isTranslation(translation)) throw new Error(tr("the story's translation is damaged"));
   const tag = await builtInTag(language);
   const builtIn = tag ? await download(`${tag}/${name}.json`) : null;
-  const parts = [builtIn?.messages && builtIn, translation].filter(Boolean);
+  const ofSite = builtIn?.messages ? builtIn : null;
+  // Merging copies every message, which a page without an author's translation can skip.
+  const all = translation ? merged(ofSite ? [ofSite, translation] : [translation]) : ofSite;
   const key = JSON.stringify([language, translation, builtIn && name]);
-  const loaded = languages.get(key) ?? new Language({ language, translation }, tag && `${tag}/`, parts.length ? merged(parts) : null);
+  const loaded = languages.get(key) ?? new Language({ language, translation }, tag && `${tag}/`, all);
   languages.set(key, loaded);
   return loaded;
 }

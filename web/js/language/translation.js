@@ -67,7 +67,7 @@ export function lookUp({ plurals, messages }, key, count = 1) {
  * @param {Translation} translation
  */
 export const records = ({ plurals, messages }) =>
-  [plurals, ...Object.entries(messages).map((message) => message.join(FIELD_SEPARATOR))].join(RECORD_SEPARATOR);
+  Object.keys(messages).reduce((text, key) => text + RECORD_SEPARATOR + key + FIELD_SEPARATOR + messages[key], plurals);
 
 /**
  * Removes the marks for line breaks from a text, or from all texts in arrays and plain objects. It changes the arrays
@@ -80,7 +80,8 @@ export function withoutLineBreaks(value) {
   /** @type {any} */
   const any = value;
   if (typeof any === "string") return /** @type {T} */ (any.replaceAll(LINE_BREAK, ""));
-  if (Array.isArray(any) || (any && Object.getPrototypeOf(any) === Object.prototype))
+  if (Array.isArray(any)) any.forEach((item, index) => (any[index] = withoutLineBreaks(item)));
+  else if (any && Object.getPrototypeOf(any) === Object.prototype)
     for (const key of Object.keys(any)) any[key] = withoutLineBreaks(any[key]);
   return value;
 }

@@ -126,6 +126,7 @@ fn assert_data_is_translated(dir: &Path, language: &Language, whole: &Translatio
     let poster = |folder: &str| read(&dir.join(folder), "cap/poster.svg");
     assert_ne!(poster(language.tag), poster(""));
     assert!(poster("zh-Hans").contains("Noto Sans CJK SC") && !poster("").contains("CJK"));
+    assert!(!poster("zh-Hans").contains('\u{200b}'));
 
     let index: Vec<[String; 4]> = serde_json::from_value(translated("search.json")).expect("items");
     let [found, .., keywords] = index.iter().find(|item| item[2] == "cap/").expect("an entry");
