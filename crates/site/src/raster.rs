@@ -60,7 +60,7 @@ pub struct Rasterizer {
 
 impl Default for Rasterizer {
     fn default() -> Self {
-        Self { language: None, ..Self::for_language("en") }
+        Self { fonts: Fonts::with_installed(east_asian::families("en")), language: None }
     }
 }
 
