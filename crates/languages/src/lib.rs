@@ -3,7 +3,7 @@
 //! A *domain* is one PO file of a language, such as `figures` or `cap`. Each key is in one domain.
 
 use std::collections::BTreeMap;
-use std::sync::LazyLock;
+use std::sync::{LazyLock, Mutex, PoisonError};
 use translations::{Message, Translation};
 
 /// A language other than English that the site is translated into.
@@ -42,7 +42,10 @@ impl Language {
     /// A file has a mistake, which `bivalent messages check` also reports.
     #[must_use]
     pub fn whole(&self) -> Translation {
-        self.read(|_| true)
+        // A book asks again for each of its pages, and a copy costs far less than parsing the files.
+        static PARSED: Mutex<BTreeMap<&str, Translation>> = Mutex::new(BTreeMap::new());
+        let mut parsed = PARSED.lock().unwrap_or_else(PoisonError::into_inner);
+        parsed.entry(self.tag).or_insert_with(|| self.read(|_| true)).clone()
     }
 
     fn read(&self, is_wanted: impl Fn(&str) -> bool) -> Translation {
