@@ -77,7 +77,7 @@ impl PictureArgs {
         let Some(name) = self.lang.as_deref().filter(|name| Some(*name) != default) else {
             return Ok(None);
         };
-        let locale = if name.ends_with(".po") {
+        let locale = if name.to_ascii_lowercase().ends_with(".po") {
             Locale::new(None, Some((name, &input_file::read_input(name, name)?)), built_in)
         } else if name == "en" || languages::find(name).is_some() {
             Locale::new(Some(name), None, built_in)

@@ -208,6 +208,19 @@ fn a_mistake_is_reported_with_its_file_and_line() {
 }
 
 #[test]
+fn the_extension_of_a_translation_may_be_in_capitals() {
+    let project = Project::new("capitals", &STORY.replace("preis.de.po", "DE.JSON"), "");
+    project.write("DE.PO", PO);
+    let output = project.call("render cap --opening --lang DE.PO -o cap.svg");
+    assert_eq!((output.status, &*output.err), (0, ""));
+    assert_has(&project.read("cap.svg"), &["veraltet gelesen"]);
+
+    let translation = translations::Translation::parse(PO).expect("a translation");
+    project.write("src/DE.JSON", &serde_json::json!(translation).to_string());
+    assert_has(&project.call("story embed src/preis.toml").out, &["Schreibzugriff verpasst"]);
+}
+
+#[test]
 fn bold_text_may_start_and_end_with_chinese_punctuation() {
     let story = "[[examples]]\ntitle = 'T'\nlink = 'cap?len=1s'\nmarkdown = true\n\
                  caption = '这就是**“过期读”**的根源，\\*不是\\*`读*。`'";

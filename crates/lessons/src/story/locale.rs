@@ -41,7 +41,8 @@ impl Locale {
         po: Option<(&str, &str)>,
         built_in: impl FnOnce(&str) -> Option<Translation>,
     ) -> Result<Self, String> {
-        if let Some((name, json)) = po.filter(|(name, _)| name.ends_with(".json")) {
+        let is_json = |name: &str| name.to_ascii_lowercase().ends_with(".json");
+        if let Some((name, json)) = po.filter(|(name, _)| is_json(name)) {
             return Self::from_json(tag, json, built_in).map_err(|it| format!("{name}: {it}"));
         }
         let own = po.map(|(name, text)| parse_po(name, text, tag)).transpose()?;
