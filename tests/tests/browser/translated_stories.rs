@@ -62,13 +62,15 @@ fn in_capitals(entry: &str) -> String {
     format!("{}\n", entry.replace(" \"\"", &format!(" {text}")))
 }
 
-/// Writes the story and its translation, and returns their folder.
-fn translated_story() -> PathBuf {
-    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("translated-story");
+/// Writes the story and its translation, and returns their folder. `options` are those of
+/// `story messages`.
+fn translated_story(options: &[&str]) -> PathBuf {
+    let name = format!("translated-story{}", options.concat());
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
     drop(fs::remove_dir_all(&folder));
     fs::create_dir_all(&folder).expect("a folder");
     fs::write(folder.join("preis.toml"), STORY).expect("a file");
-    story(&folder, "messages", &[]);
+    story(&folder, "messages", options);
     let po = fs::read_to_string(folder.join("preis.po")).expect("the messages");
     let entries: Vec<_> = po.split("\n\n").map(in_capitals).collect();
     fs::write(folder.join("preis.po"), entries.join("\n")).expect("a file");
@@ -114,7 +116,7 @@ fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
     if !Capability::EarlyScripts.is_supported() {
         return;
     }
-    let folder = translated_story();
+    let folder = translated_story(&[]);
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
     reader.before_each_page(PREPARE);
@@ -140,5 +142,26 @@ fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
         reader.emulate_print();
         wait_until_true(&reader, "shown('.key p')[0]?.textContent.endsWith('NEIN')");
         reader.assert_translated(&format!("{output} in print"));
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn with_all_messages_the_controls_and_share_of_an_embed_have_no_english() {
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let folder = translated_story(&["--all"]);
+    let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
+    let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });
+    reader.before_each_page(PREPARE);
+    reader.open(&serve_host_page("", &story(&folder, "embed", &["--no-script"])));
+    wait_until_true(&reader, "figure?.shadowRoot && figure.figure?.guide.waits");
+    for (label, opened) in [("CONTROLS", "input[type=range][id]"), ("SHARE", "dialog")] {
+        let button =
+            format!("[...inside('.foot').children].find(it => it.textContent === '{label}')");
+        eval_on_figure(&reader, &format!("{button}.click()"));
+        wait_until_true(&reader, &format!("shown('{opened}').length > 0"));
+        reader.assert_translated(label);
     }
 }

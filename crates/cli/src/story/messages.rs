@@ -36,8 +36,8 @@ pub struct Args {
     /// The language's tag, such as de, if the story has no key language yet
     #[arg(long, value_name = "LANGUAGE")]
     lang: Option<String>,
-    /// Also list the messages that a reader meets by opening the controls or by
-    /// intervening in the run, and those that a built-in language translates
+    /// Also list the messages that a reader meets by opening the controls or Share,
+    /// or by intervening in the run, and those that a built-in language translates
     #[arg(long, verbatim_doc_comment)]
     all: bool,
     /// Write no file, but print a JSON object with the translation of
@@ -162,13 +162,14 @@ fn shown_messages(stories: &[Story]) -> Result<Vec<(Place, &'static str)>> {
     Ok(messages)
 }
 
-/// Appends the messages that a reader meets only by exploring. Finding them takes a few seconds.
+/// Adds the messages that a reader meets only by exploring. Finding them takes a few seconds.
 fn add_explored(messages: &mut Vec<(Place, &'static str)>, stories: &[Story]) -> Result<()> {
     let mut seen: BTreeSet<_> = messages.iter().map(|(_, key)| *key).collect();
     for story in stories {
         let keys = survey::messages(story, true)?.into_iter().map(|(_, key)| key);
         messages.extend(keys.filter(|key| seen.insert(key)).map(|key| (Place::Exploring, key)));
     }
+    messages.sort_by_key(|(place, _)| *place);
     Ok(())
 }
 

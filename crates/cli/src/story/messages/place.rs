@@ -16,6 +16,8 @@ pub enum Place {
     Changed,
     /// The reader has opened the controls, or has intervened in the run. Only `--all` lists these.
     Exploring,
+    /// The reader has opened the dialog "Share". Only `--all` lists these.
+    Sharing,
 }
 
 impl Place {
@@ -32,6 +34,7 @@ impl Place {
             Self::ScreenReader => "screen-readers",
             Self::Changed => "after-a-change",
             Self::Exploring => "exploring",
+            Self::Sharing => "sharing",
         }
     }
 }

@@ -104,6 +104,19 @@ const EXPLORED: &[(Condition, &[&str])] = &[
     ),
 ];
 
+/// The scripts of the dialog "Share", and of the files that it saves.
+const SHARING: &[&str] = &[
+    "panels/share.js",
+    "panels/share-links.js",
+    "panels/qr-code.js",
+    "story/story-link.js",
+    "export/controls.js",
+    "export/offline-file.js",
+    "export/slides.js",
+    "export/video.js",
+    "workers/job.js",
+];
+
 impl Condition {
     fn holds(self, story: &Story) -> bool {
         let mut questions = story.steps.iter().filter_map(|step| step.question.as_ref());
@@ -136,6 +149,10 @@ pub fn messages(story: &Story) -> Vec<(Place, &'static str)> {
         let keys = scripts.iter().flat_map(|script| keys_in(script));
         chosen.extend(keys.map(|key| (Place::Exploring, key)));
     }
+    if Condition::Whole.holds(story) {
+        let keys = SHARING.iter().flat_map(|script| keys_in(script));
+        chosen.extend(keys.map(|key| (Place::Sharing, key)));
+    }
     chosen
 }
 
@@ -148,7 +165,7 @@ mod tests {
         for key in LISTED.iter().flat_map(|(_, _, keys)| *keys) {
             assert!(languages::script_messages().iter().any(|it| it.key == *key), "{key}");
         }
-        for script in EXPLORED.iter().flat_map(|(_, scripts)| *scripts) {
+        for script in EXPLORED.iter().flat_map(|(_, scripts)| *scripts).chain(SHARING) {
             assert!(keys_in(script).next().is_some(), "{script}");
         }
     }
