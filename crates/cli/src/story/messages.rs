@@ -173,6 +173,19 @@ fn add_explored(messages: &mut Vec<(Place, &'static str)>, stories: &[Story]) ->
     Ok(())
 }
 
+/// Removes the author's translations of all messages that `story messages` lists only with `--all`.
+///
+/// # Errors
+/// Fails if a step's link is invalid.
+pub fn drop_optional_translations(story: &mut Story) -> Result<()> {
+    let mut needed = shown_messages(std::slice::from_ref(story))?;
+    needed.retain(|(place, _)| *place < Place::Exploring);
+    if let Some(own) = story.locale.as_mut().and_then(|locale| locale.own.as_mut()) {
+        own.retain(|key| needed.iter().any(|(_, other)| *other == key));
+    }
+    Ok(())
+}
+
 /// Returns the warnings about the messages that a valid story still shows in English.
 ///
 /// # Errors

@@ -57,6 +57,12 @@ fn assert_has(text: &str, parts: &[&str]) {
     parts.iter().for_each(|part| assert!(text.contains(part), "{part}: {text}"));
 }
 
+fn story_in(link: &str) -> Value {
+    let data = URL_SAFE_NO_PAD.decode(link.trim().split_once("#story=").expect("a story").1);
+    let json = miniz_oxide::inflate::decompress_to_vec_zlib(&data.expect("Base64")).expect("zlib");
+    serde_json::from_slice(&json).expect("JSON")
+}
+
 /// Translates each message of a new PO file into capital letters.
 fn in_capitals(po: &str) -> String {
     let (mut english, mut translated) = (String::new(), String::new());
@@ -152,10 +158,7 @@ fn every_output_has_the_translations_as_text() {
         &["**\\*Schritt\\* 2.** Jürgen", "**Frage.** ", "**Antwort zu Schritt 1.** "],
     );
 
-    let link = project.story("link");
-    let data = URL_SAFE_NO_PAD.decode(link.trim().split_once("#story=").expect("a story").1);
-    let json = miniz_oxide::inflate::decompress_to_vec_zlib(&data.expect("Base64")).expect("zlib");
-    let story: Value = serde_json::from_slice(&json).expect("JSON");
+    let story = story_in(&project.story("link"));
     assert_eq!(
         [&story["language"], &story["translation"]["messages"]["Question."]],
         ["de", "Frage."]
@@ -205,6 +208,18 @@ fn a_mistake_is_reported_with_its_file_and_line() {
     }
     let output = Project::new("mistakes", STORY, PO).call("render cap --lang de");
     assert_has(&output.err, &["is not built in", "zh-Hans"]);
+}
+
+#[test]
+fn a_link_leaves_out_the_optional_translations_only_if_they_do_not_fit() {
+    for (length, fits) in [(10, true), (33_000, false)] {
+        let po = format!("{PO}\nmsgid \"Share this story\"\nmsgstr \"{}\"\n", "a".repeat(length));
+        let output = Project::new("optional", STORY, &po).call("story link src/preis.toml");
+        assert_eq!((output.status, output.err.contains("leaves out")), (0, !fits));
+        let messages = &story_in(&output.out)["translation"]["messages"];
+        assert_eq!(messages["Question."], "Frage.");
+        assert_eq!(messages["Share this story"].is_string(), fits);
+    }
 }
 
 #[test]
