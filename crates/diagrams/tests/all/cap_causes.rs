@@ -53,6 +53,16 @@ fn a_crashed_replica_does_not_count_toward_its_side() {
 }
 
 #[test]
+fn replicas_that_replaced_a_write_with_a_sibling_are_not_said_to_have_missed_it() {
+    // A and B both store 871. A then replaces it with 1070, which is concurrent with the old 940.
+    let link = "cap?lat=24ms&loss=1%&shape=exp&jitter=100%&part=none&rate=40&reads=70%&clients=6\
+                &repair=off&sloppy=off&sync=0ms&len=10s&seed=499&ev=xD@6.166";
+    let reason = bounded_run(&diagrams::cap::ENTRY, link).reason().expect("a reason");
+    assert_eq!(reason.basis.causes[0].field("newer"), Some("871"));
+    assert_eq!(kinds(&reason.basis.causes), ["answered-by"]);
+}
+
+#[test]
 fn the_cause_of_a_failed_retry_names_the_retry() {
     let cues = cues("cap?part=none&pace=manual&len=2s&homes=ends&ev=xA@0.03,ic1-1@0.05");
     let failure = cues.iter().find(|cue| cue.kind == "request-timed-out").expect("a timeout");

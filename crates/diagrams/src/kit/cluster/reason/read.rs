@@ -97,8 +97,9 @@ impl ClusterReport<'_> {
         let state = |kind, sentence| {
             recorded(self.values_fact(kind, case).with("peers", ids(replicas)), origin.at, sentence)
         };
+        let answered_by = || state("answered-by", tr!("The answer came from {names}."));
         if !self.is_never_replaced(case) {
-            return Some(state("answered-by", tr!("The answer came from {names}.")));
+            return Some(answered_by());
         }
         let writer = self.home(new_write.id.client);
         let separates = |network: &Connectivity| {
@@ -113,6 +114,9 @@ impl ClusterReport<'_> {
             let cause = state("missed-write", tr!("The answer came from {names}."));
             let sentence = tr!("The write {new} could not cross the partition.");
             joined(cause, Some(state("partitioned", sentence).rests_on(first.at)))
+        } else if matches!(read.outcome, Some(Outcome::Read(_, 2..))) {
+            // A sibling of the old value may be a later write, which has replaced the new value.
+            answered_by()
         } else if matches!(origin.source, Source::Replies(_)) {
             // A sloppy quorum can have fallback replicas, which were never sent the write.
             let sentence = tr!("The read used the quorum of {names}, which did not store {new}.");
