@@ -16,7 +16,7 @@ use protocols::detector::attestation::{Attestation, SUBJECT};
 use protocols::detector::estimate::{Method, Tuning};
 use protocols::detector::monitor::{HeartbeatMonitor, HeartbeatTopology, Msg, TICKS};
 use protocols::detector::swim::Swim;
-use protocols::store::client::Note;
+use protocols::store::client::{Note, WireMessage};
 use protocols::store::lock::{self, Lock};
 use sim::{Input, Intervention, Observer, Setup, SimEvent};
 
@@ -149,7 +149,14 @@ impl Observer<HeartbeatMonitor> for Meter {
 impl Observer<Cluster<Lock>> for Meter {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Lock>>) {
         match event {
-            SimEvent::Sent(_) => self.count(MAIN_SLOT, at),
+            // Each request has one reply, which is counted with it so that jitter cannot move it
+            // out of the count. The holder's reads of the storage after a late reply are no renewals.
+            SimEvent::Sent(message)
+                if matches!(message.msg, WireMessage::Peer(lock::PeerMessage::Acquire(_))) =>
+            {
+                self.count(MAIN_SLOT, at);
+                self.count(MAIN_SLOT, at);
+            }
             SimEvent::Noted(_, Note::Server(lock::Note::StartedRelying(_)))
                 if self.detected[MAIN_SLOT].is_none() =>
             {
@@ -249,7 +256,7 @@ fn quorum_run(params: &Params, kind: EvidenceKind) -> Run<Attestation> {
     Schedule::new(params, Time::ZERO, period).build_run((kind, lifetime), setup(params, machine))
 }
 
-/// Builds the main run with idle clients, so that every message serves the lock.
+/// Builds the main run with idle clients, so that only the lock causes messages.
 fn lease_run(params: &Params) -> Run<Cluster<Lock>> {
     let mut params = params.clone();
     params.clients.pace = Pace::Manual;

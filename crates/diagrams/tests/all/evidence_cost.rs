@@ -195,6 +195,16 @@ fn the_curve_has_the_cost_that_the_figure_shows() {
 }
 
 #[test]
+fn late_replies_do_not_change_the_message_rate_of_a_lease() {
+    // Five replicas each send a request and get a reply every 49 ms.
+    for latency in 20..=24 {
+        let figure = adjusted("evidence-cost?life=100ms", &format!("lat={latency}ms"));
+        let rate = amount(figure.as_ref(), "rate");
+        assert!((rate / 204.0 - 1.0).abs() < 0.005, "{rate} messages a second at {latency} ms");
+    }
+}
+
+#[test]
 fn loss_and_latency_have_an_explanation_and_a_cure() {
     let mut lossy = adjusted("evidence-cost?life=10s&harm=200", "loss=10%");
     let before = amount(lossy.as_ref(), "cost");
