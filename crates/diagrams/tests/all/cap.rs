@@ -434,6 +434,15 @@ fn a_far_moment_of_a_large_run_does_not_hang_the_page() {
     assert!(cap.work(100));
 }
 
+#[test]
+fn a_request_that_has_just_begun_stays_inside_a_narrow_picture() {
+    let link = "cap?mode=ap&n=92&clients=15&part=minority&at=200ms&for=300ms&shape=fixed\
+                &loss=14%&len=1s&seed=43&t=0.6";
+    let mut scene = Scene::default();
+    computed(link).draw(Frame { width: 200.0, height: 992.5, view: None, zoom: 1.0 }, &mut scene);
+    assert_eq!(scene.validate(), Ok(()));
+}
+
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(scaled(150)))]
 
