@@ -56,5 +56,4 @@ pub(crate) mod views;
 
 pub use cluster::HISTORY_MAX;
 pub use geography::SERVERS_MAX;
-pub use parts::label::first_fit;
 pub use parts::pill::pill;

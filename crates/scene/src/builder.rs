@@ -9,6 +9,12 @@ use crate::item::{
 use crate::metrics::ellipsize;
 use crate::target::{LegendTarget, Target};
 
+/// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
+pub const HAIRLINE: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
+
+/// The style of the text in a sequence diagram.
+pub const TEXT: TextStyle = TextStyle::new(13.0);
+
 impl Scene {
     /// Empties the scene and sets its size. It keeps the buffers, so that a frame allocates little,
     /// and it keeps [`Scene::pointed`], [`Scene::print`] and [`Scene::glide`].

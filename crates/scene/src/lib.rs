@@ -14,6 +14,7 @@ mod geometry;
 mod hit;
 pub mod id_marks;
 mod item;
+pub mod label;
 pub mod layout;
 mod legibility;
 pub mod metrics;
@@ -24,7 +25,7 @@ pub mod target;
 pub mod tokens;
 mod validate;
 
-pub use builder::{PathBuilder, TextStyle};
+pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
 pub use fitting::Unfitted;
 pub use geometry::sin_cos;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};

@@ -28,7 +28,7 @@ const CORE: [(&str, &str); 22] = [
     ("languages", "i18n translations"),
     ("lessons", "challenges figure i18n machine params scene svg translations"),
     ("challenges", "i18n"),
-    ("adversary", "challenges check diagrams explore i18n machine scene sim"),
+    ("adversary", "challenges check explore i18n machine scene sim"),
     ("histories", "check figure i18n input machine scene svg"),
     ("lab", "check diagrams explore figure histories i18n input machine models params scene svg"),
 ];

@@ -8,9 +8,8 @@ use crate::stall::Unmet;
 use crate::step::Step;
 use crate::world::{Request, Violation, World};
 use challenges::Workload;
-use diagrams::kit::sequence::TEXT;
 use i18n::tr;
-use scene::{Point, Rect, Shape, Style, Token};
+use scene::{Point, Rect, Shape, Style, TEXT, Token};
 
 /// The share of a lane's height that a partition shades on each side of the lane's line.
 const PARTITION_HALF_SHARE: f32 = 0.46;

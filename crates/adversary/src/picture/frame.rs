@@ -6,11 +6,9 @@ use crate::nodes::node_name;
 use crate::recording::Valency;
 use crate::replay::Outcome;
 use crate::step::Step;
-use diagrams::kit::first_fit;
-use diagrams::kit::lanes::HAIRLINE;
-use diagrams::kit::sequence::TEXT;
 use i18n::tr;
-use scene::{Point, Rect, Shape, Style, TextStyle, Token, metrics};
+use scene::label::first_fit;
+use scene::{HAIRLINE, Point, Rect, Shape, Style, TEXT, TextStyle, Token, metrics};
 
 /// The smallest distance between two numbers of the step axis, in pixels.
 const TICK_DISTANCE: f32 = 30.0;

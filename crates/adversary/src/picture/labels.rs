@@ -1,7 +1,6 @@
 //! Places the labels on the lanes so that none overlap. Minor labels are dropped first.
 
-use diagrams::kit::sequence::TEXT;
-use scene::{Point, Rect, Scene, Style, Token, metrics};
+use scene::{Point, Rect, Scene, Style, TEXT, Token, metrics};
 
 const HALF_HEIGHT: f32 = 8.5;
 const PADDING: f32 = 4.0;

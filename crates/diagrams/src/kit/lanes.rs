@@ -6,6 +6,8 @@ use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
+pub use scene::HAIRLINE;
+
 /// The style of one kind of message: its legend symbol, its line and its mark.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct MessageStyle {
@@ -36,9 +38,6 @@ impl MessageStyle {
 
 /// The style of the playhead.
 pub const PLAYHEAD: Style = Style::stroke(Token::Ink, 1.5).dashed();
-
-/// The style of a lane or a link. It is fainter than the events on it, but visible in both themes.
-pub const HAIRLINE: Style = Style { alpha: 110, ..Style::stroke(Token::Muted, 1.25) };
 
 /// The id of the legend symbol for a lost message.
 pub const LOST: &str = "lost";

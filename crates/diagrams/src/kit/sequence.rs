@@ -11,10 +11,9 @@ use super::parts::symbols;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use scene::{Hit, Point, Rect, Scene, Style, Token, metrics};
 
-/// The style of the diagram's text.
-pub const TEXT: TextStyle = TextStyle::new(13.0);
+pub use scene::TEXT;
 
 /// The number of latest messages that may get a label. Finding a label can be slow.
 const LABELLED_MAX: usize = 64;
