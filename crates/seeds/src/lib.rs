@@ -3,6 +3,8 @@
 //!
 //! By default, a test runs a fixed sample of its seeds and cases. `cargo xtask test --all-seeds`
 //! runs all of them, by setting the environment variable [`VARIABLE`].
+//!
+//! Property tests take their seed from `PROPTEST_RNG_SEED`, which `.cargo/config.toml` sets.
 
 use std::iter::StepBy;
 use std::ops::Range;
@@ -57,6 +59,14 @@ pub fn scaled<T: TryFrom<u32>>(for_all_seeds: u32) -> T {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use proptest::test_runner::{Config, RngSeed};
+
+    /// The variable seeds the default configuration, and overrides that of each `proptest!` block.
+    #[test]
+    fn property_tests_have_a_fixed_seed() {
+        let seed = Config::default().rng_seed;
+        assert_ne!(seed, RngSeed::Random, "set PROPTEST_RNG_SEED in .cargo/config.toml");
+    }
 
     #[test]
     fn the_samples_of_all_offsets_cover_the_cases_and_none_is_empty() {

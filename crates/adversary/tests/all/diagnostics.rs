@@ -5,7 +5,6 @@ use adversary::{Attack, ScriptError, warnings};
 use challenges::Challenge;
 use lessons::challenges::CHALLENGES;
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 /// Compiles a script and starts its nodes. Returns the error, if there is one.
 fn error_in(challenge: &Challenge, script: &str) -> Option<ScriptError> {
@@ -294,7 +293,7 @@ fn correct_scripts_get_no_warnings() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 600, rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 600, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn any_text_is_checked_without_a_panic(

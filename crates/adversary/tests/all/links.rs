@@ -5,7 +5,6 @@ use adversary::{Replay, ScriptLink};
 use challenges::Challenge;
 use lessons::challenges::CHALLENGES;
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 fn link(run: &str) -> ScriptLink {
     let script = start("cap", "local-reads").to_owned();
@@ -137,7 +136,7 @@ fn stored_links_replay_the_same_runs() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn any_steps_are_replayed_or_refused(

@@ -3,7 +3,6 @@
 use crate::attack;
 use adversary::{Attack, ScriptError, Status};
 use proptest::prelude::*;
-use proptest::test_runner::RngSeed;
 
 /// Returns the error of a script whose second line is the body of `on_read`.
 fn error(body: &str) -> ScriptError {
@@ -81,7 +80,7 @@ const STATEMENTS: [&str; 14] = [
 ];
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 60, rng_seed: RngSeed::Fixed(46), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: 60, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     #[ignore = "slow: cargo xtask test"]
