@@ -6,11 +6,16 @@ use anyhow::Result;
 use figure::Entry;
 use figure::curves::SampledRun;
 use lab::sweep::{self, Outcomes, Plan, Shard};
+use std::env;
 use std::io::{self, IsTerminal};
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
+
+/// The environment variable that overrides the time between two progress reports, in milliseconds.
+/// A test sets it to learn without delay that a run has completed.
+const PROGRESS_VARIABLE: &str = "BIVALENT_PROGRESS_MS";
 
 /// Executes the runs of one shard. After an interrupt, returns the runs completed so far.
 ///
@@ -79,23 +84,22 @@ struct Progress {
     done: usize,
     total: usize,
     is_terminal: bool,
+    interval: Duration,
     last_report: Instant,
 }
 
 impl Progress {
     fn new(total: usize) -> Self {
-        Self {
-            done: 0,
-            total,
-            is_terminal: io::stderr().is_terminal(),
-            last_report: Instant::now(),
-        }
+        let is_terminal = io::stderr().is_terminal();
+        let default_ms = if is_terminal { 100 } else { 10_000 };
+        let chosen_ms = env::var(PROGRESS_VARIABLE).ok().and_then(|text| text.parse::<u64>().ok());
+        let interval = Duration::from_millis(chosen_ms.unwrap_or(default_ms));
+        Self { done: 0, total, is_terminal, interval, last_report: Instant::now() }
     }
 
     fn advance(&mut self) {
         self.done += 1;
-        let interval = Duration::from_millis(if self.is_terminal { 100 } else { 10_000 });
-        if self.last_report.elapsed() < interval {
+        if self.last_report.elapsed() < self.interval {
             return;
         }
         self.last_report = Instant::now();

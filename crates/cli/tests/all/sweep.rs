@@ -199,20 +199,26 @@ fn both_commands_have_help_with_an_example() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn an_interrupted_sweep_prints_its_completed_runs() {
+    use std::io::{BufRead, BufReader, Read};
     use std::process::{Command, Stdio};
 
     let mut sweep = Command::new(env!("CARGO_BIN_EXE_bivalent"));
     let sweep = sweep.args(["sweep", "cap?len=2s", "--seeds", "0..100000", "--csv"]);
-    let sweep =
-        sweep.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().expect("the sweep starts");
-    std::thread::sleep(std::time::Duration::from_secs(3));
+    sweep.env("BIVALENT_PROGRESS_MS", "0").stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut sweep = sweep.spawn().expect("the sweep starts");
+    // The first progress report shows that the sweep handles signals and has completed a run.
+    let mut stderr = BufReader::new(sweep.stderr.take().expect("a pipe"));
+    let mut err = String::new();
+    stderr.read_line(&mut err).expect("a progress report");
     // The signal is sent twice, because `timeout` signals both the program and its process group.
     let sweep_id = sweep.id().to_string();
     let killed = Command::new("kill").args([&sweep_id, &sweep_id]).status().expect("kill runs");
     assert!(killed.success());
+    // The two lines on stdout fit in their pipe, so reading stderr first cannot block the sweep.
+    stderr.read_to_string(&mut err).expect("text");
     let output = sweep.wait_with_output().expect("the sweep ends");
-    let (out, err) =
-        (String::from_utf8_lossy(&output.stdout), String::from_utf8_lossy(&output.stderr));
+    let out = String::from_utf8_lossy(&output.stdout);
+    assert!(err.starts_with("1 of 100000 runs\n"), "{err}");
     assert_eq!((output.status.code(), out.lines().count()), (Some(2), 2), "{out}{err}");
     assert!(err.contains("interrupted after "), "{err}");
 }
