@@ -21,12 +21,17 @@ env:
   TAG: ${{ github.ref_name }}
 
 jobs:
-  # The job runs as root on Debian, so that `cargo xtask` can install Chromium and its driver.
+  # The job runs as root on Debian, so that `cargo xtask` can install Chromium, pandoc and codespell.
   test:
     runs-on: ubuntu-24.04
-    container: rust:1.95-bookworm
+    container:
+      image: rust:1.95-bookworm
+      options: --init
+    timeout-minutes: 300
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - name: Compare the tag with the version
         run: |
           version=$(sed -n 's/^version = "\(.*\)"$/\1/p' Cargo.toml)
@@ -34,10 +39,9 @@ jobs:
             echo "::error::The tag is $TAG, but Cargo.toml has the version $version."
             exit 1
           fi
-      - uses: actions/setup-node@v5
+      - uses: ./.github/actions/setup
         with:
-          node-version: 22
-      - run: rustup toolchain install
+          cache: all-seeds
       - run: cargo xtask test --all-seeds
 
   # `cargo xtask` works only on Unix, so these builds use plain Cargo. The job `pack` adds the licences.
@@ -50,10 +54,13 @@ jobs:
           - { os: macos-15-intel, target: x86_64-apple-darwin }
           - { os: windows-2025, target: x86_64-pc-windows-msvc, extension: .exe }
     runs-on: ${{ matrix.os }}
+    timeout-minutes: 90
     env:
       TARGET: ${{ matrix.target }}
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - run: rustup toolchain install && rustup target add "$TARGET"
       # Not in Bash, because on Windows its `link` can hide the linker.
       - name: Build the commands
@@ -73,11 +80,15 @@ jobs:
             target/${{ matrix.target }}/release/mdbook-bivalent${{ matrix.extension }}
 
   # Builds the site and the commands for x86_64-unknown-linux-gnu, and packs all archives.
+  # Like `commands`, it uses no cache, so that a release depends only on its sources.
   pack:
     needs: [test, commands]
     runs-on: ubuntu-24.04
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
       - uses: actions/setup-node@v5
         with:
           node-version: 22
@@ -99,6 +110,7 @@ jobs:
   release:
     needs: pack
     runs-on: ubuntu-24.04
+    timeout-minutes: 15
     permissions:
       contents: write
     steps:
@@ -115,45 +127,17 @@ jobs:
           gh release create "$TAG" --verify-tag --prerelease="$prerelease" --title "Bivalent ${TAG#v}" \
             --notes "README.md in each archive explains its use. CHANGELOG.md lists the changes." ./*
 
-  # A deployment replaces the whole site, so it is assembled from all releases. The newest version
-  # provides the top level, and each version keeps its folder in v/. Pre-releases are left out by
-  # their tags, because `sort` would put v1.0.0-rc.1 after v1.0.0.
+  # The workflow CI publishes the site, with main at the top level and every release in v/. It runs
+  # on main, because Pages ignores a deployment from a tag whose commit is already deployed:
+  # https://github.com/actions/deploy-pages/issues/383
   pages:
     needs: release
     if: ${{ !contains(github.ref_name, '-') }}
     runs-on: ubuntu-24.04
+    timeout-minutes: 5
     permissions:
-      contents: read
-      id-token: write
-      pages: write
-    environment:
-      name: github-pages
-      url: ${{ steps.deployment.outputs.page_url }}
+      actions: write
     steps:
-      - id: pages
-        uses: actions/configure-pages@v6
-      - name: Assemble the site and set its address
+      - run: gh workflow run ci.yml --ref main
         env:
-          BASE: ${{ steps.pages.outputs.base_url }}
           GH_TOKEN: ${{ github.token }}
-        run: |
-          gh release list --exclude-drafts --exclude-pre-releases --limit 1000 \
-            --json tagName --jq '.[].tagName' | grep -E '^v[0-9.]+$' | sort --version-sort > tags
-          mkdir versions
-          while read -r tag; do
-            name="bivalent-${tag#v}"
-            commands="$name-x86_64-unknown-linux-gnu"
-            gh release download "$tag" --pattern "$name.tar.gz" --pattern "$commands.tar.gz"
-            tar -xzf "$name.tar.gz"
-            tar -xzf "$commands.tar.gz"
-            "$commands/bivalent" site "$name" --base "$BASE"
-            mv "$name/v/${tag#v}" versions/
-            rm -rf site
-            mv "$name" site
-          done < tags
-          mv versions/* site/v/
-      - uses: actions/upload-pages-artifact@v5
-        with:
-          path: site
-      - id: deployment
-        uses: actions/deploy-pages@v5

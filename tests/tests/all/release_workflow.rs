@@ -1,5 +1,7 @@
-//! The scripts of the release workflow, run against a stub of GitHub's command `gh`.
+//! The GitHub workflows. The release workflow's script runs against a stub of GitHub's command `gh`.
+//! The tests of the site's assembly are in `crates/xtask/src/release/pages.rs`.
 
+use std::fs;
 use std::process::Command;
 
 const WORKFLOW: &str = include_str!("../../../.github/workflows/release.yml");
@@ -24,8 +26,32 @@ fn a_tag_with_a_suffix_becomes_a_pre_release() {
     }
 }
 
+/// Returns the file name and the text of each workflow.
+fn workflows() -> Vec<(String, String)> {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../.github/workflows");
+    let read = |file: fs::DirEntry| {
+        let text = fs::read_to_string(file.path()).expect("a workflow");
+        (file.file_name().to_string_lossy().into_owned(), text)
+    };
+    fs::read_dir(folder).expect(folder).map(|file| read(file.expect("a file"))).collect()
+}
+
 #[test]
-fn the_site_is_assembled_from_the_full_releases_in_version_order() {
-    let prelude = "gh() { printf '%s\\n' v0.10.0-rc.1 v0.10.0 v0.2.1 v0.9.0; }";
-    assert_eq!(run("gh release list", "> tags", prelude), "v0.2.1\nv0.9.0\nv0.10.0\n");
+fn every_job_has_a_time_limit() {
+    for (name, text) in workflows() {
+        let count = |key: &str| text.matches(&format!("\n    {key}:")).count();
+        assert!(count("runs-on") > 0, "{name} has no job");
+        assert_eq!(count("timeout-minutes"), count("runs-on"), "a job of {name} has no time limit");
+    }
+}
+
+#[test]
+fn only_main_is_deployed_and_only_after_the_tests() {
+    let mut deploying = workflows();
+    deploying.retain(|(_, text)| text.contains("uses: actions/deploy-pages"));
+    let [(name, text)] = &deploying[..] else { panic!("exactly one workflow must deploy") };
+    assert!(text.contains("  site:\n    if: github.ref == 'refs/heads/main'\n"));
+    assert!(text.contains("  deploy:\n    needs: [test, site]\n"));
+    assert!(text.contains("  workflow_dispatch:\n"));
+    assert!(WORKFLOW.contains(&format!("gh workflow run {name} --ref main")));
 }

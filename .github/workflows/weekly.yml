@@ -1,0 +1,33 @@
+# Runs the full tests with all seeds, on main every Monday or on request.
+name: Weekly
+
+on:
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: weekly-${{ github.ref }}
+
+env:
+  CARGO_INCREMENTAL: "0"
+
+jobs:
+  # The job runs as root on Debian, so that `cargo xtask` can install Chromium, pandoc and codespell.
+  test:
+    runs-on: ubuntu-24.04
+    container:
+      image: rust:1.95-bookworm
+      options: --init
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+        with:
+          cache: all-seeds
+      - run: cargo xtask test --all-seeds
