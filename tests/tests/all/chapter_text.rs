@@ -31,16 +31,22 @@ fn the_chapter_has_7_000_to_13_000_words() {
     assert!((7_000..=13_000).contains(&words), "{words} words");
 }
 
-#[test]
-fn every_released_anchor_exists_once() {
+/// Returns the anchors of the headings, the figures and the spans in a part of the chapter.
+fn anchors(markdown: &str) -> Vec<String> {
     let mut ids = Vec::new();
-    for (index, piece) in pieces().iter().enumerate() {
+    for (index, piece) in markdown.split("```").enumerate() {
         let marker = if index % 2 == 0 { "<span id=\"" } else { "\nlabel = \"" };
         let named = piece.split(marker).skip(1).filter_map(|rest| rest.split('"').next());
         ids.extend(named.map(str::to_owned));
         let headings = piece.lines().filter(|line| index % 2 == 0 && line.starts_with('#'));
         ids.extend(headings.map(|line| anchor(line.trim_start_matches('#'))));
     }
+    ids
+}
+
+#[test]
+fn every_released_anchor_exists_once() {
+    let ids: Vec<_> = chapter_files().iter().flat_map(|file| anchors(&section(file))).collect();
     let released = include_str!("../../compatibility/chapter-anchors.txt").lines();
     let wrong: Vec<_> =
         released.filter(|id| ids.iter().filter(|other| other == id).count() != 1).collect();
@@ -48,6 +54,20 @@ fn every_released_anchor_exists_once() {
         wrong, [""; 0],
         "use each once, as a heading, a label or a <span id=\"...\"></span>"
     );
+}
+
+/// mdBook writes each source file as one page, in every language.
+#[test]
+fn every_released_page_of_the_book_keeps_its_anchors() {
+    for line in include_str!("../../compatibility/book-pages.tsv").lines() {
+        let (page, released) = line.split_once('\t').expect(line);
+        let file = page.replace(".html", ".md");
+        assert!(chapter_files().contains(&file), "{page} is gone");
+        let ids = anchors(&section(&file));
+        for id in released.split(' ') {
+            assert!(ids.iter().any(|other| other == id), "{page}#{id} is gone");
+        }
+    }
 }
 
 /// A citation in the text.

@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 3] = [
+const CORPUS: [(&str, &str); 4] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -18,6 +18,10 @@ const CORPUS: [(&str, &str); 3] = [
     (
         include_str!("../../compatibility/links-0.3.0.tsv"),
         "4f8e0d6ec8aae4deb0c06b81476607613d30b943b0ad4da819b249ac31b7e1b2",
+    ),
+    (
+        include_str!("../../compatibility/links-0.4.0.tsv"),
+        "1379aa0ecf0fafea1520a446bcad8d4e51bf1b7bf96a7dd145130f209183740f",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");

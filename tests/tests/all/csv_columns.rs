@@ -4,7 +4,10 @@ use lab::sweep::{Column, Plan, ResultOptions, SweepRequest, released_column_rank
 use suite::runs::open;
 
 /// Each line has a link, the varied parameter or the key of a curve, and the header.
-const HEADERS: &str = include_str!("../../compatibility/csv-headers-0.3.0.tsv");
+const HEADERS: &str = concat!(
+    include_str!("../../compatibility/csv-headers-0.3.0.tsv"),
+    include_str!("../../compatibility/csv-headers-0.4.0.tsv"),
+);
 
 fn recorded(flag: &str) -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
     HEADERS.lines().filter_map(move |line| {

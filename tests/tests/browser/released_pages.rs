@@ -1,6 +1,6 @@
 //! Pages and story links that were made for earlier releases keep their point.
 
-use crate::host_page::{serve_host_page, wait_for_live_figures};
+use crate::host_page::{open_host_page, serve_host_page, wait_for_live_figures};
 use crate::reader::Reader;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
@@ -18,9 +18,12 @@ const REDRAWN_STEPS: &str = "<ol slot=steps>\
 const RECORD_WARNINGS: &str = "window.warnings = []; console.warn = text => warnings.push(text)";
 
 fn recorded_link(name: &str) -> String {
-    let record = include_str!("../../compatibility/browser-0.3.0.json");
-    let record: Value = serde_json::from_str(record).expect("JSON");
-    record[name].as_str().expect(name).to_owned()
+    let records = [
+        include_str!("../../compatibility/browser-0.3.0.json"),
+        include_str!("../../compatibility/browser-0.4.0.json"),
+    ];
+    let records = records.map(|text| serde_json::from_str::<Value>(text).expect("JSON"));
+    records.iter().find_map(|record| record[name].as_str()).expect(name).to_owned()
 }
 
 /// Waits until an expression is true. In it, `figure` is the element with this id, and `shown(css)`
@@ -129,4 +132,20 @@ fn only_the_editor_shows_a_highlight_that_is_not_drawn() {
     reader.press_named("Start from a copy of “Mine”");
     reader.press_named("Preview the story");
     reader.wait_for_text(".notice", "It cannot highlight \"n:Z\"");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_story_link_keeps_its_language() {
+    for (name, css, text) in [
+        ("German story link", ".steps small", "Schritt 1 von 2"),
+        ("Russian story link", ".caption", "скрывает новую цену"),
+        ("Chinese story link", ".caption", "与其他副本隔开"),
+    ] {
+        let src = recorded_link(name).replace("/#", "#");
+        let browser =
+            open_host_page(&format!("<bivalent-figure id=story src='{src}'></bivalent-figure>"));
+        let is_shown = format!("shown('{css}').some(el => el.textContent.includes('{text}'))");
+        wait_on(&browser, "story", &format!("figure.shadowRoot && {is_shown}"));
+    }
 }

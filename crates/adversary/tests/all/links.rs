@@ -129,7 +129,9 @@ fn stored_links_replay_the_same_runs() {
             panic!("{line}")
         };
         let replay = Replay::of_link(&parse(link).expect("a link")).expect(line);
-        assert_eq!(format!("{:?}", replay.goal().expect("a goal")).to_lowercase(), goal);
+        let stalled = replay.link.stall.map(|_| "stalled".to_owned());
+        let found = replay.goal().map(|goal| format!("{goal:?}").to_lowercase()).or(stalled);
+        assert_eq!(found.as_deref(), Some(goal));
         assert_eq!(replay.line.to_string(), script_line);
     }
     assert!(stored.lines().count() >= CHALLENGES.len());

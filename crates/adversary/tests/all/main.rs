@@ -6,6 +6,7 @@ mod files;
 mod library;
 mod links;
 mod mutants;
+mod released_challenges;
 mod replays;
 mod scripts;
 mod stalls;

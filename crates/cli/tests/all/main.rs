@@ -23,6 +23,7 @@ mod permalinks;
 mod quorum;
 mod reference;
 mod released_stories;
+mod released_translations;
 mod render;
 mod render_print;
 mod render_slides;

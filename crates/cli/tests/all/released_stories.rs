@@ -42,7 +42,7 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
         errors.lock().expect("no panic").extend(found.map(|problem| format!("{name}:{problem}")));
     };
     rayon_core::scope(|scope| {
-        for release in ["0.2.0", "0.3.0"] {
+        for release in ["0.2.0", "0.3.0", "0.4.0"] {
             let kinds = ["stories", "incidents", "lessons"];
             for story in kinds.into_iter().flat_map(|kind| recorded_stories(release, kind)) {
                 scope.spawn(|_| check(story));

@@ -57,7 +57,8 @@ fn assert_has(text: &str, parts: &[&str]) {
     parts.iter().for_each(|part| assert!(text.contains(part), "{part}: {text}"));
 }
 
-fn story_in(link: &str) -> Value {
+/// Returns the JSON of the story in a link.
+pub fn story_in(link: &str) -> Value {
     let data = URL_SAFE_NO_PAD.decode(link.trim().split_once("#story=").expect("a story").1);
     let json = miniz_oxide::inflate::decompress_to_vec_zlib(&data.expect("Base64")).expect("zlib");
     serde_json::from_slice(&json).expect("JSON")

@@ -53,6 +53,10 @@ pub fn assert_complete(dir: &Path) {
                 .collect::<Vec<_>>()
         });
         assert_eq!(translated, english, "the chapter's anchors");
+        for anchor in include_str!("../../../../../tests/compatibility/chapter-anchors.txt").lines()
+        {
+            assert!(translated.iter().any(|id| id == anchor), "{anchor} is gone");
+        }
         assert_incidents_are_translated(dir, language.tag, &whole);
         let front_page = read(&dir.join(language.tag), "index.html");
         for text in lessons::tours::all().iter().flat_map(|tour| [&tour.title, &tour.about]) {
