@@ -63,13 +63,13 @@ impl Language {
 /// Returns each message of the scripts in `web/js/` once, with the files that contain it.
 #[must_use]
 pub fn script_messages() -> &'static [Message] {
-    const USES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scripts.rs"));
+    // A test generates this list. If the build read the scripts, each edit of a script would
+    // recompile the site generator and the command.
+    const USES: &[(&str, &str)] = include!("../script-messages.in");
     static MESSAGES: LazyLock<Vec<Message>> = LazyLock::new(|| {
         let mut files: BTreeMap<&str, Vec<String>> = BTreeMap::new();
-        for (key, file) in USES {
-            let references = files.entry(key).or_default();
-            references.push((*file).to_owned());
-            references.dedup();
+        for (file, key) in USES {
+            files.entry(key).or_default().push((*file).to_owned());
         }
         let message = |(key, references): (&str, _)| Message { key: key.to_owned(), references };
         files.into_iter().map(message).collect()

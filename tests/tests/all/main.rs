@@ -36,6 +36,7 @@ mod raft_sweep;
 mod register_sweep;
 mod release_workflow;
 mod released_examples;
+mod script_messages;
 mod store_models;
 mod store_scripts;
 mod store_wrapper;
