@@ -84,7 +84,8 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         lab::open::entry(id).map_err(|error| open::with_suggestion(&error, Some(&error)))?;
     }
     let warn = |message: &str| terminal::print_stderr(&format!("note: {message}\n"));
-    let options = site::Options { base, only, warn: &warn, translate };
+    let images = only.map_or(site::Selection::All, site::Selection::Only);
+    let options = site::Options { base, images, warn: &warn, translate };
     if let Some(tag) = &args.translation_only {
         let language = languages::find(tag).with_context(|| format!("unknown language {tag:?}"))?;
         // The English build has already printed the warnings about the same runs.
@@ -111,7 +112,9 @@ fn translate(dir: &Path, options: site::Options<'_>, language: &Language) -> Res
     let mut command = Command::new(std::env::current_exe().with_context(failure)?);
     command.args(["site", "--translation-only", language.tag]);
     command.args(options.base.map(|base| format!("--base={base}")));
-    command.args(options.only.map(|id| format!("--only={id}")));
+    if let site::Selection::Only(id) = options.images {
+        command.arg(format!("--only={id}"));
+    }
     let status = command.arg("--").arg(dir).status().with_context(failure)?;
     ensure!(status.success(), failure());
     Ok(())

@@ -10,7 +10,7 @@ pub use translation::build_translation;
 
 use crate::assets::Assets;
 use crate::files::write;
-use crate::images::ExampleImage;
+use crate::images::{ExampleImage, Selection};
 use crate::pages::{self, Site, manual};
 use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
@@ -38,9 +38,8 @@ const RETIRED_SOURCE: &str = "retired.js";
 pub struct Options<'a> {
     /// The site's public URL, without a final slash. If it is `None`, all addresses are relative.
     pub base: Option<&'a str>,
-    /// The id of the only diagram that gets all its images. The others get a page and a rough
-    /// poster.
-    pub only: Option<&'a str>,
+    /// The diagrams that get all their images.
+    pub images: Selection<'a>,
     /// Receives each warning about a run, for example that an event limit ended it early.
     pub warn: &'a (dyn Fn(&str) + Sync),
     /// Calls [`build_translation`] with its arguments, in a new process.
@@ -134,7 +133,7 @@ impl Builder<'_> {
     }
 
     fn wants_all_images(&self, entry: &Entry) -> bool {
-        self.options.only.is_none_or(|id| id == entry.id)
+        self.options.images.includes(entry.id)
     }
 
     /// Computes the whole run of a link and seeks to a representative time.
@@ -160,14 +159,19 @@ impl Builder<'_> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let wants_all_images = self.wants_all_images(entry);
         let example = lessons::of(entry.id).first_example();
+        let has_run = self.options.images != Selection::Nothing;
         let mut figure = if wants_all_images {
             self.example_run(entry, example)
-        } else {
+        } else if has_run {
             main_run(entry, example)
+        } else {
+            entry.open(&Link::parse(&example.link).0)
         };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
         self.write_page(&file("index.html"), page)?;
-        self.write_page(&file("poster.svg"), images::poster(figure.as_mut(), None))?;
+        let poster =
+            if has_run { images::poster(figure.as_mut(), None) } else { images::cover(entry) };
+        self.write_page(&file("poster.svg"), poster)?;
         self.write_page(&file("cover.svg"), images::cover(entry))?;
         if wants_all_images {
             let image = images::poster(self.complete_run(entry, "").as_mut(), None);
@@ -176,7 +180,7 @@ impl Builder<'_> {
         Ok(figure)
     }
 
-    /// Writes a diagram's page and the files next to it. If [`Options::only`] excludes the diagram,
+    /// Writes a diagram's page and the files next to it. If [`Options::images`] excludes the diagram,
     /// this skips the slow parts: the social card and the extra runs that its charts need.
     fn write_diagram(&self, entry: &Entry) -> Result<()> {
         let file = |name: &str| format!("{}/{name}", entry.id);
@@ -262,7 +266,7 @@ impl Builder<'_> {
         self.write_page(&format!("{folder}index.html"), page)
     }
 
-    /// Draws the steps of an incident's story, unless `only` excludes its diagram. In English, warns
+    /// Draws the steps of an incident's story, if its diagram is selected. In English, warns
     /// of each step that disagrees with its run. Returns each image with its alt text.
     fn step_images(&self, incident: &Incident, story: &Story) -> Result<Vec<(String, String)>> {
         let mut drawn = Vec::new();
@@ -286,7 +290,7 @@ impl Builder<'_> {
 
     /// Writes the chapter's page and its static images.
     fn write_chapter(&self) -> Result<()> {
-        let files = pages::read::files(&self.site, self.options.only)?;
+        let files = pages::read::files(&self.site, self.options.images)?;
         files.into_iter().try_for_each(|(path, text)| self.write_page(&path, text))
     }
 
@@ -294,9 +298,11 @@ impl Builder<'_> {
     fn write_other_pages(&self) -> Result<()> {
         let site = &self.site;
         self.write("index.html", pages::gallery::render(site)?)?;
-        let featured = pages::gallery::featured();
-        let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
-        self.write("card.png", social_card::for_site(figure.as_mut())?)?;
+        if self.options.images != Selection::Nothing {
+            let featured = pages::gallery::featured();
+            let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
+            self.write("card.png", social_card::for_site(figure.as_mut())?)?;
+        }
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
         self.write(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;

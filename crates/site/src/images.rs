@@ -17,6 +17,24 @@ pub const POSTER_SIZE: (u16, u16) = (816, 459);
 /// The name of the folders that hold the images of examples, tour steps and incidents.
 pub const FOLDER: &str = "stills";
 
+/// The diagrams whose static images and precomputed results a build writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Selection<'a> {
+    /// All diagrams.
+    All,
+    /// The diagram with this id. The others get a page and a rough poster.
+    Only(&'a str),
+    /// No diagram, so the build computes no run. Each poster shows only the diagram's title.
+    Nothing,
+}
+
+impl Selection<'_> {
+    /// Returns true if the diagram with this id is selected.
+    pub(crate) fn includes(self, id: &str) -> bool {
+        self == Selection::All || self == Selection::Only(id)
+    }
+}
+
 /// The static image of a current or a retired example.
 pub struct ExampleImage {
     /// The example's diagram.

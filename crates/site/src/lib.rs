@@ -16,6 +16,7 @@ mod modules;
 mod offline;
 mod pages;
 pub mod precomputed;
+#[cfg(feature = "raster")]
 pub mod raster;
 mod search;
 mod social_card;
@@ -24,3 +25,4 @@ mod templates;
 pub mod versions;
 
 pub use generate::{Options, build, build_translation, update_lists};
+pub use images::Selection;

@@ -3,7 +3,8 @@
 //! A static host returns the same card for every run of a page. A card therefore shows no result:
 //! its picture is a sketch of the diagram, without words, status symbols or status colours.
 
-use crate::raster;
+#[cfg(feature = "raster")]
+use crate::raster::png;
 use anyhow::Result;
 use figure::{Entry, Figure, Frame};
 use scene::metrics::wrap;
@@ -82,7 +83,12 @@ fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
     let panel = panel.trim_end().trim_end_matches("</svg>");
     let card =
         format!("{panel}<g transform=\"translate({left} 0) scale({zoom})\">{picture}</g></svg>");
-    raster::png(&card, 1.0, figure.entry().title)
+    png(&card, 1.0, figure.entry().title)
+}
+
+#[cfg(not(feature = "raster"))]
+fn png(_svg: &str, _scale: f32, title: &str) -> Result<Vec<u8>> {
+    anyhow::bail!("the card of {title} needs the feature `raster`")
 }
 
 /// Gives an item neutral colours. Returns false, to drop the item, if it could reveal a result.

@@ -2,6 +2,7 @@
 //! of the mdBook preprocessor expands its figures.
 
 use super::{Page, Site};
+use crate::images::Selection;
 use crate::markdown::{self, Section, Target};
 use crate::templates::list;
 use crate::{images, modules, versions};
@@ -58,13 +59,13 @@ pub fn contents() -> Value {
     list(sections, |Section { id, title }| context! { id, title })
 }
 
-/// Returns the path and content of the page and of its static images. If `only` names a diagram,
-/// the figures of the other diagrams are neither checked nor drawn.
+/// Returns the path and content of the page and of its static images. The figures of diagrams
+/// outside `selection` are neither checked nor drawn.
 ///
 /// # Errors
 /// Fails if a block is invalid, or if one of its claims is false.
-pub fn files(site: &Site<'_>, only: Option<&str>) -> Result<Vec<(String, String)>> {
-    let images = Images { only, query: site.assets.query(), files: RefCell::default() };
+pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, String)>> {
+    let images = Images { selection, query: site.assets.query(), files: RefCell::default() };
     let figure_count = Cell::new(0);
     let target = OutputTarget {
         html: true,
@@ -130,8 +131,8 @@ fn resolve(link: &str) -> Target {
 
 /// Collects the page's static images.
 struct Images<'a> {
-    /// The only diagram whose figures are drawn, or `None` to draw all.
-    only: Option<&'a str>,
+    /// The diagrams whose figures are drawn.
+    selection: Selection<'a>,
     /// The query that makes an image's address unique to the build.
     query: String,
     /// The path within the site and the content of each image.
@@ -140,7 +141,7 @@ struct Images<'a> {
 
 impl HostPage for Images<'_> {
     fn wants_images(&self, diagram: &str) -> bool {
-        self.only.is_none_or(|id| id == diagram)
+        self.selection.includes(diagram)
     }
 
     fn add_image(&self, svg: String) -> String {
