@@ -1,6 +1,6 @@
 //! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
-use crate::test_programs::{self, TestRun};
+use crate::test_programs::{self, Counts, TestRun, Tier};
 use anyhow::{Result, ensure};
 use std::process::Stdio;
 use xtask::engine::{self, Engine};
@@ -27,18 +27,27 @@ const ENGINE_SPECIFIC_TESTS: &[&str] = &[
 ];
 
 /// Tests the built site in one engine, if that engine is installed.
-pub(crate) fn in_engine(engine: Engine, all_tests: bool, variables: &[(&str, &str)]) -> Result<()> {
+pub(crate) fn in_engine(
+    engine: Engine,
+    all_tests: bool,
+    variables: &[(&str, &str)],
+) -> Result<Counts> {
     if !engine.is_present() {
         println!(
             "{} is not installed; `cargo xtask test --all-browsers` installs it",
             engine.title()
         );
-        return Ok(());
+        return Ok(Counts::default());
     }
     // The caller has made the production build, but the tests also open a draft.
     site::build(BuildMode::TestedDraft)?;
     let filters = if all_tests { &[] } else { ENGINE_SPECIFIC_TESTS };
-    run(engine, filters, variables)
+    run(engine, Tier::Full, filters, variables)
+}
+
+/// Runs the browser tests of the default tier in Chromium. The site must be built first.
+pub(crate) fn smoke_tests(variables: &[(&str, &str)]) -> Result<Counts> {
+    run(Engine::Chromium, Tier::Default, &[], variables)
 }
 
 /// Builds a draft and runs the tests whose names contain `filter`.
@@ -57,12 +66,11 @@ pub(crate) fn on_draft(filter: &str, diagram: Option<&str>) -> Result<()> {
     if site::tested_draft() != site::dist() {
         site::build(BuildMode::TestedDraft)?;
     }
-    run(engine, &[filter], &[])
+    run(engine, Tier::Full, &[filter], &[]).map(drop)
 }
 
-fn run(engine: Engine, filters: &[&str], variables: &[(&str, &str)]) -> Result<()> {
-    let args = [&["--include-ignored"], filters].concat();
+fn run(engine: Engine, tier: Tier, filters: &[&str], variables: &[(&str, &str)]) -> Result<Counts> {
     let variables = &[&[(engine::VARIABLE, engine.name())], variables].concat();
-    TestRun { kind: engine.name(), threads: THREADS, args: &args, variables }
+    TestRun { kind: engine.name(), threads: THREADS, tier, filters, variables }
         .run(&test_programs::build(PROGRAM)?)
 }

@@ -1,7 +1,7 @@
 //! The checks of `cargo xtask test` and `cargo xtask check`. They run cheapest first, and stop at
 //! the first failure.
 
-use crate::test_programs::{self, TestRun};
+use crate::test_programs::{self, Counts, TestRun, Tier};
 use crate::{browser, release, scripts, size};
 use anyhow::{Context, Result};
 use clap::ValueEnum;
@@ -23,7 +23,13 @@ pub(crate) enum Step {
     Licences,
     /// Clippy; with --all-seeds, also for the WebAssembly target
     Lints,
-    /// The native tests
+    /// The native tests, except the slowest
+    CoreTests,
+    /// Build an unoptimised draft of the site
+    Draft,
+    /// One browser test of each main feature, in Chromium, against the draft
+    SmokeTests,
+    /// All native tests
     Tests,
     /// rustdoc and the examples in doc comments
     Docs,
@@ -49,12 +55,21 @@ pub(crate) enum Step {
     Hosts,
 }
 
+/// The steps of `cargo xtask test` without options.
+const DEFAULT_STEPS: [Step; 6] =
+    [Step::Format, Step::Scripts, Step::Lints, Step::CoreTests, Step::Draft, Step::SmokeTests];
+
+/// The steps that `--full` leaves out. Its own steps run the same tests, except those of the hosts.
+const NOT_IN_FULL_RUN: [Step; 4] = [Step::CoreTests, Step::Draft, Step::SmokeTests, Step::Hosts];
+
 /// Selects the native tests: everything but the browser tests and the doc tests.
 const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
 
 /// The options that add slow checks to the steps.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Coverage {
+    /// True to run the steps of the full tier. Each of the other options implies this one.
+    pub(crate) full: bool,
     /// True to run all seeds and cases, against the production build.
     pub(crate) all_seeds: bool,
     /// True to run all browser tests in every engine.
@@ -62,6 +77,18 @@ pub(crate) struct Coverage {
 }
 
 impl Coverage {
+    /// Returns the steps to run, in order: those in `only`, or else those of the tier.
+    fn steps(self, only: &[Step]) -> Vec<Step> {
+        let is_selected = |step: &Step| match only {
+            [] if self.full || self.all_seeds || self.all_browsers => {
+                !NOT_IN_FULL_RUN.contains(step)
+            }
+            [] => DEFAULT_STEPS.contains(step),
+            _ => only.contains(step),
+        };
+        Step::value_variants().iter().copied().filter(is_selected).collect()
+    }
+
     fn build_mode(self) -> BuildMode<'static> {
         if self.all_seeds { BuildMode::Production } else { BuildMode::Tested }
     }
@@ -83,6 +110,8 @@ impl Step {
             Self::Scripts | Self::Html => vec![Requirement::Npm],
             Self::Licences => vec![Requirement::Deny],
             Self::Lints => vec![Requirement::WasmTarget],
+            Self::Draft => vec![Requirement::Draft],
+            Self::SmokeTests => vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)],
             Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
             Self::Spelling => vec![Requirement::Spelling],
             Self::Chromium | Self::Hosts => browser(Engine::Chromium),
@@ -94,15 +123,16 @@ impl Step {
     }
 
     /// Runs the step. A step that needs the site or the release builds it unless it is up to date.
-    fn run(self, coverage: Coverage) -> Result<()> {
-        let Coverage { all_seeds, all_browsers } = coverage;
+    fn run(self, coverage: Coverage) -> Result<Counts> {
+        let Coverage { all_seeds, all_browsers, .. } = coverage;
+        let build_draft = || site::build(BuildMode::Draft(None));
         let build_site = || site::build(coverage.build_mode());
         let with_site = |check: &dyn Fn() -> Result<()>| build_site().and_then(|()| check());
         let browser_tests = |engine, all_tests| {
             with_site(&release::pack_for_tests)
                 .and_then(|()| browser::in_engine(engine, all_tests, coverage.variables()))
         };
-        match self {
+        let result = match self {
             Self::Format => tools::run(&mut cargo("fmt --all --check")),
             Self::Scripts => scripts::check(),
             Self::Licences => {
@@ -110,7 +140,13 @@ impl Step {
             }
             Self::Lints if all_seeds => lint_native().and_then(|()| lint_modules()),
             Self::Lints => lint_native(),
-            Self::Tests => native_tests(&["--include-ignored"], coverage),
+            Self::CoreTests => return native_tests(Tier::Default, coverage),
+            Self::Draft => build_draft(),
+            Self::SmokeTests => {
+                build_draft().and_then(|()| release::pack_npm_for_tests())?;
+                return browser::smoke_tests(coverage.variables());
+            }
+            Self::Tests => return native_tests(Tier::Full, coverage),
             Self::Docs => docs(),
             Self::Site => with_site(&site::deny_warnings),
             Self::Size => with_site(&size::check),
@@ -118,77 +154,91 @@ impl Step {
             Self::Html => with_site(&html),
             Self::Spelling => with_site(&spelling),
             Self::Release => with_site(&release::pack_for_tests),
-            Self::Chromium => browser_tests(Engine::Chromium, true),
-            Self::Firefox => browser_tests(Engine::Firefox, all_browsers),
-            Self::Webkit => browser_tests(Engine::WebKit, all_browsers),
+            Self::Chromium => return browser_tests(Engine::Chromium, true),
+            Self::Firefox => return browser_tests(Engine::Firefox, all_browsers),
+            Self::Webkit => return browser_tests(Engine::WebKit, all_browsers),
             Self::Hosts => with_site(&release::pack_for_tests).and_then(|()| hosts()),
-        }
+        };
+        result.map(|()| Counts::default())
     }
 }
 
-/// Runs the steps in `only`, or all steps except `hosts` if it is empty.
+/// Runs the steps in `only`, or the steps of the tier if it is empty.
 pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
-    let mut steps = Step::value_variants().to_vec();
-    if only.is_empty() {
-        steps.retain(|step| *step != Step::Hosts);
-    } else {
-        steps.retain(|step| only.contains(step));
-    }
+    let steps = coverage.steps(only);
+    let mut timer = StepTimer::start();
     tools::install(
         &steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect::<Vec<_>>(),
     )?;
-    // The WebAssembly modules compile during the earlier steps. Dropping this stops the compilers.
-    let compile = || site::compile_in_background(coverage.build_mode());
-    let _compilers = steps.contains(&Step::Site).then(compile).transpose()?;
-    let mut timer = StepTimer::default();
-    steps.iter().try_for_each(|step| timer.run(&step.name(), || step.run(coverage)))?;
+    // The WebAssembly modules compile during the earlier steps. Dropping these stops the compilers.
+    let mut compilers = Vec::new();
+    if steps.contains(&Step::Site) {
+        compilers.extend(site::compile_in_background(coverage.build_mode())?);
+    }
+    if steps.contains(&Step::Draft) {
+        compilers.extend(site::compile_in_background(BuildMode::Draft(None))?);
+    }
+    steps.iter().try_for_each(|step| timer.run(*step, || step.run(coverage)))?;
     timer.finish();
     Ok(())
 }
 
 /// Runs the quick checks, which skip the native tests that are marked as slow.
 pub(crate) fn check() -> Result<()> {
+    let mut timer = StepTimer::start();
     tools::install(&[Requirement::Npm])?;
-    let mut timer = StepTimer::default();
-    timer.run("format", || Step::Format.run(Coverage::default()))?;
-    timer.run("scripts", scripts::check)?;
-    timer.run("lints", lint_native)?;
-    timer.run("tests", || native_tests(&[], Coverage::default()))?;
+    for step in [Step::Format, Step::Scripts, Step::Lints] {
+        timer.run(step, || step.run(Coverage::default()))?;
+    }
+    timer.run(Step::CoreTests, || native_tests(Tier::Quick, Coverage::default()))?;
     timer.finish();
     Ok(())
 }
 
-/// The time that each step has taken.
-#[derive(Default)]
+/// The time that each step has taken, and the totals.
 struct StepTimer {
+    start: Instant,
     table: String,
-    total_seconds: f32,
+    tests: Counts,
 }
 
 impl StepTimer {
-    fn run(&mut self, name: &str, step: impl FnOnce() -> Result<()>) -> Result<()> {
+    fn start() -> Self {
+        Self { start: Instant::now(), table: String::new(), tests: Counts::default() }
+    }
+
+    fn run(&mut self, step: Step, run: impl FnOnce() -> Result<Counts>) -> Result<()> {
+        let name = step.name();
         println!("\n=== {name}");
         let start = Instant::now();
-        let result = step();
-        let seconds = start.elapsed().as_secs_f32();
-        self.total_seconds += seconds;
-        let _ = writeln!(self.table, "{seconds:>8.1} s  {name}");
+        let result = run();
+        let _ = writeln!(self.table, "{:>8.1} s  {name}", start.elapsed().as_secs_f32());
         if result.is_err() {
             print!("\n{}", self.table);
         }
-        result.with_context(|| {
+        let Counts { passed, left_out } = result.with_context(|| {
             format!("{name} failed; repeat it with `cargo xtask test --only {name}`")
-        })
+        })?;
+        self.tests.passed += passed;
+        self.tests.left_out += left_out;
+        Ok(())
     }
 
     fn finish(self) {
-        println!("\n{}\nall steps passed in {:.0} s", self.table, self.total_seconds);
+        let Counts { passed, left_out } = self.tests;
+        let totals = match (passed, left_out) {
+            (0, _) => String::new(),
+            (_, 0) => format!(", with {passed} tests"),
+            _ => format!(", with {passed} tests; `cargo xtask test --full` runs {left_out} more"),
+        };
+        let seconds = self.start.elapsed().as_secs();
+        println!("\n{}\nall steps passed in {seconds} s{totals}", self.table);
     }
 }
 
-fn native_tests(args: &[&str], coverage: Coverage) -> Result<()> {
+fn native_tests(tier: Tier, coverage: Coverage) -> Result<Counts> {
     let variables = coverage.variables();
-    TestRun { kind: "native", threads: tools::core_count(), args, variables }
+    TestRun { kind: "native", threads: tools::core_count(), tier, filters: &[], variables }
         .run(&test_programs::build(NATIVE_TESTS)?)
 }
 
@@ -231,4 +281,32 @@ fn cargo(args: &str) -> Command {
     let mut cargo = command("cargo");
     cargo.args(args.split(' '));
     cargo
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn names(coverage: Coverage, only: &[Step]) -> String {
+        coverage.steps(only).iter().map(|step| step.name()).collect::<Vec<_>>().join(" ")
+    }
+
+    #[test]
+    fn the_options_select_the_steps() {
+        let default = Coverage::default();
+        assert_eq!(names(default, &[]), "format scripts lints core-tests draft smoke-tests");
+        for coverage in [
+            Coverage { full: true, ..default },
+            Coverage { all_seeds: true, ..default },
+            Coverage { all_browsers: true, ..default },
+        ] {
+            assert_eq!(
+                names(coverage, &[]),
+                "format scripts licences lints tests docs site size types html spelling release \
+                 chromium firefox webkit"
+            );
+            assert_eq!(names(coverage, &[Step::Hosts, Step::Tests]), "tests hosts");
+        }
+        assert_eq!(names(default, &[Step::Size]), "size");
+    }
 }

@@ -96,12 +96,16 @@ impl Engine {
         match self {
             Self::Chromium => ["chromium", "chromium-browser", "google-chrome", "chrome"]
                 .into_iter()
-                .find_map(which),
+                .find_map(which)
+                .or_else(|| Some(PathBuf::from(MACOS_CHROME)).filter(|file| file.is_file())),
             Self::Firefox => ["firefox-esr", "firefox"].into_iter().find_map(which),
             Self::WebKit => which("MiniBrowser").or_else(mini_browser),
         }
     }
 }
+
+/// The path of Chrome on macOS, where it is not on the `PATH`.
+const MACOS_CHROME: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
 
 /// Returns the path of Chromium's headless shell, if it is installed. It has the same engine as the
 /// browser but no user interface, so its windows cost less time to open.

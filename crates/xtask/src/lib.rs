@@ -7,7 +7,11 @@ use std::env;
 use std::path::PathBuf;
 
 pub mod engine;
+pub mod files;
 pub mod hosts;
+pub mod licences;
+pub mod process_group;
+pub mod served_site;
 pub mod site;
 pub mod stamp;
 pub mod tool_path;

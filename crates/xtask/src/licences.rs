@@ -1,11 +1,11 @@
 //! Collects the licences of the packages that are compiled into the site or the commands.
 
+use crate::tools;
 use anyhow::{Context, Result, ensure};
 use serde::Deserialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
-use xtask::tools;
 
 /// The name of the file that lists the licences.
 pub const FILE: &str = "licences.txt";

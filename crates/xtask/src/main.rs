@@ -6,13 +6,13 @@ use std::env;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
-use xtask::site::{self, BuildMode};
+use xtask::licences;
+use xtask::site::{self, BuildMode, Stage};
 use xtask::tools::{self, Requirement};
 
 mod bench;
 mod browser;
 mod checks;
-mod licences;
 mod release;
 mod scripts;
 mod serve;
@@ -25,7 +25,7 @@ mod test_programs;
 #[derive(Parser)]
 #[command(bin_name = "cargo xtask")]
 enum Task {
-    /// Build a draft of the site, serve it, and rebuild it when a source changes
+    /// Serve the live diagrams first, complete the site in the background, and rebuild after edits
     Serve {
         /// Render complete static images for this diagram only, which makes each rebuild faster
         #[arg(value_parser = diagram)]
@@ -33,15 +33,18 @@ enum Task {
     },
     /// Run the quick checks: format, lints, and the native tests that are not slow
     Check,
-    /// Run every check, cheapest first, as CI does
+    /// Run the linters, the native tests and a browser test of each main feature, as CI does
     Test {
+        /// Also run the slowest tests and all browser tests, and check the production site and the release
+        #[arg(long)]
+        full: bool,
         /// Run only these steps
         #[arg(long, value_name = "STEP", value_delimiter = ',')]
         only: Vec<checks::Step>,
-        /// Run all seeds and cases in place of a fixed sample, against the production build
+        /// Run all seeds and cases in place of a fixed sample; implies --full
         #[arg(long)]
         all_seeds: bool,
-        /// Install Firefox and WebKit, and run all browser tests in them too
+        /// Install Firefox and WebKit, and run all browser tests in them too; implies --full
         #[arg(long)]
         all_browsers: bool,
         /// Test the recipes for books in real hosts, such as Sphinx; short for --only hosts
@@ -89,18 +92,27 @@ enum Task {
         #[arg(long, value_name = "DIR")]
         commands: Option<PathBuf>,
     },
+    /// Assemble the production site and all GitHub releases in target/pages/, for GitHub Pages
+    Pages {
+        /// The public URL of the site
+        #[arg(long, value_name = "URL")]
+        base: String,
+    },
     // Trunk runs this command after it has compiled, as the post-build hook in Trunk.toml.
     #[command(hide = true)]
     CompleteSite,
+    // `serve` runs this command for each of its stages.
+    #[command(hide = true)]
+    BuildStage { stage: Stage, staging: PathBuf, diagram: Option<String> },
 }
 
 fn main() -> ExitCode {
     let result = match Task::parse() {
         Task::Serve { diagram } => serve::run(diagram.as_deref()),
         Task::Check => checks::check(),
-        Task::Test { mut only, all_seeds, all_browsers, hosts } => {
+        Task::Test { full, mut only, all_seeds, all_browsers, hosts } => {
             only.extend(hosts.then_some(checks::Step::Hosts));
-            checks::test(&only, checks::Coverage { all_seeds, all_browsers })
+            checks::test(&only, checks::Coverage { full, all_seeds, all_browsers })
         }
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
@@ -110,10 +122,14 @@ fn main() -> ExitCode {
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
         }
+        Task::Pages { base } => release::pages::build(&base),
         Task::Book { base } => book(&base),
         Task::Messages { action, language } => messages(&action, language.as_deref()),
         Task::Build => build_site(),
         Task::CompleteSite => complete_site(),
+        Task::BuildStage { stage, staging, diagram } => {
+            serve::build_stage(stage, diagram.as_deref(), &staging)
+        }
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,

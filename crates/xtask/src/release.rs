@@ -7,6 +7,7 @@
 
 mod commands;
 mod npm;
+pub(crate) mod pages;
 
 use anyhow::{Context, Result, ensure};
 use commands::{Commands, Profile};
@@ -72,6 +73,18 @@ pub(crate) fn dist(hosted: Option<&Path>, other_platforms: Option<&Path>) -> Res
 /// Packs the release for the tests, with the development build of the commands.
 pub(crate) fn pack_for_tests() -> Result<()> {
     pack(Profile::Development, &[])
+}
+
+/// Packs only the npm package into target/dist, for the tests of a draft.
+pub(crate) fn pack_npm_for_tests() -> Result<()> {
+    let site = xtask::root().join("target/npm-site");
+    xtask::files::recreate(&site)?;
+    xtask::files::copy_into(&xtask::site::dist(), &site)?;
+    add_documents(&site)?;
+    // The other archives would belong to another build.
+    xtask::files::recreate(&output_folder())?;
+    npm::pack(&site, &output_folder())?;
+    fs::remove_dir_all(&site).with_context(|| site.display().to_string())
 }
 
 /// Packs the release into target/dist, unless none of its inputs has changed.

@@ -23,7 +23,7 @@ const FOOTER: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 pub(crate) fn check() -> Result<()> {
     let linted = ["web/js", "web/npm", "web/tests"];
     let formatted = ["--ignore-path", "web/.prettierignore", "--check", "web/types"];
-    tools::run(command("prettier").args(formatted).args(linted))?;
+    tools::run(command("prettier").args(formatted).arg("web/css").args(linted))?;
     tools::run(command("eslint").args(["--config", "web/eslint.config.mjs"]).args(linted))?;
     // A service worker has another global scope.
     for project in ["web/tsconfig.json", "web/tsconfig.sw.json"] {

@@ -1,25 +1,28 @@
 //! Builds the site.
 //!
 //! A *module* is a WebAssembly program from `web/src/bin/`. The module `lab` has all diagrams and
-//! the code for web workers. A build has three steps:
+//! the code for web workers. A production build has three steps:
 //!
 //! 1. Cargo compiles the modules and the `bivalent` command in parallel.
 //! 2. Trunk puts `lab` into a staging folder.
-//! 3. Trunk's hook starts a second `xtask` process, which reads the build mode from environment
-//!    variables. It calls [`complete`] to add the other modules, the scripts and the pages.
+//! 3. Trunk's hook starts a second `xtask` process. It calls [`complete`] to add the other modules,
+//!    the scripts and the pages.
 
 mod bundle;
+mod draft;
 mod modules;
 
+pub use draft::{Stage, write as write_draft};
 pub use modules::{STANDALONE, WEB_PROFILE, deny_warnings};
 
+use crate::process_group::ProcessGroup;
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Stdio};
-use std::{env, fs, thread};
+use std::process::Stdio;
+use std::{fs, thread};
 
 /// Returns the files and folders from which the site is built.
 #[must_use]
@@ -40,9 +43,14 @@ pub fn dist() -> PathBuf {
 #[must_use]
 pub fn tested_draft() -> PathBuf {
     // A draft does not compile the module `all`.
-    let module = |assets| dist().join(assets).join(modules::FOLDER).join("all_bg.wasm");
-    let is_production = assets_path(&dist()).is_ok_and(|assets| module(assets).is_file());
+    let is_production = assets_path(&dist()).is_ok_and(|it| has_module(&dist().join(it), "all"));
     if is_production { crate::root().join("target/draft-site") } else { dist() }
+}
+
+/// Returns true if a site's folder of assets has the compiled module with this name.
+#[must_use]
+pub fn has_module(assets: &Path, name: &str) -> bool {
+    assets.join(modules::FOLDER).join(format!("{name}_bg.wasm")).is_file()
 }
 
 /// Returns the path of a built site's assets within the site, with a final slash.
@@ -64,20 +72,12 @@ pub enum BuildMode<'a> {
     /// The production build, except that `lab` has the profile of the other modules. It then compiles
     /// in half the time, and runs more slowly.
     Tested,
-    /// A fast build, in which one lightly optimised module runs all diagrams. If a diagram is
+    /// A fast build, in which one unoptimised module runs all diagrams. If a diagram is
     /// named, only that diagram gets complete static images.
     Draft(Option<&'a str>),
-    /// A draft in [`tested_draft`], with the images of one diagram. It reuses the modules of
-    /// [`Self::Tested`], which saves minutes.
+    /// A draft in [`tested_draft`], with the images of one diagram.
     TestedDraft,
 }
-
-/// The environment variable that requests a draft from Trunk's hook. Its value is the Cargo
-/// profile.
-const DRAFT_VARIABLE: &str = "BIVALENT_DRAFT";
-
-/// The environment variable that names the only diagram that gets complete static images.
-const ONLY_VARIABLE: &str = "BIVALENT_ONLY";
 
 /// The profile of `lab` in the production build. Trunk.toml names it too.
 const LAB_PROFILE: &str = "release";
@@ -88,42 +88,35 @@ const LAB_PROGRAM: &[&str] = &["--bin", "lab", "--features", "lab"];
 /// The only diagram whose static images the tested draft has.
 const TESTED_DIAGRAM: &str = "cap";
 
-impl<'a> BuildMode<'a> {
-    fn lab_profile(self) -> &'static str {
+impl BuildMode<'_> {
+    /// Returns the profile of `lab` in a production build, or `None` for a draft.
+    fn lab_profile(self) -> Option<&'static str> {
         match self {
-            Self::Production => LAB_PROFILE,
-            Self::Tested | Self::TestedDraft => WEB_PROFILE,
-            Self::Draft(_) => "draft",
-        }
-    }
-
-    fn is_draft(self) -> bool {
-        matches!(self, Self::Draft(_) | Self::TestedDraft)
-    }
-
-    /// Returns the only diagram that gets complete static images, if not all of them do.
-    fn only(self) -> Option<&'a str> {
-        match self {
-            Self::Production | Self::Tested => None,
-            Self::Draft(only) => only,
-            Self::TestedDraft => Some(TESTED_DIAGRAM),
+            Self::Production => Some(LAB_PROFILE),
+            Self::Tested => Some(WEB_PROFILE),
+            Self::Draft(_) | Self::TestedDraft => None,
         }
     }
 }
 
-/// Starts to compile the modules of a build. Much of that work uses only one core, so it should run
-/// beside other work. A later [`build`] finds the results.
+/// Starts to compile the modules of a build at low priority, so that they use the cores that other
+/// work leaves idle. A later [`build`] finds the results.
 ///
 /// # Errors
 /// Fails if cargo cannot be started.
-pub fn compile_in_background(mode: BuildMode<'_>) -> Result<[Background; 2]> {
-    let start = |profile, programs| {
-        let mut cargo = tools::command("cargo");
+pub fn compile_in_background(mode: BuildMode<'_>) -> Result<Vec<ProcessGroup>> {
+    let start = |(profile, programs)| {
+        let mut cargo = tools::low_priority_command("cargo");
         modules::with_flags(&mut cargo).args(modules::cargo_arguments(profile, programs));
         // `build` repeats the command, and reports any error.
-        cargo.stderr(Stdio::null()).spawn().map(Background).context("cannot start cargo")
+        ProcessGroup::spawn(cargo.stderr(Stdio::null()))
     };
-    Ok([start(mode.lab_profile(), LAB_PROGRAM)?, start(WEB_PROFILE, &["--bins"])?])
+    let builds = match mode.lab_profile() {
+        Some(profile) => [(profile, LAB_PROGRAM), (WEB_PROFILE, &["--bins"][..])],
+        None => [modules::FIGURES, modules::CHECKERS]
+            .map(|programs| (modules::QUICK_PROFILE, programs.arguments)),
+    };
+    builds.into_iter().map(start).collect()
 }
 
 /// Compiles `lab` as [`BuildMode::Tested`] does, and returns the program's path.
@@ -132,17 +125,6 @@ pub fn compile_in_background(mode: BuildMode<'_>) -> Result<[Background; 2]> {
 /// Fails if the program does not compile.
 pub fn compile_tested_lab() -> Result<PathBuf> {
     modules::compile(WEB_PROFILE, LAB_PROGRAM)?.pop().context("cargo has built no program")
-}
-
-/// A process that is stopped when it is dropped.
-pub struct Background(Child);
-
-impl Drop for Background {
-    fn drop(&mut self) {
-        // The process may have ended already.
-        _ = self.0.kill();
-        _ = self.0.wait();
-    }
 }
 
 /// Builds the site unless it is up to date.
@@ -163,45 +145,46 @@ pub fn build(mode: BuildMode<'_>) -> Result<()> {
     };
     let file = crate::root().join(format!("target/{stamp_name}.stamp"));
     let stamp = BuildStamp { file, sources: sources(), output: &output, modes };
-    stamp.build(|| compile(mode).and_then(|()| trunk(mode, &output)))
+    let only = if let BuildMode::Draft(only) = mode { only } else { Some(TESTED_DIAGRAM) };
+    stamp.build(|| match mode.lab_profile() {
+        Some(profile) => compile(profile).and_then(|()| trunk(profile, &output)),
+        None => draft::write(Stage::Images, only, &output),
+    })
 }
 
-/// Compiles everything that Trunk and its hook need. Each compilation has phases that use only one
-/// core, so they run side by side.
-fn compile(mode: BuildMode<'_>) -> Result<()> {
-    tools::install(&[Requirement::WasmTarget])?;
-    let compile_page_modules = || match mode {
-        BuildMode::Production | BuildMode::Tested => {
-            modules::compile(WEB_PROFILE, &["--bins"]).map(drop)
-        }
-        BuildMode::Draft(_) | BuildMode::TestedDraft => Ok(()),
-    };
-    let jobs: [&(dyn Fn() -> Result<()> + Sync); 4] = [
-        &|| tools::run(tools::command("cargo").args(["build", "-q", "--bin", "bivalent"])),
-        &|| modules::compile(mode.lab_profile(), LAB_PROGRAM).map(drop),
-        &compile_page_modules,
-        &|| tools::install(&[Requirement::Site]),
-    ];
-    // Each job has its own thread, because installing the tools mostly waits for one core or the
-    // network.
+/// A part of a build that can run at the same time as others.
+type Job<'a> = &'a (dyn Fn() -> Result<()> + Sync);
+
+/// Runs each job in its own thread. A compilation has phases that use only one core, and an
+/// installation mostly waits for one core or the network.
+fn side_by_side(jobs: &[Job<'_>]) -> Result<()> {
     thread::scope(|scope| {
-        let threads = jobs.map(|job| scope.spawn(job));
+        let threads: Vec<_> = jobs.iter().map(|job| scope.spawn(job)).collect();
         threads.into_iter().try_for_each(|thread| thread.join().expect("no panic"))
     })
 }
 
-fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
+/// Compiles the command `bivalent`, which writes the pages and the images.
+fn compile_command() -> Result<()> {
+    tools::run(tools::command("cargo").args(["build", "--quiet", "--bin", "bivalent"]))
+}
+
+/// Compiles everything that Trunk and its hook need.
+fn compile(lab_profile: &str) -> Result<()> {
+    tools::install(&[Requirement::WasmTarget])?;
+    side_by_side(&[
+        &compile_command,
+        &|| modules::compile(lab_profile, LAB_PROGRAM).map(drop),
+        &|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop),
+        &|| tools::install(&[Requirement::Site]),
+    ])
+}
+
+fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
     let mut trunk = tools::command("trunk");
     modules::with_flags(&mut trunk).args(["build", "--dist"]).arg(output);
-    trunk.args(["--cargo-profile", mode.lab_profile()]);
-    if mode.is_draft() {
-        trunk.env(DRAFT_VARIABLE, mode.lab_profile());
-    }
-    if let Some(id) = mode.only() {
-        trunk.env(ONLY_VARIABLE, id);
-    }
     // Trunk refuses NO_COLOR=1, because it accepts only true and false.
-    tools::run(trunk.env_remove("NO_COLOR"))
+    tools::run(trunk.args(["--cargo-profile", lab_profile]).env_remove("NO_COLOR"))
 }
 
 /// Completes the site in Trunk's staging folder, which holds the module `lab`.
@@ -209,15 +192,18 @@ fn trunk(mode: BuildMode<'_>, output: &Path) -> Result<()> {
 /// # Errors
 /// Fails if a build step fails.
 pub fn complete(site: &Path) -> Result<()> {
-    let out = site.join(modules::FOLDER);
-    match env::var(DRAFT_VARIABLE) {
-        Ok(profile) => modules::write_draft(&profile, &out)?,
-        Err(_) => modules::write_optimised(&["--bins"], &out)?,
-    }
+    modules::write_optimised(&["--bins"], &site.join(modules::FOLDER))?;
     bundle::assemble(site)?;
+    write_pages(site, None)
+}
+
+/// Adds the pages, images and precomputed results to a site that has its scripts and modules. If
+/// `only` names a diagram, the other diagrams get no complete static images.
+fn write_pages(site: &Path, only: Option<&str>) -> Result<()> {
     let mut pages = tools::command("cargo");
     pages.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
-    tools::run(pages.args(env::var(ONLY_VARIABLE).ok().map(|id| format!("--only={id}"))))
+    // The command's output only lists the diagrams' folders.
+    tools::run(pages.args(only.map(|id| format!("--only={id}"))).stdout(Stdio::null()))
 }
 
 /// Builds the browser benchmarks as `bench/bench.js` in [`dist`]. They are compiled and optimised

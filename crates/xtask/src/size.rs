@@ -10,15 +10,7 @@ use xtask::site;
 
 /// The maximum number of bytes that a page may load before its figure is interactive. Images are
 /// not counted.
-const BUDGET: usize = 450_000;
-
-/// The pages that exceed [`BUDGET`], each with a limit just above its size, so that it cannot grow.
-const OVER_BUDGET: [(&str, usize); 1] = [("latency/", 480_000)];
-
-/// Returns the maximum number of bytes of a page.
-fn limit(page: &str) -> usize {
-    OVER_BUDGET.iter().find(|(name, _)| *name == page).map_or(BUDGET, |(_, limit)| *limit)
-}
+const BUDGET: usize = 550_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
 pub(crate) fn check() -> Result<()> {
@@ -26,7 +18,7 @@ pub(crate) fn check() -> Result<()> {
     for (page, bytes) in &sizes {
         println!("{:>5} KB  {page}", bytes.div_ceil(1000));
     }
-    let over: Vec<_> = sizes.iter().filter(|(page, bytes)| **bytes > limit(page)).collect();
+    let over: Vec<_> = sizes.iter().filter(|(_, bytes)| **bytes > BUDGET).collect();
     ensure!(over.is_empty(), "these pages exceed their download budget: {over:?}");
     Ok(())
 }

@@ -1,8 +1,8 @@
 //! Skips builds that are up to date. A stamp file stores digests of the sources and the output.
 
 use anyhow::{Context, Result};
+use sha2::{Digest, Sha256};
 use std::fs;
-use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
 /// The record of a build's mode, sources and output. It is stored as a file of one line.
@@ -24,6 +24,17 @@ impl BuildStamp<'_> {
     /// # Errors
     /// Fails if the build fails, or if a file cannot be read or written.
     pub fn build(&self, build: impl FnOnce() -> Result<()>) -> Result<()> {
+        if !self.build_silently(build)? {
+            println!("{} is up to date", self.output.display());
+        }
+        Ok(())
+    }
+
+    /// Like [`Self::build`], but prints nothing. Returns false if the output was up to date.
+    ///
+    /// # Errors
+    /// Fails if the build fails, or if a file cannot be read or written.
+    pub fn build_silently(&self, build: impl FnOnce() -> Result<()>) -> Result<bool> {
         // The sources are hashed first, so that an edit during the build causes another build.
         let sources = digest(&self.sources)?;
         let line = |mode: &str| {
@@ -31,8 +42,7 @@ impl BuildStamp<'_> {
         };
         let stored = fs::read_to_string(&self.file).unwrap_or_default();
         if self.modes.iter().any(|mode| line(mode).is_ok_and(|line| line == stored)) {
-            println!("{} is up to date", self.output.display());
-            return Ok(());
+            return Ok(false);
         }
         // A failed build must leave no stamp.
         if self.file.exists() {
@@ -43,7 +53,8 @@ impl BuildStamp<'_> {
         fs::create_dir_all(folder).with_context(|| folder.display().to_string())?;
         let requested_mode = self.modes[0];
         fs::write(&self.file, line(requested_mode)?)
-            .with_context(|| self.file.display().to_string())
+            .with_context(|| self.file.display().to_string())?;
+        Ok(true)
     }
 
     fn output_digest(&self) -> Result<String> {
@@ -56,22 +67,29 @@ impl BuildStamp<'_> {
 /// # Errors
 /// Fails if a file cannot be read.
 pub fn digest(paths: &[PathBuf]) -> Result<String> {
-    let mut hasher = DefaultHasher::new();
+    // The standard library's hasher would be compiled unoptimised, and an unoptimised module is large.
+    let mut hasher = Sha256::new();
     for path in paths {
         hash_tree(path, &mut hasher).with_context(|| path.display().to_string())?;
     }
-    Ok(format!("{:016x}", hasher.finish()))
+    Ok(format!("{:.16x}", hasher.finalize()))
 }
 
-fn hash_tree(path: &Path, hasher: &mut DefaultHasher) -> Result<()> {
-    path.file_name().hash(hasher);
+/// Adds bytes with their length, so that the boundary between two parts counts.
+fn hash_part(bytes: &[u8], hasher: &mut Sha256) {
+    hasher.update((bytes.len() as u64).to_le_bytes());
+    hasher.update(bytes);
+}
+
+fn hash_tree(path: &Path, hasher: &mut Sha256) -> Result<()> {
+    hash_part(path.file_name().unwrap_or_default().as_encoded_bytes(), hasher);
     if path.is_dir() {
         let mut children =
             fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
         children.sort();
         children.iter().try_for_each(|path| hash_tree(path, hasher))
     } else {
-        fs::read(path)?.hash(hasher);
+        hash_part(&fs::read(path)?, hasher);
         Ok(())
     }
 }

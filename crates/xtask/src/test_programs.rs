@@ -1,13 +1,14 @@
 //! Builds and runs test programs, and records the time of each test.
 //!
 //! A *test program* is one executable that Cargo builds from tests, such as a package's unit tests.
+//! A test's attribute `#[ignore = "…"]` names the command that runs it, and so decides its [`Tier`].
 
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::fmt::Write;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::time::Instant;
 use std::{fs, iter};
 use xtask::tools;
@@ -17,6 +18,27 @@ const TIMES_FOLDER: &str = "target/test-times";
 
 /// The number of slowest tests that are printed after a run.
 const SLOWEST_COUNT: usize = 10;
+
+/// The end of the reason of each ignored test that only the full tier runs.
+const FULL_TIER_MARK: &str = "cargo xtask test --full";
+
+/// A set of tests. Each set includes the previous one.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tier {
+    /// The tests that are not ignored.
+    Quick,
+    /// All tests except those whose reason ends with [`FULL_TIER_MARK`].
+    Default,
+    Full,
+}
+
+/// The numbers of tests in one or more runs.
+#[derive(Default)]
+pub(crate) struct Counts {
+    pub(crate) passed: usize,
+    /// The tests that belong to a larger tier.
+    pub(crate) left_out: usize,
+}
 
 /// A compiled test program.
 pub(crate) struct Program {
@@ -36,6 +58,31 @@ impl Program {
         let package = folder.strip_prefix(xtask::root()).unwrap_or(folder).display();
         let name = format!("{package} {}", message["target"]["name"].as_str()?);
         Some(Self { name, executable: executable.into(), folder: folder.into() })
+    }
+
+    fn command(&self) -> Command {
+        let mut command = tools::command(&self.executable.to_string_lossy());
+        command.current_dir(&self.folder).env("CARGO_MANIFEST_DIR", &self.folder);
+        command
+    }
+
+    fn output(&self, args: &[&str]) -> Result<String> {
+        let output = self.command().args(args).stderr(Stdio::inherit()).output();
+        let output = output.with_context(|| format!("cannot start {}", self.name))?;
+        ensure!(output.status.success(), "cannot list the tests of {}", self.name);
+        Ok(String::from_utf8(output.stdout)?)
+    }
+
+    /// Returns the names of the tests that only the full tier runs.
+    fn full_tier_tests(&self) -> Result<Vec<String>> {
+        let list = self.output(&["--list", "--ignored"])?;
+        let mut args: Vec<_> = list.lines().filter_map(|it| it.strip_suffix(": test")).collect();
+        if args.is_empty() {
+            return Ok(Vec::new());
+        }
+        // The list has no reasons. The harness prints them when it is asked to run ignored tests.
+        args.extend(["--exact", "--format=pretty", "--color=never"]);
+        Ok(self.output(&args)?.lines().filter_map(full_tier_test).map(str::to_owned).collect())
     }
 }
 
@@ -58,34 +105,46 @@ pub(crate) struct TestRun<'a> {
     pub(crate) kind: &'a str,
     /// The number of tests that run at once.
     pub(crate) threads: usize,
-    /// The arguments of each program.
-    pub(crate) args: &'a [&'a str],
+    pub(crate) tier: Tier,
+    /// Parts of the names of the tests to run. Without any, the whole tier runs.
+    pub(crate) filters: &'a [&'a str],
     /// The environment variables of each program.
     pub(crate) variables: &'a [(&'a str, &'a str)],
 }
 
 impl TestRun<'_> {
     /// Runs all programs, even after a failure, and then prints the slowest tests.
-    pub(crate) fn run(&self, programs: &[Program]) -> Result<()> {
-        let (mut times, mut failed) = (Vec::new(), Vec::new());
+    pub(crate) fn run(&self, programs: &[Program]) -> Result<Counts> {
+        let (mut times, mut failed, mut counts) = (Vec::new(), Vec::new(), Counts::default());
         for program in programs {
             println!("\n--- {}", program.name);
-            if !self.run_program(program, &mut times)? {
+            if !self.run_program(program, &mut times, &mut counts)? {
                 failed.push(program.name.as_str());
             }
         }
         self.record(times)?;
         ensure!(failed.is_empty(), "tests failed in: {}", failed.join(", "));
-        Ok(())
+        Ok(counts)
     }
 
     /// Runs one program, and adds the seconds and the name of each test to `times`. Returns true if
     /// all tests passed.
-    fn run_program(&self, program: &Program, times: &mut Vec<(f32, String)>) -> Result<bool> {
-        let mut command = tools::command(&program.executable.to_string_lossy());
-        command.current_dir(&program.folder).env("CARGO_MANIFEST_DIR", &program.folder);
+    fn run_program(
+        &self,
+        program: &Program,
+        times: &mut Vec<(f32, String)>,
+        counts: &mut Counts,
+    ) -> Result<bool> {
+        let mut command = program.command();
         command.arg(format!("--test-threads={}", self.threads));
-        command.args(self.args).envs(self.variables.iter().copied()).stdout(Stdio::piped());
+        command.args((self.tier != Tier::Quick).then_some("--include-ignored"));
+        if self.tier == Tier::Default {
+            let left_out = program.full_tier_tests()?;
+            counts.left_out += left_out.len();
+            // Without `--exact`, a name would also skip the tests whose names contain it.
+            command.arg("--exact").args(left_out.iter().flat_map(|name| ["--skip", name]));
+        }
+        command.args(self.filters).envs(self.variables.iter().copied()).stdout(Stdio::piped());
         let mut child =
             command.spawn().with_context(|| format!("cannot start {}", program.name))?;
         let output = child.stdout.take().context("the program has no output")?;
@@ -94,6 +153,8 @@ impl TestRun<'_> {
             let line = String::from_utf8_lossy(&line?).into_owned();
             println!("{line}");
             if let Some(test) = finished_test(&line) {
+                counts.passed += usize::from(line.ends_with(" ... ok"));
+                counts.left_out += usize::from(line.contains(" ... ignored"));
                 ends.push((start.elapsed().as_secs_f32(), format!("{} {test}", program.name)));
             }
         }
@@ -122,6 +183,12 @@ fn finished_test(line: &str) -> Option<&str> {
     Some(line.strip_prefix("test ")?.split_once(" ... ")?.0)
 }
 
+/// Returns the test's name from the line of an ignored test that only the full tier runs.
+fn full_tier_test(line: &str) -> Option<&str> {
+    let name = finished_test(line).filter(|_| line.ends_with(FULL_TIER_MARK))?;
+    Some(name.trim_end_matches(" - should panic"))
+}
+
 /// Returns each test's duration, given the tests' end times in ascending order.
 ///
 /// Stable Rust does not report durations. However, its harness starts the tests in alphabetical
@@ -143,6 +210,14 @@ mod tests {
         assert_eq!(finished_test("test c ... FAILED"), Some("c"));
         assert_eq!(finished_test("test d has been running for over 60 seconds"), None);
         assert_eq!(finished_test("test result: ok. 2 passed; finished in 0.25s"), None);
+    }
+
+    #[test]
+    fn the_reason_of_an_ignored_test_decides_its_tier() {
+        let ignored = |reason| format!("test a::b ... ignored, slow: {reason}");
+        assert_eq!(full_tier_test(&ignored("cargo xtask test --full")), Some("a::b"));
+        assert_eq!(full_tier_test(&ignored("cargo xtask test")), None);
+        assert_eq!(full_tier_test("test a::b ... ok"), None);
     }
 
     #[test]

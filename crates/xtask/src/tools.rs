@@ -3,6 +3,8 @@
 //! Tools from Cargo, conda-forge and npm have pinned versions, and go into one cache that all
 //! clones share. Browsers, pandoc and codespell are system packages.
 
+mod system;
+
 use crate::engine::Engine;
 use crate::tool_path::{cache, path, which};
 use anyhow::{Context, Result, bail, ensure};
@@ -68,16 +70,18 @@ const FAST_BUILD_PROFILE: [(&str, &str); 5] = [
     ("CARGO_PROFILE_RELEASE_PANIC", "abort"),
 ];
 
-/// The npm packages. esbuild bundles scripts and styles, binaryen shrinks modules, and axe-core
-/// checks accessibility. The others check scripts and HTML. The lock file has a checksum for each
-/// package and each of its dependencies.
+/// The npm packages. esbuild bundles scripts and styles, and axe-core checks accessibility. The
+/// others check scripts and HTML. The lock file has a checksum for each package and each of its
+/// dependencies.
 const NPM: &str = include_str!("../npm/package.json");
 const NPM_LOCK: &str = include_str!("../npm/package-lock.json");
 
 /// A group of tools that a task requires.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Requirement {
-    /// The tools that build the site: the wasm target, wasm-bindgen, Trunk and esbuild.
+    /// The tools that build a draft: the wasm target, wasm-bindgen and esbuild.
+    Draft,
+    /// The tools that build the production site: those of a draft, and Trunk.
     Site,
     /// The Rust target of the site's modules.
     WasmTarget,
@@ -93,43 +97,50 @@ pub enum Requirement {
     Spelling,
 }
 
+impl Requirement {
+    fn builds_modules(self) -> bool {
+        matches!(self, Self::Draft | Self::Site)
+    }
+
+    fn needs_npm(self) -> bool {
+        self.builds_modules() || matches!(self, Self::Npm | Self::Browser(_))
+    }
+}
+
+/// Checks at once that every missing tool of `requirements` can be installed.
+///
+/// # Errors
+/// Fails if the user must install a tool. The error gives the command for that.
+pub fn check_installable(requirements: &[Requirement]) -> Result<()> {
+    if requirements.iter().any(|requirement| requirement.needs_npm()) {
+        system::check_node()?;
+    }
+    system::Missing::find(requirements).check_installable()
+}
+
 /// Installs the missing tools of `requirements`, and prints a message for each installation.
 ///
 /// # Errors
 /// Fails if a tool cannot be installed. The error names the tool and, where possible, explains how
 /// to install it manually.
 pub fn install(requirements: &[Requirement]) -> Result<()> {
-    let needs_site = requirements.contains(&Requirement::Site);
-    if needs_site || requirements.contains(&Requirement::WasmTarget) {
+    check_installable(requirements)?;
+    let has = |requirement| requirements.contains(&requirement);
+    let builds_modules = requirements.iter().any(|requirement| requirement.builds_modules());
+    if builds_modules || has(Requirement::WasmTarget) {
         install_wasm_target()?;
     }
-    type Job = Box<dyn Fn() -> Result<()> + Sync>;
-    let tool = |package: &'static str| -> Job { Box::new(move || install_cargo_tool(package)) };
-    // One installation seldom keeps two cores busy, so they run in parallel, slowest first.
-    let mut jobs: Vec<Job> = Vec::new();
-    if needs_site {
-        jobs.extend([tool("trunk"), Box::new(install_bindgen)]);
-    }
-    if requirements.contains(&Requirement::Deny) {
-        jobs.push(tool("cargo-deny"));
-    }
-    let wanted = |engine: &Engine| requirements.contains(&Requirement::Browser(*engine));
-    let engines: Vec<Engine> = Engine::ALL.into_iter().filter(wanted).collect();
-    if needs_site || requirements.contains(&Requirement::Npm) || !engines.is_empty() {
-        jobs.push(Box::new(install_npm_packages));
-    }
-    // All system packages are installed in one job, because the package manager has a global lock.
-    let programs =
-        [(Requirement::Epub, "pandoc"), (Requirement::Spelling, "codespell")].into_iter();
-    let missing = programs
-        .filter(|(requirement, name)| requirements.contains(requirement) && which(name).is_none());
-    let missing: Vec<_> = missing.map(|(_, name)| name).collect();
-    jobs.push(Box::new(move || {
-        engines.iter().try_for_each(|engine| install_browser(*engine))?;
-        // Each of these programs has the same name as its Debian package.
-        if missing.is_empty() { Ok(()) } else { install_system_packages(&missing, &missing) }
-    }));
-    in_parallel(&jobs, |job| job())
+    // One installation seldom keeps two cores busy, so they run in parallel. The system packages
+    // come first, so that a failure of the package manager shows early.
+    let jobs: [(bool, &(dyn Fn() -> Result<()> + Sync)); 6] = [
+        (true, &|| system::Missing::find(requirements).install()),
+        (has(Requirement::Site), &|| install_cargo_tool("trunk")),
+        (builds_modules, &install_bindgen),
+        (has(Requirement::Deny), &|| install_cargo_tool("cargo-deny")),
+        (has(Requirement::Browser(Engine::Firefox)), &|| install_cargo_tool("geckodriver")),
+        (requirements.iter().any(|requirement| requirement.needs_npm()), &install_npm_packages),
+    ];
+    in_parallel(&jobs, |(is_needed, job)| if *is_needed { job() } else { Ok(()) })
 }
 
 /// Returns a command that prefers the project's tools to the system's, runs in the workspace root,
@@ -139,6 +150,14 @@ pub fn command(program: &str) -> Command {
     let mut command = Command::new(program);
     command.current_dir(crate::root()).stdin(Stdio::null()).env("PATH", path());
     command
+}
+
+/// Like [`command`], but the program and its children get the processor only after other work.
+#[must_use]
+pub fn low_priority_command(program: &str) -> Command {
+    let mut nice = command("nice");
+    nice.args(["-n", "19", program]);
+    nice
 }
 
 /// Runs a command and waits for it to exit.
@@ -192,7 +211,7 @@ fn install_wasm_target() -> Result<()> {
         return Ok(());
     }
     announce(target, || run(command("rustup").args(["target", "add", target])))
-        .with_context(|| format!("install the Rust target {target} manually"))
+        .with_context(|| format!("run `rustup target add {target}`, or install that target"))
 }
 
 fn install_cargo_tool(package: &str) -> Result<()> {
@@ -279,45 +298,6 @@ pub(crate) fn npm_install(
         let flags = ["--no-audit", "--no-fund", "--ignore-scripts", "--prefix"];
         run(command("npm").arg("ci").args(flags).arg(&dir))?;
         fs::write(&marker, lock).context("cannot record the npm installation")
-    })
-}
-
-fn install_browser(engine: Engine) -> Result<()> {
-    if engine == Engine::Firefox {
-        install_cargo_tool("geckodriver")?;
-    }
-    if engine.is_present() {
-        return Ok(());
-    }
-    install_system_packages(engine.packages(), engine.programs())?;
-    ensure!(engine.is_present(), "{} was installed but cannot be found", engine.title());
-    Ok(())
-}
-
-/// Installs the Debian `packages`. If that is not possible, the error lists the `programs` that
-/// they provide.
-fn install_system_packages(packages: &[&str], programs: &[&str]) -> Result<()> {
-    if !is_root() || which("apt-get").is_none() {
-        bail!(
-            "A program is missing. On Debian or Ubuntu: sudo apt-get install {}; \
-             elsewhere put these on the PATH: {}.",
-            packages.join(" "),
-            programs.join(", ")
-        );
-    }
-    announce(&packages.join(", "), || {
-        let apt = || {
-            let mut apt = command("apt-get");
-            // The lock timeout makes apt wait for another installation instead of failing.
-            apt.env("DEBIAN_FRONTEND", "noninteractive").args([
-                "-q",
-                "-o",
-                "DPkg::Lock::Timeout=600",
-            ]);
-            apt
-        };
-        run(apt().arg("update"))?;
-        run(apt().args(["install", "-y", "--no-install-recommends"]).args(packages))
     })
 }
 

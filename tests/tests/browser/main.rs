@@ -60,6 +60,7 @@ mod released_pages;
 mod share;
 mod shrink;
 mod small_figures;
+mod smoke;
 mod static_host;
 mod story_editor;
 mod story_exports;

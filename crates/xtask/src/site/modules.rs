@@ -11,15 +11,32 @@ use std::{env, fs};
 pub const FOLDER: &str = "modules";
 
 /// The name of the module that web workers load, and of its Cargo feature. It has all diagrams.
-const LAB: &str = "lab";
+pub(super) const LAB: &str = "lab";
 
 /// The programs that hold no diagram: the adversary, the history checker, and the reader of users'
 /// tables. They have their own classes, so a draft compiles them too.
 pub const STANDALONE: [&str; 3] = ["challenge", "check", "reader"];
 
-/// The programs whose pages need wasm-opt for their download budget. It saves only 3% of a module,
-/// and takes longer than linking it, so the other programs do without.
-const NEAR_BUDGET: [&str; 4] = ["frontier", "guardian", "latency", "pacelc"];
+/// The programs of a draft that one call of Cargo compiles.
+pub(super) struct Programs {
+    pub(super) names: &'static [&'static str],
+    pub(super) arguments: &'static [&'static str],
+}
+
+/// The programs that the live diagrams need.
+pub(super) const FIGURES: Programs = Programs {
+    names: &[LAB, "reader"],
+    arguments: &["--bin=lab", "--bin=reader", "--features=lab", "--no-default-features"],
+};
+
+/// The other programs. With the feature `lab`, they share the compiled dependencies of [`FIGURES`].
+pub(super) const CHECKERS: Programs = Programs {
+    names: &["challenge", "check"],
+    arguments: &["--bin=challenge", "--bin=check", "--features=lab"],
+};
+
+/// The profile of the modules of an unoptimised draft.
+pub(super) const QUICK_PROFILE: &str = "quick";
 
 /// The profile of the modules that pages wait for.
 pub const WEB_PROFILE: &str = "web";
@@ -44,30 +61,9 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
 pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     in_parallel(&compile(WEB_PROFILE, programs)?, |program| {
         let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
-        if NEAR_BUDGET.contains(&name) {
-            bind(program, &[], out)?;
-            shrink(&out.join(format!("{name}_bg.wasm")))?;
-        } else {
-            bind(program, &["--remove-name-section"], out)?;
-        }
+        bind(program, &["--remove-name-section"], out)?;
         minify(&out.join(format!("{name}.js")))
     })
-}
-
-/// Runs wasm-opt on a module that has its function names, and removes them.
-fn shrink(module: &Path) -> Result<()> {
-    let features =
-        ["bulk-memory", "multivalue", "nontrapping-float-to-int", "reference-types", "sign-ext"];
-    let mut wasm_opt = tools::command("wasm-opt");
-    wasm_opt.args(features.map(|feature| format!("--enable-{feature}")));
-    // The lowest addresses are the far end of the stack.
-    wasm_opt.arg("--low-memory-unused");
-    // Rebuilding the control flow saves 2 KB, and needs two rounds of optimisation afterwards.
-    wasm_opt.args(["--flatten", "--rereloop", "-Oz", "-Oz"]);
-    wasm_opt.args(["--strip-producers", "--strip-target-features"]);
-    // Both of these help gzip, which looks for repeated code in nearby functions.
-    wasm_opt.args(["--skip-pass=inlining-optimizing", "--reorder-functions-by-name"]);
-    tools::run(wasm_opt.arg(module).arg("--output").arg(module))
 }
 
 /// Minifies a module's script.
@@ -80,24 +76,6 @@ fn minify(script: &Path) -> Result<()> {
     let mut esbuild = tools::command("esbuild");
     esbuild.args(["--minify", "--allow-overwrite", "--log-level=warning"]);
     tools::run(esbuild.arg(script).arg(format!("--outfile={}", script.display())))
-}
-
-/// Writes the modules of a draft into `out`. Each diagram gets a script that forwards to `lab`.
-pub(super) fn write_draft(profile: &str, out: &Path) -> Result<()> {
-    let mut programs = STANDALONE.map(|name| ["--bin", name]).concat();
-    // With the feature of `lab`, the programs share its compiled dependencies. In the pages' profile
-    // they are already compiled without it.
-    if profile != WEB_PROFILE {
-        programs.extend(["--features", LAB]);
-    }
-    in_parallel(&compile(profile, &programs)?, |program| bind(program, &[], out))?;
-    for program in fs::read_dir(crate::root().join("web/src/bin"))? {
-        let script = out.join(program?.file_name()).with_extension("js");
-        if !script.exists() && !script.ends_with("bench.js") {
-            fs::write(script, "export * from './lab.js'; export { default } from './lab.js';")?;
-        }
-    }
-    Ok(())
 }
 
 /// Returns the arguments with which cargo compiles programs of `web`.
@@ -137,7 +115,7 @@ pub fn deny_warnings() -> Result<()> {
 }
 
 /// Writes a compiled program as a module that scripts can load.
-fn bind(program: &Path, options: &[&str], out: &Path) -> Result<()> {
+pub(super) fn bind(program: &Path, options: &[&str], out: &Path) -> Result<()> {
     let mut bindgen = tools::command("wasm-bindgen");
     bindgen.args(["--target", "web", "--no-typescript", "--out-dir"]).arg(out);
     tools::run(bindgen.args(options).arg(program))

@@ -1,0 +1,95 @@
+//! Every diagram works in a page, also in the first draft of `cargo xtask serve`.
+
+use crate::reader::Reader;
+use serde_json::json;
+use std::fs;
+use std::path::Path;
+use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::site;
+use xtask::served_site::publish;
+use xtask::server::Server;
+use xtask::site::{Stage, tested_draft, write_draft};
+
+/// Moves the first slider to the end that is further from its value, and returns its parameter.
+const MOVE_A_SLIDER: &str = "\
+    const range = document.querySelector('[data-see^=\"control:\"] [type=range]:enabled'); \
+    range.value = range.value - range.min > range.max - range.value ? range.min : range.max; \
+    for (const type of ['input', 'change']) range.dispatchEvent(new Event(type)); \
+    return range.closest('[data-see]').dataset.see.slice('control:'.length)";
+
+fn new_reader() -> Reader {
+    Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light))
+}
+
+/// Plays the open page's run from its start, and then moves a slider.
+fn play_and_move_a_slider(reader: &Reader, id: &str) {
+    let position = "Number(document.querySelector('.track input').value)";
+    let rewind = "const range = document.querySelector('.track input'); \
+                  range.value = 0; range.dispatchEvent(new Event('input'))";
+    reader.pause();
+    reader.run(rewind, &[]);
+    reader.wait_for_frames();
+    let picture = reader.picture_hash();
+    reader.run("document.querySelector('.play').click()", &[]);
+    reader.wait_for(&format!("{id} to play"), &format!("return {position} > 0"));
+    reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
+    reader.pause();
+
+    let (picture, query) = (reader.picture_hash(), reader.run("return location.search", &[]));
+    let key = reader.run(MOVE_A_SLIDER, &[]);
+    reader.wait_for(
+        &format!("{id}: a new link for {key}"),
+        &format!("return location.search !== {query}"),
+    );
+    reader
+        .wait_until(&format!("{id}: a new picture for {key}"), || reader.picture_hash() != picture);
+    assert_eq!(reader.console_errors(), [""; 0], "{id}");
+}
+
+fn use_every_diagram(reader: &Reader, url: &str) {
+    for entry in diagrams::ENTRIES {
+        reader.open(&format!("{url}{}/", entry.id));
+        reader.wait_for_figure();
+        play_and_move_a_slider(reader, entry.id);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn each_diagram_plays_and_answers_a_slider() {
+    use_every_diagram(&new_reader(), site::url());
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_first_draft_plays_and_its_pages_outlast_the_next_draft() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("first-draft");
+    xtask::files::recreate(&folder).expect("a folder");
+    let [first, later, root] = ["first", "later", "root"].map(|name| folder.join(name));
+    write_draft(Stage::Diagrams, None, &first).expect("the first draft");
+    xtask::files::copy_into(&tested_draft(), &later).expect("a later draft");
+    // On a clean clone, this module does not exist yet.
+    drop(fs::remove_file(first.join(site::assets_path(&first)).join("modules/challenge_bg.wasm")));
+    for draft in [&first, &later] {
+        // The real service worker would download the whole site.
+        fs::write(draft.join("sw.js"), "").expect("an idle worker");
+    }
+    publish(&first, &root, None).expect("the first draft");
+    let server = Server::start(&root, 0).expect("a free port");
+    let (player, waiting) = (new_reader(), new_reader());
+    use_every_diagram(&player, &server.url());
+    player.open(&format!("{}cap/", server.url()));
+    player.wait_for_figure();
+    waiting.open(&format!("{}try/#kept", server.url()));
+    waiting.wait_for_text("h1", "not built yet");
+
+    publish(&later, &root, Some(&server)).expect("a later draft");
+    waiting.wait_for("the real page", "return document.querySelector('#starts option')");
+    let opened = "return performance.getEntriesByType('navigation')[0].name.endsWith('/try/#kept')";
+    assert_eq!(waiting.run(opened, &[]), json!(true));
+    play_and_move_a_slider(&player, "cap");
+    // The dialog's script loads only now.
+    player.press_named("Share");
+    player.wait_for_text("dialog", "Your own story");
+    assert_eq!(player.console_errors(), [""; 0]);
+}
