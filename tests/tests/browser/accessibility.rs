@@ -88,7 +88,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_kind_of_page_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
     for (page, last_to_load) in PAGES {
@@ -98,7 +98,7 @@ fn no_kind_of_page_traps_the_keyboard() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_diagram_or_long_page_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
     for entry in cases(diagrams::ENTRIES, 1) {
@@ -112,7 +112,7 @@ fn no_diagram_or_long_page_traps_the_keyboard() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_panel_or_dialog_traps_the_keyboard() {
     let reader = Reader::still(Screen::DESKTOP);
     for (page, css) in PANELS {
@@ -137,7 +137,7 @@ fn no_panel_or_dialog_traps_the_keyboard() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_keyboard_drops_a_message_in_flight_in_each_view() {
     let reader = Reader::still(Screen::DESKTOP);
     for view in ["cluster", "lanes"] {
@@ -160,7 +160,7 @@ fn the_keyboard_drops_a_message_in_flight_in_each_view() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_authors_alt_text_applies_to_its_own_moment() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?n=3&t=1' alt='Three servers'></bivalent-figure>\

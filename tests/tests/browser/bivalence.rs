@@ -13,7 +13,7 @@ fn deliver_keeping_bivalence(reader: &Reader) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn manual_deliveries_prevent_a_decision() {
     let reader = Reader::on_desktop("bivalence/?player=hand");
     reader.wait_for_targets();
@@ -28,7 +28,7 @@ fn manual_deliveries_prevent_a_decision() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_reader_can_make_a_process_suspect_the_coordinator() {
     let link = "bivalence/?protocol=chandra-toueg&inputs=101&accurate=12&len=60&player=hand";
     let reader = Reader::new(Screen::PHONE, Theme::Light, link);
@@ -44,7 +44,7 @@ fn the_reader_can_make_a_process_suspect_the_coordinator() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn measured_probabilities_appear_beside_the_computed_ones() {
     // With a common coin, the adversary keeps a quarter of all runs undecided for four rounds.
     let reader = Reader::without_motion("bivalence/?coin=common&view=all");
@@ -63,7 +63,7 @@ fn measured_probabilities_appear_beside_the_computed_ones() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_digit_key_delivers_a_message_and_the_adversary_can_take_over() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "bivalence/?player=hand");
     reader.wait_for_targets();
@@ -77,7 +77,7 @@ fn a_digit_key_delivers_a_message_and_the_adversary_can_take_over() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_tap_delivers_a_message_but_a_swipe_does_not() {
     if !Capability::Touch.is_supported() {
         return;
@@ -114,7 +114,7 @@ fn a_tap_delivers_a_message_but_a_swipe_does_not() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
     let reader = Reader::without_motion("bivalence/?t=12&view=all");
     reader.wait_for_targets();

@@ -22,7 +22,7 @@ fn chapter() -> &'static (BuiltBook, Server) {
 }
 
 #[test]
-#[ignore = "needs the built site: cargo xtask test"]
+#[ignore = "needs the built site: cargo xtask test --full"]
 fn a_book_has_live_figures_in_html_and_static_images_elsewhere() {
     let (book, server) = chapter();
     let base = server.url();
@@ -45,7 +45,7 @@ fn a_book_has_live_figures_in_html_and_static_images_elsewhere() {
 }
 
 #[test]
-#[ignore = "needs the built site, pandoc and a browser: cargo xtask test"]
+#[ignore = "needs the built site, pandoc and a browser: cargo xtask test --full"]
 fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
     let (book, server) = chapter();
     book.write_epub_and_pdf();
@@ -81,7 +81,7 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
 }
 
 #[test]
-#[ignore = "needs pandoc and a browser: cargo xtask test"]
+#[ignore = "needs pandoc and a browser: cargo xtask test --full"]
 fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
     let language = ::languages::find("zh-Hans").expect("a built-in language");
     let (dir, files) = (folder("chinese-chapter"), seeds::cases(chapter_files(), 3));
@@ -155,7 +155,7 @@ fn an_unknown_id_is_a_warning_unless_the_book_is_strict() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_hidden_caption_stays_hidden_so_that_quarto_shows_only_its_own() {
     let element =
         "<bivalent-figure src=cap><span slot=caption hidden>Raft</span></bivalent-figure>";
@@ -165,7 +165,7 @@ fn a_hidden_caption_stays_hidden_so_that_quarto_shows_only_its_own() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_instruction_is_shown_on_screen_but_not_on_paper() {
     let element = "<bivalent-figure src=cap><div slot=caption>Raft</div>\
                    <div slot=instruction hidden>Press Play.</div></bivalent-figure>";
@@ -179,7 +179,7 @@ fn an_instruction_is_shown_on_screen_but_not_on_paper() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
     let (book, server) = chapter();
     let page = book.page("01-hang.html");
@@ -214,7 +214,7 @@ fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_whole_chapter_runs_from_one_module_within_its_budget() {
     let (book, server) = chapter();
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);

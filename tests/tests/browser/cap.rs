@@ -5,7 +5,7 @@ use seeds::cases;
 use suite::browser::{Screen, Theme};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_partitioned_available_store_returns_stale_values() {
     let reader = Reader::on_desktop("");
     reader.press_named("3 CAP: what a partition forces");
@@ -62,7 +62,7 @@ fn a_partitioned_available_store_returns_stale_values() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_partitioned_consistent_store_refuses_requests_on_the_minority_side() {
     let reader = Reader::new(Screen::DESKTOP, Theme::Dark, "cap/?part=none");
     reader.pause();
@@ -85,7 +85,7 @@ fn a_partitioned_consistent_store_refuses_requests_on_the_minority_side() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn taps_partition_the_network_on_a_phone() {
     for theme in cases(Theme::ALL, 1) {
         let reader = Reader::new(Screen::PHONE, theme, "cap/?part=none&t=0.5");
@@ -115,7 +115,7 @@ fn taps_partition_the_network_on_a_phone() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_event_log_lists_events_and_seeks_to_them() {
     let reader = Reader::on_desktop("cap/?part=none&ev=pDE@0.5&t=3.9&view=all");
     reader.seek(0.4);
@@ -132,7 +132,7 @@ fn the_event_log_lists_events_and_seeks_to_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn playback_moves_nothing_below_the_figure() {
     let reader = Reader::on_desktop("cap/?len=2s");
     reader.wait_for("all texts", "return document.querySelector('.legend')");
@@ -154,7 +154,7 @@ fn playback_moves_nothing_below_the_figure() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_caption_repeats_the_colours_of_the_values() {
     let reader = Reader::on_desktop(&format!("cap/?{}", lessons::opening_link("cap").query()));
     for (role, value) in [("newest", "x = 2"), ("stale", "x = 1")] {

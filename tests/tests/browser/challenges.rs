@@ -73,7 +73,7 @@ fn a_counterexample_highlights_a_line_and_its_link_replays_it() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_search_can_be_stopped_and_a_draft_survives_a_reload() {
     let reader = open(Screen::DESKTOP, "#register");
     choose_starter_script(&reader, "A solution");
@@ -94,7 +94,7 @@ fn a_search_can_be_stopped_and_a_draft_survives_a_reload() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_second_tab_shows_the_same_draft() {
     let reader = open(Screen::DESKTOP, "#register");
     reader.run("window.second = open(location.href)", &[]);
@@ -106,7 +106,7 @@ fn a_second_tab_shows_the_same_draft() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_search_never_replaces_a_known_counterexample_with_a_win() {
     // The search never writes 200, so it cannot find this mistake.
     let solution = challenge("register").solution.as_deref().expect("a solution");
@@ -120,7 +120,7 @@ fn a_search_never_replaces_a_known_counterexample_with_a_win() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_script_from_a_link_stays_text_and_a_damaged_link_is_reported() {
     let script = r#"fn on_write(request, value) { broadcast("<img src=x>"); }"#;
     let link = link(challenge("cap"), script, "i0.w0-1-1");
@@ -134,7 +134,7 @@ fn a_script_from_a_link_stays_text_and_a_damaged_link_is_reported() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_reader_plays_the_adversary_and_continues_after_a_reload() {
     let script = r#"fn start() { #{ x: 0 } }
         fn on_write(request, value) { this.x = value; broadcast(value); reply(request); }
@@ -166,7 +166,7 @@ fn the_reader_plays_the_adversary_and_continues_after_a_reload() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_replaced_draft_can_be_restored_after_a_reload() {
     let reader = open(Screen::DESKTOP, "#register");
     let mut drafts = Vec::new();
@@ -201,7 +201,7 @@ fn every_replaced_draft_can_be_restored_after_a_reload() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_draft_is_not_overwritten_if_the_storage_has_no_room_for_its_copy() {
     let reader = open(Screen::DESKTOP, "#register");
     type_letter(&reader, 'x');
@@ -218,7 +218,7 @@ fn a_draft_is_not_overwritten_if_the_storage_has_no_room_for_its_copy() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn after_a_win_the_sliders_change_the_costs_and_move_nothing() {
     let reader = open(Screen::DESKTOP, "#rounds");
     choose_starter_script(&reader, "A solution");
@@ -237,7 +237,7 @@ fn after_a_win_the_sliders_change_the_costs_and_move_nothing() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_stalled_run_is_unknown_and_its_link_keeps_the_repeating_part() {
     let script = r#"fn start() { #{ tries: 0 } }
         fn on_write(request, value) { set_timer("retry", 100); }
@@ -257,7 +257,7 @@ fn a_stalled_run_is_unknown_and_its_link_keeps_the_repeating_part() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_teachers_challenge_has_its_own_tab_and_draft() {
     let script = challenge("register").starts[0].script.clone();
     // It has the id of a built-in challenge, whose draft it must not touch.

@@ -25,7 +25,7 @@ fn open(config: &BrowserConfig) -> Browser {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     let server = site::serve(&xtask::site::dist());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
@@ -49,7 +49,7 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_text_stays_in_place_when_the_figures_load() {
     for (screen, theme) in cases([(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)], 0)
     {
@@ -86,7 +86,7 @@ fn assert_no_picture_is_stretched(browser: &Browser) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_reader_without_scripts_or_webassembly_gets_the_static_images() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     for config in

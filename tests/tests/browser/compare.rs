@@ -8,7 +8,7 @@ const PLAYHEADS: &str = "[...document.querySelectorAll('bivalent-figure')]\
                        .map(one => /&t=([^&]*)/.exec(one.link?.(true))?.[1]).join()";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_can_be_compared_with_the_run_without_interventions() {
     let reader = Reader::without_motion("cap/?part=none&len=1s&t=0.5");
     reader.choose_from_menu("Replica A", "Crash A");
@@ -22,7 +22,7 @@ fn a_run_can_be_compared_with_the_run_without_interventions() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn runs_of_different_diagrams_are_not_compared() {
     let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap&b=hol", site::url()));
@@ -33,7 +33,7 @@ fn runs_of_different_diagrams_are_not_compared() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
     let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap?w=3%26t=2&b=cap?w=1%26t=2", site::url()));
@@ -46,7 +46,7 @@ fn the_slider_moves_one_run_to_the_other_until_no_difference_is_highlighted() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_widget_shows_a_run_against_another() {
     let reader = Reader::without_motion("cap/");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
@@ -61,7 +61,7 @@ fn a_widget_shows_a_run_against_another() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn playback_highlights_only_differences() {
     let reader = Reader::without_motion("cap/");
     let highlights_during_playback = "const [one, other] = document.querySelectorAll('bivalent-figure'); await other.pause(); await one.play(); let marks = 0; \
@@ -77,7 +77,7 @@ fn playback_highlights_only_differences() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn both_figures_share_a_view_and_the_slider_follows_a_manual_change() {
     let reader = Reader::without_motion("cap/");
     reader.open(&format!("{}compare/?a=cap?w=3&b=cap?w=1", site::url()));

@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_typed_value_is_applied_or_clamped_or_rejected_with_a_reason() {
     let reader = Reader::on_desktop("cap/?t=2");
     let before = reader.run_hash();
@@ -28,7 +28,7 @@ fn a_typed_value_is_applied_or_clamped_or_rejected_with_a_reason() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_advanced_controls_depend_on_the_selected_store() {
     let reader = Reader::on_desktop("cap/?t=1");
     reader.wait_for_text(".sections", "Hinted handoff");
@@ -47,7 +47,7 @@ fn the_advanced_controls_depend_on_the_selected_store() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_picture_changes_before_a_dragged_slider_is_released() {
     let reader = Reader::on_desktop("cap/?t=2");
     let before = reader.picture_hash();

@@ -38,7 +38,7 @@ fn wait_for_native_texts(reader: &Reader, link: &str, id: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
     let reader = open_with_early_script(COUNT_WORKERS, "cap/");
     let link = &lessons::of("cap").first_example().link;
@@ -53,14 +53,14 @@ fn initial_curves_are_precomputed_and_workers_match_the_native_results() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn curves_are_computed_without_workers_too() {
     let reader = open_with_early_script("window.Worker = undefined", "cap/?len=1s&t=1");
     wait_for_native_texts(&reader, "cap?len=1s", "lat");
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_curve_looks_out_of_date_until_its_runs_arrive() {
     let drop_worker_messages = "Worker.prototype.postMessage = () => {}";
     let reader = open_with_early_script(drop_worker_messages, "cap/");
@@ -82,7 +82,7 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
     let reader = open_with_early_script("", "cap/");
     reader.press_named("consistent (CP)");
@@ -97,7 +97,7 @@ fn a_slider_that_breaks_the_example_names_the_cause_and_offers_a_fix() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
     let reader = open_with_early_script("", "cap/");
     reader.type_param("message loss", "4%");
@@ -115,7 +115,7 @@ fn many_runs_enlarges_the_last_slider_and_a_dot_opens_its_run() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_mechanism_opens_its_own_example() {
     let reader = open_with_early_script("", "guardian/");
     let choose = "const menu = document.querySelector('[data-see=\"control:guard\"] select');
@@ -127,7 +127,7 @@ fn a_mechanism_opens_its_own_example() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embed_charts_its_own_sliders_and_keeps_its_script() {
     let link = &lessons::of("cap").first_example().link;
     let element =

@@ -9,7 +9,7 @@ use suite::browser::{Browser, Screen, Theme, key};
 use suite::site;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn handled_keys_do_not_reach_the_host() {
     let browser = open_host_page("<bivalent-figure src='cap?t=1' controls></bivalent-figure>");
     wait_until_true(&browser, "figure.figure?.notes && shown('.hits button').length");
@@ -41,7 +41,7 @@ fn handled_keys_do_not_reach_the_host() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_documented_attribute_is_observed_and_reflected() {
     let manual = include_str!("../../../docs/embedding.md");
     let table = manual.split("### ").find(|part| part.starts_with("Attributes")).expect("a table");
@@ -67,7 +67,7 @@ fn every_documented_attribute_is_observed_and_reflected() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_live_figure_follows_its_properties() {
     let browser = open_in_column(
         Screen::DESKTOP,
@@ -113,7 +113,7 @@ fn a_live_figure_follows_its_properties() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn new_names_keep_the_readers_run() {
     let browser =
         open_host_page("<bivalent-figure src='cap?t=1' names='A:Oslo'></bivalent-figure>");
@@ -125,7 +125,7 @@ fn new_names_keep_the_readers_run() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_offered_action_has_a_name_that_is_always_valid() {
     let browser = open_host_page("<bivalent-figure src=partitions></bivalent-figure>");
     let mut action_names = std::collections::BTreeSet::new();
@@ -145,7 +145,7 @@ fn every_offered_action_has_a_name_that_is_always_valid() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
     let browser = open_in_column(
         Screen::DESKTOP,
@@ -163,7 +163,7 @@ fn the_theme_follows_a_style_sheet_that_is_swapped_later() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
     let figure =
         "<bivalent-figure src='cap?t=1'><span slot=caption>Caption</span></bivalent-figure>";
@@ -187,7 +187,7 @@ fn a_figure_fits_a_column_and_a_slide_and_stays_sharp() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_small_comparison_is_compact() {
     let figure = "<bivalent-figure src='cap?mode=cp' against='cap?mode=ap' view=cluster transport=play></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
@@ -200,7 +200,7 @@ fn a_small_comparison_is_compact() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_frame_takes_the_elements_options_and_fits_its_height() {
     let state = "const figure = document.querySelector('bivalent-figure'); \
                  const shown = css => figure.shadowRoot.querySelector(css).checkVisibility(); \
@@ -221,7 +221,7 @@ fn a_frame_takes_the_elements_options_and_fits_its_height() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_widget_and_its_model_follow_each_other() {
     let browser = open_host_page("");
     let render = "const { render } = (await imported(arguments[0], 'widget.js')).default; \
@@ -254,7 +254,7 @@ fn a_widget_and_its_model_follow_each_other() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn define_loads_the_element_or_explains_why_not() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}docs/", site::url()));

@@ -21,7 +21,7 @@ fn wait_for_expression(browser: &Browser, description: &str, expression: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_removed_figure_releases_its_workers_and_observers() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
@@ -63,7 +63,7 @@ fn a_removed_figure_releases_its_workers_and_observers() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_keeps_its_styles_in_another_document() {
     let browser =
         open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure><iframe></iframe>");
@@ -81,7 +81,7 @@ fn a_figure_keeps_its_styles_in_another_document() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn figures_and_exports_work_under_trusted_types() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     let policy = format!("worker-src blob: {}; require-trusted-types-for 'script'", site::url());
@@ -100,7 +100,7 @@ fn figures_and_exports_work_under_trusted_types() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_invalid_source_causes_no_request() {
     for src in ["https:evil.example", "/", "..", "cap%2f..?n=3"] {
         let browser = open_host_page(&format!("<bivalent-figure src='{src}'></bivalent-figure>"));
@@ -123,7 +123,7 @@ fn an_invalid_source_causes_no_request() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_follows_the_theme_of_its_host_page() {
     let browser =
         open_host_page("<bivalent-figure src='cap?t=1' reveal=interaction></bivalent-figure>");
@@ -153,7 +153,7 @@ fn a_figure_follows_the_theme_of_its_host_page() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn only_the_caption_follows_a_right_to_left_page() {
     let browser = open_host_page(
         "<div dir=rtl><bivalent-figure src='cap?t=1'><span slot=caption>x</span></bivalent-figure></div>",
@@ -167,7 +167,7 @@ fn only_the_caption_follows_a_right_to_left_page() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn hit_testing_works_in_a_scaled_figure() {
     let browser = open_host_page("<bivalent-figure src='cap?t=1'></bivalent-figure>");
     wait_for_expression(&browser, "the picture", "inside('.hits button')");
@@ -187,7 +187,7 @@ fn hit_testing_works_in_a_scaled_figure() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_pending_play_call_survives_a_change_of_the_source() {
     let browser = open_host_page("<p>Later.</p>");
     browser.run(
@@ -205,7 +205,7 @@ fn a_pending_play_call_survives_a_change_of_the_source() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn boolean_attributes_accept_false_and_controls_are_expanded_in_a_column() {
     let browser = open_host_page(
         "<div id=column><bivalent-figure src='cap?len=60s' autoplay=false controls></bivalent-figure></div>",
@@ -227,7 +227,7 @@ fn boolean_attributes_accept_false_and_controls_are_expanded_in_a_column() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_extended_object_prototype_is_harmless() {
     let browser = open_host_page(
         "<script nonce=test>Object.prototype.extra = () => {}</script>\
@@ -242,7 +242,7 @@ fn an_extended_object_prototype_is_harmless() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_missing_canvas_context_is_reported() {
     let browser = open_host_page(
         "<script nonce=test>HTMLCanvasElement.prototype.getContext = () => null</script>\
@@ -256,7 +256,7 @@ fn a_missing_canvas_context_is_reported() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_full_page_runs_in_a_sandboxed_frame_without_storage() {
     let frame = format!("<iframe sandbox=allow-scripts src='{}cap/?t=1'></iframe>", site::url());
     let browser = open_host_page(&frame);

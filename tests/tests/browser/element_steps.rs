@@ -24,7 +24,7 @@ fn wait_for_caption(browser: &Browser, text: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_guide_leads_through_the_steps_in_the_slot() {
     for attributes in ["", "view=lanes transport=none"] {
         let browser = open_host_page(&story(attributes));
@@ -40,7 +40,7 @@ fn the_guide_leads_through_the_steps_in_the_slot() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn steps_can_be_added_broken_and_removed() {
     let browser = open_host_page("<bivalent-figure src=cap></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
@@ -65,7 +65,7 @@ fn steps_can_be_added_broken_and_removed() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_list_of_steps_replaces_a_figure_that_is_not_live_or_is_printed() {
     let browser = open_host_page(&story("reveal=interaction"));
     let image = "document.querySelector('li img').checkVisibility()";
@@ -88,7 +88,7 @@ fn the_list_of_steps_replaces_a_figure_that_is_not_live_or_is_printed() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_in_a_link_opens_in_the_element_and_in_a_frame() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}docs/", site::url()));
@@ -116,7 +116,7 @@ fn wait_for_step(browser: &Browser, index: usize) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn ordinary_paragraphs_are_steps() {
     for against in ["", "against='cap?mode=cp'"] {
         let browser = open_in_column(
@@ -147,7 +147,7 @@ fn ordinary_paragraphs_are_steps() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn offscreen_paragraphs_do_not_override_autoplay_or_the_time_of_the_link() {
     let unmarked = "!document.querySelector('[aria-current]')";
     for (attributes, start) in [
@@ -170,7 +170,7 @@ fn offscreen_paragraphs_do_not_override_autoplay_or_the_time_of_the_link() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn any_text_may_follow_the_time_of_a_paragraph() {
     let browser = open_in_column(
         Screen::DESKTOP,
@@ -186,7 +186,7 @@ fn any_text_may_follow_the_time_of_a_paragraph() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn in_the_documented_layout_every_step_is_visible_when_it_fires() {
     let manual = include_str!("../../../docs/embedding.md");
     let block = |language: &str| {

@@ -42,7 +42,7 @@ fn one_line_makes_a_figure_under_a_strict_policy() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_shares_links_to_the_site() {
     let browser = open_host_page("<bivalent-figure src='cap?mode=cp&t=2'></bivalent-figure>");
     open_share_dialog(&browser);
@@ -61,7 +61,7 @@ fn an_embedded_figure_shares_links_to_the_site() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_saves_files_with_or_without_workers() {
     let figure = "<bivalent-figure src='cap?len=2s&t=1'></bivalent-figure>";
     let save_svg = |extra_policy: &str| {
@@ -94,7 +94,7 @@ fn an_embedded_figure_saves_files_with_or_without_workers() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_host_page_controls_a_figure_through_attributes_and_methods() {
     let browser =
         open_host_page("<bivalent-figure id=f src='cap?len=60s' theme=dark></bivalent-figure>");
@@ -144,7 +144,7 @@ fn the_host_page_controls_a_figure_through_attributes_and_methods() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn twenty_figures_share_one_module_and_pause_offscreen() {
     let figures = (0..20).map(|index| {
         format!("<bivalent-figure id=f{index} autoplay src='cap?len=60s&seed={index}'></bivalent-figure>")
@@ -186,7 +186,7 @@ fn twenty_figures_share_one_module_and_pause_offscreen() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_keeps_its_state_when_moved_or_reattached() {
     let browser = open_host_page(
         "<bivalent-figure id=f src='cap?n=7&t=2'></bivalent-figure><div id=end></div>",
@@ -220,7 +220,7 @@ fn a_figure_keeps_its_state_when_moved_or_reattached() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn reveal_on_interaction_shows_a_static_image_until_a_click() {
     let browser = open_host_page(
         "<bivalent-figure id=f src='cap?len=60s' reveal=interaction></bivalent-figure>",
@@ -246,7 +246,7 @@ fn reveal_on_interaction_shows_a_static_image_until_a_click() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn without_webassembly_the_static_image_stays_with_an_explanation() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { wasm: false, ..config });
@@ -261,7 +261,7 @@ fn without_webassembly_the_static_image_stays_with_an_explanation() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_frame_reports_its_height_and_accepts_only_valid_commands() {
     let site = site::url();
     let browser = open_host_page(&format!(

@@ -7,7 +7,7 @@ use suite::browser::{BrowserConfig, Screen, Theme};
 use suite::site;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn reduced_motion_disables_autoplay() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::with_config(&BrowserConfig { reduced_motion: true, ..config }, "cap/");
@@ -29,7 +29,7 @@ fn reduced_motion_disables_autoplay() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_hidden_or_offscreen_figure_pauses() {
     let reader = Reader::on_desktop("cap/?len=60s");
     reader.wait_for("time", "return parseFloat(document.querySelector('.time').textContent) > 0");
@@ -61,7 +61,7 @@ fn a_hidden_or_offscreen_figure_pauses() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn two_figures_on_a_page_are_independent() {
     let reader = Reader::on_desktop("cap/?t=1");
     reader.run_async(
@@ -86,7 +86,7 @@ fn two_figures_on_a_page_are_independent() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_lost_canvas_is_painted_again() {
     let reader = Reader::on_desktop("cap/?t=1");
     // The legend loads last, and shrinks the picture.
@@ -105,7 +105,7 @@ fn a_lost_canvas_is_painted_again() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn playback_leaves_no_trace_of_earlier_frames() {
     let reader = Reader::on_desktop("cap/?mode=cp&t=0");
     reader.wait_for("the legend", "return document.querySelector('.legend')");
@@ -134,7 +134,7 @@ fn playback_leaves_no_trace_of_earlier_frames() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_fits_every_screen_size() {
     let reader = Reader::on_desktop("cap/?t=2.4&mode=cp");
     for (width, height) in [(1280, 800), (320, 640), (768, 1024), (3840, 2160), (390, 844)] {
@@ -157,7 +157,7 @@ fn a_figure_fits_every_screen_size() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_selected_theme_applies_and_persists() {
     let reader = Reader::on_desktop("cap/?t=1");
     let background = "return getComputedStyle(document.body).backgroundColor";
@@ -173,7 +173,7 @@ fn the_selected_theme_applies_and_persists() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_failed_figure_shows_the_error_and_offers_its_link() {
     let reader = Reader::on_desktop("cap/?t=1");
     reader.run_async(
@@ -190,7 +190,7 @@ fn a_failed_figure_shows_the_error_and_offers_its_link() {
 }
 
 #[test]
-#[ignore = "needs the built site: cargo xtask test"]
+#[ignore = "needs the built site: cargo xtask test --full"]
 fn a_module_contains_the_source_paths_for_panic_messages() {
     let module = std::fs::read(site::modules().join("cap_bg.wasm")).expect("a module");
     assert!(String::from_utf8_lossy(&module).contains("crates/sim/src/world.rs"));

@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn dragging_the_marker_changes_the_lifetime() {
     let reader = Reader::on_desktop("evidence-cost/?life=1s");
     reader.pause();

@@ -43,7 +43,7 @@ fn format_count(count: &Value) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_offers_the_models_that_its_diagram_names() {
     for entry in cases(diagrams::ENTRIES.iter().filter(|entry| !entry.models.is_empty()), 0) {
         let reader = Reader::without_motion(&format!("{}/", entry.id));
@@ -56,7 +56,7 @@ fn a_page_offers_the_models_that_its_diagram_names() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_worker_matches_the_native_report() {
     let reader = Reader::without_motion("cap/");
     let script = "const [base, spec, budget] = arguments; \
@@ -82,7 +82,7 @@ fn a_worker_matches_the_native_report() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?t=0");
     open_panel(&reader, &["ben-or", "wait-one"]);
@@ -106,7 +106,7 @@ fn a_complete_search_of_ben_or_reports_states_valency_and_verdicts() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_violation_is_shown_with_a_shortest_counterexample() {
     let reader = Reader::without_motion("cap/");
     open_panel(&reader, &[]);
@@ -124,7 +124,7 @@ fn a_violation_is_shown_with_a_shortest_counterexample() {
 
 /// The panel uses the same process names as the figure above it.
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
     let reader = Reader::without_motion("bivalence/");
     reader.press_named("Explore every schedule");
@@ -151,7 +151,7 @@ fn a_counterexample_is_drawn_step_by_step_and_opens_in_the_figure() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_search_can_be_cancelled_and_an_exhausted_budget_gives_a_partial_result() {
     let reader = Reader::without_motion("cap/");
     open_panel(&reader, &["ben-or"]);
@@ -174,7 +174,7 @@ fn a_search_can_be_cancelled_and_an_exhausted_budget_gives_a_partial_result() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn invalid_input_is_reported_beside_its_field() {
     let reader = Reader::without_motion("cap/");
     open_panel(&reader, &["ben-or"]);

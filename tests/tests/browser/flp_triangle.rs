@@ -10,7 +10,7 @@ fn find_handle(reader: &Reader) -> (f64, f64) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_click_or_a_drag_of_the_handle_drops_an_assumption() {
     let reader = Reader::on_desktop("flp-triangle/?t=0.9");
     reader.wait_for_targets();
@@ -37,7 +37,7 @@ fn a_click_or_a_drag_of_the_handle_drops_an_assumption() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_manual_crash_lets_the_processes_decide() {
     let reader = Reader::on_desktop("flp-triangle/?t=0.203");
     reader.wait_for_targets();
@@ -49,7 +49,7 @@ fn a_manual_crash_lets_the_processes_decide() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_tap_or_a_digit_key_drops_an_assumption_on_a_phone() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "flp-triangle/?t=0.5");
     reader.wait_for_targets();
@@ -65,7 +65,7 @@ fn a_tap_or_a_digit_key_drops_an_assumption_on_a_phone() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_swipe_drags_the_handle_only_if_it_starts_on_the_handle() {
     if !Capability::Touch.is_supported() {
         return;

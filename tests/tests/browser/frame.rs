@@ -32,7 +32,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_shows_little_and_keeps_the_rest_one_click_away() {
     let reader = still_reader(Screen::DESKTOP);
     reader.open_folded("cap");
@@ -68,7 +68,7 @@ fn a_page_shows_little_and_keeps_the_rest_one_click_away() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_keeps_the_picture_caption_and_result_above_a_full_width_slider() {
     let reader = still_reader(Screen::PHONE);
     reader.open_folded("modes");
@@ -87,7 +87,7 @@ fn a_phone_keeps_the_picture_caption_and_result_above_a_full_width_slider() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
     let reader = still_reader(Screen::DESKTOP);
     for id in cases(diagrams::ENTRIES.iter().map(|entry| entry.id), 2) {

@@ -12,7 +12,7 @@ fn wait_for_design_count(reader: &Reader, comparison: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn designs_appear_incrementally_and_a_click_selects_one() {
     let server = site::serve(&xtask::site::dist());
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
@@ -36,7 +36,7 @@ fn designs_appear_incrementally_and_a_click_selects_one() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn workers_match_the_native_measurements() {
     let reader = Reader::without_motion("frontier/?net=continents&runs=2");
     let link = "frontier?net=continents&runs=2";

@@ -5,7 +5,7 @@ use serde_json::json;
 use suite::browser::{Screen, Theme, key};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn clicking_a_term_shows_its_definition() {
     let reader = Reader::new(Screen::PHONE, Theme::Light, "bivalence/?t=1");
     // The names of metrics look like terms, but they do not come from the glossary. A caption's
@@ -33,7 +33,7 @@ fn clicking_a_term_shows_its_definition() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_glossary_search_finds_a_term_by_its_alias() {
     let reader = Reader::without_motion("cap/");
     reader.press_in_header_menu("Glossary");

@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_cache_violates_linearizability_and_can_be_upgraded_with_session_tokens() {
     let reader = Reader::on_desktop("guarantees/?seed=8&len=4s");
     reader.pause();
@@ -17,7 +17,7 @@ fn a_cache_violates_linearizability_and_can_be_upgraded_with_session_tokens() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn services_are_edited_by_drag_and_by_menu_and_a_badge_opens_its_run() {
     let reader = Reader::on_desktop("guarantees/?chain=causal&view=all");
     reader.pause();

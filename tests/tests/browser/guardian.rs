@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn enabling_the_mechanism_fixes_the_run_and_a_counterexample_can_be_opened() {
     let reader = Reader::on_desktop("guardian/?guard=masking&len=1s&seed=1");
     reader.pause();

@@ -66,7 +66,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
     let reader = Reader::on_desktop("cap/");
     reader.follow_guide("cap");
@@ -91,7 +91,7 @@ fn the_guide_plays_to_each_step_asks_a_question_and_ends_with_a_task() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
     let reader = Reader::without_motion("cap/");
     for entry in cases(diagrams::ENTRIES, 3) {
@@ -104,7 +104,7 @@ fn every_guide_can_be_followed_with_reduced_motion_and_completes_no_task() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
     let reader = Reader::without_motion("cap/");
     let lesson = lessons::of("cap");
@@ -124,7 +124,7 @@ fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
     let reader = Reader::on_desktop("cap/");
     reader.open_page("cap/");
@@ -141,7 +141,7 @@ fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_example_opens_at_its_moment_and_back_leaves_it() {
     let reader = Reader::on_desktop("cap/?seed=99&t=1");
     let example = &lessons::of("cap").examples[1];

@@ -22,7 +22,7 @@ fn wait_for_menu(reader: &Reader, is_open: bool) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_header_has_five_entries_a_language_switch_and_a_menu_that_closes() {
     let reader = Reader::without_motion("cap/");
     let entries = ".top nav a, .top nav button";
@@ -60,7 +60,7 @@ fn the_header_has_five_entries_a_language_switch_and_a_menu_that_closes() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_without_scripts_reaches_every_page_through_the_menu() {
     let config = BrowserConfig::new(Screen::PHONE, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { scripts: false, ..config });
@@ -74,7 +74,7 @@ fn a_phone_without_scripts_reaches_every_page_through_the_menu() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_front_page_has_a_still_picture_a_sentence_a_switch_and_a_button() {
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
     reader.open_page("");

@@ -98,7 +98,7 @@ fn a_violation_is_explained_and_drawn_in_the_colours_of_the_theme() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_example_selects_its_model_and_a_dropped_file_resets_it() {
     let reader = Reader::open_checker();
     for (file, model, css, expected) in [
@@ -120,7 +120,7 @@ fn an_example_selects_its_model_and_a_dropped_file_resets_it() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_file_dropped_on_a_diagram_is_checked_and_a_malformed_file_names_its_line() {
     let reader = Reader::on_desktop("cap/?t=1");
     reader.drop_file("stale.edn", STALE);
@@ -144,7 +144,7 @@ fn a_file_dropped_on_a_diagram_is_checked_and_a_malformed_file_names_its_line() 
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn only_the_result_of_the_latest_request_is_shown() {
     let reader = Reader::open_checker();
     reader.run(
@@ -177,7 +177,7 @@ fn only_the_result_of_the_latest_request_is_shown() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_reader_moves_through_100_000_operations_and_jumps_to_the_violation() {
     let reader = Reader::open_checker();
     let nemesis = |f: &str| format!(":nemesis :info :{f}-partition nil\n").repeat(2);
@@ -221,7 +221,7 @@ fn a_reader_moves_through_100_000_operations_and_jumps_to_the_violation() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
     let reader = Reader::open_checker();
     // Sixteen concurrent enqueues are dequeued in the order that the search tries last.
@@ -248,7 +248,7 @@ fn a_long_search_is_cancelled_or_ends_at_its_time_limit() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
     let reader = Reader::open_checker();
     let mock_clipboard = "Object.defineProperty(navigator, 'clipboard', \
@@ -272,7 +272,7 @@ fn a_short_history_is_a_link_and_links_to_the_former_dialog_still_open() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_verdict_is_shown_while_its_counterexample_is_minimised() {
     let reader = Reader::open_checker();
     let put = |index: u32| format!("0 :invoke :put {0}\n0 :ok :put {0}\n", index % 2);
@@ -290,7 +290,7 @@ fn a_verdict_is_shown_while_its_counterexample_is_minimised() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_reload_keeps_the_readers_own_history() {
     let reader = Reader::open_checker();
     reader.check_history(&writes(1..3));

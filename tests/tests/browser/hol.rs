@@ -4,7 +4,7 @@ use crate::reader::Reader;
 use suite::browser::{Capability, Screen, Theme};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
     let reader = Reader::on_desktop("hol/?loss=0%&t=0.45&view=all");
     reader.wait_for_verdict("TCP: no stream blocks another");
@@ -26,7 +26,7 @@ fn a_dropped_packet_blocks_only_tcp_streams_and_is_stored_in_the_link() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn values_out_of_range_are_clamped_in_fields_and_links() {
     let reader = Reader::on_desktop("hol/?t=0.5");
     assert_eq!(reader.type_param("message loss", "90%"), "30 %");
@@ -38,7 +38,7 @@ fn values_out_of_range_are_clamped_in_fields_and_links() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_charts_measurements_beside_the_closed_form_and_can_be_cancelled() {
     let reader = Reader::without_motion("hol/?n=30");
     reader.press_named("Sweep over many runs");
@@ -73,7 +73,7 @@ fn a_sweep_charts_measurements_beside_the_closed_form_and_can_be_cancelled() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn hovering_over_or_focusing_a_legend_entry_highlights_its_series() {
     let reader = Reader::on_desktop("hol/?loss=0%&ev=d20@0&t=0.7&view=all");
     let unhighlighted = reader.picture_hash();
@@ -100,7 +100,7 @@ fn hovering_over_or_focusing_a_legend_entry_highlights_its_series() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn on_a_phone_the_charts_are_a_view_of_their_own() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "hol/?loss=0%&ev=d20@0&t=0.7");
     let lanes = reader.picture_hash();

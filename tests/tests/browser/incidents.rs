@@ -22,7 +22,7 @@ fn is_visible(browser: &Browser, css: &str) -> bool {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_switch_replays_an_incident_with_its_fix() {
     let incident = incidents::all().iter().find(|it| it.id == "redlock-2016").expect("an incident");
     for (screen, theme, fix_replaces_failure) in

@@ -5,7 +5,7 @@ use serde_json::json;
 use suite::browser::key;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_loop_drawn_around_replicas_partitions_them() {
     let reader = Reader::on_desktop("cap/?part=none&t=0.5&view=all");
     reader.wait_for_targets();
@@ -32,7 +32,7 @@ fn a_loop_drawn_around_replicas_partitions_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_replica_is_crashed_and_restarted_from_its_menu() {
     let reader = Reader::on_desktop("cap/?mode=cp&part=none&t=1");
     reader.wait_for_targets();
@@ -59,7 +59,7 @@ fn a_replica_is_crashed_and_restarted_from_its_menu() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_click_cuts_a_link_or_drops_a_message() {
     let reader = Reader::on_desktop("cap/?part=none&t=0.5");
     // The legend loads last, and shrinks the picture.
@@ -93,7 +93,7 @@ fn a_click_cuts_a_link_or_drops_a_message() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_change_in_the_picture_is_undone() {
     let reader = Reader::on_desktop("guarantees/?chain=gateway,cache,store&t=1");
     let wait_for_chain = |chain| {

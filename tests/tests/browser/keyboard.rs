@@ -68,7 +68,7 @@ fn the_keyboard_controls_interventions_and_playback() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_help_lists_the_keys_and_the_focus_returns() {
     let reader = Reader::on_desktop("cap/?t=0.5");
     reader.press('?');
@@ -87,7 +87,7 @@ fn the_help_lists_the_keys_and_the_focus_returns() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_picture_has_a_text_alternative() {
     let reader = Reader::on_desktop("cap/?t=2.4");
     reader.press_named("The picture as a table");
@@ -104,7 +104,7 @@ fn the_picture_has_a_text_alternative() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_matrix_is_one_tab_stop_with_arrow_key_navigation() {
     let reader = Reader::on_desktop("partitions/?t=2&view=all");
     let has_one_tab_stop = "const cells = [...document.querySelectorAll('.hits button')].filter(el => el.others?.length > 12); \

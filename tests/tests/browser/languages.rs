@@ -23,7 +23,7 @@ fn switch_to(reader: &Reader, tag: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_switch_opens_the_same_moment_in_both_directions() {
     let reader = Reader::without_motion("cap/?mode=cp&seed=9&t=2.5#place");
     reader.wait_for_text(".time", "2.500");
@@ -58,7 +58,7 @@ fn a_chinese_diagram_goes_live_with_chinese_texts() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_paste_box_of_a_chinese_page_answers_in_chinese() {
     let reader = Reader::on_desktop("zh-Hans/quorums/");
     reader.fill_paste_box("reads: A + B\nwrites: A*B");
@@ -67,7 +67,7 @@ fn the_paste_box_of_a_chinese_page_answers_in_chinese() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_header_with_the_switch_fits_the_narrowest_phone() {
     let browser = Browser::start(Screen::NARROW, Theme::Light);
     for page in ["cap/", "try/", "zh-Hans/cap/", "zh-Hans/try/"] {
@@ -80,7 +80,7 @@ fn the_header_with_the_switch_fits_the_narrowest_phone() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_chinese_search_finds_words_without_spaces_between_them() {
     let reader = Reader::without_motion("zh-Hans/");
     reader.type_into(".search input", "分区cap");
@@ -90,7 +90,7 @@ fn the_chinese_search_finds_words_without_spaces_between_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn only_a_visit_to_a_chinese_page_stores_the_chinese_pages() {
     let host = StaticHost::new("languages");
     let browser = host.open_with_service_worker("cap/");

@@ -5,7 +5,7 @@ use suite::browser::{Screen, Theme};
 use suite::site;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_lease_read_waits_only_for_the_leader() {
     let reader = Reader::on_desktop("latency/?level=lease&view=map");
     reader.wait_for_targets();
@@ -29,7 +29,7 @@ fn a_lease_read_waits_only_for_the_leader() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
     let sender = Reader::on_desktop("latency/?level=index&view=all");
     sender.wait_for_targets();
@@ -57,7 +57,7 @@ fn regions_are_picked_on_the_map_and_the_copied_link_has_them() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn round_trips_are_pasted_and_a_bad_cell_is_named() {
     let reader = Reader::on_desktop("latency/?len=8s");
     reader.pause();
@@ -82,7 +82,7 @@ fn round_trips_are_pasted_and_a_bad_cell_is_named() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn regions_of_a_large_table_are_ticked_before_they_are_used() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "latency/");
     reader.pause();

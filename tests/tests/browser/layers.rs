@@ -4,7 +4,7 @@ use crate::reader::Reader;
 use suite::browser::{Screen, Theme, key};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn dropping_an_assumption_disables_its_theorem_and_an_example_opens_its_diagram() {
     let reader = Reader::without_motion("layers/?view=map");
     reader.wait_for_verdict("FLP applies");
@@ -25,7 +25,7 @@ fn wait_for_selection(reader: &Reader, id: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn three_taps_lead_from_a_limit_to_a_running_protocol() {
     let reader = Reader::without_motion("layers/?sign=on&view=map");
     for (name, id) in [("FLP:", "flp"), ("timeouts:", "timeouts"), ("PBFT:", "pbft")] {
@@ -40,7 +40,7 @@ fn three_taps_lead_from_a_limit_to_a_running_protocol() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_search_selects_a_map_item_that_links_to_its_table_row() {
     let reader = Reader::without_motion("layers/?sign=on&view=map");
     reader.wait_for("a search field", "return document.querySelector('[role=searchbox]') !== null");
@@ -53,7 +53,7 @@ fn a_search_selects_a_map_item_that_links_to_its_table_row() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_lists_the_map_by_layer() {
     let reader = Reader::new(Screen::PHONE, Theme::Light, "layers/?at=flp&view=map");
     reader.press_named("Protocols:");

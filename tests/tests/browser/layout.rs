@@ -48,19 +48,19 @@ fn assert_no_control_moves(screen: Screen, offset: usize) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_control_moves_on_a_desktop() {
     assert_no_control_moves(Screen::DESKTOP, 3);
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_control_moves_on_a_phone() {
     assert_no_control_moves(Screen::PHONE, 0);
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn one_click_toggles_a_switch_after_typing_in_the_field_above_it() {
     let reader = Reader::on_desktop("partitions/?t=1&view=all");
     reader.wait_for("the help texts", "return document.querySelector('[id$=-help]')?.textContent");

@@ -6,7 +6,7 @@ use suite::runs::fp;
 use suite::site;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_copied_link_opens_an_identical_run() {
     let sender = Reader::on_desktop("cap/?part=none&seed=11");
     sender.wait_for_targets();
@@ -42,7 +42,7 @@ fn a_copied_link_opens_an_identical_run() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
     let reader = Reader::on_desktop("cap/?t=1");
     reader.run("navigator.clipboard.writeText = () => Promise.reject(new Error())", &[]);
@@ -56,7 +56,7 @@ fn the_link_is_selected_for_manual_copying_if_clipboard_access_is_denied() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
     let reader = Reader::without_motion("cap/");
     let cases = [
@@ -90,7 +90,7 @@ fn a_bad_link_opens_the_nearest_valid_run_and_lists_the_adjustments() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_that_exceeds_its_limits_shows_a_notice() {
     let reader =
         Reader::on_desktop("modes/?system=server&load=5000&retries=100&duration=3600s&t=0");
@@ -100,7 +100,7 @@ fn a_run_that_exceeds_its_limits_shows_a_notice() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
     let reader = Reader::on_desktop("cap/?mode=cp&n=31&hb=5ms&len=60s&t=50");
     reader.wait_for_text(".time", "50.000 s");
@@ -110,7 +110,7 @@ fn a_moment_far_into_a_long_run_is_shown_as_soon_as_it_is_computed() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_address_tracks_the_open_view_and_verdict() {
     let reader = Reader::new(Screen::PHONE, Theme::Light, "cap/#lanes");
     reader.wait_for_view("Messages");

@@ -4,7 +4,7 @@ use crate::reader::{Reader, strings};
 use suite::browser::{Screen, Theme};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_value_with_a_long_unit_is_not_clipped() {
     for screen in [Screen::DESKTOP, Screen::PHONE] {
         let reader = Reader::new(screen, Theme::Light, "modes/?system=server&capacity=5000");

@@ -8,7 +8,7 @@ use suite::book::LOAD_ALL_FIGURES;
 use suite::browser::{Browser, Capability, Screen, Theme};
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
     let host = StaticHost::new("offline");
     let browser = host.open_with_service_worker("read/");
@@ -38,7 +38,7 @@ fn after_one_visit_to_the_chapter_every_page_opens_without_a_network() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_site_is_stored_inside_a_book_that_leaves_out_markdown_files() {
     let host = StaticHost::new("book");
     let readme = host.site.join("README.md");
@@ -52,7 +52,7 @@ fn the_site_is_stored_inside_a_book_that_leaves_out_markdown_files() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_form_of_an_address_opens_without_a_network() {
     let host = StaticHost::new("addresses");
     let browser = host.open_with_service_worker("");
@@ -69,7 +69,7 @@ fn every_form_of_an_address_opens_without_a_network() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_corrupt_cached_file_is_discarded_and_downloaded_again() {
     let host = StaticHost::new("damaged");
     let browser = host.open_with_service_worker("");
@@ -106,7 +106,7 @@ fn a_corrupt_cached_file_is_discarded_and_downloaded_again() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_reports_that_its_scripts_are_missing() {
     let host = StaticHost::new("scriptless");
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
@@ -123,7 +123,7 @@ fn a_page_reports_that_its_scripts_are_missing() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_panel_that_could_not_be_loaded_is_tried_again() {
     let host = StaticHost::new("laboratory");
     let lab = host.asset("modules/lab.js");
@@ -152,7 +152,7 @@ fn a_panel_that_could_not_be_loaded_is_tried_again() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_printed_figure_has_its_result_and_link_but_no_controls() {
     if !Capability::PrintMedia.is_supported() {
         return;
@@ -174,7 +174,7 @@ fn a_printed_figure_has_its_result_and_link_but_no_controls() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_feature_that_fails_to_load_reports_it_and_other_features_still_work() {
     let host = StaticHost::new("partly");
     for script in [host.site.join("sw.js"), host.script("share")] {

@@ -11,7 +11,7 @@ const OLD_BROWSER: &str = "delete HTMLElement.prototype.showPopover; \
                            delete Document.prototype.adoptedStyleSheets";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_old_browser_shows_the_static_picture_and_names_the_supported_browsers() {
     // Only Chromium can run a script before the page's own.
     if Engine::selected() != Engine::Chromium {

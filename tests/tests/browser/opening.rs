@@ -28,7 +28,7 @@ fn normalized(link: &str) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_attribute_opening_shows_the_run_that_the_command_draws() {
     let browser =
         open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap opening></bivalent-figure>");
@@ -49,7 +49,7 @@ fn the_attribute_opening_shows_the_run_that_the_command_draws() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_figure_shows_nothing_but_its_poster_until_it_is_complete() {
     if !Capability::EarlyScripts.is_supported() {
         return;
@@ -71,7 +71,7 @@ fn a_figure_shows_nothing_but_its_poster_until_it_is_complete() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn using_a_figure_removes_its_poster() {
     // This browser samples no runs, so the view "Many runs" never becomes complete.
     let figure = "<bivalent-figure src='cap?t=1' view=runs params=lat><i slot=poster>Poster</i></bivalent-figure>";

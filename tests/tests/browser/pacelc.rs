@@ -19,7 +19,7 @@ fn minority_percentages(reader: &Reader, store: &str) -> (f64, f64) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_partitioned_store_refuses_requests_or_returns_stale_values() {
     let reader = Reader::without_motion("pacelc/?store=log&view=costs");
     let (refused, stale) = minority_percentages(&reader, "leader and majority");

@@ -25,7 +25,7 @@ fn wait_for_figure(browser: &Browser) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_page_is_usable_on_a_light_desktop() {
     on_each_page(Screen::DESKTOP, Theme::Light, 3, |browser, page| {
         assert_has_title(browser, page);
@@ -50,7 +50,7 @@ fn every_page_is_usable_on_a_dark_desktop() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_page_is_usable_on_a_light_phone() {
     on_each_page(Screen::PHONE, Theme::Light, 0, |browser, page| {
         assert_phone_first_screen(browser, page);
@@ -61,7 +61,7 @@ fn every_page_is_usable_on_a_light_phone() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_page_is_usable_on_a_dark_phone() {
     on_each_page(Screen::PHONE, Theme::Dark, 2, assert_fits_and_is_accessible);
 }
@@ -173,7 +173,7 @@ fn assert_fits(browser: &Browser, page: &str) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_kind_of_page_declares_the_content_security_policy() {
     // The server sends the policy too, so a blocked request is reported once for each copy.
     let blocked_twice = "const policies = []; \
@@ -209,7 +209,7 @@ fn every_kind_of_page_declares_the_content_security_policy() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_reports_that_webassembly_is_unavailable() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { wasm: false, ..config });
@@ -223,7 +223,7 @@ fn a_page_reports_that_webassembly_is_unavailable() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_reports_that_scripts_are_disabled() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let browser = Browser::start_with(&BrowserConfig { scripts: false, ..config });

@@ -26,7 +26,7 @@ fn text_alternative_rows(reader: &Reader) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_timeout_below_the_gap_between_heartbeats_causes_false_suspicions() {
     let reader = Reader::on_desktop("partitions/?loss=0%&t=8");
     reader.wait_for_verdict("no live node is suspected now");
@@ -37,7 +37,7 @@ fn a_timeout_below_the_gap_between_heartbeats_causes_false_suspicions() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn ring_heartbeats_miss_a_blocked_link_outside_the_ring() {
     let reader = Reader::on_desktop("partitions/?loss=0%&t=5&view=cluster");
     let block_a_to_c = |reader: &Reader| {
@@ -65,7 +65,7 @@ fn ring_heartbeats_miss_a_blocked_link_outside_the_ring() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn custom_latencies_are_applied_and_invalid_lines_are_reported() {
     let reader = Reader::on_desktop("partitions/?loss=0%&t=8");
     assert_eq!(reader.type_param("heartbeat interval", "often"), "100 ms");
@@ -108,7 +108,7 @@ fn custom_latencies_are_applied_and_invalid_lines_are_reported() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_detectors_view_shows_the_fault_table_and_the_meaning_of_silence() {
     let reader = Reader::on_desktop("partitions/?t=1&view=detectors");
     reader.run("document.querySelector('.alternative').open = true", &[]);
@@ -136,7 +136,7 @@ fn the_detectors_view_shows_the_fault_table_and_the_meaning_of_silence() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_summarizes_false_suspicions_and_detection_time() {
     let reader = Reader::without_motion("partitions/?loss=0%&base=20%&crash=8s&det=fixed&len=12s");
     reader.press_named("Sweep over many runs");
@@ -164,7 +164,7 @@ fn a_sweep_summarizes_false_suspicions_and_detection_time() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_shows_one_view_at_a_time() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "partitions/?t=7");
     for view in ["Suspicions", "Detectors", "Cluster"] {

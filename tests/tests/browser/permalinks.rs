@@ -55,7 +55,7 @@ fn a_link_from_each_page_opens_the_same_run_in_a_new_context() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_different_replay_is_reported_and_an_edit_is_not() {
     let other = format!("cap/?v=1&n=7&t=1&fp={}0000", &fp("cap?n=7")[..4]);
     let reader = Reader::on_desktop(&other);
@@ -68,7 +68,7 @@ fn a_different_replay_is_reported_and_an_edit_is_not() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_link_opens_in_the_senders_view() {
     let sender = Reader::new(Screen::PHONE, Theme::Light, "cap/?t=2&zoom=2");
     sender.press_named("Messages");
@@ -97,7 +97,7 @@ fn fifteen_regions() -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     let reader = Reader::on_desktop("latency/?len=3s&seed=2&t=1");
     reader.paste_regions(&fifteen_regions());
@@ -143,7 +143,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn share_warns_when_the_settings_do_not_fit() {
     let reader = Reader::without_motion("layers/");
     let script = "const field = document.querySelector('[role=searchbox]'); if (!field) return null; \
@@ -154,7 +154,7 @@ fn share_warns_when_the_settings_do_not_fit() {
 }
 
 #[test]
-#[ignore = "needs the packed release and a browser: cargo xtask test"]
+#[ignore = "needs the packed release and a browser: cargo xtask test --full"]
 fn share_can_name_a_version_that_never_changes() {
     let version = env!("CARGO_PKG_VERSION");
     let release = xtask::root().join(format!("target/dist/bivalent-{version}"));
@@ -183,7 +183,7 @@ fn share_can_name_a_version_that_never_changes() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_compressed_link_never_ends_in_punctuation() {
     // Without padding, about one link in a hundred would end in punctuation.
     let script = "const plain = Array.from({ length: 1000 }, (_, count) => \

@@ -16,7 +16,7 @@ fn open_first_example(reduced_motion: bool, page: &str) -> Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_caption_narrates_the_playhead_and_the_bar_names_its_moments() {
     let reader = open_first_example(false, "cap/");
     reader.wait_for(
@@ -32,7 +32,7 @@ fn the_caption_narrates_the_playhead_and_the_bar_names_its_moments() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_action_plays_to_its_consequence_and_pauses_there() {
     for reduced_motion in [false, true] {
         let reader = open_first_example(reduced_motion, "cap/");
@@ -44,7 +44,7 @@ fn an_action_plays_to_its_consequence_and_pauses_there() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn why_answers_plainly_and_keeps_the_formal_check_one_click_away() {
     let reader = open_first_example(false, "cap/");
     let before = reader.picture_hash();
@@ -59,7 +59,7 @@ fn why_answers_plainly_and_keeps_the_formal_check_one_click_away() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
     let reader = open_first_example(false, "cap/");
     reader.press_named("Many runs");
@@ -71,7 +71,7 @@ fn a_view_has_its_own_caption_and_a_static_view_hides_the_playback_controls() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_guided_step_shows_its_sentence_before_it_plays() {
     let reader = open_first_example(false, "cap/");
     let first = &lessons::of("cap").first_example().steps()[0];
@@ -85,7 +85,7 @@ fn a_guided_step_shows_its_sentence_before_it_plays() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_retired_view_opens_its_successor() {
     let reader = Reader::on_desktop("quorums/?t=1&view=history");
     reader.wait_for_view("Cluster");

@@ -3,7 +3,7 @@
 use crate::reader::Reader;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_counterexample_opens_and_custom_quorums_are_checked_for_overlap() {
     let reader = Reader::on_desktop("quorums/?n=5");
     reader.pause();

@@ -12,7 +12,7 @@ fn open(screen: Screen, theme: Theme) -> Browser {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_page_fits_and_is_accessible_on_every_screen() {
     let screens = [Screen::DESKTOP, Screen::PHONE, Screen::NARROW];
     let all = Theme::ALL.into_iter().flat_map(|theme| screens.map(|screen| (screen, theme)));
@@ -26,7 +26,7 @@ fn the_page_fits_and_is_accessible_on_every_screen() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_labels_each_cell_with_its_column_header() {
     let browser = open(Screen::PHONE, Theme::Light);
     let label = "const cell = document.querySelector('#results-flp td'); \
@@ -35,7 +35,7 @@ fn a_phone_labels_each_cell_with_its_column_header() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_row_leads_to_its_run() {
     let browser = open(Screen::DESKTOP, Theme::Light);
     browser.click("#results-cap .run");
@@ -45,7 +45,7 @@ fn a_row_leads_to_its_run() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
     let browser = open(Screen::DESKTOP, Theme::Light);
     let first_row = || browser.text("#results tbody th");
@@ -66,7 +66,7 @@ fn a_table_is_sorted_and_a_symptom_leads_to_its_runs_without_a_module() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_duality_and_the_board_open_inline_figures() {
     let browser = open(Screen::DESKTOP, Theme::Light);
     let press =

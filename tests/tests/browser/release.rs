@@ -72,7 +72,7 @@ impl Drop for Folder {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn every_archive_has_its_checksum() {
     let sums = fs::read_to_string(packed("SHA256SUMS")).expect("the checksums");
     let files = fs::read_dir(packed("")).expect("the release").flatten();
@@ -87,7 +87,7 @@ fn every_archive_has_its_checksum() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn the_packed_command_finds_the_site_of_the_archive_and_of_the_npm_package() {
     let unpacked = Folder::new("offline-archive");
     let program = unpacked.unpack_commands().join("bivalent");
@@ -105,7 +105,7 @@ fn the_packed_command_finds_the_site_of_the_archive_and_of_the_npm_package() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn the_packed_commands_run_and_have_their_licences() {
     let folder = Folder::new("packed-commands");
     let commands = folder.unpack_commands();
@@ -125,7 +125,7 @@ fn the_packed_commands_run_and_have_their_licences() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn the_packed_command_sets_the_address_of_the_packed_site() {
     let folder = Folder::new("packed-site");
     let (commands, site) =
@@ -147,7 +147,7 @@ fn the_packed_command_sets_the_address_of_the_packed_site() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn the_package_can_be_imported_on_a_server_and_has_types() {
     let project = Folder::with_package("npm-server");
     let script = "import { define } from 'bivalent-figure'; \
@@ -173,7 +173,7 @@ fn the_package_can_be_imported_on_a_server_and_has_types() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn the_package_resolves_to_the_site_and_its_paths_need_no_extension() {
     let project = Folder::with_package("npm-paths");
     let script = "const path = require('path'), name = 'bivalent-figure'; \
@@ -192,7 +192,7 @@ fn the_package_resolves_to_the_site_and_its_paths_need_no_extension() {
 }
 
 #[test]
-#[ignore = "needs the packed release: cargo xtask test"]
+#[ignore = "needs the packed release: cargo xtask test --full"]
 fn a_react_project_may_use_the_jsx_declaration_or_write_its_own() {
     let project = Folder::with_package("npm-jsx");
     // The parts of @types/react that JSX needs.
@@ -221,7 +221,7 @@ fn a_react_project_may_use_the_jsx_declaration_or_write_its_own() {
 }
 
 #[test]
-#[ignore = "needs the packed release and a browser: cargo xtask test"]
+#[ignore = "needs the packed release and a browser: cargo xtask test --full"]
 fn the_package_gives_live_figures_or_reports_missing_files() {
     let project = Folder::with_package("npm-bundle");
     let copy = |to: &str| {

@@ -29,7 +29,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_dialog_offers_links_and_embed_code() {
     let reader = Reader::on_desktop("cap/?mode=cp&seed=11&t=1.5");
     reader.open_share_dialog();
@@ -70,7 +70,7 @@ fn the_dialog_offers_links_and_embed_code() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_without_clients_exports_pictures_and_a_trace_but_no_history() {
     let reader = Reader::on_desktop("hol/?t=0.7");
     reader.open_share_dialog();
@@ -86,7 +86,7 @@ fn a_run_without_clients_exports_pictures_and_a_trace_but_no_history() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_picture_has_the_chosen_span_legend_and_link() {
     let reader = Reader::on_desktop("cap/?t=1.5&view=lanes");
     reader.run(CAPTURE_DOWNLOADS, &[]);
@@ -104,7 +104,7 @@ fn a_picture_has_the_chosen_span_legend_and_link() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_run_exports_pictures_a_history_and_a_trace() {
     let reader = Reader::on_desktop("cap/?mode=ap&seed=7&len=4s&t=1.5");
     reader.run(CAPTURE_DOWNLOADS, &[]);
@@ -168,7 +168,7 @@ fn a_run_exports_pictures_a_history_and_a_trace() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn presentation_mode_shows_only_the_figure_and_share_shows_a_qr_code() {
     let reader = Reader::on_desktop("cap/#present");
     reader.wait_for("the figure alone", "return document.body.matches('.presented')");

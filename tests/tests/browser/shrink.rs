@@ -7,7 +7,7 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
                      &ev=ic1-1@0.05,pCD@0.4,ic1-1@0.6,ic2-0@1,h@1.6&t=2";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_cap_proof_shrinks_to_a_partition_a_write_and_a_read() {
     let reader = Reader::on_desktop(PROOF);
     reader.wait_for_verdict("not linearizable");

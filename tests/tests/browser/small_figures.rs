@@ -7,7 +7,7 @@ use serde_json::json;
 const COLUMN: &str = "document.querySelector('main').style.setProperty('width', '560px')";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_small_figure_shows_only_the_requested_parts() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?mode=cp&t=2' view=cluster verdicts=linearizable params='mode,lat' \
@@ -39,7 +39,7 @@ fn a_small_figure_shows_only_the_requested_parts() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn text_below_a_figure_does_not_move_when_the_figure_loads() {
     let browser = open_host_page("<div id=place></div><p>After it.</p>");
     let insert_figure = "told.length = 0; const place = document.querySelector('#place'); \
@@ -61,7 +61,7 @@ fn text_below_a_figure_does_not_move_when_the_figure_loads() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn scrolling_to_a_paragraph_seeks_to_its_time() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?len=4s' transport=none steps='.step'></bivalent-figure>\
@@ -87,7 +87,7 @@ fn scrolling_to_a_paragraph_seeks_to_its_time() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_static_image_never_shows_a_different_run() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?t=3' reveal=interaction></bivalent-figure>\
@@ -109,7 +109,7 @@ fn the_static_image_never_shows_a_different_run() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn figures_with_the_same_clock_share_a_playhead() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?mode=ap' view=cluster clock=cut></bivalent-figure>\
@@ -146,7 +146,7 @@ fn figures_with_the_same_clock_share_a_playhead() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn playback_controls_fit_below_the_picture_at_any_width() {
     let browser = open_host_page("<div id=place></div>");
     let insert_figure = "told.length = 0; const place = document.querySelector('#place'); \

@@ -48,7 +48,7 @@ pub(crate) fn link_to(story: &Value) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_teacher_makes_a_story_by_clicking() {
     let teacher = Reader::on_desktop(RUN);
     teacher.press_named("Share");
@@ -112,7 +112,7 @@ fn a_teacher_makes_a_story_by_clicking() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_linked_story_is_text_and_every_question_is_asked() {
     let reader = Reader::on_desktop(LINK_FROM_0_2_0);
     reader.wait_for_text(".caption .serif", "<img src=x onerror=alert(1)>");
@@ -127,7 +127,7 @@ fn a_linked_story_is_text_and_every_question_is_asked() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_invalid_linked_story_is_refused_with_the_reason() {
     let step =
         |link, caption: &str| json!({ "link": link, "at": 0, "highlight": [], "caption": caption });
@@ -151,7 +151,7 @@ fn an_invalid_linked_story_is_refused_with_the_reason() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_earlier_step_lists_its_objects_by_a_later_name() {
     let teacher = Reader::on_desktop(&format!("{RUN}#editor"));
     teacher.wait_for_text(".editor", "The story has no step yet.");

@@ -141,26 +141,26 @@ fn new_reader() -> Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_file_from_the_command_runs_from_a_disk() {
     new_reader().check_offline_file("production.html", &standalone_html(&xtask::site::dist()));
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_file_from_a_draft_runs_from_a_disk() {
     new_reader().check_offline_file("draft.html", &standalone_html(&xtask::site::tested_draft()));
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_file_from_share_runs_from_a_disk() {
     let html = open_story_exports().save_file("Save one offline file", "cap-story.html");
     new_reader().check_offline_file("shared.html", &String::from_utf8(html).expect("text"));
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sandboxed_frame_runs_the_file_or_lists_its_steps() {
     let html = standalone_html(&xtask::site::dist()).replace('&', "&amp;").replace('"', "&quot;");
     let frame = |id, sandbox| {
@@ -232,7 +232,7 @@ fn share_unlike_the_command(picture: &[u8], slides: &mut Slides, index: usize) -
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_gif_of_a_story_has_the_frames_of_the_command() {
     let reader = open_story_exports();
     reader.run(RECORD_PIXELS, &[]);
@@ -255,7 +255,7 @@ fn the_gif_of_a_story_has_the_frames_of_the_command() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
     let reader = Reader::on_desktop("cap/?mode=cp&t=1");
     reader.open_exports();
@@ -281,7 +281,7 @@ fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_browser_that_can_record_saves_a_video_of_slide_size() {
     let reader = open_story_exports();
     let can_record = "return ['video/mp4;codecs=avc1', 'video/webm;codecs=vp8'] \
@@ -303,7 +303,7 @@ fn a_browser_that_can_record_saves_a_video_of_slide_size() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_without_images_prints_a_picture_of_each_step() {
     let browser = open_in_column(Screen::DESKTOP, &story().element_html(|_| None));
     wait_until_true(&browser, "shown('.authored').length");

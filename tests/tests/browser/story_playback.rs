@@ -33,7 +33,7 @@ fn error_message(browser: &Browser) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_element_reads_the_shared_fixtures() {
     let fixtures: Value = serde_json::from_str(include_str!("../../steps.json")).expect("JSON");
     let browser = open_host_page("");
@@ -91,7 +91,7 @@ fn an_answer_gets_its_feedback_and_fires_an_event() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_caption_shows_emphasis_and_only_safe_links() {
     let spans = json!([
         { "text": "<b>", "em": true, "strong": true },
@@ -109,7 +109,7 @@ fn a_caption_shows_emphasis_and_only_safe_links() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_linked_story_chooses_its_verdicts_and_controls() {
     let parts = json!({ "verdicts": "no-lost-write", "controls": "n" });
     let link = fragment(parts, json!({ "highlight": ["result"] }));
@@ -142,7 +142,7 @@ fn a_linked_story_chooses_its_verdicts_and_controls() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_compact_story_has_no_buttons_and_no_task_is_reported() {
     let browser = open_host_page(
         "<bivalent-figure src=cap verdicts=linearizable params=mode compact><ol slot=steps>\
@@ -162,7 +162,7 @@ fn a_compact_story_has_no_buttons_and_no_task_is_reported() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn mistakes_are_reported_and_the_story_still_plays() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?len=3s&names=B:Paris'><ol slot=steps>\
@@ -193,7 +193,7 @@ fn mistakes_are_reported_and_the_story_still_plays() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_form_of_steps_reports_its_mistakes() {
     let linked = fragment(json!({ "verdicts": "lost", "controls": "size" }), json!({ "at": 9e6 }));
     let cases: [(&str, &str, &[&str]); 5] = [
@@ -213,7 +213,7 @@ fn every_form_of_steps_reports_its_mistakes() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
     let browser = open_host_page("");
     // The figure is out of view, where it would compute nothing by itself.
@@ -245,7 +245,7 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_long_status_is_not_cut_off() {
     let browser = open_in_column(Screen::DESKTOP, "<bivalent-figure src=cap></bivalent-figure>");
     eval_on_figure(&browser, "figure.figure.status('A long event. '.repeat(20))");

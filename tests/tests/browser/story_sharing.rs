@@ -55,7 +55,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn share_carries_a_linked_story_with_its_title_and_step() {
     let laptop = Screen { width: 1366, height: 768, ..Screen::DESKTOP };
     let teacher = Reader::new(laptop, Theme::Light, &link_to(&story()));
@@ -101,7 +101,7 @@ fn share_carries_a_linked_story_with_its_title_and_step() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_embedded_story_is_in_its_links_before_any_click() {
     let browser = open_host_page(
         "<bivalent-figure src='cap?mode=cp&len=3s' names=B:Paris><span slot=caption>Mine</span>\
@@ -122,7 +122,7 @@ fn an_embedded_story_is_in_its_links_before_any_click() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_that_is_too_long_for_a_qr_code_or_a_link_is_reported() {
     let mut long = story();
     let noise = (1..700_u64).map(|n| (n.pow(3) * 2_654_435_761 % 1_000_000_007).to_string());
@@ -150,7 +150,7 @@ fn a_story_that_is_too_long_for_a_qr_code_or_a_link_is_reported() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_kind_of_link_survives_a_chat_program() {
     let reader = Reader::without_motion("hol/");
     let pack = "const { packed } = await imported(arguments[0], 'shell.js'); \
@@ -178,7 +178,7 @@ fn every_kind_of_link_survives_a_chat_program() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_second_tab_never_overwrites_a_newer_draft() {
     let author = Reader::on_desktop(&format!("{RUN}#editor"));
     author.wait_for_text(".editor", "The story has no step yet.");
@@ -217,7 +217,7 @@ fn a_second_tab_never_overwrites_a_newer_draft() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_editor_exports_every_option_to_the_file_the_code_and_the_link() {
     let author = Reader::on_desktop(&format!("{RUN}&ev=ic1-1@0.4#editor"));
     author.wait_for_text(".editor", "The story has no step yet.");
@@ -269,7 +269,7 @@ fn the_editor_exports_every_option_to_the_file_the_code_and_the_link() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_captions_of_an_old_draft_stay_plain_text() {
     let author = Reader::without_motion("hol/");
     let step =
@@ -283,7 +283,7 @@ fn the_captions_of_an_old_draft_stay_plain_text() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn share_moves_neither_the_side_panel_nor_its_own_buttons() {
     let reader = Reader::on_desktop("cap/?mode=cp&len=60s&t=1");
     let boxes = |css: &str| {

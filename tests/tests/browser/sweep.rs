@@ -35,7 +35,7 @@ fn native_result(link: &str, seeds: u64, vary: &[&str], worst: &str) -> Value {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn workers_match_the_native_sweep() {
     let reader = Reader::without_motion("cap/");
     let script = "const [base, link, vary] = arguments; \
@@ -54,7 +54,7 @@ fn workers_match_the_native_sweep() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
     let reader = Reader::without_motion("cap/?len=2s");
     open_panel(&reader);
@@ -108,7 +108,7 @@ fn a_sweep_over_one_parameter_shows_a_plot_a_table_and_links() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
     let reader = Reader::without_motion("hol/?n=10");
     open_panel(&reader);
@@ -137,7 +137,7 @@ fn verdicts_use_the_labels_of_the_figure_and_the_plot_shows_percentiles() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sweep_over_two_parameters_shows_a_heat_map_that_suits_a_phone() {
     let reader = Reader::new(Screen::PHONE, Theme::Dark, "cap/?len=1s&t=0");
     open_panel(&reader);
@@ -162,7 +162,7 @@ fn a_sweep_over_two_parameters_shows_a_heat_map_that_suits_a_phone() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_cancelled_sweep_keeps_its_partial_results() {
     let reader = Reader::without_motion("cap/");
     open_panel(&reader);
@@ -190,7 +190,7 @@ fn a_cancelled_sweep_keeps_its_partial_results() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn invalid_input_is_reported_beside_its_field() {
     let reader = Reader::without_motion("cap/");
     open_panel(&reader);
@@ -218,7 +218,7 @@ fn invalid_input_is_reported_beside_its_field() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_address_stores_the_sweep_settings() {
     let reader = Reader::without_motion("cap/?len=1s#sweep?seeds=3&colour=red&loss=1%25%2C4%25");
     reader.wait_for_text(".sweep", "The link also varies colour, which this figure does not have.");

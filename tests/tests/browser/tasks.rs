@@ -117,7 +117,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_task_can_be_solved_with_the_controls_that_it_shows() {
     let reader = Reader::with_reduced_motion();
     for entry in cases(diagrams::ENTRIES, 2) {
@@ -135,7 +135,7 @@ fn every_task_can_be_solved_with_the_controls_that_it_shows() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
     let (entry, tasks) = (lab::open::entry("cap").expect("cap"), &lessons::of("cap").tasks);
     let reader = Reader::with_reduced_motion();
@@ -168,7 +168,7 @@ fn a_solved_task_lists_the_changes_and_its_progress_and_link_persist() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_correct_setting_plays_to_its_consequence_and_pauses() {
     let entry = lab::open::entry("quorums").expect("quorums");
     let reader = Reader::on_desktop("quorums/");
@@ -182,7 +182,7 @@ fn a_correct_setting_plays_to_its_consequence_and_pauses() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_example_ends_the_task_and_brings_back_the_usual_controls() {
     let lesson = lessons::of("cap");
     let reader = Reader::with_reduced_motion();

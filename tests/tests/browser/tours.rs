@@ -14,7 +14,7 @@ fn open_page(screen: Screen, theme: Theme, page: &str) -> Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_prediction_made_by_keyboard_is_checked_and_stored() {
     let reader = Reader::without_motion("");
     reader.press_named("Tour 1");
@@ -48,7 +48,7 @@ fn a_prediction_made_by_keyboard_is_checked_and_stored() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_step_shows_its_expected_result() {
     let reader = open_page(Screen::PHONE, Theme::Dark, "tours/");
     for step in cases(tours::all().iter().flat_map(|tour| &tour.steps), 0) {
@@ -70,7 +70,7 @@ fn every_step_shows_its_expected_result() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_link_leads_to_a_question_or_to_the_nearest_step() {
     let reader = open_page(Screen::NARROW, Theme::Light, "tours/#fencing-question");
     assert!(reader.is_shown("#fencing .ask") && !reader.is_shown("#hang"));
@@ -88,7 +88,7 @@ fn a_link_leads_to_a_question_or_to_the_nearest_step() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_gallery_search_works_by_keyboard() {
     let reader = Reader::without_motion("");
     reader.press('/');
@@ -101,7 +101,7 @@ fn the_gallery_search_works_by_keyboard() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_explains_its_terms() {
     let reader = open_page(Screen::PHONE, Theme::Dark, "tours/#retry");
     reader.wait_for(

@@ -34,7 +34,7 @@ fn story(attributes: &str, translation: Option<&Value>) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_english_figure_stays_english_beside_a_german_one() {
     let german = story("language=de clock=one", Some(&german()));
     let browser = open_host_page(&[german, story("clock=one", None)].concat());
@@ -58,7 +58,7 @@ fn an_english_figure_stays_english_beside_a_german_one() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn captions_have_the_language_of_the_page_and_buttons_their_own() {
     let browser = open_host_page(&format!("<div lang=de>{}</div>", story("", None)));
     let tags =
@@ -72,7 +72,7 @@ fn captions_have_the_language_of_the_page_and_buttons_their_own() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_built_in_language_keeps_the_run_and_shows_no_marks_for_line_breaks() {
     let browser = open_host_page("<bivalent-figure src='cap?n=3&t=1' controls></bivalent-figure>");
     wait_for_live_figures(&browser, 1);
@@ -90,7 +90,7 @@ fn a_built_in_language_keeps_the_run_and_shows_no_marks_for_line_breaks() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_invalid_tag_or_translation_is_reported() {
     let mut unknown_placeholder = german();
     unknown_placeholder["messages"]["Controls"] = json!("{other}");
@@ -123,7 +123,7 @@ fn misleading_link(language: &str, step_link: &str) -> String {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_story_link_carries_its_translation_which_cannot_replace_the_notice() {
     let link = misleading_link("sv", "cap");
     let src = link.replace("/#", "#");
@@ -146,7 +146,7 @@ fn a_story_link_carries_its_translation_which_cannot_replace_the_notice() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_full_page_and_its_editor_keep_a_translation() {
     let config = BrowserConfig::new(Screen::DESKTOP, Theme::Light);
     let reader = Reader::blank(&BrowserConfig { reduced_motion: true, ..config });

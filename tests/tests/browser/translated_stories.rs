@@ -111,7 +111,7 @@ impl Reader {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
     if !Capability::EarlyScripts.is_supported() {
         return;
@@ -146,7 +146,7 @@ fn the_link_the_embed_the_offline_file_and_their_prints_have_no_english() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn with_all_messages_the_controls_and_share_of_an_embed_have_no_english() {
     if !Capability::EarlyScripts.is_supported() {
         return;

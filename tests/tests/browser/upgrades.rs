@@ -59,7 +59,7 @@ fn assert_embed_recovers(browser: &Browser, host: &StaticHost) {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release() {
     let host = StaticHost::with_release_0_2_0("from-0-2-0");
     let browser = host.open_with_service_worker("hol/");
@@ -76,7 +76,7 @@ fn a_reader_of_0_2_0_with_a_warm_cache_and_a_service_worker_gets_the_new_release
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
     let host = StaticHost::with_release_0_2_0("new-page");
     let browser = host.open_with_service_worker("hol/");
@@ -88,7 +88,7 @@ fn a_page_that_the_worker_of_0_2_0_does_not_know_loads_only_its_own_release() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_service_worker_opens_a_link_in_the_newest_release() {
     let host = StaticHost::without_cache_headers("worker");
     let browser = host.open_with_service_worker("hol/");
@@ -99,7 +99,7 @@ fn the_service_worker_opens_a_link_in_the_newest_release() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_cached_page_or_element_updates_itself_without_a_service_worker() {
     let host = StaticHost::without_cache_headers("no-worker");
     fs::remove_file(host.site.join("sw.js")).expect("the service worker");
@@ -125,7 +125,7 @@ const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegi
     return worker.state !== 'redundant'";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn only_a_complete_release_is_cached_and_an_open_page_keeps_its_release() {
     let host = StaticHost::without_cache_headers("whole");
     let browser = host.open_with_service_worker("cap/");
@@ -144,7 +144,7 @@ fn only_a_complete_release_is_cached_and_an_open_page_keeps_its_release() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_pinned_page_does_not_reload_when_its_own_worker_takes_over() {
     let host = StaticHost::without_cache_headers("pinned");
     fs::create_dir(host.site.join("v")).expect("a folder");

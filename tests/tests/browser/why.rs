@@ -6,7 +6,7 @@ const PROOF: &str = "cap/?mode=ap&pace=manual&clients=2&part=none&sync=0&lat=20m
                      &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6&t=2";
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_verdict_is_traced_to_its_cause_and_the_link_reopens_the_causes() {
     let reader = Reader::on_desktop(PROOF);
     reader.wait_for_text(".try", "Try it");
@@ -26,7 +26,7 @@ fn a_verdict_is_traced_to_its_cause_and_the_link_reopens_the_causes() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_unknown_target_is_reported_and_a_replica_menu_shows_causes() {
     let reader = Reader::on_desktop(&format!("{PROOF}&why=o:99@2"));
     reader.wait_for_text(".causes", "no event for o:99");
@@ -36,7 +36,7 @@ fn an_unknown_target_is_reported_and_a_replica_menu_shows_causes() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn packets_and_deliveries_have_causes_too() {
     for (page, cause) in [("hol/?t=1", "TCP."), ("bivalence/?t=9", "sends a message to p")] {
         let reader = Reader::on_desktop(page);

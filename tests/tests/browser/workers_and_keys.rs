@@ -8,7 +8,7 @@ use suite::browser::{BrowserConfig, Screen, Theme, key};
 use suite::site;
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn on_a_phone_the_challenges_are_legible_and_work_offline_after_one_visit() {
     let host = StaticHost::new("try-offline");
     let reader = Reader::blank(&BrowserConfig::new(Screen::PHONE, Theme::Light));
@@ -31,7 +31,7 @@ fn on_a_phone_the_challenges_are_legible_and_work_offline_after_one_visit() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_sandboxed_frame_compares_two_runs_like_a_frame_with_workers() {
     let address =
         format!("{}cap/?embed&mode=cp&len=2s&against=cap%3Fmode%3Dap%26len%3D2s", site::url());
@@ -51,7 +51,7 @@ fn a_sandboxed_frame_compares_two_runs_like_a_frame_with_workers() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test"]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn no_control_of_the_story_editor_swallows_keys() {
     let reader = Reader::on_desktop("cap/?mode=cp&len=2s&t=1#editor");
     reader.wait_for("the editor", "return document.querySelector('.editor .value input')");
