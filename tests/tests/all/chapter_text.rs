@@ -207,7 +207,7 @@ fn no_two_headings_are_the_same() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_expectation_of_the_chapter_is_met() {
     BuiltBook::chapter(folder("chapter-expectations"), "https://example.org");
 }

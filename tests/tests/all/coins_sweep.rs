@@ -56,7 +56,7 @@ fn delay_messages(world: &World<LocalCoin>, setup: &Setup<LocalCoin>) -> Vec<Int
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn local_coins_need_more_rounds_with_more_processes() {
     let mut previous = 0.0;
     for n in [4, 7, 10] {

@@ -28,7 +28,7 @@ fn a_record_never_has_two_masters_nor_two_timelines() {
 
 /// The model covers every message that the sender can forge, in every order.
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_byzantine_senders_broadcast_is_delivered_by_all_or_none() {
     assert_safe("broadcast f=0", 40_315);
     assert_safe("broadcast", 109_490);
@@ -39,7 +39,7 @@ fn a_byzantine_senders_broadcast_is_delivered_by_all_or_none() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn each_level_keeps_its_guarantee_and_violates_a_stronger_one() {
     let violates = |level: &str, guarantee: &str| {
         explore(&format!("levels level={level} asks={guarantee}")).1 == guarantee.replace('-', " ")

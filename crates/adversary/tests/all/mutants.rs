@@ -172,13 +172,13 @@ macro_rules! challenges {
 
         $(mod $id {
             #[test]
-            #[ignore = "slow: cargo xtask test"]
+            #[ignore = "slow: cargo xtask test --full"]
             fn no_wrong_mutant_wins() {
                 super::assert_no_wrong_mutant_wins(stringify!($id));
             }
 
             #[test]
-            #[ignore = "slow: cargo xtask test"]
+            #[ignore = "slow: cargo xtask test --full"]
             fn the_solutions_and_their_correct_mutants_win() {
                 super::assert_correct_scripts_win(stringify!($id));
             }

@@ -53,7 +53,7 @@ fn a_request_that_is_retried_forever_is_shown_once() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_safe_consensus_protocol_stays_bivalent() {
     for script in [PAXOS, BEN_OR] {
         let run = &stalled("flp", script, usize::MAX).runs[0];

@@ -71,7 +71,7 @@ fn a_run_that_never_ends_is_shown_as_a_fair_cycle() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_solution_wins_and_names_its_complete_bounds() {
     for challenge in ["register", "converge", "rounds", "consensus", "gossip"] {
         let (report, _) = attack(challenge, solution(challenge));
@@ -114,7 +114,7 @@ fn a_solution_with_one_mistake_loses() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_request_counter_that_wraps_around_loses() {
     for modulus in [2, 4, 8, 16] {
         let counting = format!(
@@ -184,7 +184,7 @@ fn a_mistake_in_a_textbook_protocol_loses() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn textbook_abd_is_searched_with_three_requests() {
     let (report, _) = attack("register", &script("register/abd-self-messages"));
     assert_eq!(report.status, Status::Won);
@@ -194,7 +194,7 @@ fn textbook_abd_is_searched_with_three_requests() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_search_that_is_too_large_names_its_bounds_and_the_habit() {
     let logged =
         "fn on_message(from, m) { this.log = (this.log ?? []) + [from]; this.log.truncate(8);";
@@ -220,7 +220,7 @@ fn a_larger_budget_searches_more() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_timeout_that_doubles_before_the_network_is_calm_is_no_error() {
     let backoff =
         "this.delay = 2 * (this.delay ?? 100 * (me() + 1)); set_timer(\"lead\", this.delay);";

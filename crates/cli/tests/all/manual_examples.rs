@@ -75,7 +75,7 @@ fn assert_status(page: &str, dir: &Path, args: &[&str], expected: i32) {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn shell_examples_exit_as_documented() {
     for page in documents() {
         let dir = folder("manual-examples");

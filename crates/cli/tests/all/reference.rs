@@ -45,7 +45,7 @@ fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_run_has_its_expected_results() {
     let mut failures = Vec::new();
     for link in runs().map(|run| run.link.as_str()).collect::<BTreeSet<_>>() {

@@ -213,7 +213,7 @@ fn assert_metadata(dir: &Path, base: Option<&str>) {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_base_url_makes_the_metadata_absolute() {
     let dir = site_folder("base-url");
     fs::write(dir.join("sw.js"), "listen();\n").expect("written");

@@ -333,7 +333,7 @@ fn combinations(entry: &Entry) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_combination_of_choices_opens_and_runs() {
     for entry in selected() {
         for query in combinations(entry) {
@@ -414,7 +414,7 @@ fn final_results(figure: &mut dyn Figure) -> Vec<String> {
 
 /// A measurement that stays cached when a control moves must not depend on that control.
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
     for entry in selected() {
         let query = match entry.id {

@@ -86,7 +86,7 @@ fn staying_bivalent_for_twelve_deliveries_completes_the_task() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn a_random_coin_or_a_random_scheduler_leads_to_a_decision() {
     let undecided = |query: &str| {
         let is_undecided = |seed: &u32| {

@@ -126,7 +126,7 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn the_trace_confirms_every_cause() {
     let extra = [
         "bivalence?coin=parity&inputs=100&len=60",

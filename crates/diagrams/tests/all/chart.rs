@@ -69,7 +69,7 @@ fn improvement(curves: &Curves) -> Option<[u64; 2]> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn more_loss_and_more_crashes_never_raise_the_share_of_good_outcomes() {
     let (mut problems, mut unneeded) = (Vec::new(), EXCEPTIONS.to_vec());
     // Only a run of all cases can show that an exception is not needed.

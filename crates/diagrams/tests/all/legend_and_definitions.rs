@@ -106,7 +106,7 @@ fn check_definitions(figure: &mut dyn Figure) {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_mark_is_in_the_legend_and_every_result_is_defined() {
     for entry in selected() {
         // A failure then names the diagram.

@@ -105,7 +105,7 @@ fn translation_problems(scene: &Scene) -> Vec<String> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn wider_texts_are_legible_and_none_is_dropped() {
     check_openings("", |figure, view| {
         with_wider_text(TRANSLATED_WIDTH, || in_scenes(figure, view, translation_problems))
@@ -113,7 +113,7 @@ fn wider_texts_are_legible_and_none_is_dropped() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn the_pseudo_language_is_legible_and_loses_no_text() {
     i18n::with_translator(pseudo_language, || {
         check_openings("", |figure, view| in_scenes(figure, view, translation_problems));
@@ -121,7 +121,7 @@ fn the_pseudo_language_is_legible_and_loses_no_text() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn each_built_in_language_is_legible_and_loses_no_text() {
     for language in languages::LANGUAGES {
         i18n::set_catalogue(Some(language.whole().catalogue()));
@@ -131,7 +131,7 @@ fn each_built_in_language_is_legible_and_loses_no_text() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn long_names_are_legible() {
     check_openings(&format!("names={LONG_NAMES}"), |figure, view| {
         in_scenes(figure, view, |scene| scene.illegible_texts(RENAMED_TEXT))
@@ -139,7 +139,7 @@ fn long_names_are_legible() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn printed_pictures_are_legible_and_have_no_words_of_the_interface() {
     let is_interface = |text: &str| {
         let text = text.to_lowercase();

@@ -129,7 +129,7 @@ fn bypassing_word(text: &str) -> Option<&str> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn every_text_is_a_message_and_the_trace_has_none() {
     let mut problems = BTreeMap::new();
     for link in links() {

@@ -206,7 +206,7 @@ fn other(claim: &Claim<'_>) -> Option<bool> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn the_trace_confirms_every_cause() {
     let links = CASES.map(|(_, query)| link(query));
     let links = links.each_ref().map(String::as_str);

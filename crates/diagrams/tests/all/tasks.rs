@@ -158,7 +158,7 @@ fn check_form(entry: &Entry, task: &Task) -> Result<(), String> {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn the_solution_completes_each_task_and_watching_its_start_does_not() {
     let mut problems = Vec::new();
     for entry in selected() {

@@ -93,7 +93,7 @@ fn a_state_takes_less_than_a_hundred_bytes() {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn each_protocol_violates_exactly_the_expected_properties() {
     let fair = "every fair run decides";
     let possible = "a decision stays possible";

@@ -137,7 +137,7 @@ fn log(inputs: Vec<Bit>, _: &mut Rng) -> Log {
 }
 
 #[test]
-#[ignore = "slow: cargo xtask test"]
+#[ignore = "slow: cargo xtask test --full"]
 fn one_byzantine_node_too_many_breaks_agreement() {
     assert_disagreement("chained_f_2", (4, 2), chained);
     assert_disagreement("pbft_log_f_2", (4, 2), log);
