@@ -194,9 +194,8 @@ mod tests {
     fn every_indexed_or_linked_anchor_exists_once() {
         let site = Site::new(None, Assets { build: String::new(), dir: "".into() }, None)
             .expect("valid templates");
-        // No diagram has an empty id, so no image is drawn, and the page is the only file.
-        let (_, chapter) =
-            read::files(&site, crate::Selection::Only("")).expect("a page").remove(0);
+        // No image is drawn, so the page is the only file.
+        let (_, chapter) = read::files(&site, crate::Selection::Nothing).expect("a page").remove(0);
         let pages = [
             ("read/#", chapter),
             ("chapter/#", pages::reference::render(&site).expect("a page")),
