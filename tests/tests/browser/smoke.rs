@@ -32,7 +32,10 @@ fn play_and_move_a_slider(reader: &Reader, id: &str) {
     let picture = reader.picture_hash();
     reader.run("document.querySelector('.play').click()", &[]);
     reader.wait_for(&format!("{id} to play"), &format!("return {position} > 0"));
-    reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
+    // A picture that does not depend on time hides the playback controls.
+    if reader.is_shown(".play") {
+        reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
+    }
     reader.pause();
 
     let (picture, query) = (reader.picture_hash(), reader.run("return location.search", &[]));
