@@ -31,7 +31,7 @@ use params::Link;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use std::sync::{LazyLock, OnceLock};
+use std::sync::{LazyLock, Mutex, OnceLock, PoisonError};
 use translations::content;
 
 /// The id and the text of each file in `content/lessons/`.
@@ -170,8 +170,17 @@ pub fn opening_time(figure: &dyn Figure) -> Time {
 /// Returns a link as a figure writes it, without a moment. Equal runs then have equal links.
 #[must_use]
 pub fn run_of(entry: &Entry, link: &str) -> Link {
+    // Opening a link can take a second, and the steps of an example repeat their links.
+    static RUNS: Mutex<BTreeMap<(&str, String), Link>> = Mutex::new(BTreeMap::new());
+    let runs = || RUNS.lock().unwrap_or_else(PoisonError::into_inner);
+    let key = (entry.id, link.to_owned());
+    if let Some(run) = runs().get(&key) {
+        return run.clone();
+    }
     let (link, _warnings) = Link::parse(link);
-    entry.open(&link).link(false)
+    let run = entry.open(&link).link(false);
+    runs().insert(key, run.clone());
+    run
 }
 
 /// Returns the ids of all lessons, in alphabetical order.
