@@ -1,7 +1,7 @@
 //! Every diagram works in a page, also in the first draft of `cargo xtask serve`.
 
 use crate::reader::Reader;
-use serde_json::json;
+use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
 use suite::browser::{BrowserConfig, Screen, Theme};
@@ -10,9 +10,13 @@ use xtask::served_site::publish;
 use xtask::server::Server;
 use xtask::site::{Stage, tested_draft, write_draft};
 
-/// Moves the first slider to the end that is further from its value, and returns its parameter.
+/// Moves a slider to the end that is further from its value, and returns its parameter. The run's
+/// length is the fallback on a page that shows no slider until "More settings" is opened.
 const MOVE_A_SLIDER: &str = "\
-    const range = document.querySelector('[data-see^=\"control:\"] [type=range]:enabled'); \
+    const sliders = [...document.querySelectorAll('[data-see^=\"control:\"] [type=range]:enabled')] \
+      .filter(it => it.checkVisibility()); \
+    const range = sliders.find(it => !it.closest('.section')) \
+      ?? sliders.find(it => it.closest('[data-see=\"control:len\"]')) ?? sliders[0]; \
     range.value = range.value - range.min > range.max - range.value ? range.min : range.max; \
     for (const type of ['input', 'change']) range.dispatchEvent(new Event(type)); \
     return range.closest('[data-see]').dataset.see.slice('control:'.length)";
@@ -21,31 +25,37 @@ fn new_reader() -> Reader {
     Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light))
 }
 
+/// Moves the playhead to the `min` or the `max` of its slider, and returns the picture's hash there.
+fn picture_at(reader: &Reader, end: &str) -> Value {
+    let seek = "const range = document.querySelector('.track input'); \
+                range.value = range[arguments[0]]; range.dispatchEvent(new Event('input'))";
+    reader.pause();
+    reader.run(seek, &[json!(end)]);
+    reader.wait_for_frames();
+    reader.picture_hash()
+}
+
 /// Plays the open page's run from its start, and then moves a slider.
 fn play_and_move_a_slider(reader: &Reader, id: &str) {
     let position = "Number(document.querySelector('.track input').value)";
-    let rewind = "const range = document.querySelector('.track input'); \
-                  range.value = 0; range.dispatchEvent(new Event('input'))";
-    reader.pause();
-    reader.run(rewind, &[]);
-    reader.wait_for_frames();
-    let picture = reader.picture_hash();
+    let picture = picture_at(reader, "min");
     reader.run("document.querySelector('.play').click()", &[]);
     reader.wait_for(&format!("{id} to play"), &format!("return {position} > 0"));
     // A picture that does not depend on time hides the playback controls.
     if reader.is_shown(".play") {
         reader.wait_until(&format!("{id} to move"), || reader.picture_hash() != picture);
     }
-    reader.pause();
 
-    let (picture, query) = (reader.picture_hash(), reader.run("return location.search", &[]));
+    // Two runs can begin alike, so their ends are compared.
+    let (picture, query) = (picture_at(reader, "max"), reader.run("return location.search", &[]));
     let key = reader.run(MOVE_A_SLIDER, &[]);
     reader.wait_for(
         &format!("{id}: a new link for {key}"),
         &format!("return location.search !== {query}"),
     );
-    reader
-        .wait_until(&format!("{id}: a new picture for {key}"), || reader.picture_hash() != picture);
+    reader.wait_until(&format!("{id}: a new picture for {key}"), || {
+        picture_at(reader, "max") != picture
+    });
     assert_eq!(reader.console_errors(), [""; 0], "{id}");
 }
 
