@@ -61,7 +61,9 @@ fn play_and_move_a_slider(reader: &Reader, id: &str) {
 
 fn use_every_diagram(reader: &Reader, url: &str) {
     for entry in diagrams::ENTRIES {
-        reader.open(&format!("{url}{}/", entry.id));
+        // The map with which `layers` opens has no slider, but its protocol runs have.
+        let query = if entry.id == "layers" { "?show=pbft" } else { "" };
+        reader.open(&format!("{url}{}/{query}", entry.id));
         reader.wait_for_figure();
         play_and_move_a_slider(reader, entry.id);
     }
