@@ -1,7 +1,7 @@
 //! Writes the site's pages without their images: `quick_pages DIR`.
 //!
-//! The first stages of `cargo xtask serve` run this program, because it compiles in half the time
-//! of `bivalent site`. A second argument selects the language of a child process.
+//! The first stages of `cargo xtask serve` run this program, because it needs far fewer crates than
+//! `bivalent site`. A second argument selects the language of a child process.
 
 use anyhow::{Context, Result, ensure};
 use languages::Language;

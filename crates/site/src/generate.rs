@@ -61,8 +61,9 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
     builder.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
     builder.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
     builder.write_retired_scripts()?;
-    catalogue::write(dir, assets)?;
     in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
+    // The catalogue needs the links that the previous step has normalized on all cores.
+    catalogue::write(dir, assets)?;
     builder.write_example_images()?;
     builder.write_tour_images()?;
     builder.write_incidents()?;
