@@ -20,6 +20,7 @@ pub mod workload;
 pub mod zones;
 
 mod fingerprint;
+mod real_time;
 mod visited;
 
 use machine::Time;

@@ -6,6 +6,7 @@ use super::report::violating_operation;
 use check::OpStatus;
 use check::import::{CheckResult, ModelName, Operation, Value};
 use i18n::tr;
+use std::collections::BTreeSet;
 
 /// A read or a write of one key.
 pub(super) struct Access<'a> {
@@ -52,11 +53,19 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
     let reader = history.operations().of_event(violator.event);
     let is_blank = |value| matches!(value, Value::Nil | Value::Text(""));
     let mut reads: Vec<Access<'_>> = accesses(reader);
+    // In a transaction, only the first access to a key can find its initial value.
+    let mut keys = BTreeSet::new();
+    reads.retain(|access| keys.insert(access.key.map(Value::key_name)));
     reads.retain(|read| !read.is_write && !is_blank(read.value));
     reads.truncate(READS_MAX);
     let (start, end) = (reader.start(), reader.end()?);
+    // If the reader is the whole witness, no cas can have written its value, whatever it tried.
+    let is_unexplained = model == CasRegister && result.witness.len() == 1;
+    let may_have_written =
+        |op: &Operation<'_>| op.status() != OpStatus::Failed && op.start() != start;
     // Discard each read that a write explains, or whose key had already been overwritten.
-    for op in history.operations().iter().take_while(|op| op.start() < end) {
+    for op in history.operations().iter().take_while(|op| op.start() < end).filter(may_have_written)
+    {
         if reads.is_empty() {
             break;
         }
@@ -66,7 +75,7 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
                 |read: &Access<'_>| read.key.map(Value::key_name) == write.key.map(Value::key_name);
             // In a key-value store, an append can be a part of any value.
             let explains = |read: &Access<'_>| {
-                model == Kv || read.value.canonical() == write.value.canonical()
+                model == Kv || !is_unexplained && read.value.canonical() == write.value.canonical()
             };
             reads.retain(|read| !(has_same_key(read) && (overwrote || explains(read))));
         }

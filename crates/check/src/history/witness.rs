@@ -5,8 +5,8 @@
 
 use crate::history::linearization::Search;
 use crate::history::model::Model;
-use crate::history::verdict::Budget;
-use crate::history::{History, NEVER, Op, OpStatus};
+use crate::history::verdict::{Budget, Verdict};
+use crate::history::{History, NEVER, Op, OpStatus, real_time};
 use i18n::tr;
 use machine::Progress;
 use machine::Time;
@@ -165,24 +165,29 @@ impl<M: Model> Shrinker<M> {
 
     /// Returns an order of the kept operations, except the last to return, along with any others
     /// that they need. That last operation fits nowhere in the order and is appended at the end.
-    /// The result is empty unless the witness is minimal.
+    /// The result is empty unless the witness is minimal and an order respects real time.
     pub(crate) fn partial_linearization(&self) -> Vec<u32> {
         let returned = self.kept.iter().copied().filter(|&op| self.ops[op as usize].ret != NEVER);
-        let last = returned.max_by_key(|&op| self.ops[op as usize].ret);
+        let last = returned.clone().max_by_key(|&op| self.ops[op as usize].ret);
         let Some(last) = last.filter(|_| self.is_minimal()) else { return Vec::new() };
         let kept: Vec<u32> = self.kept.iter().copied().filter(|&op| op != last).collect();
-        let relaxed = relevant(&self.model, &self.ops, &kept);
-        let relaxed = relaxed.into_iter().filter(|op| kept.binary_search(op).is_err());
+        let mut candidates = relevant(&self.model, &self.ops, &kept);
+        let relaxed = candidates.iter().filter(|op| kept.binary_search(op).is_err());
         // This order matches the operation ids that `relax` assigns.
-        let ops: Vec<u32> = relaxed.chain(kept.iter().copied()).collect();
-        for mut search in self.trial(kept).searches {
+        let ops: Vec<u32> = relaxed.chain(&kept).copied().collect();
+        candidates.retain(|&op| op != last);
+        let required: Vec<u32> = returned.filter(|&op| op != last).collect();
+        let order = self.trial(kept).searches.into_iter().find_map(|mut search| {
             while search.advance(u64::MAX) == Progress::Working {}
-            if search.violation_time().is_none() {
-                let order = search.points().into_iter().map(|point| ops[point.op as usize]);
-                return order.chain([last]).map(|op| self.ids[op as usize]).collect();
+            let Verdict::Linearizable { points } = search.verdict() else { return None };
+            let order: Vec<u32> = points.iter().map(|point| ops[point.op as usize]).collect();
+            if real_time::is_respected(&self.ops, &order) && !order.contains(&last) {
+                return Some(order);
             }
-        }
-        Vec::new()
+            real_time::order(search.model(), &self.ops, &candidates, &required)
+        });
+        let Some(order) = order else { return Vec::new() };
+        order.into_iter().chain([last]).map(|op| self.ids[op as usize]).collect()
     }
 
     /// Continues shrinking for about `steps` steps.

@@ -68,6 +68,33 @@ fn the_orders_and_witnesses_of_queues_agree_with_brute_force() {
     }
 }
 
+#[test]
+fn the_order_of_a_violation_respects_real_time() {
+    use ModelName::{
+        CasRegister, FifoQueue, Kv, MultiRegister, Mutex, Register, Set, UnorderedQueue,
+    };
+    for model in [Register, CasRegister, MultiRegister, Kv, Mutex, Set, FifoQueue, UnorderedQueue] {
+        let (mut violations, mut orders) = (0, 0);
+        for seed in seeds(5_000) {
+            let ops = generate::history(model, seed, 12 + seed as usize % 12);
+            let text = generate::edn(model, &ops);
+            let (result, order) = checked(model, &text);
+            if result.status != Status::Violated {
+                continue;
+            }
+            violations += 1;
+            let Some((last, placed)) = order.split_last() else { continue };
+            orders += 1;
+            for (position, index) in placed.iter().enumerate() {
+                let op = &ops[*index as usize];
+                let is_late = placed[..position].iter().any(|it| op.stop < ops[*it as usize].start);
+                assert!(index != last && !(is_late && op.end == End::Ok), "{order:?}\n{text}");
+            }
+        }
+        assert!(orders > violations * 9 / 10, "{}: {orders} of {violations}", model.name());
+    }
+}
+
 /// Returns true if the order respects real time, and explains the results when run sequentially. A
 /// drain overlaps the operations before it, because the order has only its last step.
 fn is_valid_order(model: ModelName, ops: &[Op], order: &[u32]) -> bool {

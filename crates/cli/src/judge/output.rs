@@ -36,6 +36,14 @@ pub fn format_details(result: &CheckedHistory<'_>, stop_message: &str) -> String
             &format!("Keys that are not {} (out of {total}): {listed}", result.criterion()),
             2,
         ));
+        let undecided = keys.iter().filter(|(_, it)| matches!(it, Status::Unknown(_))).count();
+        if undecided > 0 {
+            let undecided = pluralize(undecided as u64, "key");
+            let note = format!(
+                "The check stopped with {undecided} undecided, so this list may be incomplete."
+            );
+            out.push_str(&wrapped(&note, 2));
+        }
     }
     out.push_str(&format_isolation(result));
     if let Some(heading) = result.heading() {

@@ -199,3 +199,15 @@ fn a_parse_error_reports_its_line() {
     "#]]
     .assert_eq(&error_for(b"\xff\xfe0\0\n\0\0\xd8"));
 }
+
+#[test]
+fn a_list_of_violated_keys_says_if_it_may_be_incomplete() {
+    let output = |ops: [&str; 2]| {
+        let history = ops.map(|op| format!("0 :invoke :{op}\n0 :ok :{op}\n")).concat();
+        call(&["judge", "-"], history.as_bytes()).out
+    };
+    let stopped = output(["read [:a 1]", "read [:b 1]"]);
+    assert!(stopped.contains("2): a\n  The check stopped with 1 key undecided"), "{stopped}");
+    let complete = output(["write [:a 1]", "read [:b 1]"]);
+    assert!(complete.contains("2): b\n") && !complete.contains("undecided"), "{complete}");
+}

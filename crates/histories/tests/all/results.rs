@@ -182,3 +182,19 @@ fn a_witness_that_begins_with_a_read_shows_the_value_of_that_read() {
     assert_eq!(witness, ["read 2", "read 1"]);
     assert_eq!(result.states(), ["2"]);
 }
+
+#[test]
+fn an_operation_that_wrote_nothing_does_not_hide_the_initial_value() {
+    for (op, end) in [("cas [3 0]", "fail"), ("write 0", "fail"), ("cas [3 0]", "info")] {
+        let text = format!("1 :invoke :{op}\n1 :{end} :{op}\n") + &sequence(&["read 0"]);
+        assert!(notes(&text).contains("set it with --init 0."), "{text}");
+        assert_eq!(checked(&text, Some("0")).result().label(), "linearizable");
+    }
+    assert!(notes(&sequence(&["cas [0 0]"])).ends_with("--init 0."));
+}
+
+#[test]
+fn the_steps_cite_the_write_that_real_time_allows() {
+    let note = notes(&sequence(&["write 7", "write 5", "write 7", "read 7", "read 5"]));
+    assert!(note.contains("write 5 (line 3) gives the state 5, write 7 (line 5) gives"), "{note}");
+}

@@ -18,7 +18,7 @@ pub(super) struct QueueIndex {
     /// than once, or nobody had begun to enqueue it.
     doubtful: Vec<(Removal, u32)>,
     /// The dequeues and drains with an unknown outcome.
-    unknown: Vec<u32>,
+    pub(super) unknown: Vec<u32>,
 }
 
 /// A dequeue or a drain, and a position in its result.

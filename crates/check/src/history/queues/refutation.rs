@@ -5,9 +5,9 @@
 
 use super::QueueHistory;
 use super::excerpt::{Excerpt, QueueIndex};
-use crate::history::NEVER;
 use crate::history::model::QueueOp;
 use crate::history::verdict::Witness;
+use crate::history::{NEVER, real_time};
 
 /// The work on one queue that is known not to be linearizable.
 pub(super) struct Refutation {
@@ -124,12 +124,26 @@ impl Refutation {
         let ret = |op: &u32| source.history.op(*op).ret;
         let returned = self.kept.iter().copied().filter(|op| ret(op) <= self.until);
         let last = returned.max_by_key(ret).filter(|_| matches!(self.phase, Phase::Done))?;
-        let others: Vec<u32> = self.kept.iter().copied().filter(|&op| op != last).collect();
-        let mut order = source.order(self.excerpt(source, &others).linearize().ok()?);
-        // The order may use the last operation as a relaxed one, which would explain nothing.
-        (!order.contains(&last)).then(|| {
-            order.push(last);
-            order
-        })
+        let mut others: Vec<u32> = self.kept.iter().copied().filter(|&op| op != last).collect();
+        loop {
+            let mut order = source.order(self.excerpt(source, &others).linearize().ok()?);
+            // The order may use the last operation as a relaxed one, which would explain nothing.
+            if order.contains(&last) {
+                return None;
+            }
+            if real_time::is_respected(source.history.ops(), &order) {
+                order.push(last);
+                return Some(order);
+            }
+            // Give the relaxed operations their real times. Those with an unknown outcome could
+            // replace each other, so all of them get theirs at once.
+            let count = others.len();
+            others.extend(order.iter().chain(&self.queue.unknown));
+            others.sort_unstable();
+            others.dedup();
+            if others.len() == count {
+                return None;
+            }
+        }
     }
 }
