@@ -102,12 +102,13 @@ pub(super) fn violations(capsule: &Value, path: &str) -> Vec<String> {
     let Some(object) = capsule.as_object() else {
         return vec![format!("a capsule must be an object{}", location(path))];
     };
-    let has = |name| object.contains_key(name);
-    let properties = match (has("service"), has("invariant")) {
-        (true, _) => &SERVICE,
-        (false, true) => &CLAIM,
-        (false, false) => &REPLICA,
+    // The property that names the kind may itself be missing, so it only breaks a tie.
+    let resemblance = |kind: &&Properties| {
+        let shared = kind.all().filter(|(name, _)| object.contains_key(*name)).count();
+        (shared, object.contains_key(kind.required[0].0))
     };
+    let properties =
+        [&CLAIM, &SERVICE, &REPLICA].into_iter().max_by_key(resemblance).unwrap_or(&REPLICA);
     properties.violations(object, path)
 }
 

@@ -54,3 +54,24 @@ fn the_chapters_capsule_is_accepted() {
     let Output { status, out, .. } = call(&["capsule", "-"], capsule.as_bytes());
     assert_eq!((status, out.as_str()), (0, "✓ capsule 1\n"));
 }
+
+#[test]
+fn a_missing_property_is_the_only_error_in_every_kind_of_capsule() {
+    let claim = json!({"invariant": "Order", "mode": "Target", "evidence": {"type": "Lease"}});
+    let replica =
+        json!({"replica": "A", "mode": "target", "since": 1, "heard": ["A"], "members": 1});
+    let service = json!({"service": "S", "mode": "open", "since": 1, "calls": claim});
+    for capsule in [claim, replica, service] {
+        let properties = capsule.as_object().expect("an object");
+        for name in properties.keys() {
+            let mut rest = properties.clone();
+            rest.remove(name);
+            let Output { status, out, .. } =
+                call(&["capsule", "-"], json!(rest).to_string().as_bytes());
+            assert_eq!(
+                (status, out),
+                (1, format!("✗ capsule 1: {name:?} is a required property\n"))
+            );
+        }
+    }
+}
