@@ -15,7 +15,7 @@ pub fn alt_text(figure: &dyn Figure, view: Option<usize>, with_result: bool) -> 
     let event = cues.into_iter().rfind(|cue| cue.at <= figure.now()).map(|cue| cue.text);
     let caption = figure.text_alternative().caption;
     // A table's caption is either a title or whole sentences.
-    let is_sentence = caption.ends_with(['.', '。']);
+    let is_sentence = caption.trim_end_matches(scene::metrics::LINE_BREAK).ends_with(['.', '。']);
     let state = if is_sentence { caption } else { tr!("title as a sentence" => "{caption}.") };
     let text = sentences(&state, event.as_deref().unwrap_or_default());
     if !with_result {

@@ -70,6 +70,8 @@ fn advance(c: char, bold: bool) -> u16 {
                 650
             }
         }
+        // Thai vowels and tone marks above and below a letter.
+        '\u{e31}' | '\u{e34}'..='\u{e3a}' | '\u{e47}'..='\u{e4e}' => 0,
         // Emoji.
         '\u{1f000}'..='\u{1faff}' => 1250,
         _ => 1000,
@@ -169,8 +171,24 @@ const OTHERS: [(char, u16, u16); 34] = [
 ];
 
 /// The invisible character at which a line may break in a script without spaces, such as Chinese.
-/// A translation gets these when its catalogue is compiled.
+/// A translation gets these when its catalogue is compiled. A space directly after one is not shown.
 pub const LINE_BREAK: char = '\u{200b}';
+
+/// Removes each [`LINE_BREAK`], for a text that is already wrapped or that a browser wraps.
+#[must_use]
+pub fn without_line_breaks(text: &str) -> String {
+    let mut plain = String::with_capacity(text.len());
+    for (index, part) in text.split(LINE_BREAK).enumerate() {
+        plain.push_str(part.strip_prefix(' ').filter(|_| index > 0).unwrap_or(part));
+    }
+    plain
+}
+
+/// Returns true for white space other than the no-break spaces.
+#[must_use]
+pub fn is_breaking_space(c: char) -> bool {
+    c.is_whitespace() && !matches!(c, '\u{a0}' | '\u{2007}' | '\u{202f}')
+}
 
 /// Adds a [`LINE_BREAK`] wherever Unicode's rules (UAX #14) let a line break beside an East Asian
 /// character. A page does not contain this function, whose tables are large.
@@ -196,8 +214,10 @@ pub fn mark_line_breaks(text: &str) -> String {
 #[must_use]
 pub fn wrap(text: &str, font: Font, max: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    for mut word in text.split_whitespace() {
-        let mut gap = " ";
+    let mut follows_mark = false;
+    for mut word in text.split(is_breaking_space) {
+        let mut gap = if follows_mark { "" } else { " " };
+        follows_mark = word.ends_with(LINE_BREAK);
         while !word.is_empty() {
             let (part, rest) = word.split_once(LINE_BREAK).unwrap_or((word, ""));
             let is_appended = lines.last_mut().is_some_and(|last| {
@@ -301,5 +321,23 @@ mod tests {
         assert!(lines.len() > 2 && lines.iter().all(|line| text_width(line, font) <= 110.0));
         assert_eq!(wrap("a bc", font, 1.0), ["a", "bc"]);
         assert!(wrap("  ", font, 110.0).is_empty());
+    }
+
+    #[test]
+    fn no_line_breaks_at_a_no_break_space() {
+        let words = ["garder", "«\u{a0}seul\u{a0}»", "12\u{202f}345", "1\u{2007}2"];
+        assert_eq!(wrap(&words.join(" "), REGULAR_10, 1.0), words);
+    }
+
+    #[test]
+    fn a_mark_absorbs_the_space_between_two_sentences() {
+        let text = "好。\u{200b} A 崩\u{200b}溃。\u{200b}";
+        assert_eq!(without_line_breaks(text), "好。A 崩溃。");
+        assert_eq!(wrap(text, REGULAR_10, 500.0), ["好。A 崩溃。"]);
+    }
+
+    #[test]
+    fn a_thai_mark_has_no_width() {
+        assert_eq!("ที่".chars().map(|c| advance(c, false)).collect::<Vec<_>>(), [1000, 0, 0]);
     }
 }

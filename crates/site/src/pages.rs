@@ -118,7 +118,7 @@ impl<'a> Site<'a> {
             ..content
         };
         let html = self.templates.render(page.template, variables)?;
-        Ok(if translated { versions::without_break_marks(&html) } else { html })
+        Ok(if translated { versions::tidied(&html) } else { html })
     }
 }
 

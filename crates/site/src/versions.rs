@@ -49,8 +49,15 @@ pub(crate) fn of(path: &str) -> Vec<Version> {
     [english].into_iter().chain(translations).collect()
 }
 
+/// Prepares a translated page. A template puts white space between a sentence and the next inline
+/// element, but a full-width full stop already includes a space.
+pub(crate) fn tidied(html: &str) -> String {
+    let html = without_break_marks(html).replace("。</b> ", "。</b>");
+    html.replace("。\n<a ", "。<a ").replace("。\n<span", "。<span")
+}
+
 /// Removes the marks at which a picture may wrap a text. A browser needs none, and they would keep
 /// a search from finding the text.
 pub(crate) fn without_break_marks(text: &str) -> String {
-    text.replace('\u{200b}', "")
+    scene::metrics::without_line_breaks(text)
 }

@@ -21,9 +21,10 @@ pub fn escape_content(text: &str) -> String {
     out
 }
 
-/// Writes text as [`escape`] does, but drops the characters that XML 1.0 forbids.
+/// Writes text as [`escape`] does, but drops the characters that XML 1.0 forbids. Also drops
+/// the marks for line breaks, which would hide words from a search.
 pub(crate) fn push_escaped(out: &mut String, text: &str) {
-    for c in text.chars() {
+    for c in scene::metrics::without_line_breaks(text).chars() {
         match c {
             '\0'..='\u{1f}' if !matches!(c, '\t' | '\n' | '\r') => {}
             '\u{fffe}' | '\u{ffff}' => {}

@@ -5,7 +5,7 @@
 
 use figure::Cue;
 use machine::Time;
-use scene::metrics::{LINE_BREAK, mark_line_breaks, text_width};
+use scene::metrics::{LINE_BREAK, is_breaking_space, mark_line_breaks, text_width};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The distance of the text from the sides of a slide.
@@ -42,12 +42,13 @@ impl Caption {
         Self::default().with(text, false)
     }
 
-    /// Appends text. Each run of white space becomes one space.
+    /// Appends text. Each run of white space becomes one space, but no-break spaces stay.
     pub fn with(mut self, text: &str, is_bold: bool) -> Self {
+        let is_gap = |character| character == LINE_BREAK || is_breaking_space(character);
         for character in text.chars() {
-            if !character.is_whitespace() {
+            if !is_breaking_space(character) {
                 self.0.push(Glyph { character, is_bold });
-            } else if self.0.last().is_some_and(|last| !last.character.is_whitespace()) {
+            } else if self.0.last().is_some_and(|last| !is_gap(last.character)) {
                 self.0.push(Glyph { character: ' ', is_bold });
             }
         }
@@ -232,5 +233,10 @@ mod tests {
     fn an_east_asian_character_takes_as_long_to_read_as_five_letters() {
         let reading_ms = |text: String| Page(vec![Caption::plain(&text).0]).reading_ms();
         assert_eq!(reading_ms("读".repeat(40)), reading_ms("a".repeat(200)));
+    }
+
+    #[test]
+    fn no_line_breaks_at_a_no_break_space() {
+        assert_eq!(lines("garder «\u{a0}seul\u{a0}»", 5), ["garder ", "«\u{a0}seul\u{a0}»"]);
     }
 }

@@ -146,7 +146,8 @@ impl Slides {
         let cards_by_step: Vec<Vec<Card>> = story.steps.iter().map(Step::cards).collect();
         let captions = cards_by_step.iter().flatten().map(|(caption, _)| caption);
         let verdicts = story.verdict_ids();
-        let title: Vec<&str> = story.title.split_whitespace().collect();
+        let words = story.title.split(scene::metrics::is_breaking_space);
+        let title: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
         let mut slides = Self {
             title: if title.is_empty() {
                 translate(entry.title).to_owned()

@@ -4,7 +4,7 @@ use super::html::single_spaced;
 use super::markdown::{checked_address, is_east_asian};
 use crate::{Question, Span, Step};
 use i18n::tr;
-use scene::metrics::LINE_BREAK;
+use scene::metrics::without_line_breaks;
 
 /// Returns the plain text that precedes a step's caption.
 #[must_use]
@@ -51,7 +51,7 @@ pub fn link_label() -> &'static str {
 /// Removes the marks at which a picture may wrap a translated text. Pages and books need none.
 #[must_use]
 pub fn unmarked(text: &str) -> String {
-    text.replace(LINE_BREAK, "")
+    without_line_breaks(text)
 }
 
 /// Returns a translated label as Markdown in bold.

@@ -76,6 +76,7 @@ fn assert_is_translated(dir: &Path, page: &str, language: &Language, whole: &Tra
     assert!(html.contains(&shown(whole, NOTICE)), "{page} has no notice");
     assert!(html.contains("/docs/translating/\""), "{page} does not say how to correct it");
     assert!(!html.contains('\u{200b}'), "{page} has a mark for wrapping pictures");
+    assert!(!html.contains("。\n<a ") && !html.contains("。</b> "), "{page} has a needless space");
     assert!(
         html.contains(&format!("../{page}\" hreflang=\"en\" lang=\"en\">")),
         "{page}: no switch"
