@@ -23,7 +23,7 @@ export type Example = Omit<wire.Example, "steps"> & { steps: Step[] };
 export type Story = { title: string; steps: Step[]; verdicts?: string; controls?: string } & Partial<LanguageChoice>;
 
 /** The messages of one language. `plurals` has the index of the form of each count below 200, and U+0000 separates the forms. */
-export type Translation = { language: string; plurals: string; messages: Record<string, string> };
+export type Translation = { language: string; plurals: string; formula?: string; messages: Record<string, string> };
 
 /** A language's tag, and an author's own messages, which take precedence over the site's. */
 export type LanguageChoice = { language: string; translation?: Translation };

@@ -1,13 +1,15 @@
 //! The translations of one language, in the form that a running program uses.
 
+use crate::plural_form;
+
 /// Separates the records of a catalogue's text.
 pub const RECORD_SEPARATOR: char = '\u{1e}';
 
 /// Separates a key from its translation.
 pub const FIELD_SEPARATOR: char = '\u{1f}';
 
-/// The number of counts in a table of plural forms. A larger count has the form of the count from
-/// 100 to 199 with the same last two digits, as it does in gettext's rules.
+/// The number of counts in a table of plural forms. Without a formula, a larger count has the form
+/// of the count from 100 to 199 with the same last two digits.
 pub const PLURAL_COUNTS: u64 = 200;
 
 /// The translations of one language. A catalogue is never freed, because a message without
@@ -15,18 +17,22 @@ pub const PLURAL_COUNTS: u64 = 200;
 pub struct Catalogue {
     /// The index of the plural form of each count, as a digit.
     plural_forms: &'static [u8],
+    /// gettext's formula for the counts beyond the table. It may be empty.
+    formula: &'static str,
     /// The keys in order, each with its plural forms, which U+0000 separates.
     messages: Vec<(&'static str, &'static str)>,
 }
 
 impl Catalogue {
-    /// Reads a catalogue. The first record is the table of plural forms, and each other record is a
-    /// key and its translation. A later record replaces an earlier one, and a malformed one is
-    /// ignored.
+    /// Reads a catalogue. The first record is the table of plural forms, followed by any formula.
+    /// Each other record is a key and its translation. A later record replaces an earlier one, and
+    /// a malformed one is ignored.
     #[must_use]
     pub fn load(text: String) -> &'static Self {
         let mut rest: &'static str = text.leak();
-        let mut catalogue = Self { plural_forms: rest.as_bytes(), messages: Vec::new() };
+        let first = rest.split_once(RECORD_SEPARATOR).map_or(rest, |(first, _)| first);
+        let formula = first.get(PLURAL_COUNTS as usize..).unwrap_or_default();
+        let mut catalogue = Self { plural_forms: rest.as_bytes(), formula, messages: Vec::new() };
         loop {
             let (record, after) = rest.split_once(RECORD_SEPARATOR).unwrap_or((rest, ""));
             if let Some((key, forms)) = record.split_once(FIELD_SEPARATOR) {
@@ -45,14 +51,22 @@ impl Catalogue {
         self.messages.partition_point(|(other, _)| *other < key)
     }
 
+    /// Returns the index of a count's plural form.
+    fn form(&self, count: u64) -> Option<u64> {
+        if count >= PLURAL_COUNTS {
+            return plural_form(self.formula, count).or_else(|| self.form(100 + count % 100));
+        }
+        Some(self.plural_forms.get(count as usize)?.saturating_sub(b'0').into())
+    }
+
     /// Returns the translation of a key, in the plural form for a count.
     #[must_use]
     pub fn get(&self, key: &str, count: u64) -> Option<&'static str> {
         let &(_, mut forms) = self.messages.get(self.position(key)).filter(|it| it.0 == key)?;
-        let count = if count < PLURAL_COUNTS { count } else { 100 + count % 100 };
-        // A translation with too few forms ends with its last one.
-        for _ in b'0'..*self.plural_forms.get(count as usize)? {
-            forms = forms.split_once('\0').map_or(forms, |(_, later)| later);
+        for _ in 0..self.form(count)? {
+            // A translation with too few forms ends with its last one.
+            let Some((_, later)) = forms.split_once('\0') else { break };
+            forms = later;
         }
         Some(forms.split_once('\0').map_or(forms, |(form, _)| form))
     }

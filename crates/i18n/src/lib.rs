@@ -27,11 +27,13 @@
 //! ```
 
 mod catalogue;
+mod formula;
 
 use std::cell::Cell;
 use std::fmt::{Display, Write};
 
 pub use catalogue::{Catalogue, FIELD_SEPARATOR, PLURAL_COUNTS, RECORD_SEPARATOR};
+pub use formula::plural_form;
 pub use i18n_macro::tr;
 
 /// A function that returns the translation of a key, in the plural form for a count. A key has the

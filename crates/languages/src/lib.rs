@@ -4,6 +4,7 @@
 
 use std::collections::BTreeMap;
 use std::sync::{LazyLock, Mutex, PoisonError};
+use translations::tag::is_same_written_language;
 use translations::{Message, Translation};
 
 /// A language other than English that the site is translated into.
@@ -20,10 +21,11 @@ pub struct Language {
 /// The built-in languages, in the order of their tags.
 pub const LANGUAGES: &[Language] = include!(concat!(env!("OUT_DIR"), "/languages.rs"));
 
-/// Returns the built-in language with this tag. As in BCP 47, the letters' case does not matter.
+/// Returns the built-in language with this tag, or else the one with the same language and script.
 #[must_use]
 pub fn find(tag: &str) -> Option<&'static Language> {
-    LANGUAGES.iter().find(|language| language.tag.eq_ignore_ascii_case(tag))
+    let exact = LANGUAGES.iter().find(|language| language.tag.eq_ignore_ascii_case(tag));
+    exact.or_else(|| LANGUAGES.iter().find(|language| is_same_written_language(language.tag, tag)))
 }
 
 impl Language {
@@ -94,5 +96,16 @@ mod tests {
         let message = script_messages().iter().find(|message| message.key == "Play");
         let references = &message.expect("a button").references;
         assert!(!references.is_empty() && references.iter().all(|it| it.starts_with("web/js/")));
+    }
+
+    #[test]
+    fn a_tag_finds_the_language_with_its_script() {
+        let is_simplified = |tag| find(tag).is_some_and(|language| language.tag == "zh-Hans");
+        for tag in ["zh", "zh-CN", "ZH-sg", "zh_CN.UTF-8", "zh-Hans-CN", "zh-Hans-TW", "zh-x-a"] {
+            assert!(is_simplified(tag), "{tag}");
+        }
+        for tag in ["zh-TW", "zh-HK", "zh-Hant", "zh-Hant-CN", "zh-Latn", "und-CN", "en-CN", ""] {
+            assert!(!is_simplified(tag), "{tag}");
+        }
     }
 }

@@ -14,7 +14,7 @@ mod markdown;
 mod playback;
 pub mod print;
 mod syntax;
-mod warnings;
+pub(crate) mod warnings;
 
 pub use incident::{Account, Date, Kind, Source};
 pub use playback::ReachedStep;
@@ -241,16 +241,16 @@ impl Story {
         };
         let verdicts = list_attribute("verdicts", example.verdicts.as_deref())?;
         let controls = list_attribute("controls", example.controls.as_deref())?;
-        if let Some(Err(message)) = example.language.as_deref().map(locale::check_tag) {
-            return Err(Problem::new(key_lines["language"], format!("language: {message}")));
-        }
+        let language = example.language.as_deref().map(translations::tag::parse).transpose();
+        let language = language
+            .map_err(|it| Problem::new(key_lines["language"], format!("language: {it}")))?;
         Ok(Self {
             id,
             title,
             names,
             verdicts,
             controls,
-            language: example.language.clone(),
+            language,
             messages: example.messages.clone(),
             locale: None,
             steps,

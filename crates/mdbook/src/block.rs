@@ -8,7 +8,6 @@
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
 use diagrams::ENTRIES;
-use lessons::story::locale::check_tag;
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -211,7 +210,7 @@ fn validate_value(key: &str, value: Option<String>) -> Result<String, String> {
             invalid(&value, "an id such as fig-raft")
         }
         _ if key == "language" => {
-            check_tag(&value).map(|()| value).map_err(|it| format!("language: {it}"))
+            translations::tag::parse(&value).map_err(|it| format!("language: {it}"))
         }
         _ => Ok(value),
     }

@@ -4,7 +4,6 @@
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use lessons::story::locale::check_tag;
 use mdbook_bivalent::{BlockError, OutputTarget, Site, expand_in};
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
@@ -92,9 +91,10 @@ impl Settings {
         }
         let language = context.config.get::<String>("preprocessor.bivalent.language");
         let language = language.context("book.toml: invalid language")?;
-        if let Some(Err(message)) = language.as_deref().map(check_tag) {
-            bail!("book.toml: invalid language: {message}");
-        }
+        let language = match language.as_deref().map(translations::tag::parse).transpose() {
+            Ok(language) => language,
+            Err(message) => bail!("book.toml: invalid language: {message}"),
+        };
         Ok(Self { base, site_links, number_figures, language, strict, strict_highlights })
     }
 }

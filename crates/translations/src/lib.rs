@@ -14,6 +14,7 @@ mod merge;
 mod placeholders;
 mod plurals;
 mod po;
+pub mod tag;
 mod translation;
 
 pub use merge::{Domain, Message, write_domains, write_po};

@@ -29,7 +29,7 @@ pub struct Domain<'a> {
 /// removed texts remain as obsolete entries.
 ///
 /// # Errors
-/// The language is unknown, or the existing file is malformed or is in another language.
+/// The tag is malformed, or the existing file is malformed or is in another language.
 pub fn write_po(
     language: &str,
     messages: &[Message],

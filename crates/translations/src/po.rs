@@ -128,9 +128,10 @@ impl File {
             }
             let (found, expected) = (entry.forms.len(), plurals.count());
             if entry.key.contains('\0') && entry.status().is_some() && found != expected {
-                let language = &plurals.language;
+                let source =
+                    if plurals.formula.is_some() { "the header" } else { &plurals.language };
                 let message =
-                    format!("the number of plural forms is {found}, but {language} has {expected}");
+                    format!("the number of plural forms is {found}, but {source} has {expected}");
                 return Err(PoError::new(entry.line, message));
             }
         }
@@ -138,7 +139,7 @@ impl File {
     }
 }
 
-/// Checks the encoding, the language and the number of plural forms that a header declares.
+/// Checks the encoding that a header declares, and returns its language and its plural forms.
 fn check_header(header: &Entry, text: &str) -> Result<Plurals, PoError> {
     let field = |name: &str| {
         let mut fields = header.forms[0].lines().filter_map(|line| line.split_once(':'));
@@ -164,13 +165,16 @@ fn check_header(header: &Entry, text: &str) -> Result<Plurals, PoError> {
         return Err(error("Language", message.to_owned()));
     };
     let plurals = Plurals::of(tag).map_err(|message| error("Language", message))?;
-    match parameter("Plural-Forms", "nplurals") {
-        Some(count) if count != "INTEGER" && count.parse() != Ok(plurals.count()) => {
-            let (language, forms) = (&plurals.language, plurals.header());
-            let message = format!("nplurals is wrong for {language}; write Plural-Forms: {forms}");
-            Err(error("Plural-Forms", message))
-        }
-        _ => Ok(plurals),
+    let Some(count) = parameter("Plural-Forms", "nplurals").filter(|it| *it != "INTEGER") else {
+        return Ok(plurals);
+    };
+    match plurals.with_formula(count, parameter("Plural-Forms", "plural").unwrap_or_default()) {
+        // Version 0.4.0 accepted any formula with the default number of forms.
+        Err(_) if count.parse() == Ok(plurals.count()) => Ok(plurals),
+        declared => declared.map_err(|problem| {
+            let example = plurals.header();
+            error("Plural-Forms", format!("{problem}; a valid header is Plural-Forms: {example}"))
+        }),
     }
 }
 

@@ -4,7 +4,8 @@
 import { draftOf, DraftStore, emptyDraft, namesIn, problemIn, withNames, without } from "./draft.js";
 import { objectLabels } from "./object-labels.js";
 import { relabel, stepCard } from "./step-card.js";
-import { namedStory, poFile, storyFile } from "./story-export.js";
+import { namedStory, storyFile } from "./story-export.js";
+import { poFile } from "../language/po-file.js";
 import { storyForm } from "./story-form.js";
 import { storyHtml } from "./story-html.js";
 import { storyAddress } from "./story-link.js";

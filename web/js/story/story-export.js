@@ -1,11 +1,10 @@
-// Writes a draft as a story, and as a story file with its PO file.
+// Writes a draft as a story, and as a story file.
 
 import { namedIds, storyOf, withNames } from "./draft.js";
 import { markdownOf } from "./markdown.js";
 import { moment } from "./story-html.js";
-import { withoutLineBreaks } from "../language/translation.js";
 
-/** @import { Question, Story, Translation } from "../../types/page.d.ts" */
+/** @import { Question, Story } from "../../types/page.d.ts" */
 /** @import { Draft } from "./draft.js" */
 
 /**
@@ -63,32 +62,4 @@ export function storyFile(draft, messages) {
     if (verdict) lines.push(`expect.verdict.${verdict[0]} = ${toml(verdict[1])}`);
   }
   return `${lines.join("\n")}\n`;
-}
-
-/**
- * Writes a line of a PO file, whose escapes for the characters of a valid translation are those of JSON.
- * @param {string} keyword
- * @param {string} text
- */
-const poLine = (keyword, text) => `${keyword} ${JSON.stringify(text)}`;
-
-/**
- * Returns the PO file from which the command compiles this translation.
- * @param {Translation} translation
- */
-export function poFile({ language, messages }) {
-  const entries = Object.entries(messages).map(([key, translated]) => {
-    const [english, context] = key.split("\x04").reverse();
-    const [singular, plural] = english.split("\0");
-    const forms = withoutLineBreaks(translated).split("\0");
-    return [
-      ...(context == null ? [] : [poLine("msgctxt", context)]),
-      poLine("msgid", singular),
-      ...(plural == null ? [] : [poLine("msgid_plural", plural)]),
-      ...forms.map((form, index) => poLine(plural == null ? "msgstr" : `msgstr[${index}]`, form)),
-    ];
-  });
-  // eslint-disable-next-line messages/no-bare-text -- This is the file's header.
-  const header = [poLine("msgid", ""), poLine("msgstr", `Language: ${language}\nContent-Type: text/plain; charset=UTF-8\n`)];
-  return [header, ...entries].map((lines) => `${lines.join("\n")}\n`).join("\n");
 }

@@ -12,7 +12,7 @@ use super::StoryFile;
 use crate::render::options::built_in;
 use crate::{ExitStatus, input_file, text};
 use anyhow::{Context, Result, anyhow, bail, ensure};
-use lessons::story::locale::{Locale, check_tag};
+use lessons::story::locale::Locale;
 use lessons::story::print::unmarked;
 use lessons::story::{Problem, ProblemKind, Story};
 use place::Place;
@@ -20,7 +20,7 @@ use site::files;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 use std::path::PathBuf;
-use translations::{Message, Status, Translation};
+use translations::{Message, Status};
 
 /// The largest number of messages that a warning lists.
 const LISTED_MAX: usize = 10;
@@ -52,7 +52,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         return print_json(args, out);
     }
     let stories = args.source.untranslated_stories()?;
-    let tag = args.language(&stories)?;
+    let tag = &args.language(&stories)?;
     let named = stories[0].messages.as_deref().map(|file| args.source.sibling(file));
     let default = || args.source.sibling(&format!("{}.{tag}.po", args.source.stem(&stories[0])));
     let file = args.output.clone().or_else(|| named.clone()).unwrap_or_else(default);
@@ -101,13 +101,15 @@ fn print_json(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 
 impl Args {
     /// Returns the tag of the file's language. All stories must share one file.
-    fn language<'a>(&'a self, stories: &'a [Story]) -> Result<&'a str> {
+    fn language(&self, stories: &[Story]) -> Result<String> {
         let (name, first) = (self.source.name(), &stories[0]);
         ensure!(
             stories.iter().all(|it| it.language == first.language && it.messages == first.messages),
             "the stories of {name} differ in language or messages; select one with --example ID"
         );
-        let tag = match (first.language.as_deref(), self.lang.as_deref()) {
+        let chosen = self.lang.as_deref().map(translations::tag::parse).transpose();
+        let chosen = chosen.map_err(|message| anyhow!("--lang: {message}"))?;
+        let tag = match (first.language.as_deref(), chosen.as_deref()) {
             (Some(own), Some(other)) if own != other => {
                 bail!("--lang {other:?}: {name} has the language {own:?}; change its key language")
             }
@@ -117,9 +119,7 @@ impl Args {
                 )
             })?,
         };
-        check_tag(tag).map_err(|message| anyhow!("--lang: {message}"))?;
-        Translation::empty(tag).map_err(|error| anyhow!(error.message))?;
-        Ok(tag)
+        Ok(tag.to_owned())
     }
 
     /// Returns the messages for the file. `kept` has those that the author has translated, which

@@ -90,12 +90,12 @@ fn a_mistake_names_its_file_and_line() {
 }
 
 #[test]
-fn a_new_language_needs_a_known_tag() {
+fn a_new_language_needs_a_well_formed_tag() {
     let checkout = checkout("messages-new", b"");
     assert_eq!(messages(&checkout, "update pt_br").0, 0);
     assert!(checkout.join("content/translations/pt-BR/cap.po").is_file());
     let (status, error) = messages(&checkout, "update german");
-    assert!(status == 3 && error.contains("is not a known language tag"), "{error}");
+    assert!(status == 3 && error.contains("is not a language tag"), "{error}");
 }
 
 /// Returns the keys that `update` extracts from the Rust code of this checkout.

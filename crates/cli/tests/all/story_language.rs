@@ -269,3 +269,29 @@ fn a_missing_font_is_named_for_the_language() {
         assert_has(&String::from_utf8_lossy(&svg.expect("started").stdout), &[font, "xml:lang"]);
     }
 }
+
+#[test]
+fn the_plural_formula_and_the_tag_of_a_gettext_file_reach_every_output() {
+    let po = "msgid \"\"\nmsgstr \"Language: sr@latin\\n\"\n\
+              \"Plural-Forms: nplurals=2; plural=n==1;\\n\"\n\
+              msgid \"Write to {count} replica\"\nmsgid_plural \"Write to {count} replicas\"\n\
+              msgstr[0] \"SEVERAL {count}\"\nmsgstr[1] \"ONE {count}\"\n";
+    let project = Project::new("formula", &STORY.replace("\"de\"", "\"sr_RS@latin\""), po);
+    assert_has(
+        &project.call("render quorums --opening --lang src/preis.de.po").out,
+        &["SEVERAL 3"],
+    );
+    let story = story_in(&project.story("link"));
+    assert_eq!([&story["language"], &story["translation"]["formula"]], ["sr-Latn-RS", "n==1"]);
+    assert_has(&project.story("embed"), &[" language=\"sr-Latn-RS\"", "&quot;n==1&quot;"]);
+}
+
+#[test]
+fn a_regional_tag_finds_its_built_in_language_and_the_picture_is_searchable() {
+    let project = Project::new("regions", STORY, PO);
+    let picture = |tag: &str| project.call(&format!("render cap --opening --lang {tag}")).out;
+    assert_eq!(picture("en-US"), picture("en"));
+    let chinese = picture("zh_CN");
+    assert_has(&chinese, &["xml:lang=\"zh-CN\"", "客户端"]);
+    assert!(!chinese.contains('\u{200b}') && !chinese.contains("。 "), "{chinese}");
+}

@@ -7,9 +7,6 @@ use std::fmt;
 use std::sync::LazyLock;
 use translations::Translation;
 
-/// The longest language tag that is accepted.
-const TAG_LENGTH_MAX: usize = 35;
-
 /// An empty catalogue, which also hides the catalogue of the process.
 static ENGLISH: LazyLock<&Catalogue> = LazyLock::new(|| Catalogue::load(String::new()));
 
@@ -58,9 +55,9 @@ impl Locale {
         json: &str,
         built_in: impl FnOnce(&str) -> Option<Translation>,
     ) -> Result<Self, String> {
-        let own: Translation = serde_json::from_str(json)
+        let mut own: Translation = serde_json::from_str(json)
             .map_err(|error| format!("the translation is damaged: {error}"))?;
-        check_tag(&own.language)?;
+        own.language = translations::tag::parse(&own.language)?;
         Ok(Self::of_translation(tag, Some(own), built_in))
     }
 
@@ -116,31 +113,13 @@ fn with_catalogue<T>(catalogue: &'static Catalogue, action: impl FnOnce() -> T) 
     result
 }
 
-/// Checks that a text has the form of a language tag.
-///
-/// # Errors
-/// Returns a message with examples of valid tags.
-pub fn check_tag(tag: &str) -> Result<(), String> {
-    let is_subtag = |part: &str| {
-        (1..=8).contains(&part.len()) && part.bytes().all(|c| c.is_ascii_alphanumeric())
-    };
-    let language = tag.split('-').next().unwrap_or_default();
-    let is_language =
-        (2..=3).contains(&language.len()) && language.bytes().all(|c| c.is_ascii_lowercase());
-    if is_language && tag.len() <= TAG_LENGTH_MAX && tag.split('-').all(is_subtag) {
-        return Ok(());
-    }
-    Err(format!("{tag:?} is not a language tag such as de, pt-BR or zh-Hans"))
-}
-
 /// Reads a PO file for the language `tag`, or else for the language in its header.
 fn parse_po(name: &str, text: &str, tag: Option<&str>) -> Result<Translation, String> {
     let mut own = Translation::parse(text)
         .map_err(|error| format!("{name}:{}: {}", error.line, error.message))?;
-    // Editors of PO files write `pt_BR` for `pt-BR`, and `zh_CN` for `zh-Hans`.
-    let declared = own.language.replace('_', "-");
+    let declared = own.language.clone();
     let tag = tag.unwrap_or(&declared);
-    check_tag(tag).map_err(|message| format!("{name}: {message}"))?;
+    // Editors of PO files write `zh_CN` for `zh-Hans`.
     if tag.split('-').next() != declared.split('-').next() {
         return Err(format!("{name}: the file's language is {declared:?}, and not {tag:?}"));
     }
