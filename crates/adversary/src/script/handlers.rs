@@ -63,10 +63,12 @@ impl Handler {
         }
     }
 
-    /// Returns true if a script can win without this handler. A function that only resembles such
-    /// a handler gets a warning instead of an error.
-    fn is_optional(self, model: SystemModel) -> bool {
-        self.name == "start" || (self.name == "on_timer" && model.workload == Workload::Register)
+    /// Returns true if a function with a similar name is an error. It gets only a warning if its
+    /// parameters differ, or if a script can win without this handler.
+    fn is_misnamed_as(self, function: &Function<'_>, model: SystemModel) -> bool {
+        let is_optional = self.name == "start"
+            || (self.name == "on_timer" && model.workload == Workload::Register);
+        !is_optional && self.parameters.len() == function.parameters.len()
     }
 
     fn signature(self) -> String {
@@ -99,7 +101,9 @@ pub fn check(outline: &Outline<'_>, model: SystemModel) -> Result<(), ScriptErro
                 // Even a mention in a comment shows that the name is deliberate.
                 let is_stray = name.starts_with("on_") && outline.source.matches(name).count() == 1;
                 match Handler::meant_by(name, outline, model) {
-                    Some(meant) if is_stray || !meant.is_optional(model) => meant.renaming(name),
+                    Some(meant) if is_stray || meant.is_misnamed_as(function, model) => {
+                        meant.renaming(name)
+                    }
                     None if is_stray => tr!("Nothing calls {name}. The handlers are {names}."),
                     _ => continue,
                 }

@@ -308,3 +308,14 @@ proptest! {
         }
     }
 }
+
+#[test]
+fn an_unused_function_without_the_parameters_of_a_handler_gets_only_a_warning() {
+    for (id, function) in [("rounds", "timeout()"), ("register", "get()"), ("gossip", "msg(a)")] {
+        let script = format!("fn start() {{}}\nfn {function} {{ 100 }}");
+        assert_eq!(error_in(challenge(id), &script), None, "{function}");
+        let lines = warnings(&script, challenge(id).model()).into_iter().map(|it| it.line);
+        assert_eq!(lines.collect::<Vec<_>>(), [2], "{function}");
+    }
+    assert!(error_in(challenge("rounds"), "fn start() {} fn timeout(name) {}").is_some());
+}
