@@ -140,7 +140,10 @@ impl Checker {
 
     fn size(&mut self, challenge: &Challenge) {
         let scripts = challenge.starts.iter().map(|start| &start.script);
-        let texts = challenge.rules.iter().chain(&challenge.hints).chain([&challenge.goal]);
+        // A link does not carry generated rules, whose length also depends on the language.
+        let has_own_rules = challenge.rules != challenge.model().standard_rules();
+        let rules = challenge.rules.iter().filter(|_| has_own_rules);
+        let texts = rules.chain(&challenge.hints).chain([&challenge.goal]);
         if scripts.chain(texts).map(String::len).sum::<usize>() > CHALLENGE_BYTES {
             let message = tr!(
                 "The texts and the starting points together are longer than {limit} bytes.",

@@ -105,10 +105,24 @@ fn read_challenge(file: &str) -> Result<Challenge> {
     if let Some(problem) = lessons::story::syntax_advice(&text) {
         bail!("{file}:{problem}");
     }
-    lessons::challenges::parse(&text).map_err(|problems| {
+    let challenge = lessons::challenges::parse(&text).map_err(|problems| {
         let lines: Vec<String> = problems.iter().map(|it| format!("{file}:{it}")).collect();
         anyhow!("{}", lines.join("\nbivalent: "))
-    })
+    })?;
+    let script_error = |script: &str| compile_error(&challenge, script);
+    for warning in lessons::challenges::warnings(&text, &challenge, script_error) {
+        warn(&format!("{file}:{warning}"));
+    }
+    Ok(challenge)
+}
+
+fn compile_error(challenge: &Challenge, script: &str) -> Option<String> {
+    // A deadline that has passed keeps a slow `start` from running to its end.
+    Attack::with_deadline(challenge, script, || true).err().map(|error| error.to_string())
+}
+
+fn warn(message: &str) {
+    terminal::print_stderr(&format!("warning: {}\n", output::one_line(message)));
 }
 
 fn print_link(args: &Args, challenge: Challenge, out: &mut dyn Write) -> Result<ExitStatus> {
@@ -122,6 +136,11 @@ fn print_link(args: &Args, challenge: Challenge, out: &mut dyn Write) -> Result<
     };
     if script.len() > limits::SOURCE_BYTES {
         bail!("a script in a link may have at most {} bytes", limits::SOURCE_BYTES);
+    }
+    if let [file] = args.files.as_slice()
+        && let Some(error) = compile_error(&challenge, &script)
+    {
+        warn(&format!("{file}: {error}"));
     }
     let link = ScriptLink { challenge, script, run: String::new(), stall: None };
     let base = args.base.trim().trim_end_matches('/').replace(' ', "%20");
@@ -183,8 +202,7 @@ fn grade(args: &Args, challenge: &Challenge, file: &str) -> Result<Report> {
     };
     let report = report.with_warnings(challenge, &source);
     for warning in &report.warnings {
-        let message = output::one_line(&format!("{file}: {warning}"));
-        terminal::print_stderr(&format!("warning: {message}\n"));
+        warn(&format!("{file}: {warning}"));
     }
     Ok(report)
 }

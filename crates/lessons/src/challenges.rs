@@ -9,6 +9,7 @@ mod keys;
 use challenges::Challenge;
 use std::fmt;
 use std::sync::LazyLock;
+use toml::de::DeTable;
 use translations::content::{in_process_language, translate_source};
 
 macro_rules! challenge {
@@ -72,4 +73,34 @@ pub fn built_in(id: &str) -> Option<&'static Challenge> {
 /// Returns at least one problem, in the order of their lines.
 pub fn parse(text: &str) -> Result<Challenge, Vec<Problem>> {
     file::read(text, &*CHALLENGES)
+}
+
+/// Returns the likely mistakes in the file that has given `challenge`, in the order of their lines.
+/// `script_error` returns the reason why a script cannot run.
+#[must_use]
+pub fn warnings(
+    text: &str,
+    challenge: &Challenge,
+    script_error: impl Fn(&str) -> Option<String>,
+) -> Vec<Problem> {
+    let text = text.trim_start_matches('\u{feff}');
+    let Ok(table) = DeTable::parse(text) else { return Vec::new() };
+    let escapes = crate::story::warnings::control_characters(text).into_iter();
+    let mut warnings: Vec<_> =
+        escapes.map(|it| Problem { line: it.line, message: it.message }).collect();
+    let starts = challenge.starts.iter().enumerate();
+    let starts = starts.map(|(index, start)| (format!("starts.{index}.script"), &start.script));
+    let solution = challenge.solution.iter().map(|script| ("solution".to_owned(), script));
+    for (path, script) in starts.chain(solution) {
+        let Some(error) = script_error(script) else { continue };
+        let message = match script.trim().lines().collect::<Vec<_>>()[..] {
+            [line] if line.ends_with(".rhai") => {
+                "this is the name of a file; put the script's code here instead".to_owned()
+            }
+            _ => format!("this script has an error in its {error}"),
+        };
+        warnings.push(Problem::at(text, file::offset(table.get_ref(), &path), message));
+    }
+    warnings.sort_by_key(|warning| warning.line);
+    warnings
 }

@@ -202,3 +202,14 @@ fn a_partition_before_the_calm_breaks_a_register_without_retries() {
     let mine = read("register", "faults.partitions = 'temporary'\ntiming.calm = true");
     assert_eq!(violated(&mine, script), [Goal::Answers]);
 }
+
+#[test]
+fn the_largest_file_passes_the_check_of_the_page() {
+    let start = |bytes| format!("[[starts]]\nscript = '{}'\n", "/".repeat(bytes));
+    let starts = |last| [start(20_000), start(20_000), start(last)].concat();
+    let challenge = read("register", &starts(19_996));
+    let link = ScriptLink { challenge, script: String::new(), run: String::new(), stall: None };
+    let opened = ScriptLink::parse(&link.to_string(), &[]).expect("a link");
+    assert_eq!(opened.challenge.check(), Ok(()));
+    assert!(problems(&file("register", &starts(19_997)))[0].contains("longer than 60000 bytes"));
+}

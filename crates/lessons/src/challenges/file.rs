@@ -93,7 +93,7 @@ fn refuse(mut problems: Vec<Problem>) -> Result<(), Vec<Problem>> {
 
 /// Returns the byte offset of the value at a path such as `starts.0.id`. For a default value, it
 /// is the offset of the nearest enclosing value in the file.
-fn offset(file: &DeTable<'_>, path: &str) -> usize {
+pub(super) fn offset(file: &DeTable<'_>, path: &str) -> usize {
     let mut parts = path.split('.');
     let outermost = parts.next().and_then(|key| file.get(key));
     let values = std::iter::successors(outermost, |value| match value.get_ref() {

@@ -21,7 +21,7 @@ const COMMANDS_WITH_N: [&str; 7] = ["nabla", "ne", "neg", "neq", "not", "notin",
 const PRIVATE_USE_START: char = '\u{e000}';
 
 /// Returns a warning for each text in which a backslash has become a control character.
-pub(super) fn control_characters(text: &str) -> Vec<Problem> {
+pub(crate) fn control_characters(text: &str) -> Vec<Problem> {
     let Ok(table) = DeTable::parse(text) else { return Vec::new() };
     let mut pending: Vec<&Spanned<DeValue<'_>>> = table.get_ref().values().collect();
     let mut warnings = Vec::new();
