@@ -4,14 +4,15 @@
 //! A *script* is a reader's protocol, which must meet the *goals* of a challenge. Several searches
 //! take turns, each within its own budget of work. The model checker tries every run within small
 //! [`Bounds`], and seeded runs sample longer ones. Where FLP holds, a third search follows its
-//! proof. Each counterexample is shortened at once.
+//! proof. Where consensus can be won despite early timeouts, a [`GuidedSearch`] comes last. Each
+//! counterexample is shortened at once.
 
 use crate::ending::{Counterexample, Ending, Horizon};
 use crate::exhaustive::{Bounds, Exhaustive};
 use crate::fair_order::FairOrder;
 use crate::procrastinator::Procrastinator;
 use crate::protocol::Protocol;
-use crate::random::Strategy;
+use crate::random::{GuidedSearch, Strategy};
 use crate::replay::Replay;
 use crate::report::{Coverage, Report};
 use crate::script::{Meter, ScriptError};
@@ -46,6 +47,7 @@ struct Budgets {
     seeded_runs: u64,
     /// The search that follows the proof of FLP.
     proof: u64,
+    guided: u64,
 }
 
 impl Budgets {
@@ -53,9 +55,9 @@ impl Budgets {
         let is_flp = start.model.theorem() == Some(Theorem::Flp) && !start.awaits_calm();
         // Without clocks, the mistakes of consensus lie far beyond the model checker's bounds.
         match start.model.is_consensus() && !start.has_clocks() {
-            true if is_flp => Self { model_checker: 8, seeded_runs: 20, proof: 8 },
-            true => Self { model_checker: 12, seeded_runs: 48, proof: 0 },
-            false => Self { model_checker: 22, seeded_runs: 24, proof: 0 },
+            true if is_flp => Self { model_checker: 8, seeded_runs: 20, proof: 8, guided: 0 },
+            true => Self { model_checker: 12, seeded_runs: 48, proof: 0, guided: 40 },
+            false => Self { model_checker: 22, seeded_runs: 24, proof: 0, guided: 0 },
         }
     }
 }
@@ -66,6 +68,7 @@ enum Searcher {
     ModelChecker,
     Seeded(Strategy),
     Proof,
+    Guided,
 }
 
 /// A searcher's budget, and the work that it has done.
@@ -101,6 +104,7 @@ pub struct Attack {
     covered_bounds: Vec<Bounds>,
     model_check: Option<ModelCheck>,
     procrastinator: Procrastinator,
+    guided: GuidedSearch,
     coverage: Coverage,
     /// The shortest counterexample of each goal. The key `None` is for a run that ends in an error
     /// of the script.
@@ -150,6 +154,7 @@ impl Attack {
             covered_bounds: Vec::new(),
             model_check: None,
             procrastinator: Procrastinator::default(),
+            guided: GuidedSearch::default(),
             coverage: Coverage::default(),
             counterexamples: BTreeMap::new(),
             stall: None,
@@ -169,7 +174,7 @@ impl Attack {
     pub fn with_budget(self, factor: u32) -> Self {
         let factor = factor.clamp(1, Self::BUDGET_MAX);
         let unit = 1_000_000 * u64::from(factor);
-        let Budgets { model_checker, seeded_runs, proof } = Budgets::of(&self.start);
+        let Budgets { model_checker, seeded_runs, proof, guided } = Budgets::of(&self.start);
         let shares = Strategy::shares(&self.start);
         let total: u64 = shares.iter().map(|(_, share)| share).sum();
         let seeded =
@@ -178,6 +183,7 @@ impl Attack {
             .into_iter()
             .chain(shares.iter().map(seeded))
             .chain((proof > 0).then_some((Searcher::Proof, proof * unit)))
+            .chain((guided > 0).then_some((Searcher::Guided, guided * unit)))
             .map(|(searcher, budget)| Account { searcher, budget, work: 0 })
             .collect();
         Self { accounts, remaining_bounds: Bounds::of(&self.start, factor), ..self }
@@ -193,6 +199,7 @@ impl Attack {
             Searcher::ModelChecker => self.search_state(turn),
             Searcher::Seeded(strategy) => self.search_run(strategy),
             Searcher::Proof => self.search_stage(),
+            Searcher::Guided => self.search_mutation(),
         }
         self.accounts[turn].work += self.total_work() - work_before + TURN_COST;
         Progress::Working
@@ -207,21 +214,31 @@ impl Attack {
             Searcher::Seeded(_) if self.coverage.runs < RANDOM_RUNS_MIN => {
                 account.work < account.budget * RANDOM_OVERTIME
             }
-            Searcher::Seeded(_) => account.work < account.budget,
+            Searcher::Seeded(_) | Searcher::Guided => account.work < account.budget,
             Searcher::Proof => {
                 let has_run = matches!(self.stall, Some((Stall { period: 1.., .. }, true)));
                 let is_content = has_run && self.procrastinator.attempts > PROOF_ATTEMPTS;
                 account.work < account.budget && !is_content
             }
         };
-        let working = self.accounts.iter().enumerate().filter(|(_, account)| has_work(account));
-        working.min_by(|a, b| a.1.share().total_cmp(&b.1.share())).map(|(index, _)| index)
+        let mut working = self.accounts.iter().enumerate().filter(|(_, account)| has_work(account));
+        // The guided search comes last, when the others have computed many of its transitions.
+        let others = working.clone().filter(|(_, account)| account.searcher != Searcher::Guided);
+        let next = others.min_by(|a, b| a.1.share().total_cmp(&b.1.share()));
+        next.or_else(|| working.next()).map(|(index, _)| index)
     }
 
     /// Returns the share of the budget that is used, from 0 to 1.
     #[must_use]
     pub fn progress(&self) -> f64 {
-        self.next_account().map_or(1.0, |index| self.accounts[index].share().min(1.0))
+        let Some(next) = self.next_account().map(|index| &self.accounts[index]) else { return 1.0 };
+        let total: u64 = self.accounts.iter().map(|account| account.budget).sum();
+        let guided = self.accounts.iter().find(|account| account.searcher == Searcher::Guided);
+        let last_part = guided.map_or(0.0, |account| account.budget as f64 / total as f64);
+        match next.searcher {
+            Searcher::Guided => 1.0 - last_part * (1.0 - next.share()),
+            _ => (1.0 - last_part) * next.share().min(1.0),
+        }
     }
 
     /// Returns the result, and a replay of each of its runs. An unfinished search never gives a
@@ -249,6 +266,7 @@ impl Attack {
         }
         let describe = |bounds: &Bounds| bounds.describe(self.start.model);
         self.coverage.complete = self.covered_bounds.iter().map(describe).collect();
+        self.coverage.reach = Bounds::reach(&self.covered_bounds, &self.start);
         self.coverage.is_finished = has_ended
             && self.counterexamples.is_empty()
             && !self.covered_bounds.is_empty()
@@ -331,6 +349,16 @@ impl Attack {
         let ending = strategy.run(&mut self.protocol.borrow_mut(), &self.start, seed, horizon);
         self.coverage.runs += u32::from(!self.is_interrupted());
         self.record(ending);
+    }
+
+    fn search_mutation(&mut self) {
+        let seed = self.coverage.guided_runs;
+        let ending = self.guided.run(&mut self.protocol.borrow_mut(), &self.start, seed);
+        self.coverage.guided_runs += 1;
+        // These runs prefer many timeouts, so a script that outgrows a limit in them is not at fault.
+        if let Ending::Violated(_) = ending {
+            self.record(ending);
+        }
     }
 
     fn search_stage(&mut self) {

@@ -4,6 +4,7 @@ mod counterfactual;
 mod decisive;
 mod proof;
 mod stalled;
+mod turning_point;
 
 pub use stalled::stall;
 
@@ -19,6 +20,7 @@ use crate::world::{Request, Violation, World};
 use challenges::Workload;
 use decisive::Decisive;
 use i18n::tr;
+use turning_point::TurningPoint;
 
 /// The words about a whole run.
 pub struct Explanation {
@@ -29,6 +31,8 @@ pub struct Explanation {
     pub proof: Option<&'static str>,
     /// The messages and timers that the cause names.
     pub decisive: Vec<Origin>,
+    /// If two nodes disagree, the step after which the other value could be decided.
+    pub turning_point: Option<usize>,
 }
 
 impl Explanation {
@@ -37,7 +41,7 @@ impl Explanation {
             Some(Decisive { text, origins }) => (format!("{cause} {text}"), origins),
             None => (cause, Vec::new()),
         };
-        Self { cause, line, proof, decisive }
+        Self { cause, line, proof, decisive, turning_point: None }
     }
 }
 
@@ -74,6 +78,11 @@ pub fn violation(
         | Violation::Unproposed { line, .. } => line,
     };
     let proof = proof::of_violation(recording, violation);
+    if let Some(TurningPoint { step, cause, origins }) =
+        turning_point::of_violation(protocol, recording, violation)
+    {
+        return Explanation { cause, line, proof, decisive: origins, turning_point: Some(step) };
+    }
     let decisive = decisive::of_violation(protocol, recording, violation);
     Explanation::new(cause(recording, violation), line, proof, decisive)
 }

@@ -5,8 +5,9 @@
 //! - `world` applies the rules of a [`challenges::Challenge`] to one `step`. `execution` records a
 //!   run, and decides whether it can go on forever. `ending` finishes a run in a `fair_order`.
 //! - [`Attack`] searches. The model checker (`exhaustive`), seeded runs (`random`) and the strategy
-//!   of the proof of FLP (`procrastinator`, with its `lookahead`) take turns. `shrink` shortens a
-//!   counterexample, and `stall` finds the repeating part of a run that makes no progress.
+//!   of the proof of FLP (`procrastinator`, with its `lookahead`) take turns. For consensus, runs
+//!   that are guided by novelty follow. `shrink` shortens a counterexample, and `stall` finds
+//!   the repeating part of a run that makes no progress.
 //! - A [`Replay`] has the `recording` of a run with its `narration` and `valency`, its
 //!   `explanation`, its `picture`, and the next `moves`. [`Report`] states the result, and
 //!   [`ScriptLink`] stores both the script and the run.

@@ -4,6 +4,7 @@ use crate::script::{Effect, Effects, Meter, Script, ScriptError};
 use crate::value::Value;
 use challenges::SystemModel;
 use explore::Interner;
+use machine::hash_words;
 use rhai::Dynamic;
 use std::rc::Rc;
 
@@ -71,6 +72,16 @@ impl Input {
 pub struct Transition {
     pub state: ValueId,
     pub effects: Effects<ValueId>,
+    /// A hash of the path that the handler has taken through the script. Rhai reports no branches,
+    /// so paths are told apart by their numbers of operations and by the lines of their effects.
+    pub branch: u32,
+}
+
+impl Transition {
+    /// Returns false if a node in the state `before` has ignored its input.
+    pub fn has_effect(&self, before: ValueId) -> bool {
+        self.state != before || !self.effects.is_empty()
+    }
 }
 
 /// A compiled script with the steps that it has taken so far.
@@ -80,6 +91,8 @@ pub struct Protocol {
     values: Interner<Value>,
     /// The shape of each value, once it has been needed.
     shapes: Vec<Option<u32>>,
+    /// The pattern of each value, once it has been needed.
+    patterns: Vec<Option<u32>>,
     /// The state, the node and the input of each entry of `transitions`, packed into one number.
     calls: Interner<u128>,
     transitions: Vec<Result<Rc<Transition>, ScriptError>>,
@@ -103,6 +116,7 @@ impl Protocol {
             model,
             values,
             shapes: vec![None],
+            patterns: vec![None],
             calls: Interner::default(),
             transitions: Vec::new(),
             histories: Interner::default(),
@@ -118,6 +132,11 @@ impl Protocol {
     /// Returns [`Value::shape`].
     pub fn shape(&mut self, id: ValueId) -> u32 {
         *self.shapes[id as usize].get_or_insert_with(|| self.values.value(id).shape())
+    }
+
+    /// Returns [`Value::pattern`].
+    pub fn pattern(&mut self, id: ValueId) -> u32 {
+        *self.patterns[id as usize].get_or_insert_with(|| self.values.value(id).pattern())
     }
 
     /// Returns the work done so far. It is the same on every machine.
@@ -166,11 +185,15 @@ impl Protocol {
         let (index, is_new) = self.calls.number(call);
         if is_new {
             self.cost += CALL_COST;
+            let operations_before = self.script.operations();
             let result = self.call(node, state, input, &mut Vec::new());
+            let operations = self.script.operations() - operations_before;
             let transition = result.map(|(next, effects)| {
+                let lines = effects.iter().map(|(_, line)| *line);
+                let branch = lines.fold(operations as u32, |sum, it| hash_words(&[sum, it]) as u32);
                 let intern = |(effect, line)| (self.intern_effect(effect), line);
                 let effects = effects.into_iter().map(intern).collect();
-                Rc::new(Transition { effects, state: self.intern(next) })
+                Rc::new(Transition { effects, state: self.intern(next), branch })
             });
             self.transitions.push(transition);
         }
@@ -224,6 +247,7 @@ impl Protocol {
         let (id, is_new) = self.values.number(value);
         if is_new {
             self.shapes.push(None);
+            self.patterns.push(None);
         }
         id
     }

@@ -2,12 +2,17 @@
 //!
 //! Each [`Strategy`] takes the adversary's steps in its own way, and a fair order then finishes the
 //! run. The short strategies number requests and values 1, 2, 3 and so on. Their runs therefore
-//! share most transitions, which are computed only once.
+//! share most transitions, which are computed only once. The runs of the [`GuidedSearch`] are not
+//! independent: each mutates an earlier one.
 
+mod corpus;
 mod episodes;
+mod guided;
 mod mixed;
 mod phases;
 mod priorities;
+
+pub use guided::GuidedSearch;
 
 use crate::ending::{Ending, Horizon};
 use crate::execution::Execution;
@@ -16,6 +21,7 @@ use crate::protocol::Protocol;
 use crate::step::{Origin, Step};
 use crate::world::{Pending, World};
 use challenges::{Goal, Theorem, Workload};
+use corpus::Observation;
 use sim::Rng;
 
 /// The number of pending events above which no message is delayed, no timer expires and no request
@@ -73,6 +79,7 @@ impl Strategy {
             duplicate_percent,
             has_local_steps,
             held_steps,
+            observations: None,
         };
         if start.model.theorem() == Some(Theorem::Cap) {
             let mut partitions = start.node_faults();
@@ -143,6 +150,8 @@ struct Walk<'a> {
     /// The steps in which a node has decided, if their messages are held back. Those messages
     /// usually announce the decision, which would end the run.
     held_steps: Option<Vec<u16>>,
+    /// The steps that have had an effect. Only the guided search records them.
+    observations: Option<Vec<Observation>>,
 }
 
 impl Walk<'_> {
@@ -177,8 +186,15 @@ impl Walk<'_> {
     }
 
     fn apply(&mut self, step: Step) {
-        let decisions = self.world().decisions;
-        self.run.apply_outside_cycle(self.protocol, step);
+        let World { decisions, states, .. } = *self.world();
+        let input = self.observations.as_ref().and_then(|_| self.world().input(step));
+        let transition = self.run.apply_outside_cycle(self.protocol, step);
+        if let (Some(observations), Some((node, input)), Some(transition)) =
+            (&mut self.observations, input, transition)
+        {
+            let call = (node, states[usize::from(node)], input);
+            observations.extend(Observation::of(self.protocol, &self.run.world, call, &transition));
+        }
         if let Some(held) =
             self.held_steps.as_mut().filter(|_| decisions != self.run.world.decisions)
         {

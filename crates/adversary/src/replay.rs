@@ -35,6 +35,8 @@ pub struct Replay {
     pub cause: String,
     /// The line that is responsible, or 0 if the run violates nothing.
     pub line: u32,
+    /// If two nodes disagree, the step after which the other value could be decided.
+    pub turning_point: Option<usize>,
     pub(crate) outcome: Outcome,
     pub(crate) recording: Recording,
     pub(crate) proof: Option<&'static str>,
@@ -87,7 +89,7 @@ impl Replay {
             }
             (None, None) => Outcome::Played,
         };
-        let Explanation { cause, line, proof, decisive } = match &outcome {
+        let Explanation { cause, line, proof, decisive, turning_point } = match &outcome {
             Outcome::Violated(violation) => explanation::violation(protocol, &recording, violation),
             Outcome::Stalled { period, evidence, delays } => {
                 explanation::stall(protocol, &recording, *period, evidence, delays)
@@ -106,6 +108,7 @@ impl Replay {
             moves: if is_over { Vec::new() } else { moves(protocol, &recording.run) },
             cause,
             line,
+            turning_point,
             outcome,
             recording,
             proof,

@@ -18,8 +18,12 @@ use serde::Serialize;
 pub struct Coverage {
     /// The number of states that the model checker has expanded.
     pub states: u32,
-    /// The number of seeded runs.
+    /// The number of independent seeded runs.
     pub runs: u32,
+    /// The number of runs of the guided search.
+    pub guided_runs: u32,
+    /// The sentence that sums up `complete`.
+    pub reach: String,
     /// The bounds within which every run has been examined.
     pub complete: Vec<String>,
     /// The bounds whose search the model checker has given up.
@@ -89,6 +93,8 @@ pub struct RunReport {
     pub cause: String,
     /// The line that is responsible, or 0 if the run violates nothing.
     pub line: u32,
+    /// If two nodes disagree, the step after which the other value could be decided.
+    pub turning_point: Option<usize>,
     /// The step of the impossibility proof that the run has followed.
     pub proof: Option<&'static str>,
     /// The fragment, with its `#`, that replays the run on the page `try/`.
@@ -114,6 +120,7 @@ impl RunReport {
             },
             cause: replay.cause.clone(),
             line: replay.line,
+            turning_point: replay.turning_point,
             proof: replay.proof,
             link: replay.link.to_string(),
             moments: replay.moments.clone(),
@@ -196,7 +203,7 @@ impl Report {
             unfinished: coverage.unfinished,
             advice: coverage.advice,
             states: coverage.states,
-            seeded_runs: coverage.runs,
+            seeded_runs: coverage.runs + coverage.guided_runs,
         };
         let Some(replay) = replays.first() else { return report };
         let report = report.with_warnings(challenge, &replay.link.script);
@@ -228,7 +235,8 @@ fn outcome(
     coverage: &Coverage,
 ) -> (Status, String, String) {
     let states = tr!("{count} state" | "{count} states" % coverage.states);
-    let runs = tr!("{count} random run" | "{count} random runs" % coverage.runs);
+    let sampled = coverage.runs + coverage.guided_runs;
+    let runs = tr!("{count} random run" | "{count} random runs" % sampled);
     if let Some(replay) = replay {
         let count = replay.recording.end();
         return match &replay.outcome {
@@ -259,15 +267,10 @@ fn outcome(
     } else if !coverage.is_finished {
         tr!("The search ended before it had covered its bounds.")
     } else {
-        let mut summary = tr!(
-            "No run breaks the protocol in {states} and {runs}. This is strong evidence, but not \
-             a proof: a mistake that needs a rare order of events can escape the search."
-        );
-        if !coverage.unfinished.is_empty() {
-            let bounds = coverage.unfinished.join("; ");
-            let caveat = tr!("The model checker did not finish these bounds: {bounds}.");
-            summary = format!("{summary} {caveat}");
-        }
+        let sample = tr!("Beyond that, the adversary tried {count} sample run."
+            | "Beyond that, the adversary tried {count} sample runs." % sampled);
+        let finding = tr!("No run broke the protocol, which is evidence but not a proof.");
+        let summary = [finding, &coverage.reach, &sample].join(" ");
         return (Status::Won, tr!("You win").to_owned(), summary);
     };
     (

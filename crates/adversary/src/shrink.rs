@@ -5,7 +5,7 @@ use crate::ending::{Counterexample, Ending, Horizon};
 use crate::execution::Execution;
 use crate::fair_order::FairOrder;
 use crate::protocol::Protocol;
-use crate::step::{Origin, Step};
+use crate::step::Step;
 use crate::world::World;
 use challenges::Theorem;
 use std::ops::Range;
@@ -49,20 +49,11 @@ fn replay(
     removed: Range<usize>,
 ) -> Option<Counterexample> {
     let mut run = Execution::new(start.clone());
-    // A delivery names its message by the number of the step that sent it, and removals change
-    // those numbers. This list has the new number of each old step, or `None` if the step is gone.
-    // Step 0 is the start of the nodes.
     let mut new_numbers = vec![Some(0)];
     for (index, step) in steps.iter().enumerate() {
-        let renumber = |origin: Origin| {
-            Some(Origin { step: new_numbers[usize::from(origin.step)]?, ..origin })
-        };
         let step = match *step {
-            Step::Deliver(origin) => renumber(origin).map(Step::Deliver),
-            Step::Lose(origin) => renumber(origin).map(Step::Lose),
-            Step::Duplicate(origin) => renumber(origin).map(Step::Duplicate),
             Step::Wait(ms) => Some(Step::Wait(ms.min(run.world.longest_wait()))),
-            other => Some(other),
+            other => other.renumbered(&new_numbers),
         };
         // The partition is the point of the CAP theorem.
         let is_needed =

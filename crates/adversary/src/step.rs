@@ -58,6 +58,17 @@ impl Step {
         }
     }
 
+    /// Returns the same step in an edited run, or `None` if its message or timer no longer exists.
+    ///
+    /// An origin names a step by its number, and an edit changes those numbers. `new_numbers` has
+    /// the new number of each earlier step from step 0 on, or `None` if that step is gone.
+    pub fn renumbered(mut self, new_numbers: &[Option<u16>]) -> Option<Self> {
+        if let Self::Deliver(origin) | Self::Lose(origin) | Self::Duplicate(origin) = &mut self {
+            origin.step = new_numbers[usize::from(origin.step)]?;
+        }
+        Some(self)
+    }
+
     /// Reads the text form of a step, such as `w0-1-1` or `d3-0`.
     pub fn parse(text: &str) -> Option<Self> {
         let (kind, rest) = text.split_at_checked(1)?;

@@ -13,6 +13,9 @@ const KIND_FIELDS: [&str; 2] = ["type", "kind"];
 /// The number of bytes of a text or a field name that count as one more item.
 const BYTES_PER_ITEM: usize = 16;
 
+/// The largest number that a pattern keeps as it is. Proposals and most phases are no larger.
+const SMALL_MAX: i64 = 2;
+
 /// A value of a script.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Value {
@@ -136,6 +139,31 @@ impl Value {
             _ => {}
         });
         stable_hash(&words) as u32
+    }
+
+    /// Returns the *pattern* of a state: a hash in which each large number is replaced by its rank
+    /// in the state. The same situation therefore has the same pattern in a later ballot.
+    pub fn pattern(&self) -> u32 {
+        let mut large = BTreeSet::new();
+        self.walk(&mut |value| match value {
+            Self::Int(number) if *number > SMALL_MAX => _ = large.insert(*number),
+            _ => {}
+        });
+        self.ranked_hash(&large) as u32
+    }
+
+    fn ranked_hash(&self, large: &BTreeSet<i64>) -> u64 {
+        let add = |hash: u64, item: &Self| stable_hash(&(hash, item.ranked_hash(large)));
+        match self {
+            Self::Int(number) if *number > SMALL_MAX => large.range(..number).count() as u64,
+            // Such a list usually names the nodes that have replied, and only their number matters.
+            Self::List(items) if items.iter().all(|it| matches!(it, Self::Int(..=SMALL_MAX))) => {
+                items.len() as u64
+            }
+            Self::List(items) => items.iter().fold(0, add),
+            Self::Map(fields) => fields.iter().map(|(_, value)| value).fold(0, add),
+            other => stable_hash(other),
+        }
     }
 
     /// Returns a short label for a message or a timer: its kind, and its field `value`.

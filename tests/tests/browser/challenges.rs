@@ -297,3 +297,32 @@ fn a_teachers_challenge_has_its_own_tab_and_draft() {
     assert_eq!(draft, first_line(&reader));
     assert_eq!(reader.console_errors(), [""; 0]);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_disagreement_highlights_its_turning_point_instead_of_the_decision() {
+    let consensus = challenge("consensus");
+    let run = "p0-1.p1-0.p2-1.d2-0.d4-0.d5-0.d3-0.d7-0.d8-0";
+    let reader = open(Screen::DESKTOP, &link(consensus, &consensus.starts[2].script, run));
+    reader.wait_for_text("#sentence", "The turning point is step 8");
+    reader.wait_for_text("#picture", "turning point");
+    let lines = format!("[...{EDITOR}.querySelectorAll('.blamed')]");
+    let blamed = reader.run(&format!("return {lines}.map((it) => it.textContent).join()"), &[]);
+    let blamed = blamed.as_str().expect("a text");
+    assert!(blamed.contains("send(from") && !blamed.contains("decide("), "{blamed}");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_texts_of_a_challenge_keep_their_line_breaks() {
+    let text = "// Tell the others.\n  broadcast(value);";
+    let (goal, rules, hints) = (text.to_owned(), vec![text.to_owned()], vec![text.to_owned()]);
+    let homework = Challenge { goal, rules, hints, is_built_in: false, ..challenge("cap").clone() };
+    let reader = open(Screen::DESKTOP, &link(&homework, "fn start() {}", ""));
+    reader.wait_for_text("#goal", "Tell the others");
+    reader.press_named("Show a hint");
+    for css in ["#goal", "#rules li", "#hints p"] {
+        let script = "return document.querySelector(arguments[0]).innerText";
+        assert_eq!(reader.run(script, &[css.into()]), text, "{css}");
+    }
+}

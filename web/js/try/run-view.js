@@ -106,7 +106,7 @@ export class RunView {
     this.pause();
     if (!this.#run || step < 0 || step > this.#last) return;
     this.#step = step;
-    const { moments, cause, line, kind } = this.#run;
+    const { moments, cause, line, kind, turning_point } = this.#run;
     const { sentence, lines, states, pending, prints, valency } = moments[step];
     const isLast = step === this.#last;
     part("sentence").replaceChildren(sentence, isLast && kind !== "played" ? h("b", {}, ` ${cause}`) : "");
@@ -126,7 +126,8 @@ export class RunView {
       h("dd", {}, pending.join("\n") || tr("nothing", {}, "pending events")),
     );
     const isBlamed = isLast && (kind === "violation" || kind === "error");
-    this.#listeners.mark(isBlamed ? [line] : lines, isBlamed ? "blamed" : "active");
+    const blamedLines = turning_point == null ? [line] : moments[turning_point].lines;
+    this.#listeners.mark(isBlamed ? blamedLines : lines, isBlamed ? "blamed" : "active");
     this.#listeners.onStep();
     this.#paint();
   }

@@ -141,6 +141,28 @@ impl Bounds {
             && (other.has_local_steps || !self.has_local_steps)
     }
 
+    /// Says in one plain sentence how far the largest of the completed searches has gone.
+    pub fn reach(covered: &[Self], start: &World) -> String {
+        let ordered = covered.iter().filter(|bounds| bounds.extent > Extent::Inputs);
+        match ordered.map(|bounds| (bounds.requests(), bounds.timeouts)).max() {
+            None => tr!("The exhaustive search reached only the first message.").to_owned(),
+            Some((count @ 1.., _)) => {
+                tr!("The exhaustive search reached runs with {count} request."
+                    | "The exhaustive search reached runs with {count} requests." % count)
+            }
+            Some((_, timeouts)) if timeouts == UNBOUNDED || start.has_clocks() => {
+                tr!("The exhaustive search reached the last decision.").to_owned()
+            }
+            Some((_, 0)) => {
+                tr!("The exhaustive search reached only runs without an early timeout.").to_owned()
+            }
+            Some((_, count)) => {
+                tr!("The exhaustive search reached runs with {count} early timeout."
+                    | "The exhaustive search reached runs with {count} early timeouts." % count)
+            }
+        }
+    }
+
     /// Describes the runs as a noun phrase, with the bounds in parentheses.
     pub fn describe(self, model: SystemModel) -> String {
         let runs = match (self.extent, model.is_consensus(), self.is_safety_only) {

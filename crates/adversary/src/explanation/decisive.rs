@@ -82,8 +82,7 @@ pub fn of_violation(
         (Violation::Diverged { .. }, &[(a, _), (b, _)]) => of_replicas(protocol, recording, [a, b]),
         _ => None,
     };
-    let mut decisive = amnesia(recording)
-        .or_else(|| second_delivery(recording))
+    let mut decisive = of_fault(recording)
         .or(ignored)
         .or_else(|| first(lost))
         .or_else(|| first(delayed))
@@ -99,6 +98,11 @@ pub fn of_violation(
     let triggers = answers.iter().filter_map(|(_, step)| recording.flight_of(*step));
     decisive.origins.extend(triggers.filter(|it| !it.event.is_timer()).map(|it| it.origin));
     Some(decisive)
+}
+
+/// Finds a restart or a duplicate that has changed a node's state.
+pub fn of_fault(recording: &Recording) -> Option<Decisive> {
+    amnesia(recording).or_else(|| second_delivery(recording))
 }
 
 /// Names the decisive step of a run at whose end a node still waits.

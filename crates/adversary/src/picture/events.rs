@@ -184,6 +184,13 @@ impl Picture<'_> {
             };
             self.mark(self.layout.point(node, step), mark, text, token);
         }
+        if let Some(step) = self.replay.turning_point.filter(|step| *step <= self.shown)
+            && let Some((node, _)) = recording.input(step)
+        {
+            let at = self.layout.point(node, step);
+            self.scene.circle(at, 7.0, Style::stroke(Token::Red, 2.0));
+            self.note(at, Rank::Verdict, tr!("turning point").to_owned(), Token::Red);
+        }
         if let Some((node, text)) = self.verdict().filter(|_| self.shown == recording.end()) {
             let at = self.layout.point(node, self.shown);
             if !self.is_in_band(node, self.shown) {
@@ -206,6 +213,9 @@ impl Picture<'_> {
         };
         let text = match *violation {
             Violation::Stuck { node, .. } => return Some((node, tr!("waits forever").to_owned())),
+            Violation::Disagreement { value, .. } if self.replay.turning_point.is_some() => {
+                tr!("decides {value}")
+            }
             // The two arms cannot be merged, because their values have different types.
             Violation::Disagreement { value, .. } => tr!("line {line}: decides {value}"),
             Violation::Unproposed { value, .. } => tr!("line {line}: decides {value}"),

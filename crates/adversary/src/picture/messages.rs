@@ -126,6 +126,8 @@ impl Picture<'_> {
         let (to, until) = match end {
             End::Arrival(step) | End::Copy(step) => (edge(receiver, step, arriving), step),
             End::Loss(step) => (short_of_lane(step), step),
+            // Several ballots leave many messages behind, whose full arrows would hide the others.
+            End::Pending if self.replay.turning_point.is_some() => (short_of_lane(sent), sent),
             End::Pending => (self.slot(flight).unwrap_or_else(|| short_of_lane(last)), last),
         };
         (edge(sender, sent, leaving), to, until)

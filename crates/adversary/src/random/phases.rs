@@ -63,6 +63,13 @@ pub fn run(walk: &mut Walk<'_>) {
     }
 }
 
+/// Plays one turn. `deviation` is the probability of each disturbance of a phase, in percent.
+pub fn single_turn(walk: &mut Walk<'_>, deviation: u32) {
+    let had_local_steps = std::mem::take(&mut walk.has_local_steps);
+    turn(walk, &Habits { minority: deviation, old_between_turns: 0, old_in_phase: deviation }, 0);
+    walk.has_local_steps = had_local_steps;
+}
+
 /// Lets one node start a request, start again after a timeout, or resume its latest phase.
 fn turn(walk: &mut Walk<'_>, habits: &Habits, write_percent: u32) {
     if walk.is_over() {
@@ -118,7 +125,7 @@ fn play_phases(walk: &mut Walk<'_>, node: u8, mut first_step: u16, habits: &Habi
 }
 
 /// Returns the messages in flight that meet a condition and are not held back.
-fn messages(walk: &Walk<'_>, condition: impl Fn(&Pending) -> bool) -> Vec<Pending> {
+pub fn messages(walk: &Walk<'_>, condition: impl Fn(&Pending) -> bool) -> Vec<Pending> {
     let is_wanted = |it: &&Pending| !it.event.is_timer() && condition(it) && !walk.holds(it);
     walk.world().pending.iter().filter(is_wanted).copied().collect()
 }

@@ -1,5 +1,6 @@
 //! The adversary, through its public interface.
 
+mod ballots;
 mod costs;
 mod diagnostics;
 mod files;

@@ -203,7 +203,7 @@ fn a_search_that_is_too_large_names_its_bounds_and_the_habit() {
     assert_eq!(report.status, Status::Won, "{}", report.summary);
     assert!(report.unfinished.iter().all(|bounds| !report.complete.contains(bounds)));
     assert!(
-        !report.unfinished.is_empty() && report.summary.contains("did not finish"),
+        !report.unfinished.is_empty() && report.summary.contains("search reached runs with"),
         "{report:?}"
     );
     assert!(report.advice[0].starts_with("The field log "), "{:?}", report.advice);

@@ -22,12 +22,14 @@ pub fn print(report: &Report, out: &mut dyn Write) -> Result<()> {
     if report.error.is_none() {
         writeln!(out, "{}\n{}", report.title, paragraph(&report.summary))?;
     }
-    for bounds in &report.complete {
+    // The summary of a win already says how far the search went.
+    let lists_bounds = report.status != Status::Won;
+    for bounds in report.complete.iter().filter(|_| lists_bounds) {
         writeln!(out, "{}", paragraph(&format!("Searched completely: {bounds}.")))?;
     }
     // A longer search cannot change a defeat or an error.
     if matches!(report.status, Status::Won | Status::Unknown) && !report.unfinished.is_empty() {
-        for bounds in &report.unfinished {
+        for bounds in report.unfinished.iter().filter(|_| lists_bounds) {
             writeln!(out, "{}", paragraph(&format!("Not searched completely: {bounds}.")))?;
         }
         for advice in &report.advice {

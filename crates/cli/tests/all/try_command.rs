@@ -129,3 +129,31 @@ fn the_help_names_every_challenge() {
     let line = help.lines().find(|line| line.contains("A TOML file")).expect("the argument");
     assert!(lessons::challenges::CHALLENGES.iter().all(|it| line.contains(&it.id)), "{line}");
 }
+
+#[test]
+fn a_challenge_that_would_reach_students_damaged_gets_a_warning() {
+    for (lines, expected) in [
+        (r#"hints = ["Wait for $\frac{n}{2}$."]"#, r"-:5: the backslash in \frac"),
+        ("[[starts]]\nscript = 'starter.rhai'", "-:6: this is the name of a file"),
+        (
+            "[[starts]]\r\nscript = '''\r\n\r\nfn start( {'''",
+            "-:6: this script has an error in its line 2",
+        ),
+        ("solution = 'fn onPropose(v) {}'", "-:5: this script has an error in its line 1"),
+    ] {
+        let output = call(&["try", "-", "--link"], format!("{CHALLENGE}{lines}\n").as_bytes());
+        assert_eq!((output.status, output.out.lines().count()), (0, 1), "{}", output.err);
+        assert!(output.err.starts_with(&format!("warning: {expected}")), "{}", output.err);
+    }
+    assert_eq!(call(&["try", "-", "--link"], CHALLENGE.as_bytes()).err, "");
+    let linked = call(&["try", "cap", "-", "--link"], b"fn start( {");
+    assert!(linked.status == 0 && linked.err.starts_with("warning: -: line 1"), "{}", linked.err);
+}
+
+#[test]
+fn a_win_says_once_how_far_the_search_went() {
+    let solution = lessons::challenges::CHALLENGES[4].solution.as_deref().expect("a solution");
+    let out = call(&["try", "rounds", "-"], solution.as_bytes()).out.replace('\n', " ");
+    assert!(out.contains("The exhaustive search reached the last decision."), "{out}");
+    assert!(!out.contains("completely"), "{out}");
+}
