@@ -1634,6 +1634,10 @@ cause: string,
  */
 line: number,
 /**
+ * If two nodes disagree, the step after which the other value could be decided.
+ */
+turning_point: number | null,
+/**
  * The step of the impossibility proof that the run has followed.
  */
 proof: string | null,
