@@ -5,6 +5,7 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { formulaText, gapAfterScript } from "../web/js/story/formula-text.js";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
 const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment", "language"];
@@ -45,6 +46,29 @@ const attributesOf = (html, lookup) =>
 const words = (text) => text.match(/[^ \t\r\n\f]+/g)?.join(" ") ?? "";
 
 /**
+ * Reads the element that starts at a token. Returns null if it has no end tag, or has a link or a block.
+ * @param {RegExpExecArray[]} tokens
+ * @param {number} start
+ * @param {Lookup} lookup
+ * @returns {{ node: Parameters<typeof formulaText>[0], end: number } | null}
+ */
+function readFormula(tokens, start, lookup) {
+  const [, , tag, rest] = tokens[start];
+  const node = { name: tag.toLowerCase(), attributes: attributesOf(rest, lookup), children: [] };
+  if (SEPARATORS.test(node.name) || /^(a|ul|ol|li)$/.test(node.name)) return null;
+  if (rest.endsWith("/")) return { node, end: start };
+  for (let at = start + 1; at < tokens.length; at++) {
+    const [, closing, name, , text = ""] = tokens[at];
+    if (closing) return name.toLowerCase() === node.name ? { node, end: at } : null;
+    const child = name ? readFormula(tokens, at, lookup) : { node: decode(text, lookup), end: at };
+    if (!child) return null;
+    node.children.push(child.node);
+    at = child.end;
+  }
+  return null;
+}
+
+/**
  * Reads the steps of an `<ol slot="steps">`. Tests compare the result with that of the other parsers.
  * @param {string} html
  * @param {Lookup} lookup
@@ -80,9 +104,16 @@ export function readSteps(html, lookup) {
     else if (tag === "li" || tag === "ol") [place, part] = [place === "answers" ? place : "list", null];
     else if (place === "caption" && style >= 0) styles.splice(style, 1);
   };
-  for (const [, closing, name, rest, text] of html.matchAll(TOKEN)) {
+  const tokens = [...html.matchAll(TOKEN)];
+  for (let at = 0; at < tokens.length; at++) {
+    const [, closing, name, rest, text] = tokens[at];
     const tag = name?.toLowerCase();
-    if (text) write(decode(text, lookup));
+    const formula = !closing && /^(math|sup|sub)$/.test(tag) && readFormula(tokens, at, lookup);
+    if (formula) {
+      at = formula.end;
+      const line = formulaText(formula.node);
+      write(line + gapAfterScript(line, tokens.slice(at + 1).find((token) => token[4])?.[4] ?? ""));
+    } else if (text) write(decode(text, lookup));
     else if (closing) close(tag);
     else if (tag) open(tag, attributesOf(rest, lookup), drafts.at(-1));
     if (SEPARATORS.test(tag)) write(" ");

@@ -20,6 +20,7 @@ mod caption;
 mod claim;
 mod error;
 mod expansion;
+mod formula;
 mod language;
 mod links;
 mod markup;

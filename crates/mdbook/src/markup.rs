@@ -10,7 +10,7 @@ use crate::pictures::{POSTER_SIZE, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
 use i18n::tr;
-use lessons::story::html::{Syntax, list_start};
+use lessons::story::html::list_start;
 use lessons::story::print::{self as markdown, literal};
 use std::fmt::Write;
 use translations::Translation;
@@ -92,13 +92,9 @@ fn image(attributes: &str, picture: &Picture, alt: &str) -> String {
     format!("<img{attributes} src=\"{}\"{}>", picture.url, attribute("alt", alt))
 }
 
-fn list_item(
-    BlockStep { step, .. }: &BlockStep,
-    picture: Option<&Picture>,
-    image_attributes: &str,
-) -> String {
+fn list_item(step: &BlockStep, picture: Option<&Picture>, image_attributes: &str) -> String {
     let image = picture.map(|it| image(image_attributes, it, &it.description));
-    Syntax::Html.list_item(step, &step.link, &image.unwrap_or_default())
+    step.html(&image.unwrap_or_default())
 }
 
 /// Returns the Markdown for a format without scripts. `base` is the site's URL, and `answers`

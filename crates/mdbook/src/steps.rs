@@ -14,15 +14,17 @@
 
 use crate::caption::Caption;
 use crate::error::BlockError;
+use crate::formula::{Formula, gap_after_script};
 use html5ever::tokenizer::{
     BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
+use lessons::story::html::Syntax;
 use lessons::{Expectations, Question, Step};
 use machine::Time;
 use std::cell::RefCell;
 
 /// The elements that separate words.
-const BLOCK_ELEMENTS: [&str; 20] = [
+pub const BLOCK_ELEMENTS: [&str; 20] = [
     "br",
     "hr",
     "p",
@@ -54,18 +56,69 @@ pub struct BlockStep {
     pub step: Step,
     /// The alt text in the step's `<img>`, which takes precedence in the static image.
     pub alt: Option<String>,
+    /// If the list has formulas: the step with a [`mark`] for each, and their markup.
+    pub(crate) marked: Option<(Step, Vec<String>)>,
+}
+
+impl BlockStep {
+    /// Returns the step as an `<li>` with its formulas. `image` is the markup of its picture.
+    #[must_use]
+    pub fn html(&self, image: &str) -> String {
+        let item = |step| Syntax::Html.list_item(step, &self.step.link, image);
+        let Some((step, formulas)) = &self.marked else { return item(&self.step) };
+        let formulas = formulas.iter().enumerate();
+        formulas.fold(item(step), |html, (index, formula)| html.replace(&mark(index), formula))
+    }
+}
+
+/// Returns the placeholder of a formula. Unicode reserves its delimiters for a program's own use.
+fn mark(index: usize) -> String {
+    format!("\u{fdd0}{index}\u{fdd1}")
 }
 
 /// Parses a list of steps that starts at line number `first_line`. A caption keeps its emphasis and
-/// links. Of other markup, only the text is kept.
+/// links, and all texts keep their formulas. Of other markup, only the text is kept.
 ///
 /// # Errors
 /// Fails if the text is not one complete list, or if a step or its question is malformed.
 pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError> {
+    let tokens = tokenize(html);
+    let mut steps = parse_tokens(&tokens, first_line, |formula, following| {
+        let text = formula.text();
+        [&*text, gap_after_script(&text, following)].concat()
+    })?;
+    let mut formulas = Vec::new();
+    let marked = parse_tokens(&tokens, first_line, |formula, _| {
+        formulas.push(formula.html());
+        mark(formulas.len() - 1)
+    })?;
+    for (step, marked) in steps.iter_mut().zip(marked) {
+        step.marked = (!formulas.is_empty()).then(|| (marked.step, formulas.clone()));
+    }
+    Ok(steps)
+}
+
+/// `write` returns the text that replaces a formula. It also receives the text after the formula.
+fn parse_tokens(
+    mut tokens: &[(usize, Token)],
+    first_line: usize,
+    mut write: impl FnMut(&Formula, &str) -> String,
+) -> Result<Vec<BlockStep>, BlockError> {
     let mut parser = Parser::default();
-    for (line_in_html, token) in tokenize(html) {
+    while let Some((line_in_html, token)) = tokens.first() {
         let line = first_line + line_in_html - 1;
-        parser.consume(&token, line).map_err(|message| BlockError::new(line, message))?;
+        let result = if let Some((formula, count)) = Formula::read(tokens) {
+            tokens = &tokens[count..];
+            let following = tokens.iter().find_map(|(_, token)| match token {
+                Token::CharacterTokens(text) => Some(&**text),
+                _ => None,
+            });
+            parser.text(&write(&formula, following.unwrap_or_default()))
+        } else {
+            tokens = &tokens[1..];
+            parser.consume(token, line)
+        };
+        result.map_err(|message| BlockError::new(line, message))?;
     }
     if parser.state != State::AfterList {
         return Err(BlockError::new(first_line, "the list of steps has no closing </ol>"));
@@ -288,11 +341,12 @@ impl Draft {
                 return Err(BlockError::new(line, message));
             }
         };
-        Ok(BlockStep { line, step, alt: alt.filter(|alt| !alt.is_empty()) })
+        Ok(BlockStep { line, step, alt: alt.filter(|alt| !alt.is_empty()), marked: None })
     }
 }
 
-fn attribute(tag: &Tag, name: &str) -> Option<String> {
+/// Returns the value of an attribute, if the tag has it.
+pub fn attribute(tag: &Tag, name: &str) -> Option<String> {
     let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
     found.map(|attribute| attribute.value.to_string())
 }

@@ -113,7 +113,7 @@ fn copy_into_block(block: &mut Block, story: &Story, line: usize) -> Result<(), 
         // An empty link means that the step continues the previous run.
         step.link = if step.link == *previous { String::new() } else { link(&step.link)? };
         previous = &original.link;
-        block.steps.push(BlockStep { line, step, alt: None });
+        block.steps.push(BlockStep { line, step, alt: None, marked: None });
     }
     let (verdicts, controls) = (story.verdicts.as_deref(), story.controls.as_deref());
     let options = [

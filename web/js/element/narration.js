@@ -3,10 +3,13 @@
 
 import { stepFinding } from "../story/mistakes.js";
 import { stepPictures } from "../story/pictures.js";
+import { textOf } from "../story/step-text.js";
 import { attributeMistakes, invalidTime, markupMistakes, readProseTime, readSteps } from "../story/steps.js";
 import { checkProse, openLinkedStory, showStep, showStory } from "../story/story.js";
+import { FormulaCopies } from "./formula-copies.js";
 import { STEP_PICTURE } from "./markup.js";
 import { ScrollSteps } from "./scroll-steps.js";
+import { FORMULAS } from "../figure/formulas.js";
 import { tr } from "../i18n.js";
 
 export { linkedChoice } from "../story/story.js";
@@ -43,6 +46,7 @@ export class Narration {
   #sources;
   #report;
   #lead;
+  #formulas;
   /** The story that the guide shows, as a text, so that an unchanged story does not start again. */
   #story = "";
   /** The story's verdicts and controls, as a text. A story stays at its step if only they change. */
@@ -70,6 +74,7 @@ export class Narration {
     this.#sources = sources;
     this.#report = report;
     this.#lead = lead;
+    this.#formulas = new FormulaCopies(host, figures[0].host);
     host.ownerDocument.addEventListener("DOMContentLoaded", () => this.update(), this.#until);
     addEventListener("beforeprint", () => this.#illustrate(), this.#until);
   }
@@ -125,15 +130,20 @@ export class Narration {
     this.hasStory = true;
     try {
       const steps = readSteps(slotted, link).map((step) => ({ ...step, view: step.view ?? view }));
+      this.#formulas.update(steps);
       // The parser may not have reached the rest of the last step.
       const isParsed = this.#host.ownerDocument.readyState !== "loading";
       const mistakes = slotted.flatMap((el, index) => (isParsed ? markupMistakes(el) : []).map((message) => stepFinding(index, message)));
-      const story = slotted.length ? JSON.stringify([steps, mistakes, tag]) : fragment;
+      const slots = JSON.stringify(
+        steps.map((step) => step[FORMULAS]),
+        (key, value) => (key === "source" ? undefined : value),
+      );
+      const story = slotted.length ? JSON.stringify([steps, slots, mistakes, tag]) : fragment;
       if (story === this.#story && JSON.stringify(parts) === this.#parts) return;
       const step = story === this.#story ? figure.guide.storyStep : undefined;
       [this.#story, this.#parts] = [story, JSON.stringify(parts)];
       this.#lead();
-      const title = this.#host.querySelector(":scope>[slot=caption]")?.textContent?.trim() || figure.entry.title;
+      const title = textOf(this.#host.querySelector(":scope>[slot=caption]")) || figure.entry.title;
       if (slotted.length) showStory(figure, { title, steps, ...parts, ...figure.language?.choice }, { step: step ?? start, mistakes, tag });
       classList.toggle("authored", slotted.length > 0 || (await openLinkedStory(figure, fragment, { ...parts, step, tag })));
     } catch (error) {

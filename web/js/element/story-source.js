@@ -2,6 +2,7 @@
 
 import { fragmentOf, isOn, keyOf, sourceOf, viewOf } from "./attributes.js";
 import { storyIn } from "../figure/fragment.js";
+import { textOf } from "../story/step-text.js";
 import { tr } from "../i18n.js";
 
 /**
@@ -18,12 +19,12 @@ export const stepElements = (host) =>
  */
 export const answerKey = (host) =>
   stepElements(host).flatMap((step, index) => {
-    const answer = step.querySelector("[data-correct]")?.textContent?.trim();
+    const answer = textOf(step.querySelector("[data-correct]"));
     return answer ? [tr("Answer to step {number}: {answer}", { number: index + 1, answer })] : [];
   });
 
 /** @param {Element} host */
-const storyFragment = (host) => (storyIn(fragmentOf(host)) ? fragmentOf(host) : "");
+export const storyFragment = (host) => (storyIn(fragmentOf(host)) ? fragmentOf(host) : "");
 
 /** @param {Element} host */
 export const hasStory = (host) => stepElements(host).length > 0 || Boolean(storyFragment(host));

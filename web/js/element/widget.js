@@ -9,6 +9,11 @@ const ATTRIBUTES =
     " ",
   );
 
+const MATHML = "http://www.w3.org/1998/Math/MathML";
+
+/** The attributes of MathML that carry meaning or layout. The mdBook preprocessor keeps the same. */
+const MATH_ATTRIBUTES = /^(accent|close|display|linethickness|mathvariant|notation|open|separators|stretchy|width)$/;
+
 /** Shows the figure in `el`, and keeps it in step with the model. Returns a function that removes it. */
 function render({ model, el }) {
   const figure = document.createElement("bivalent-figure");
@@ -57,7 +62,7 @@ function render({ model, el }) {
 }
 
 /**
- * Returns the lists of steps in an HTML text. Only their structure, text, emphasis, links and data attributes are kept.
+ * Returns the lists of steps in an HTML text. Only their structure, text, emphasis, links, formulas and data attributes are kept.
  * @param {string} html
  */
 function parseSteps(html) {
@@ -65,8 +70,11 @@ function parseSteps(html) {
   const copy = (node) => {
     if (!(node instanceof Element)) return node instanceof Text ? node.data : "";
     if (node.matches("script,style")) return "";
-    const el = document.createElement(node.matches("ol,ul,li,p,div,em,i,strong,b,code,a") ? node.localName : "span");
-    for (const { name, value } of node.attributes) if (/^data-[a-z]+$/.test(name)) el.setAttribute(name, value);
+    const isMath = node.namespaceURI === MATHML && /^[a-z-]+$/.test(node.localName);
+    const tag = isMath || node.matches("ol,ul,li,p,div,em,i,strong,b,code,a,sup,sub") ? node.localName : "span";
+    const el = isMath ? document.createElementNS(MATHML, tag) : document.createElement(tag);
+    for (const { name, value } of node.attributes)
+      if ((isMath ? MATH_ATTRIBUTES : /^data-[a-z]+$/).test(name)) el.setAttribute(name, value);
     if (node instanceof HTMLAnchorElement && /^(https?|mailto):$/.test(node.protocol)) el.setAttribute("href", node.href);
     el.append(node.matches("br") ? " " : "", ...[...node.childNodes].map(copy));
     return el;

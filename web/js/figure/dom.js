@@ -93,6 +93,20 @@ export function text(el, value) {
   if (el.textContent !== value) el.textContent = value;
 }
 
+/** @type {WeakMap<Element, string>} the markup that `content` last gave to each element */
+const contents = new WeakMap();
+
+/**
+ * Sets an element's content only if it has changed, so that a screen reader does not read it again.
+ * @param {Element} el
+ * @param {...(Node | string)} children
+ */
+export function content(el, ...children) {
+  const { innerHTML, childNodes } = h("div", {}, ...children);
+  if (contents.get(el) !== innerHTML) el.replaceChildren(...childNodes);
+  contents.set(el, innerHTML);
+}
+
 /** Shows an element or takes it away. */
 export function show(el, visible) {
   if (el.hidden === visible) el.hidden = !visible;

@@ -1,14 +1,15 @@
 // Leads through the steps of an example or of a story. This script loads with a diagram's texts or with a story,
 // because a guide has no steps before that.
 
+import { FORMULAS, withFormulas } from "./formulas.js";
 import { OPENING } from "./guide.js";
-import { button, h, show, storyKeys } from "./shell.js";
+import { button, content, h, show, storyKeys } from "./shell.js";
 import { tr } from "../i18n.js";
 
 /** The longest time that playback takes from one step to the next, in milliseconds. */
 const STEP_DURATION = 3500;
 
-/** @import { Span, Step, Story } from "../../types/page.d.ts" */
+/** @import { Question, Span, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /**
@@ -253,7 +254,8 @@ export class GuideSteps {
   }
 
   /** @param {Step} step */
-  renderStep({ caption, spans, question }) {
+  renderStep(step) {
+    const { question } = step;
     const { index, predictions } = this.guide;
     const steps = this.guide.example?.steps ?? [];
     const isStory = Boolean(this.guide.story);
@@ -262,52 +264,72 @@ export class GuideSteps {
     const ending = this.#tasks ? tr("Try it yourself") : tr("Start again");
     const label = index === last ? ending : index === OPENING ? tr("Guide me") : tr("Next", {}, "step");
     this.guide.fill({
-      words: (index === OPENING && this.guide.commentary.replacingOpening) || caption,
-      spans,
-      styled,
-      asked: asking?.text,
+      words: (index === OPENING && this.guide.commentary.replacingOpening) || captionOf(step),
+      asked: asking ? withFormulas(asking.text, step[FORMULAS]?.question) : "",
       count: this.guide.index === OPENING ? "" : tr("Step {number} of {total}", { number: this.guide.index, total: last }),
       label: asking ? "" : label,
     });
     show(this.guide.back, index > OPENING + Number(isStory));
+    // A formula appears only in the first slot with its name, so hidden answers and outcomes must not stay.
+    this.guide.answers.replaceChildren(
+      ...(asking?.answers ?? []).map((answer) => button(h("span", {}, answerOf(step, answer)), () => this.predict(answer))),
+    );
     if (asking) {
-      this.guide.answers.replaceChildren(...asking.answers.map((answer) => button(answer, () => this.predict(answer))));
       this.guide.answers.setAttribute("aria-label", asking.text);
       for (const el of [this.guide.answers, this.guide.skip]) show(el, true);
     }
     // The step after a question reveals its answer. The last step reveals its own.
     const revealed = index === last && question && !asking ? index : index - 1;
-    const [answered, prediction] = [steps[revealed]?.question, predictions[revealed]];
-    if (!answered || prediction == null || !(prediction || isStory)) return;
-    const isRight = prediction === answered.correct;
-    const words = isRight ? tr("Your prediction was right.") : tr("The answer is: {answer}.", { answer: answered.correct });
-    const feedback = answered.feedback?.[answered.answers.indexOf(prediction)];
-    this.showOutcome(
-      isRight || !prediction,
-      words,
-      feedback && !isRight ? `${tr("You chose “{answer}”.", { answer: prediction })} ${feedback}` : feedback,
-    );
+    const prediction = predictions[revealed];
+    if (steps[revealed]?.question && prediction != null && (prediction || isStory)) this.#showOutcome(steps[revealed], prediction);
+    else content(this.guide.outcome);
   }
 
-  /** @param {boolean} good @param {string} words @param {string} [feedback] the author's reply to the chosen answer */
-  showOutcome(good, words, feedback = "") {
-    const verdict = `${good ? "✓" : "✕"} ${words}`;
-    const reply = feedback && ` ${feedback}`;
-    this.guide.outcome.classList.toggle("good", good);
-    if (this.guide.outcome.textContent !== verdict + reply)
-      this.guide.outcome.replaceChildren(verdict, reply && h("span.feedback", { lang: this.captionTag }, reply));
+  /** @param {Step} step a step with a question @param {string} prediction the chosen answer, or "" */
+  #showOutcome(step, prediction) {
+    const { answers, correct, feedback } = /** @type {Question} */ (step.question);
+    const isRight = prediction === correct;
+    const isGood = isRight || !prediction;
+    const words = isRight ? [tr("Your prediction was right.")] : tr("The answer is: {answer}.", { answer: answerOf(step, correct) });
+    const chosen = isRight ? [] : [" ", ...tr("You chose “{answer}”.", { answer: answerOf(step, prediction) })];
+    const reply = feedback?.[answers.indexOf(prediction)];
+    this.guide.outcome.classList.toggle("good", isGood);
+    content(
+      this.guide.outcome,
+      isGood ? "✓ " : "✕ ",
+      ...words,
+      reply ? h("span.feedback", { lang: this.captionTag }, ...chosen, ` ${reply}`) : "",
+    );
     show(this.guide.outcome, true);
   }
+}
+
+/** @param {Step} step @param {string} answer */
+const answerOf = (step, answer) => withFormulas(answer, step[FORMULAS]?.answers[step.question?.answers.indexOf(answer) ?? 0]);
+
+/**
+ * Creates a step's caption, with its emphasis, links and formulas.
+ * @param {Step} step
+ */
+function captionOf(step) {
+  const caption = new DocumentFragment();
+  let offset = 0;
+  for (const span of step.spans ?? [{ text: step.caption }]) {
+    caption.append(styled(span, withFormulas(span.text, step[FORMULAS]?.caption, offset)));
+    offset += span.text.length;
+  }
+  return caption;
 }
 
 /**
  * Creates a part of a caption.
  * @param {Span} span a span whose link `showStory` has checked
- * @returns {Node | string}
+ * @param {Node} text
+ * @returns {Node}
  */
-function styled(span) {
+function styled(span, text) {
   const { href } = span;
-  const content = ["code", "em", "strong"].reduce((inner, tag) => (span[tag] ? h(tag, {}, inner) : inner), span.text);
+  const content = ["code", "em", "strong"].reduce((inner, tag) => (span[tag] ? h(tag, {}, inner) : inner), text);
   if (!href) return content;
   // Only a link within the site may replace the page, and no link may replace the figure in its frame.
   const isLocal = window === top && href.startsWith(`${location.origin}/`);

@@ -1,13 +1,13 @@
 // The caption under the picture, and the state of the guide. guide-steps.js leads through the steps.
 
 import { Commentary } from "./commentary.js";
-import { button, h, show, text } from "./dom.js";
+import { button, content, h, show, text } from "./dom.js";
 import { tr } from "../i18n.js";
 
 /** The index of an example's opening moment. Its guided steps follow. */
 export const OPENING = 0;
 
-/** @import { Example, Span, Step, Story } from "../../types/page.d.ts" */
+/** @import { Example, Step, Story } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
 /**
@@ -34,8 +34,8 @@ export class Guide {
   /** The caption for a run whose settings have changed the lesson, or "". */
   #explanation = "";
   commentary = new Commentary();
-  /** @type {Span[] | undefined} the parts of the caption that is shown, unless it is plain */
-  #spans;
+  /** @type {string[]} the highlights of a step in a page's prose, until the reader changes the run or moves the playhead */
+  #proseHighlight = [];
 
   /** @param {Figure} figure */
   constructor(figure) {
@@ -129,6 +129,7 @@ export class Guide {
 
   /** Makes the caption narrate the playhead, because the reader has moved it. */
   startNarrating() {
+    if (this.#proseHighlight.length) this.highlight([]);
     this.commentary.setSubject("playhead");
   }
 
@@ -140,6 +141,7 @@ export class Guide {
   /** Pauses the guide, because the reader has changed the run or asked for something else. */
   suspend() {
     this.active = false;
+    this.#proseHighlight = [];
     this.commentary.setSubject("run");
     this.render();
   }
@@ -175,12 +177,18 @@ export class Guide {
       this.figure.notify("story");
     }
     this.figure.transport.moments.conceal(this.horizon);
-    this.highlight(this.step ? [...this.step.highlight, ...(this.steps?.changed ?? [])] : []);
+    this.#showHighlights();
     this.figure.notes?.showOpen(this.active ? this.example : null);
   }
 
-  /** @param {string[]} items the items to highlight, as in a step */
+  /** @param {string[]} items the items to highlight while the guide shows no step of its own */
   highlight(items) {
+    this.#proseHighlight = items;
+    this.#showHighlights();
+  }
+
+  #showHighlights() {
+    const items = this.step ? [...this.step.highlight, ...(this.steps?.changed ?? [])] : this.#proseHighlight;
     this.figure.highlights.set(
       "guide",
       items.map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`)),
@@ -199,15 +207,13 @@ export class Guide {
 
   /**
    * Sets the texts, and hides the parts that have none. A `pending` button is invisible, but keeps its place.
-   * @param {{ words: string, spans?: Span[], styled?: (span: Span) => Node | string, asked?: string, count?: string, label?: string, pending?: boolean }} texts
+   * @param {{ words: string | Node, asked?: string | Node, count?: string, label?: string, pending?: boolean }} texts
    */
-  fill({ words, spans, styled = ({ text }) => text, asked = "", count = "", label = "", pending = false }) {
+  fill({ words, asked = "", count = "", label = "", pending = false }) {
     // A screen reader hears the sentences of playback, but not those that a drag of the time slider passes.
     this.words.ariaLive = this.figure.transport.range.matches(":active") ? "off" : "polite";
-    if (spans !== this.#spans) this.words.replaceChildren(...(spans?.map(styled) ?? [words]));
-    else if (!spans) text(this.words, words);
-    this.#spans = spans;
-    text(this.asked, asked);
+    content(this.words, words);
+    content(this.asked, asked);
     text(this.count, count);
     // A story keeps its buttons in the caption, because an embedded story may have no playback bar.
     const starts = !this.guiding && !this.story;

@@ -1,8 +1,10 @@
 // Reads the steps of a story from an author's HTML. docs/stories.md describes the markup.
 
+import { readText, STYLES, textOf } from "./step-text.js";
+import { FORMULAS } from "../figure/formulas.js";
 import { tr } from "../i18n.js";
 
-/** @import { Question, Span, Step } from "../../types/page.d.ts" */
+/** @import { Question, Step } from "../../types/page.d.ts" */
 
 /** The microseconds in each unit of `data-t`. A bare number is a number of seconds, or of steps. */
 const MICROSECONDS = new Map([
@@ -14,12 +16,6 @@ const MICROSECONDS = new Map([
 ]);
 
 const QUESTION = "[data-question]";
-const NOT_TEXT = "script,style";
-
-/** The elements that separate words. */
-const BLOCKS = "br,hr,p,div,ul,ol,li,dt,dd,td,th,pre,blockquote,figcaption,h1,h2,h3,h4,h5,h6";
-
-const STYLES = /** @type {const} */ (["em", "strong", "code", "href"]);
 
 /** Our attributes, each with the names that an author may write by mistake, without `data-`. */
 const LOOKALIKES = {
@@ -119,64 +115,15 @@ export function attributeMistakes(el) {
 }
 
 /**
- * Returns the text of an element in parts of one style each. White space is collapsed, as a browser does.
- * @param {Element} root
- * @param {string} omitted a selector for the descendants whose text is left out
- * @returns {Span[]}
- */
-function readSpans(root, omitted) {
-  /** @type {{ text: string, style: Omit<Span, "text"> }[]} */
-  const parts = [];
-  /** @param {string} raw @param {Omit<Span, "text">} style */
-  const add = (raw, style) => {
-    const last = parts.at(-1);
-    let text = raw.replace(/[ \t\r\n\f]+/g, " ");
-    if (!last || last.text.endsWith(" ")) text = text.replace(/^ /, "");
-    if (last && STYLES.every((key) => last.style[key] === style[key])) last.text += text;
-    else if (text) parts.push({ text, style });
-  };
-  /** @param {Element} parent @param {Omit<Span, "text">} style */
-  const visit = (parent, style) => {
-    for (const node of parent.childNodes) {
-      if (node.nodeType === Node.TEXT_NODE) add(node.nodeValue ?? "", style);
-      if (node.nodeType !== Node.ELEMENT_NODE) continue;
-      const el = /** @type {Element} */ (node);
-      const gap = el.matches(BLOCKS) ? " " : "";
-      add(gap, style);
-      if (!el.matches(omitted)) visit(el, { ...style, ...styleOf(el) });
-      add(gap, style);
-    }
-  };
-  visit(root, {});
-  const spans = parts.map(({ text, style }, index) => ({ text: index === parts.length - 1 ? text.replace(/ $/, "") : text, ...style }));
-  return spans.filter(({ text }) => text);
-}
-
-/**
- * @param {Element} el
- * @returns {Omit<Span, "text">}
- */
-function styleOf(el) {
-  if (el.matches("em,i")) return { em: true };
-  if (el.matches("strong,b")) return { strong: true };
-  if (el.matches("code")) return { code: true };
-  return el.matches("a[href]") ? { href: el.getAttribute("href") ?? "" } : {};
-}
-
-/** @param {Span[]} spans */
-const plainText = (spans) => spans.map(({ text }) => text).join("");
-
-/** @param {Element} el */
-const textOf = (el) => plainText(readSpans(el, NOT_TEXT));
-
-/**
+ * Returns a step's caption, and the formulas of all its texts.
  * @param {Element} step
- * @returns {Pick<Step, "caption" | "spans">}
  */
 function readCaption(step) {
-  const spans = readSpans(step, `${NOT_TEXT},${QUESTION},${QUESTION}+:is(ul,ol)`);
+  const { text, spans, formulas: caption } = readText(step, `${QUESTION},${QUESTION}+:is(ul,ol)`);
   const isPlain = spans.every((span) => STYLES.every((key) => !span[key]));
-  return { caption: plainText(spans), spans: isPlain ? undefined : spans };
+  const asked = step.querySelector(QUESTION);
+  const [question = [], ...answers] = asked ? [asked, ...answersOf(asked)].map((el) => readText(el).formulas) : [];
+  return { caption: text, spans: isPlain ? undefined : spans, [FORMULAS]: { caption, question, answers } };
 }
 
 /** @param {Element | null} question */

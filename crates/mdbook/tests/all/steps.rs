@@ -1,6 +1,5 @@
 //! The parser of steps, on the fixtures that the element and the MyST plugin must also pass.
 
-use lessons::story::html::Syntax;
 use mdbook_bivalent::{BlockStep, parse_steps};
 use serde_json::{Value, json};
 
@@ -41,9 +40,25 @@ fn the_parser_agrees_with_the_fixtures() {
 fn written_steps_are_read_back_unchanged() {
     for case in cases().iter().filter(|case| case["error"].is_null()) {
         let steps = parse_steps(case["html"].as_str().expect("HTML"), 1).expect("valid steps");
-        let item = |it: &BlockStep| Syntax::Html.list_item(&it.step, &it.step.link, "");
+        let item = |it: &BlockStep| it.html("");
         let html =
             format!("<ol slot=\"steps\">{}</ol>", steps.iter().map(item).collect::<String>());
         assert_eq!(parse_steps(&html, 1).map(|it| as_fixture(&it)), Ok(case["steps"].clone()));
     }
+}
+
+#[test]
+fn a_live_figure_keeps_the_markup_of_a_formula() {
+    let html = "<ol slot=steps><li>2<sup onclick=f()>n<script>f()</script></sup> and \
+                <math>\n\n<mfrac linethickness=0><mi>n</mi><mo>&lt;</mo></mfrac></math></ol>";
+    let item = parse_steps(html, 1).expect("a step")[0].html("");
+    let expected = ">2<sup>n</sup> and \
+                    <math><mfrac linethickness=\"0\"><mi>n</mi><mo>&lt;</mo></mfrac></math></li>";
+    assert!(item.ends_with(expected), "{item}");
+}
+
+#[test]
+fn an_unclosed_superscript_still_builds() {
+    let steps = parse_steps("<ol slot=steps><li>One<sup>.</li><li>Two.</li></ol>", 1);
+    assert_eq!(steps.map(|steps| steps.len()), Ok(2));
 }

@@ -55,7 +55,7 @@ The round-trip times between regions are adapted from Microsoft's azure-docs, un
 
 /// The files at the top level, as pairs of source files and esbuild options. Each output is
 /// self-contained, so it still runs when a cache has kept it longer than the host kept its assets.
-const PUBLIC_FILES: [(&[&str], &[&str]); 4] = [
+const PUBLIC_FILES: [(&[&str], &[&str]); 5] = [
     (&["web/js/element/bivalent.js"], &["--format=esm", OLD_BROWSERS]),
     (&["web/js/site/boot.js", "web/js/workers/sw.js"], &["--format=iife", OLD_BROWSERS]),
     (
@@ -63,8 +63,12 @@ const PUBLIC_FILES: [(&[&str], &[&str]); 4] = [
         &["--format=esm"],
     ),
     (
-        &["static/myst.mjs", "static/icon.svg", "static/context-capsule.schema.json"],
-        &["--loader:.mjs=copy", "--loader:.svg=copy", "--loader:.json=copy"],
+        &["static/myst.mjs"],
+        &["--format=esm", "--platform=node", "--minify=false", "--out-extension:.js=.mjs"],
+    ),
+    (
+        &["static/icon.svg", "static/context-capsule.schema.json"],
+        &["--loader:.svg=copy", "--loader:.json=copy"],
     ),
 ];
 
