@@ -1,6 +1,7 @@
 // Loads a language: the site's catalogue for it, if there is one, and the messages of a story's author.
 // Only pages and figures that are not in English load this script.
 
+import { matchingTag } from "./tags.js";
 import { translatedModule } from "./translated-module.js";
 import { isTag, isTranslation, lookUp, merged } from "./translation.js";
 import { asset } from "../site/addresses.js";
@@ -79,13 +80,13 @@ function download(path) {
 let pageTag = "";
 
 /**
- * Returns the site's own spelling of a tag, or "" if the site does not have the language.
+ * Returns the site's own tag for a language, or "" if the site does not have the language.
  * @param {string} tag
  * @returns {Promise<string>}
  */
 async function builtInTag(tag) {
   const tags = tag === pageTag ? [tag] : await download("languages.json");
-  return tags?.find?.((known) => known.toLowerCase() === tag.toLowerCase()) ?? "";
+  return Array.isArray(tags) ? matchingTag(tag, tags) : "";
 }
 
 /** @type {Map<string, Language>} A module never frees a catalogue, so each language is created once. */

@@ -2,6 +2,7 @@
 // messages of an embedded story, so this page has only the story's title and the element.
 
 import { currentPanel, h, later } from "../figure/shell.js";
+import { matchingTag } from "../language/tags.js";
 import { byline } from "../story/byline.js";
 import { partAttributes } from "../story/story-html.js";
 
@@ -14,7 +15,7 @@ import { partAttributes } from "../story/story-html.js";
  */
 export function needsOwnPage({ language }) {
   if (!language || new URLSearchParams(location.search).has("v") || currentPanel()) return false;
-  return !`${language}-`.toLowerCase().startsWith(`${document.documentElement.lang}-`.toLowerCase());
+  return !matchingTag(language, [document.documentElement.lang]);
 }
 
 /**
