@@ -120,3 +120,22 @@ fn a_matrix_is_one_tab_stop_with_arrow_key_navigation() {
     assert_eq!(reader.run(name, &[]), first, "the left arrow moves the focus back");
     reader.wait_for("a single tab stop", has_one_tab_stop);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_first_tab_stop_skips_to_the_controls() {
+    let reader = Reader::without_motion("cap/");
+    reader.wait_for_targets();
+    reader.press(key::TAB);
+    assert_eq!(reader.text(":focus"), "Skip to the figure's controls");
+    reader.press(key::ENTER);
+    assert_eq!(reader.count(".play:focus"), 1);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_replicas_name_labels_its_version() {
+    let reader = Reader::without_motion("cap/");
+    let name = "document.querySelector('.hits [aria-label^=\"Replica A\"]')?.ariaLabel";
+    reader.wait_for("the version", &format!("return {name}?.includes('x = 2, version A2')"));
+}

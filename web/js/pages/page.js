@@ -76,6 +76,7 @@ function start({ figure, script }) {
   const story = page ? followStories(figure, script) : undefined;
   if (!page && figure.player) script.showAsFront(figure);
   if (figure.player) cover(figure, story);
+  if (figure.player) addSkipLink(figure);
   if (page) figure.texts?.then(() => figure.notes?.offerPanels()).catch(() => {});
   // The figure comes first, but who reads it waits for the legend.
   setTimeout(async () => {
@@ -110,6 +111,21 @@ function cover(figure, story) {
   const linked = page && location.search ? new URLSearchParams(location.search) : opening;
   const isOpening = same(figure.entry, linked, opening) && ["t", "view", "zoom"].every((key) => linked.get(key) === opening.get(key));
   if (isOpening) keepPoster([figure], { content: poster, isExact: true });
+}
+
+/**
+ * Adds the page's first tab stop, which leads past the header and the objects in the picture.
+ * @param {Figure} figure
+ */
+function addSkipLink({ root }) {
+  // It is a button, because the address's fragment may hold a story or settings.
+  const onclick = () => {
+    /** @type {NodeListOf<HTMLElement>} */
+    const stops = root.querySelectorAll(":is(.playback,.side) :is(button,input,select)");
+    // A picture that does not depend on time has no playback controls, and a hidden control takes no focus.
+    [...stops].some((el) => (el.focus(), el === document.activeElement));
+  };
+  document.querySelector(".top")?.prepend(h("button.skip-link", { type: "button", onclick }, tr("Skip to the figure's controls")));
 }
 
 /** Says that nothing can run here, and shows what a page without scripts shows. */

@@ -100,6 +100,11 @@ fn describe_state(node: &ProcessView) -> String {
         _ => return role_name(true, node).to_owned(),
     };
     let value = text::register(SHOWN_KEY, server.value);
+    if server.version_needs_label {
+        // A screen reader would spell out the angle brackets.
+        let version = server.version.trim_matches(['\u{27e8}', '\u{27e9}']);
+        return attributes(&[role, &value, &tr!("version {version}")]);
+    }
     let value =
         if server.version.is_empty() { value } else { format!("{value} {}", server.version) };
     attributes(&[role, &value])
