@@ -21,7 +21,7 @@ pub const LOAD_ALL_FIGURES: &str = "
     for (const figure of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
         if (!figure.checkVisibility()) continue;
         do figure.scrollIntoView(), await frame();
-        while (!figure.figure?.player || figure.figure.working);
+        while (!figure.figure?.player || figure.figure.working || figure.shadowRoot.querySelector('.held'));
     }";
 
 /// The flags with which Chromium prints a page to `chapter.pdf`.

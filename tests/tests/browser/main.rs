@@ -16,6 +16,7 @@ mod curves;
 mod determinism;
 mod draft_build;
 mod element;
+mod element_in_books;
 mod element_isolation;
 mod element_steps;
 mod embedding;

@@ -1,6 +1,7 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
 import { isOn, isSmall } from "./attributes.js";
+import { heightAt, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { isOnDark } from "./surroundings.js";
@@ -9,11 +10,12 @@ import { isOnDark } from "./surroundings.js";
  * @param {HTMLElement} element
  * @param {HTMLElement} root the outermost element of its shadow tree
  */
-export function applyLayoutClasses(element, { classList, dataset }) {
+export function applyLayoutClasses(element, { classList, dataset, style }) {
   const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
   classList.toggle("small", isSmall(element));
   classList.toggle("guided", hasStory(element));
   classList.toggle("illustrated", illustrated);
+  for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
   dataset.transport = element.getAttribute("transport") ?? (isOn(element, "compact") ? "play" : "full");
 }
 

@@ -127,6 +127,7 @@ export function upgradeProperties(el) {
   for (const name of ATTRIBUTES.filter((name) => Object.getOwnPropertyDescriptor(el, name))) {
     const value = el[name];
     delete el[name];
-    el[name] = value;
+    // A page that assigns a property to itself, as MkDocs Material does with `src`, has read `undefined`.
+    if (value !== undefined) el[name] = value;
   }
 }

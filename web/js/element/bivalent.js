@@ -18,6 +18,7 @@ import {
 } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
 import { exposeParts, makeFooter } from "./footer.js";
+import { holdHeight } from "./height-hold.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
 import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
@@ -59,10 +60,11 @@ class BivalentFigure extends HTMLElement {
   #root = make("figure", { className: "root", part: "figure" }, this.#body);
   #sensor = make("span", { className: "sensor" });
   #figureStyle = "";
+  #releaseHeight = () => {};
   #children = new MutationObserver(
     (records) => records.some((one) => one.target !== this || !one.attributeName) && this.#childrenChanged(),
   );
-  #visibility = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.start(), {
+  #visibility = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && this.#start(true), {
     rootMargin: LOAD_MARGIN,
   });
   /** @type {Figure | null} */
@@ -163,8 +165,13 @@ class BivalentFigure extends HTMLElement {
 
   /** Loads the figure now, unless it is already loading. Resolves to the figure, or to null if it cannot load. */
   start() {
+    return this.#start(false);
+  }
+
+  /** @param {boolean} holds true to keep the placeholder's height until the reader stops at the figure */
+  #start(holds) {
     this.#visibility.disconnect();
-    return (this.#starting ??= this.#load());
+    return (this.#starting ??= this.#load(holds));
   }
 
   async play() {
@@ -261,8 +268,8 @@ class BivalentFigure extends HTMLElement {
     return choice && languageOf(choice, module);
   }
 
-  /** @returns {Promise<Figure | null>} */
-  async #load() {
+  /** @param {boolean} holds @returns {Promise<Figure | null>} */
+  async #load(holds) {
     const generation = this.#generation;
     const saved = this.#saved?.link;
     let loaded, comparison, sources;
@@ -282,7 +289,8 @@ class BivalentFigure extends HTMLElement {
       return null;
     }
     // The parser may have reached the list of steps meanwhile.
-    if (this.#translationJson !== translationJson(this)) return this.#load();
+    if (this.#translationJson !== translationJson(this)) return this.#load(holds);
+    if (holds) this.#releaseHeight = holdHeight(this.#root);
     this.#setLanguage(loaded.language);
     loaded.selectLanguage(loaded.language);
     applyStyles(this.#shadow, (this.#figureStyle = loaded.style));
@@ -365,6 +373,7 @@ class BivalentFigure extends HTMLElement {
     this.#live.replaceChildren(pair.el);
     for (const type of ["change", "answer", "error"])
       pair.elements[0].addEventListener(type, ({ detail }) => this.dispatchEvent(new CustomEvent(type, { detail })));
+    pair.elements[1].start();
     return pair.elements[0].start();
   }
 
@@ -432,6 +441,7 @@ class BivalentFigure extends HTMLElement {
 
   #stop() {
     this.#generation++;
+    this.#releaseHeight();
     this.#narration?.close();
     this.#pair?.close();
     this.#figure?.close();

@@ -3,7 +3,7 @@
 import { diagramOf, isOn, linkIn, sourceOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
-import { asset, build, importAsset, site } from "../site/addresses.js";
+import { asset, build, importAsset, isInlined, site } from "../site/addresses.js";
 import { isOutdated, refreshElementScript, updatedReason } from "../site/release.js";
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
@@ -71,6 +71,7 @@ export async function load(id, loadLanguage) {
   if (!isSupportedBrowser())
     throw new Error(tr("this browser is too old, and the figure needs {browsers}", { browsers: supportedBrowsers() }));
   if (typeof WebAssembly !== "object") throw new Error(tr("WebAssembly is unsupported or disabled in this browser"));
+  if (isInlined) throw new Error(tr("the page contains a copy of bivalent.js, but must load that script from the site"));
   checkRelease();
   const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */

@@ -1,5 +1,8 @@
 // Builds the element's shadow tree, and applies style sheets to it and to the host page.
 
+import { WIDTHS } from "./heights.js";
+import { isInlined } from "../site/addresses.js";
+
 /** The figure's text is English until it has another language, whatever the host page's is. The caption is the host's own. */
 export const ENGLISH = { dir: "ltr", lang: "en" };
 
@@ -22,23 +25,22 @@ export function make(tag, props, ...children) {
 /**
  * The styles that the element needs before the figure's own styles are loaded.
  *
- * `--high` and `--foot` are the heights of the live figure and of its footer. The placeholder reserves
+ * `--high` and `--foot` are the heights of the live figure and of its footer. heights.js computes the first. The placeholder reserves
  * them, so that the text after the figure does not move. `--zero` and `--full` are valid only if the page
  * sets `--bivalent-height`, so `var(--zero, LENGTH)` is a length that applies only to a figure without it.
  */
 const BASE_STYLE = [
   ":host{display:block;container-type:inline-size;height:var(--bivalent-height,auto)}",
   ":host([hidden]),[hidden]{display:none!important}",
-  ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--high:624px;--foot:64px;--guide:0px;",
+  ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--foot:64px;--guide:0px;",
   "margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
   ".root.guided{--guide:130px}",
-  "@container (min-width:620px){.root{--high:466px;--foot:30px}.root.guided{--guide:160px}}",
-  "@container (min-width:860px){.root{--high:600px}}",
-  ".root.small{--high:440px;--foot:0px}@container (max-width:479.98px){.root.small{--high:484px}}",
-  "@container (max-width:479.98px){:host([params]:not([against])) .root.small{--high:554px}}",
-  "@container (min-width:584px){:host([against]) .root.small{--high:560px}}",
+  "@container (min-width:620px){.root{--foot:30px}.root.guided{--guide:160px}}",
+  ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width})}}`),
+  // A figure with open controls has a caption whether or not it has a story.
+  ".root.small,:host([against]) .root{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
@@ -53,23 +55,32 @@ const BASE_STYLE = [
   "slot[name=instruction]{display:none}::slotted([slot=instruction]){display:block!important}",
   "@media screen{.key,.narrated slot[name=steps]{display:none}",
   ".body:is(.coming,:has(>.running:not([hidden])))~figcaption slot[name=instruction]{display:block}",
+  ".addresses{display:none}.root.held{height:var(--full,var(--held));overflow-y:clip}",
   ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
   ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
   // The static images of two runs share the space of one.
   ":host([against]) .coming slot[name=poster]{display:flex}:host([against]) .coming ::slotted(img){min-width:0}",
   "@container (max-width:479.98px){:host([against]) .coming slot[name=poster]{display:block}:host([against]) .coming ::slotted(img){max-height:50%}}}",
   "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
+  // A static image takes its colours from this property.
+  ".root{color-scheme:light!important}.stand{break-inside:avoid}.poster .addresses,.supplied .addresses{display:none}",
+  ".addresses a{display:block;margin:4px 0;color:#000;font:12px/1.4 system-ui;overflow-wrap:anywhere}",
   ".start,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
 ].join("");
 
-/** The styles for steps. They belong to the host page, because `::slotted` cannot select descendants. */
+const STEP_PICTURE_STYLE = "display:block;max-width:min(100%,12cm);height:auto";
+
+/**
+ * The styles for steps. They belong to the host page, because `::slotted` cannot select descendants. An inlined script
+ * can run no figure, so the screen then shows the steps' pictures too.
+ */
 const HOST_STYLE = [
-  `@media screen{bivalent-figure>[slot=steps] ${STEP_PICTURE}{display:none!important}`,
+  `@media screen{bivalent-figure>[slot=steps] ${STEP_PICTURE}{${isInlined ? STEP_PICTURE_STYLE : "display:none!important"}}`,
   ":where([data-bivalent-step]){cursor:pointer}",
   ":where([data-bivalent-step][aria-current]){border-image:linear-gradient(90deg,",
   "var(--bivalent-accent,currentcolor) 3px,color-mix(in srgb,currentcolor 8%,transparent) 0) fill 0//4px 0 4px 8px}}",
   "@media (forced-colors:active){:where([data-bivalent-step][aria-current]){outline:1px dashed}}",
-  `@media print{:where(bivalent-figure>[slot=steps] ${STEP_PICTURE}){display:block;max-width:min(100%,12cm);height:auto}`,
+  `@media print{:where(bivalent-figure>[slot=steps] ${STEP_PICTURE}){${STEP_PICTURE_STYLE}}`,
   ":where(bivalent-figure>[slot=steps]>li){break-inside:avoid}}",
 ].join("");
 

@@ -1,9 +1,10 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
-import { diagramOf, sourceOf } from "./attributes.js";
+import { diagramOf, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
 import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
-import { hasStory, stepElements } from "./story-source.js";
+import { hasStory, stepElements, storyFragment } from "./story-source.js";
+import { isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Language } from "../language/language.js" */
@@ -13,6 +14,8 @@ export class Placeholder {
   #image = make("img", { part: "poster", decoding: "async", onerror: () => (this.#image.hidden = true) });
   #blank = make("div", { className: "blank", part: "poster", hidden: true });
   #label = make("span", {});
+  /** The addresses of the runs. Only print shows them, because it cannot wait for the figure to load. */
+  #addresses = make("div", { className: "addresses" });
   #button;
   /** @type {Language | undefined} */
   #language;
@@ -20,7 +23,7 @@ export class Placeholder {
   #updates = 0;
   /** True if our image shows the host's run. */
   #showsRun = false;
-  el = make("div", { className: "stand", ...ENGLISH }, make("slot", { name: "poster" }, this.#image, this.#blank));
+  el = make("div", { className: "stand", ...ENGLISH }, make("slot", { name: "poster" }, this.#image, this.#blank), this.#addresses);
 
   /**
    * @param {HTMLElement} host
@@ -71,21 +74,36 @@ export class Placeholder {
     const host = this.#host;
     // If the page has its own image, ours is not even fetched.
     if (this.el.classList.toggle("supplied", this.isSupplied)) return;
+    if (isInlined) return this.hideImage();
     if (hasStory(host)) {
       // The diagram's title is not the subject of an author's story.
       const first = stepElements(host)[0]?.querySelector("img");
       this.hideImage();
       if (first) this.#show(first.src, first.alt);
       else this.#blank.hidden = false;
-      return;
+      return this.#showAddresses([sourceOf(host)]);
     }
     const [update, link] = [++this.#updates, sourceOf(host)];
     selectLanguage(this.#language);
     const alt = (this.#image.alt = host.getAttribute("alt") || tr("A static image of the diagram {id}.", { id: diagramOf(link) }));
-    const { src, showsRun } = await picture(await shownLink(host, link).catch(() => link), this.#language?.folder ?? "");
+    const sources = [link, linkIn(host.getAttribute("against") ?? "")].filter(Boolean);
+    const links = await Promise.all(sources.map((source) => shownLink(host, source).catch(() => source)));
+    const { src, showsRun } = await picture(links[0], this.#language?.folder ?? "");
     if (update !== this.#updates || this.el.hidden) return;
     this.#showsRun = showsRun;
     this.#show(src, alt);
+    this.#showAddresses(links);
+  }
+
+  /** @param {string[]} links */
+  #showAddresses(links) {
+    const host = this.#host;
+    const addresses = links.map((link) => {
+      // Without a query, a diagram's page would show its opening instead of the default run.
+      const [id, query = "v=1"] = withKey(link, "view", viewOf(host) ?? null).split("?");
+      return `${site}${this.#language?.folder ?? ""}${id}/?${query.replace(/%(?![\da-f]{2})/gi, "%25")}${storyFragment(host)}`;
+    });
+    this.#addresses.replaceChildren(...addresses.map((href) => make("a", { href }, href)));
   }
 
   /** @param {string} src @param {string} alt */

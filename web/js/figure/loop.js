@@ -11,6 +11,8 @@ import { dark } from "./theme.js";
 const TELL = 125;
 /** Events in the first slice of a run's work; later ones are as long as there is time for. */
 const SLICE = 250;
+/** The longest time for which a figure delays printing, in milliseconds. */
+const PRINT_DELAY = 2000;
 
 /** How long all figures together have computed in the frame of a time, in milliseconds; when one was told of last. */
 let shared = { time: 0, spent: 0, told: 0 };
@@ -211,6 +213,13 @@ export class Loop {
   #report(time) {
     this.#reported = time;
     this.#figure.results.update(time);
+  }
+
+  /** Computes and shows the run at once, for print. A figure that has never been in view has not computed anything. */
+  finish() {
+    const until = performance.now() + PRINT_DELAY;
+    while (this.#computing && performance.now() < until) this.#work(performance.now(), 8);
+    if (this.#figure.player) this.catchUp();
   }
 
   /** Shows the wanted moment now, and not in the next frame. */

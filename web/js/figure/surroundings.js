@@ -21,9 +21,22 @@ export function follow(figure) {
   document.addEventListener("visibilitychange", () => figure.loop.wake(), until);
   onTheme(() => figure.changed(), until, figure.themed);
   stillness.addEventListener("change", () => figure.still && figure.pause(), until);
+  followPixelRatio(figure);
   figure.controls.listen(until);
   addEventListener("beforeprint", () => figure.player && plate(figure), until);
   addEventListener("afterprint", () => returnToScreen(figure), until);
+}
+
+/**
+ * Paints again after a zoom or a move to another screen, which need not change the picture's size.
+ * @param {Figure} figure
+ */
+function followPixelRatio(figure) {
+  const changed = () => {
+    figure.changed();
+    followPixelRatio(figure);
+  };
+  matchMedia(`(resolution:${devicePixelRatio}dppx)`).addEventListener("change", changed, { once: true, signal: figure.until.signal });
 }
 
 /**
@@ -31,6 +44,7 @@ export function follow(figure) {
  * @param {Figure} figure
  */
 function plate(figure) {
+  figure.loop.finish();
   figure.status(figure.address(permalink(figure, true)));
   figure.call("set_print", true);
   figure.stage.paint(false);

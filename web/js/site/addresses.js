@@ -3,8 +3,11 @@
 // Every file that a script loads is in the folder `assets/BUILD/`, whose name changes with each
 // build. A cache can therefore never combine the files of two releases.
 
+/** True if a tool has copied this script into a page, as Quarto's `embed-resources` does. The site's address is then unknown. */
+export const isInlined = /^(data|blob):/.test(import.meta.url) && !ASSETS_PATH.startsWith("file:");
+
 /** The folder of this build's scripts, styles, modules and data. */
-export const assets = new URL(ASSETS_PATH, import.meta.url);
+export const assets = new URL(ASSETS_PATH, isInlined ? "file:///" : import.meta.url);
 
 /** The site's folder. */
 export const site = new URL("../../", assets);

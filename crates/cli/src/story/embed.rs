@@ -76,6 +76,16 @@ fn guard_answers(question: &str) -> String {
     })
 }
 
+/// Returns the markup that loads the element's script in Quarto. With `embed-resources`, Quarto
+/// copies every module script into the page, where it cannot find the site. It leaves this link
+/// alone, but still adjusts its address to the page's folder.
+fn quarto_loader(address: &str) -> String {
+    format!(
+        "<link rel=\"modulepreload\" href=\"{address}\" data-external=\"1\" />\n\
+         <script>import(document.currentScript.previousElementSibling.href)</script>\n"
+    )
+}
+
 struct Embed<'a> {
     args: &'a Args,
     story: Story,
@@ -114,10 +124,16 @@ impl Embed<'_> {
     /// the next page; the steps and then the answers to their questions follow it.
     fn quarto(&self) -> String {
         // Quarto shows the caption, so the element's own caption is hidden.
-        let element =
-            self.story.element(Syntax::Html, " hidden", |it| self.image_attributes(it, "png"));
+        let element = self.story.element(Syntax::Html, " hidden", |number| {
+            Some(self.image_attributes(number, "png")? + " style=\"max-width:min(100%,12cm)\"")
+        });
+        // With `embed-resources`, Pandoc would take the link of a run for a file to embed. Texts and
+        // values are escaped, so these patterns match only the tags.
+        let element = element
+            .replace("<bivalent-figure ", "<bivalent-figure data-external=\"1\" ")
+            .replace(" data-src=\"", " data-external=\"1\" data-src=\"");
         let label = self.label();
-        let script = self.script_tag();
+        let script = self.script_url().as_deref().map(quarto_loader).unwrap_or_default();
         let title = print::literal(self.story.title.trim());
         let picture = self.quarto_picture(1);
         let (mut steps, mut answers) = (Vec::new(), Vec::new());

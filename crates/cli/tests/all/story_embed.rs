@@ -63,6 +63,8 @@ fn docusaurus_gets_addresses_below_its_base_url_and_a_known_anchor() {
 fn quarto_gets_one_caption_and_the_steps_for_paper() {
     let parts = [
         "{#fig-awkward-story ",
+        "<link rel=\"modulepreload\" href=\"/bivalent/bivalent.js\" data-external=\"1\" />",
+        "<bivalent-figure data-external=\"1\" src=",
         "<span slot=\"caption\" hidden>",
         "**Step 2.** The end.\n\n![](<./awkward-story-2.png>)",
         "- `#none;`{=typst}\\= 3\n- `#none;`{=typst}\\+ 2\n- \\[none\\]\n- 1\\. One\n",

@@ -1,0 +1,41 @@
+// The height of a figure for its attributes and its width. The placeholder reserves it, and the live figure stretches its
+// picture to fill it. The numbers are CSS pixels, measured in the layouts of css/embed.css.
+
+import { isOn, isSmall, wordsOf } from "./attributes.js";
+
+/** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
+const LAYOUTS = [0, 480, 620, 760, 860];
+
+/** The width from which two runs are side by side, and the gap between them. */
+const [SIDE_BY_SIDE, GAP] = [584, 24];
+
+/** The widths at which the layout of one run or of two runs changes, in ascending order. */
+export const WIDTHS = [...LAYOUTS, SIDE_BY_SIDE, ...LAYOUTS.slice(1).map((width) => 2 * width + GAP)].sort((a, b) => a - b);
+
+/** @param {number} width @param {number[]} heights */
+const at = (width, heights) => heights[LAYOUTS.filter((least) => least <= width).length - 1];
+
+/** @param {Element} el @param {number} width */
+function runHeight(el, width) {
+  const isOpen = isOn(el, "controls");
+  if (!isSmall(el)) return at(width, isOpen ? [1255, 1130, 1100, 705, 720] : [624, 624, 466, 466, 600]);
+  const plain = at(width, isOpen ? [790, 710, 710, 540, 540] : [el.hasAttribute("params") ? 554 : 484, 440, 440, 440, 440]);
+  // The picture has room to spare for one control.
+  const count = wordsOf(el, "params")?.length ?? 0;
+  if (count < 2) return plain;
+  const hasActions = wordsOf(el, "actions")?.length ?? !isOn(el, "compact");
+  const rows = at(width, [15, 25, 25, 0, 0]) + (count - 2) * at(width, [50, 50, 50, 25, 25]);
+  return plain + rows + (hasActions ? at(width, [60, 75, 75, 35, 35]) : 0);
+}
+
+/**
+ * Returns the height of an element without its caption, its footer and its story.
+ * @param {Element} el
+ * @param {number} width
+ */
+export function heightAt(el, width) {
+  if (!el.hasAttribute("against")) return runHeight(el, width);
+  const [rows, inner] = width < SIDE_BY_SIDE ? [2, width] : [1, (width - GAP) / 2];
+  const [captionAndFooter, differences] = isSmall(el) ? [40, 36] : [at(inner, [88, 88, 54, 54, 54]), at(width, [560, 480, 440, 440, 440])];
+  return rows * (runHeight(el, inner) + captionAndFooter) + differences;
+}
