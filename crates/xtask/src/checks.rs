@@ -80,13 +80,15 @@ impl Coverage {
     /// Returns the steps to run, in order: those in `only`, or else those of the tier.
     fn steps(self, only: &[Step]) -> Vec<Step> {
         let is_selected = |step: &Step| match only {
-            [] if self.full || self.all_seeds || self.all_browsers => {
-                !NOT_IN_FULL_RUN.contains(step)
-            }
+            [] if self.is_full() => !NOT_IN_FULL_RUN.contains(step),
             [] => DEFAULT_STEPS.contains(step),
             _ => only.contains(step),
         };
         Step::value_variants().iter().copied().filter(is_selected).collect()
+    }
+
+    fn is_full(self) -> bool {
+        self.full || self.all_seeds || self.all_browsers
     }
 
     fn build_mode(self) -> BuildMode<'static> {
@@ -111,10 +113,12 @@ impl Step {
             Self::Licences => vec![Requirement::Deny],
             Self::Lints => vec![Requirement::WasmTarget],
             Self::Draft => vec![Requirement::Draft],
-            Self::SmokeTests => vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)],
+            Self::SmokeTests | Self::Hosts => {
+                vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)]
+            }
             Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
             Self::Spelling => vec![Requirement::Spelling],
-            Self::Chromium | Self::Hosts => browser(Engine::Chromium),
+            Self::Chromium => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),
             Self::Webkit if all_browsers => browser(Engine::WebKit),
             // Other steps install nothing in advance. A missing optional browser is skipped.
@@ -157,7 +161,12 @@ impl Step {
             Self::Chromium => return browser_tests(Engine::Chromium, true),
             Self::Firefox => return browser_tests(Engine::Firefox, all_browsers),
             Self::Webkit => return browser_tests(Engine::WebKit, all_browsers),
-            Self::Hosts => with_site(&release::pack_for_tests).and_then(|()| hosts()),
+            Self::Hosts if coverage.is_full() => {
+                with_site(&release::pack_for_tests).and_then(|()| hosts())
+            }
+            Self::Hosts => {
+                build_draft().and_then(|()| release::pack_npm_for_tests()).and_then(|()| hosts())
+            }
         };
         result.map(|()| Counts::default())
     }

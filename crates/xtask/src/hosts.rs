@@ -9,7 +9,7 @@ use anyhow::{Context, Result};
 use std::fs;
 use std::path::PathBuf;
 
-/// Docusaurus, MyST, React, reveal.js, Vite and VitePress.
+/// Docusaurus, KaTeX, MathJax, MyST, React, reveal.js, Vite and VitePress.
 const NPM: &str = include_str!("../hosts/package.json");
 const NPM_LOCK: &str = include_str!("../hosts/package-lock.json");
 

@@ -74,3 +74,40 @@ fn a_pdf_has_every_step() {
     assert_in_order(&source, &STEPS);
     assert!(project.dir.join("_book/Replication.pdf").is_file());
 }
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_page_with_embedded_resources_is_live_or_lists_its_steps() {
+    let project = Project::new("quarto", "quarto-embedded");
+    project.copy(&xtask::site::dist(), "bivalent");
+    project.run(&format!("rm _quarto.yml\n{}", snippets("Quarto", "sh").concat()));
+    project.run("bivalent story embed raft.toml --images . --base bivalent > _plain.html");
+    project.run("bivalent story render raft.toml --no-animation");
+    let header = "---\ntitle: Notes\nembed-resources: true\nhtml-math-method: plain\n---\n\n";
+    project.append("notes.qmd", &(header.to_owned() + &snippets("Quarto", "markdown").join("\n")));
+    project.append(
+        "plain.qmd",
+        &format!("{header}```{{=html}}\n{}```\n", project.read("_plain.html")),
+    );
+    let output = project.run_in_conda("quarto render notes.qmd");
+    assert!(!output.contains("WARN"), "{output}");
+    project.run_in_conda("quarto render plain.qmd");
+    let served = project.serve(".");
+    let reader = Reader::open(&format!("{}notes.html", served.url));
+    reader.step_through_story();
+    reader.assert_plain_figure();
+
+    // Quarto copies an ordinary module script into the page, where it cannot find the site.
+    let pictures_fit = "[...figure.querySelectorAll('li img')].filter(image => image.checkVisibility() && \
+        image.naturalWidth && image.getBoundingClientRect().right <= figure.parentNode.getBoundingClientRect().right).length === 3";
+    reader.browser.open(&format!("{}plain.html", served.url));
+    reader
+        .wait_for("the reason", "shown('.problem')[0].innerText.includes('a copy of bivalent.js')");
+    reader.wait_for("the pictures of an inlined script", pictures_fit);
+
+    // The file is passed on without the site.
+    project.run("mkdir alone && cp notes.html alone");
+    let alone = project.serve("alone");
+    reader.browser.open(&format!("{}notes.html", alone.url));
+    reader.wait_for("the pictures without a script", pictures_fit);
+}
