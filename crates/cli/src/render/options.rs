@@ -74,13 +74,17 @@ const LISTED_CHARACTERS_MAX: usize = 20;
 impl PictureArgs {
     /// Returns the language that `--lang` selects, unless that is the `default` tag.
     pub fn locale(&self, default: Option<&str>) -> Result<Option<Locale>> {
-        let Some(name) = self.lang.as_deref().filter(|name| Some(*name) != default) else {
+        let Some(name) = self.lang.as_deref() else { return Ok(None) };
+        let tag = translations::tag::parse(name).ok();
+        if tag.is_some() && tag.as_deref() == default {
             return Ok(None);
-        };
+        }
+        let is_built_in =
+            |tag: &&str| tag.split('-').next() == Some("en") || languages::find(tag).is_some();
         let locale = if name.to_ascii_lowercase().ends_with(".po") {
             Locale::new(None, Some((name, &input_file::read_input(name, name)?)), built_in)
-        } else if name == "en" || languages::find(name).is_some() {
-            Locale::new(Some(name), None, built_in)
+        } else if let Some(tag) = tag.as_deref().filter(is_built_in) {
+            Locale::new(Some(tag), None, built_in)
         } else {
             let tags: Vec<_> = languages::LANGUAGES.iter().map(|language| language.tag).collect();
             bail!(
