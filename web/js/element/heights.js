@@ -23,9 +23,12 @@ function runHeight(el, width) {
   // The picture has room to spare for one control.
   const count = wordsOf(el, "params")?.length ?? 0;
   if (count < 2) return plain;
-  const hasActions = wordsOf(el, "actions")?.length ?? !isOn(el, "compact");
+  const actions = wordsOf(el, "actions")?.length ?? (isOn(el, "compact") ? 0 : Infinity);
+  const buttons = Math.min(34 * actions, at(width, [60, 75, 75, 35, 35]));
+  // A list of verdicts replaces the box with the result.
+  const verdicts = wordsOf(el, "verdicts");
   const rows = at(width, [15, 25, 25, 0, 0]) + (count - 2) * at(width, [50, 50, 50, 25, 25]);
-  return plain + rows + (hasActions ? at(width, [60, 75, 75, 35, 35]) : 0);
+  return plain + Math.max(0, rows + buttons + (verdicts ? 28 * verdicts.length - 87 : 0));
 }
 
 /**
