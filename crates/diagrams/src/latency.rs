@@ -1,9 +1,9 @@
 //! Diagram 8, latency and consistency: how long reads and writes take at each consistency level
 //! when the replicas are in real cloud regions.
 //!
-//! The main run is a store at the selected level (`protocols::store::levels`), on a network built
-//! from measured round-trip times (`crate::kit::geography`). Auxiliary runs measure every level,
-//! and each result appears next to its closed-form prediction.
+//! The main run is a store at the selected level (`protocols::store::levels`, or `lazy` for local
+//! writes), on a network built from measured round-trip times (`crate::kit::geography`). Auxiliary
+//! runs measure every level, and each result appears next to its closed-form prediction.
 //!
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.

@@ -9,7 +9,7 @@ use super::names;
 use super::params::{AckPolicy, ConsistencyLevel as L, Params};
 use crate::kit::geography::{ROUTE, Sites};
 use crate::kit::parts::label::try_fit;
-use Strategy::{Read, Transaction, Write, WriteEPaxos, WriteRegister};
+use Strategy::{Read, Transaction, Write, WriteEPaxos, WriteLocal, WriteRegister};
 use i18n::{tr, translate};
 use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
@@ -20,7 +20,7 @@ use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
 const ROUTES: [(&str, &str, &[Strategy]); 7] = [
     (
         tr!(const "One replica"),
-        tr!(const "Reads that may be stale"),
+        tr!(const "Weak reads and local writes"),
         &[
             Read(L::Eventual),
             Read(L::MonotonicReads),
@@ -29,6 +29,7 @@ const ROUTES: [(&str, &str, &[Strategy]); 7] = [
             Read(L::Causal),
             Read(L::Sequential),
             Read(L::Snapshot),
+            WriteLocal,
         ],
     ),
     (

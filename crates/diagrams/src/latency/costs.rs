@@ -7,7 +7,7 @@
 //! few integers, and [`cost`] turns them into a [`Cost`].
 
 use super::diagram::{self, Store};
-use super::params::{AckPolicy, ConsistencyLevel, Params, Settings};
+use super::params::{AckPolicy, ConsistencyLevel, Params, Settings, WritePath};
 use super::transactions::{self, PairHistory};
 use crate::kit::batch::Batch;
 use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
@@ -38,6 +38,8 @@ pub enum Strategy {
     WriteRegister,
     /// A write to [`ConsistencyLevel::EPaxos`], which has no leader.
     WriteEPaxos,
+    /// A write that the client's own replica acknowledges.
+    WriteLocal,
     /// A transaction that reads or writes two keys in two shards.
     Transaction {
         /// True if the transaction writes.
@@ -51,11 +53,14 @@ impl Strategy {
         let reads = ConsistencyLevel::ALL.iter().map(|level| Self::Read(*level));
         let writes = AckPolicy::ALL.iter().map(|ack| Self::Write(*ack));
         let transactions = [false, true].map(|writes| Self::Transaction { writes });
-        reads.chain(writes).chain([Self::WriteRegister, Self::WriteEPaxos]).chain(transactions)
+        reads
+            .chain(writes)
+            .chain([Self::WriteRegister, Self::WriteEPaxos, Self::WriteLocal])
+            .chain(transactions)
     }
 
     /// Returns the strategy whose run measures this one. That is usually the strategy itself, but
-    /// leaderless writes and write transactions share the run of the corresponding reads.
+    /// quorum writes and write transactions share the run of the corresponding reads.
     fn measured_with(self) -> Self {
         match self {
             Self::WriteRegister => Self::Read(ConsistencyLevel::Register),
@@ -72,6 +77,7 @@ impl Strategy {
             Self::Write(acknowledge) => acknowledge.id(),
             Self::WriteRegister => "abd-write",
             Self::WriteEPaxos => "epaxos-write",
+            Self::WriteLocal => "local-write",
             Self::Transaction { writes: false } => "txn-read",
             Self::Transaction { writes: true } => "txn-write",
         }
@@ -83,14 +89,16 @@ impl Strategy {
             Self::Read(level) => Some(format!("level={}", level.id())),
             // An acknowledgement policy applies only to a store with a leader.
             Self::Write(acknowledge) => {
-                let level = if shown.level.has_leader() {
-                    shown.level
-                } else {
-                    ConsistencyLevel::ReadIndex
-                };
+                let level =
+                    if shown.has_leader() { shown.level } else { ConsistencyLevel::ReadIndex };
                 Some(format!("ack={}&level={}", acknowledge.id(), level.id()))
             }
             Self::WriteRegister | Self::WriteEPaxos => self.measured_with().query(shown),
+            Self::WriteLocal => {
+                let local = Settings { writes: WritePath::Local, ..shown.clone() };
+                let level = local.lazy_level().map_or(ConsistencyLevel::Eventual, |_| shown.level);
+                Some(format!("writes=local&level={}", level.id()))
+            }
             Self::Transaction { .. } => None,
         }
     }
@@ -102,6 +110,7 @@ impl Strategy {
             Self::Write(acknowledge) => acknowledge.label(),
             Self::WriteRegister => tr!("leaderless quorum write"),
             Self::WriteEPaxos => tr!("EPaxos write"),
+            Self::WriteLocal => tr!("local write"),
             Self::Transaction { writes: false } => tr!("strictly serializable read"),
             Self::Transaction { writes: true } => tr!("strictly serializable write"),
         }
@@ -115,14 +124,15 @@ impl Strategy {
     /// Returns the settings of the strategy's auxiliary run.
     fn settings(self, settings: &Settings) -> Settings {
         let (mut level, mut acknowledge) = (ConsistencyLevel::Eventual, settings.acknowledge);
+        let mut writes = settings.writes;
         match self {
             Self::Read(read_level) => level = read_level,
-            Self::Write(policy) => acknowledge = policy,
-            // The leaderless writes have no run of their own, and transactions ignore both
-            // settings.
+            Self::Write(policy) => (acknowledge, writes) = (policy, WritePath::Raft),
+            Self::WriteLocal => writes = WritePath::Local,
+            // The quorum writes have no run of their own, and transactions ignore these settings.
             Self::WriteRegister | Self::WriteEPaxos | Self::Transaction { .. } => {}
         }
-        Settings { level, acknowledge, ..settings.clone() }
+        Settings { level, writes, acknowledge, ..settings.clone() }
     }
 
     /// Returns a client's latency according to the closed form.
@@ -276,10 +286,11 @@ impl Costs {
     /// Returns the median latency of each strategy at the reader's client. The newest metrics come
     /// last, because their order is part of the public interface.
     pub fn metrics(&self) -> impl Iterator<Item = Metric> {
-        const LAST: [Strategy; 3] = [
+        const LAST: [Strategy; 4] = [
             Strategy::Read(ConsistencyLevel::EPaxos),
             Strategy::WriteEPaxos,
             Strategy::Read(ConsistencyLevel::Sequential),
+            Strategy::WriteLocal,
         ];
         Strategy::all().filter(|strategy| !LAST.contains(strategy)).chain(LAST).map(|strategy| {
             let p50 = self.of(strategy).and_then(|cost| cost.own).map(|(p50, _)| us(p50));
@@ -452,7 +463,7 @@ pub fn order_violation(settings: &Settings, ops: &[Op<RegisterOp>]) -> Option<Wi
 /// Returns the name of the property that is checked for a strategy, if there is one.
 fn checked_property(strategy: Strategy, settings: &Settings) -> Option<&'static str> {
     match strategy {
-        Strategy::Write(_) => Some(tr!("every write acknowledged")),
+        Strategy::Write(_) | Strategy::WriteLocal => Some(tr!("every write acknowledged")),
         Strategy::Transaction { .. } => Some(tr!("strictly serializable")),
         _ if settings.level.is_linearizable() => Some(tr!("linearizable")),
         _ => guarantee(settings).map(|_| settings.level.label()),
@@ -466,7 +477,7 @@ pub fn check_guarantee(
     recorder: &HistoryRecorder,
 ) -> VerdictStatus {
     let ops = recorder.history.ops();
-    if let Strategy::Write(_) = strategy {
+    if let Strategy::Write(_) | Strategy::WriteLocal = strategy {
         let failed = ops.iter().any(|op| matches!(op.end, OpStatus::Failed | OpStatus::Unknown));
         return if failed { VerdictStatus::Violated } else { VerdictStatus::Holds };
     }

@@ -36,9 +36,10 @@ use machine::{NodeId, Ratio, Time};
 use params::Parameters as _;
 use params::Warning;
 use protocols::latency::Latency as LatencyModel;
-use protocols::store::any::OneOfThree::{self, First, Second, Third};
+use protocols::store::any::OneOfFour::{self, First, Fourth, Second, Third};
 use protocols::store::client::Op;
 use protocols::store::epaxos::EPaxos;
+use protocols::store::lazy::LazyReplication;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 use scene::{Point, Scene, Style, Target, Token};
@@ -54,9 +55,9 @@ pub struct Latency {
     scale: Option<Scale>,
 }
 
-/// The simulated store: a leader-based store at the selected level, a leaderless register, or
-/// EPaxos.
-pub type Store = OneOfThree<Levels, Abd, EPaxos>;
+/// The simulated store: a leader-based store at the selected level, a leaderless register,
+/// EPaxos, or lazy replication with local writes.
+pub type Store = OneOfFour<Levels, Abd, EPaxos, LazyReplication>;
 
 /// The number of operations that read the same state with [`ConsistencyLevel::Snapshot`].
 pub const SNAPSHOT_OPERATIONS: u8 = 4;
@@ -67,6 +68,10 @@ const CHART_SHARE: f32 = 0.47;
 /// Returns the store for these settings.
 pub fn store(settings: &Settings, sites: &Sites) -> Store {
     let servers = sites.servers.len() as u8;
+    if let level @ Some(_) = settings.lazy_level() {
+        let clients_move = settings.clients_move;
+        return Fourth(LazyReplication { level, clients_move, ..LazyReplication::new(servers) });
+    }
     let level = match settings.level {
         ConsistencyLevel::Eventual => Level::Eventual,
         ConsistencyLevel::MonotonicReads => Level::MonotonicReads,
@@ -119,6 +124,10 @@ pub fn predicted_latency(settings: &Settings, sites: &Sites, client: usize) -> L
             LatencyModel { read, write }
         }
         Third(epaxos) => epaxos.latency(home, &|a, b| sites.round_trip(a, b)),
+        Fourth(_) => {
+            let local_trip = sites.round_trip(home, home);
+            LatencyModel { read: local_trip, write: local_trip }
+        }
     })
 }
 
@@ -315,8 +324,7 @@ impl ClusterDiagram for Latency {
             linearizable.label = tr!("not linearizable, as this level allows").to_owned();
         }
         let mut available = report.availability();
-        if params.values.level.allows_local_writes() && available.status == VerdictStatus::Violated
-        {
+        if params.values.has_needless_leader() && available.status == VerdictStatus::Violated {
             available.explanation =
                 figure::sentences(&available.explanation, translate(LOCAL_WRITES));
         }
@@ -351,7 +359,7 @@ impl ClusterDiagram for Latency {
             });
             let percentile_us = |percent| percentile(&latencies, Ratio::percent(percent)).map(us);
             let prediction = if writes { predicted.write } else { predicted.read };
-            let has_caveat = writes && params.values.level.allows_local_writes();
+            let has_caveat = writes && params.values.has_needless_leader();
             let note =
                 if has_caveat { tr!("through Raft; this level allows local writes") } else { "" };
             // The median read also counts failed reads, so it cannot come from `latencies`.

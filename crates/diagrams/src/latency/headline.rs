@@ -89,7 +89,7 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
     let counts = tr!("At this level: {count} read, {stale} stale, {failed} failed."
         | "At this level: {count} reads, {stale} stale, {failed} failed." % count);
     let sentence = match params.values.level {
-        ConsistencyLevel::Eventual => sentences(
+        ConsistencyLevel::Eventual if params.values.has_leader() => sentences(
             &sentences(tr!("This is the median."), &counts),
             tr!("Reads can see uncommitted writes."),
         ),

@@ -6,7 +6,7 @@
 use super::diagram::Store;
 use crate::kit::cluster::{Cluster, MessageKind, ObservableStore, Run, text};
 use machine::{Machine, NodeId, Time};
-use protocols::store::any::OneOfThree::{First, Second};
+use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::{levels, raft, register};
 use sim::{Observer, SimEvent, World};
@@ -58,6 +58,8 @@ pub struct Journey {
     pub is_stale: bool,
     /// The number of crashes and changes of connectivity before the read ended.
     pub faults: usize,
+    /// The number of those faults that preceded the request.
+    pub earlier_faults: usize,
     /// The messages that the response waited for, in time order. Without a response, they are the
     /// messages that carried the request.
     pub hops: Vec<Hop>,
@@ -180,6 +182,8 @@ struct Tracer {
     response: Option<usize>,
     writes: Vec<Write>,
     faults: usize,
+    /// The value of `faults` at the start of the pending read.
+    earlier_faults: usize,
     journeys: Vec<Journey>,
 }
 
@@ -191,6 +195,7 @@ impl Tracer {
             }
             ClientNote::Invoked(id, Op::Read(key)) if Some(id.client) == self.client => {
                 self.messages.clear();
+                self.earlier_faults = self.faults;
                 self.pending = Some((id, key, at));
                 (self.arrival, self.response) = (None, None);
             }
@@ -217,6 +222,7 @@ impl Tracer {
                     is_timed_out: self.response.is_none(),
                     is_stale,
                     faults,
+                    earlier_faults: self.earlier_faults,
                     hops,
                 });
             }

@@ -140,6 +140,7 @@ pub fn explanation(
         (None, Some(failures)) if settings.faults.crashes > 0 => failures.cause,
         (None, Some(failures)) => return Some(failures),
         _ if settings.level == ConsistencyLevel::Eventual
+            && settings.has_leader()
             && settings.acknowledge == AckPolicy::Majority =>
         {
             tr!("Eventual reads can return uncommitted writes, which can make fewer of them stale \

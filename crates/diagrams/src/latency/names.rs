@@ -20,6 +20,7 @@ pub fn in_list(strategy: Strategy) -> &'static str {
         Strategy::Write(AckPolicy::Leader) => tr!("way to read or write" => "leader-only"),
         Strategy::WriteRegister => tr!("quorum write, without a leader"),
         Strategy::WriteEPaxos => tr!("EPaxos"),
+        Strategy::WriteLocal => strategy.label(),
         Strategy::Transaction { writes: false } => tr!("way to read or write" => "transaction"),
         Strategy::Transaction { writes: true } => tr!("transaction on two keys"),
     }
@@ -48,6 +49,7 @@ pub fn explanations(strategy: Strategy) -> [&'static str; 2] {
         Strategy::Write(AckPolicy::Leader) => [tr!("Can be lost in a failover"); 2],
         Strategy::WriteRegister => [tr!("Two round trips"); 2],
         Strategy::WriteEPaxos => [tr!("One round trip"); 2],
+        Strategy::WriteLocal => [tr!("Can be lost in a conflict"); 2],
         Strategy::Transaction { writes: false } => [tr!("Reads two keys"); 2],
         Strategy::Transaction { writes: true } => [tr!("Writes two keys"); 2],
     }

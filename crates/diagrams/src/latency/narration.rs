@@ -75,7 +75,7 @@ pub fn narrate(
 fn write_cue(params: &Params, narrator: &Narrator<'_>, write: &ClientOperation, text: &str) -> Cue {
     let cue = |detail: &str| Cue::new("write", write.invoked, sentences(text, detail));
     match (params.values.acknowledge, narrator.majority_commit(write)) {
-        (AckPolicy::Leader, _) if params.values.level.has_leader() => {
+        (AckPolicy::Leader, _) if params.values.has_leader() => {
             cue(tr!("Only the leader must store the write."))
         }
         (_, Some((at, leader, holders))) => {
@@ -96,7 +96,11 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
     let (sites, [weak, strong]) = (params.texts.sites(), &race.reads);
     let [faster, slower] = race.by_arrival();
     let (first_end, last_end) = (faster.read.ended, slower.read.ended);
-    let text = tr!("Your {weak} races a {strong}.", weak = weak.name(), strong = strong.name());
+    let (weak, strong) = (weak.name(), strong.name());
+    let text = match params.values.lazy_level() {
+        Some(_) => tr!("Your {weak} races a {strong} in a separate Raft store."),
+        None => tr!("Your {weak} races a {strong}."),
+    };
     let start = Cue::new("race", race.start(), text).until(first_end).named(tr!("reads start"));
     let mut cues = vec![start, result_cue(faster, params, report).until(last_end)];
     for (index, hop) in slower.read.hops.iter().enumerate() {

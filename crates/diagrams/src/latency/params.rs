@@ -5,19 +5,20 @@ use crate::kit::geography::{Conditions, Regions, Spread};
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::{WithTexts, choice, ms, params, percent, rate, secs};
+use protocols::store::lazy;
 
 choice! {
     /// The guarantee of a read.
     pub enum ConsistencyLevel {
-        /// Replicas converge once writes stop. Any replica answers a read at once, so the value may be stale or later lost. Writes go through Raft here, but the level does not require that. [Terry 1995]
+        /// Replicas converge once writes stop. Any replica answers a read at once, so the value may be stale or later lost. [Terry 1995]
         Eventual "eventual" => "eventual",
-        /// A client never reads an older state than it has read before. Writes go through Raft here, but the level does not require that. [Terry 1994]
+        /// A client never reads an older state than it has read before. [Terry 1994]
         MonotonicReads "monotonic" => "monotonic reads",
-        /// A client's reads show its own writes. Writes go through Raft here, but the level does not require that. [Terry 1994]
+        /// A client's reads show its own writes. [Terry 1994]
         ReadYourWrites "ryw" => "read your writes",
         /// A client reads growing prefixes of a single order of writes. [Terry 2013]
         Prefix "prefix" => "consistent prefix",
-        /// A client that sees a write also sees the writes that it depends on. Writes go through Raft here, but the level does not require that. [Ahamad 1995]
+        /// A client that sees a write also sees the writes that it depends on. [Ahamad 1995]
         Causal "causal" => "causal",
         /// Four consecutive operations read the same state, as a read-only transaction does under snapshot isolation. [Berenson 1995]
         Snapshot "snapshot" => "snapshot",
@@ -40,9 +41,9 @@ choice! {
     }
 }
 
-/// The caveat for the levels that [allow local writes](ConsistencyLevel::allows_local_writes).
+/// The caveat for a run that [uses Raft without need](Settings::has_needless_leader).
 pub const LOCAL_WRITES: &str = tr!(
-    const "This diagram sends writes through Raft. A store that offers only this level can \
+    const "This run sends writes through Raft. A store that offers only this level can \
            acknowledge them at the client's own replica."
 );
 
@@ -52,15 +53,31 @@ impl ConsistencyLevel {
         matches!(self, Self::Lease | Self::ReadIndex | Self::Log | Self::Register | Self::EPaxos)
     }
 
-    /// Returns true if the store at this level has a leader.
+    /// Returns true if the store at this level has a leader, unless its writes are local.
     pub fn has_leader(self) -> bool {
         !matches!(self, Self::Register | Self::EPaxos)
     }
 
-    /// Returns true if a store can provide this level and still acknowledge writes at the client's
-    /// own replica (Bailis et al. 2013). The simulated store sends them through Raft nevertheless.
-    pub fn allows_local_writes(self) -> bool {
-        matches!(self, Self::Eventual | Self::MonotonicReads | Self::ReadYourWrites | Self::Causal)
+    /// Returns the same level of lazy replication, if a store can provide it and still acknowledge
+    /// writes at the client's own replica (Bailis et al. 2013).
+    fn as_lazy(self) -> Option<lazy::Level> {
+        match self {
+            Self::Eventual => Some(lazy::Level::Eventual),
+            Self::MonotonicReads => Some(lazy::Level::MonotonicReads),
+            Self::ReadYourWrites => Some(lazy::Level::ReadYourWrites),
+            Self::Causal => Some(lazy::Level::Causal),
+            _ => None,
+        }
+    }
+}
+
+choice! {
+    /// The path of a write at the levels that need no single order of writes.
+    pub enum WritePath {
+        /// A Raft leader orders every write, although the level does not require that.
+        Raft "raft" => "through Raft",
+        /// The client's replica acknowledges a write, even during a partition, and passes it on in the background. Of two concurrent writes, the later one wins. [Bailis 2013]
+        Local "local" => "at the local replica",
     }
 }
 
@@ -82,7 +99,9 @@ params! {
          level";
         /// The available regions. Measured round-trip times are Azure medians over the 30 days to 9 April 2024. Click a region on the map to place a replica.
         "net" spread: Choice(Spread) = Spread::Planet, label "regions";
-        /// The replicas that must store a write before it is acknowledged.
+        /// The path of a write at four levels: eventual, monotonic reads, read your writes and causal.
+        "writes" writes: Choice(WritePath) = WritePath::Raft, label "writes at weak levels";
+        /// The replicas that must store a write before a leader acknowledges it.
         "ack" acknowledge: Choice(AckPolicy) = AckPolicy::Majority, label "write acknowledgement";
         /// The random variation of each delay, as a share of that delay.
         "jitter" jitter: Share = 0, in 0..=percent(50), label "jitter";
@@ -120,6 +139,21 @@ params! {
 }
 
 impl Settings {
+    /// Returns the level of lazy replication, if the run uses that store and thus writes locally.
+    pub fn lazy_level(&self) -> Option<lazy::Level> {
+        self.level.as_lazy().filter(|_| self.writes == WritePath::Local)
+    }
+
+    /// Returns true if the store has a leader.
+    pub fn has_leader(&self) -> bool {
+        self.level.has_leader() && self.lazy_level().is_none()
+    }
+
+    /// Returns true if writes go through Raft, although the level allows local writes.
+    pub fn has_needless_leader(&self) -> bool {
+        self.has_leader() && self.level.as_lazy().is_some()
+    }
+
     /// Returns the latency target, if there is one.
     pub fn latency_target(&self) -> Option<Time> {
         (self.sla > Time::ZERO).then_some(self.sla)

@@ -6,7 +6,7 @@
 
 use super::diagram::{Latency, Store};
 use super::journey::{self, Journey};
-use super::params::{ConsistencyLevel, Params};
+use super::params::{ConsistencyLevel, Params, WritePath};
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterDiagram, Run};
@@ -124,6 +124,8 @@ fn races(params: &Params, run: &Run<Store>, reads: &[Journey]) -> Vec<Race> {
     let control_level = if is_control_weak { weak } else { strong };
     let mut control_params = params.clone();
     control_params.values.level = control_level;
+    // A local control read must not return a write that the store on screen has refused.
+    control_params.values.writes = WritePath::Raft;
     let control_run =
         Latency::config(&control_params).run(run.inputs().to_vec(), run.setup().limits.events);
     let control_reads = journey::trace(&control_run, client, settings.length);
@@ -145,7 +147,9 @@ fn races(params: &Params, run: &Run<Store>, reads: &[Journey]) -> Vec<Race> {
         }
         let distance =
             |control_read: &&Journey| control_read.invoked.as_us().abs_diff(read.invoked.as_us());
-        let Some(control_read) = control_reads.iter().min_by_key(distance) else { break };
+        // A control read from before a partition would appear to cross it.
+        let comparable = control_reads.iter().filter(|it| it.earlier_faults == read.earlier_faults);
+        let Some(control_read) = comparable.min_by_key(distance) else { continue };
         let control_read = RacingRead {
             level: control_level,
             is_simultaneous: control_read.invoked == read.invoked,

@@ -39,6 +39,7 @@ fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
     for query in [
         "",
         "from=lon",
+        "writes=local",
         "scale=250&loss=20%&crash=30",
         "in=tyo.syd.fra&lead=syd&eps=200ms",
         "in=iad.dub.lon.fra.sea&lead=sea&from=iad",

@@ -69,6 +69,7 @@ impl ClusterDiagram for OperatingModes {
             servers: params.replicas as u8,
             detector_timeout: params.detection,
             hold_down: params.hold,
+            catches_up: params.catches_up,
             refuses: params.policy == Policy::Cp,
             callers: CallerConfig {
                 count: params.callers as u8,
@@ -190,8 +191,8 @@ impl ClusterDiagram for OperatingModes {
             modes.windows(2).filter(|pair| *pair == [Mode::Target, Mode::Minority]).count()
         };
         let most_degradations = (0..params.replicas as u8).map(degradations).max().unwrap_or(0);
-        let recovery_counts = periods::count_responses(report, &periods, params.client_delay())
-            [Mode::Recovery as usize];
+        let recovery_counts =
+            periods::count_responses(report, &periods, params)[Mode::Recovery as usize];
         vec![
             ("both", was_long_unaware),
             ("time", degraded_wrongly && never_partitioned),
@@ -204,8 +205,7 @@ impl ClusterDiagram for OperatingModes {
 /// Checks each mode's promise against the responses that clients received.
 fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
     let policy = params.policy;
-    let counts =
-        periods::count_responses(report, &periods::of_replicas(report), params.client_delay());
+    let counts = periods::count_responses(report, &periods::of_replicas(report), params);
     let broken = (0..MODE_IDS.len()).find(|mode| !keeps_promise(policy, *mode, &counts[*mode]));
     let (id, kept_label) = PROMISES_KEPT;
     match broken {

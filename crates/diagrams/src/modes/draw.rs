@@ -37,7 +37,7 @@ pub const SYMBOLS: &[LegendSymbol] = &[
     }),
     symbol(
         "recovery",
-        tr!(const "recovery mode: waits to see whether the majority is stable"),
+        tr!(const "recovery mode: hears from a majority again, but is not yet back to normal"),
         |scene| draw_mode_bar(scene, LEGEND_BAR, RECOVERY, false),
     ),
     symbol(
@@ -169,9 +169,10 @@ impl<'a> Picture<'a> {
     /// Draws the state machine above the timeline of one replica.
     fn draw_main(&self, area: Rect, zoom: f32, scene: &mut Scene) {
         let area = headline::draw(self, area, scene);
-        let (margin, share) = if area.is_narrow() { (8.0, 0.6) } else { (20.0, 0.53) };
+        let (margin, share, gap) =
+            if area.is_narrow() { (8.0, 0.625, 0.01) } else { (20.0, 0.6, 0.035) };
         let [top, bottom] =
-            area.inset(margin, 2.0).rows([Fixed(share * area.h), Share(1.0)], area.h * 0.035);
+            area.inset(margin, 2.0).rows([Fixed(share * area.h), Share(1.0)], area.h * gap);
         state_machine::draw(self, top, scene);
         let window = self.window(self.zoomed(self.params.detection * 3, zoom));
         timeline::draw_followed(self, bottom.inset(-4.0, 0.0), window, scene);

@@ -23,7 +23,7 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict
         .iter()
         .any(|verdict| verdict.id == verdict_id && verdict.status == VerdictStatus::Violated)
     {
-        let counts = periods::count_responses(report, &periods, params.client_delay());
+        let counts = periods::count_responses(report, &periods, params);
         let sentence = match params.policy {
             Policy::Ap => {
                 let failed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();

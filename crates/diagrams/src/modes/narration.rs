@@ -264,6 +264,12 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
                 | "{names} hear a majority again, and enter recovery mode." % count),
             "",
         ),
+        Transition::To(Mode::Target) if params.catches_up => (
+            "normal",
+            tr!("{names} has caught up, and leaves recovery."
+                | "{names} have caught up, and leave recovery." % count),
+            tr!("mode" => "normal"),
+        ),
         Transition::To(Mode::Target) if params.hold == Time::ZERO => (
             "normal",
             tr!("{names} hears a majority again, and returns to normal mode."

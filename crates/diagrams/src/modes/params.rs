@@ -52,8 +52,12 @@ params! {
         "wait" detection: Duration = ms(200), in ms(20)..=secs(5), link secs(60), log,
             label "detection timeout", when ("system", "replicas");
         /// The time for which a replica must hear from a majority before it returns to normal mode.
-        /// With 0, it skips recovery mode.
+        /// With 0, it skips recovery mode unless it must catch up.
         "hold" hold: Duration = ms(300), in 0..=secs(5), link secs(60), label "hysteresis",
+            when ("system", "replicas");
+        /// A replica stays in recovery mode until it has caught up with the replicas that it hears
+        /// from. Without this setting, recovery ends after the hysteresis time alone.
+        "catch-up" catches_up: Switch = false, label "catch-up in recovery mode",
             when ("system", "replicas");
         /// The number of replicas.
         "n" replicas: Count("replicas") = 5, in 3..=9, link 20, label "replicas",
@@ -99,6 +103,11 @@ params! {
 }
 
 impl Params {
+    /// Returns true if a replica returns from degraded mode directly to normal mode.
+    pub fn skips_recovery(&self) -> bool {
+        self.hold == Time::ZERO && !self.catches_up
+    }
+
     /// Returns the delay from a client to its replica.
     pub fn client_delay(&self) -> Time {
         self.network.latency / 10

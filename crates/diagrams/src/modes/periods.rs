@@ -5,6 +5,7 @@
 //! while it runs but cannot reach a majority. The *floor* is the state in which no side has a
 //! majority and the replicas have degraded.
 
+use super::params::Params;
 use crate::kit::cluster::ClusterReport;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -313,22 +314,33 @@ pub struct ResponseCounts {
     pub unanswered: u32,
 }
 
-/// Counts the responses by the mode that the replica was in when the request arrived, which is
-/// `client_delay` after the client sent it.
+/// Counts the responses by the mode that the replica was in when the request arrived. A crashed
+/// replica is in no mode, and a failure counts only if it also counts against availability.
 pub fn count_responses(
     report: &ClusterReport<'_>,
     periods: &[ModePeriod],
-    client_delay: Time,
+    params: &Params,
 ) -> [ResponseCounts; 4] {
     let mut by_mode = [ResponseCounts::default(); 4];
-    for operation in report.operations() {
+    let answered = report.operations().iter().filter(|it| it.answered_by(report.now));
+    for operation in answered.chain(report.failures_at_live_replicas()) {
         let Some(outcome) = operation.ended_by(report.now) else { continue };
         let home = report.home(operation.id.client);
-        let arrived = operation.invoked + client_delay;
-        let contains_arrival = |period: &&ModePeriod| {
-            period.server == home && period.start <= arrived && arrived < period.end
+        let period_at = |at: Time| {
+            periods
+                .iter()
+                .find(|it| it.server == home && it.is_up() && (it.start..it.end).contains(&at))
         };
-        let Some(period) = periods.iter().find(contains_arrival) else { continue };
+        let arrived = operation.invoked + params.client_delay();
+        // An answer may belong to a retry that found the replica back in normal mode.
+        let attempts =
+            std::iter::successors(Some(arrived), |at| Some(*at + params.clients.timeout));
+        let served = attempts
+            .take(params.clients.tries as usize)
+            .take_while(|at| operation.answered_by(report.now) && Some(*at) < operation.ended)
+            .filter_map(period_at)
+            .find(|period| period.mode == Mode::Target);
+        let Some(period) = served.or_else(|| period_at(arrived)) else { continue };
         let counts = &mut by_mode[period.displayed_mode()];
         match outcome {
             Outcome::Refused => counts.refused += 1,

@@ -122,14 +122,14 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) 
 /// Explains the latest response that breaks a promise of the policy.
 fn broken_promise(policy: Policy, report: &ClusterReport<'_>) -> Option<Reason> {
     let operations = report.operations();
-    let has_failed = |operation: &ClientOperation| {
-        operation.ended_by(report.now).is_some() && !operation.answered_by(report.now)
-    };
     let is_stale = |operation: &ClientOperation| {
         operation.answered_by(report.now) && operation.stale.is_some()
     };
     match policy {
-        Policy::Ap => report.failure_reason(operations.iter().rposition(has_failed)?),
+        Policy::Ap => {
+            let failed = report.failures_at_live_replicas().last()?.id;
+            report.failure_reason(operations.iter().rposition(|it| it.id == failed)?)
+        }
         Policy::Cp => report.stale_read_reason(operations.iter().rposition(is_stale)?),
     }
 }

@@ -198,7 +198,10 @@ fn epaxos_loses_a_write_only_with_the_last_disk_that_holds_it() {
 fn newer_metrics_follow_those_of_earlier_releases() {
     let report = run("latency?pace=manual&len=2s").report();
     let ids: Vec<&str> = report.metrics.iter().map(|metric| metric.id).collect();
-    assert!(ids.ends_with(&["txn-write", "epaxos", "epaxos-write", "sequential"]), "{ids:?}");
+    assert!(
+        ids.ends_with(&["txn-write", "epaxos", "epaxos-write", "sequential", "local-write"]),
+        "{ids:?}"
+    );
 }
 
 /// Changes the placement in several ways, and checks that the interventions remain.
@@ -287,7 +290,7 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
         figure.text_alternative().rows
     };
     assert_eq!(table("latency?jitter=10%"), live.text_alternative().rows);
-    assert_eq!(table("latency?jitter=10%").len(), 20);
+    assert_eq!(table("latency?jitter=10%").len(), 21);
     assert!(table("latency?jitter=10%&scale=200").is_empty());
 }
 

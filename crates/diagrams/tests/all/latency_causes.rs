@@ -28,7 +28,7 @@ fn with_trace<T>(claim: &Claim<'_>, check: impl FnOnce(&[TraceEvent]) -> T) -> T
         return check(claim.trace);
     }
     let mut link = Link { fingerprint: None, ..claim.figure.link(false) };
-    link.pairs.retain(|(key, _)| key != "level");
+    link.pairs.retain(|(key, _)| key != "level" && key != "writes");
     link.pairs.push(("level".to_owned(), level.to_owned()));
     CONTROL.with_borrow_mut(|(cached, trace)| {
         if *cached != link.to_string() {
@@ -123,9 +123,22 @@ fn confirms_own(claim: &Claim<'_>) -> Option<bool> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_trace_confirms_every_cause() {
-    let levels = ["log", "bounded", "abd", "epaxos", "index&from=lon", "lease&move=on"];
+    let levels = [
+        "log",
+        "bounded",
+        "abd",
+        "epaxos",
+        "index&from=lon",
+        "lease&move=on",
+        "causal&writes=local",
+    ];
     let mut extra = levels.map(|level| format!("latency?level={level}&{SCRIPT}")).to_vec();
-    for settings in ["loss=15%", "level=log&crash=30", "level=abd&part=minority&move=on"] {
+    for settings in [
+        "loss=15%",
+        "level=log&crash=30",
+        "level=abd&part=minority&move=on",
+        "level=causal&writes=local&part=minority&move=on",
+    ] {
         extra.push(format!("latency?{settings}"));
     }
     let extra: Vec<&str> = extra.iter().map(String::as_str).chain([WITHOUT_DUBLIN]).collect();

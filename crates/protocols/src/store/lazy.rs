@@ -10,17 +10,23 @@
 //! - A replica applies an update only when it has everything that the writer had seen. Until then,
 //!   anti-entropy keeps resending the update (Lloyd et al., "Don't settle for eventual", SOSP
 //!   2011).
-//! - A write is acknowledged only when its timestamp has passed on every clock (Corbett et al.,
+//! - A write is acknowledged only when its timestamp is certainly in the past (Corbett et al.,
 //!   OSDI 2012, section 4.1.2).
 //! - A deletion is stored as a tombstone (the death certificates of Demers et al.).
+//!
+//! Alternatively, the store offers one consistency [`Level`], with only the mechanisms that the
+//! level needs.
 //!
 //! Deviation: clients only read and write. Deletions occur because values can have a time to live,
 //! after which the replica that wrote a value deletes it.
 
 pub mod invariants;
+mod session;
+
+pub use session::{Level, Token};
 
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Value};
-use crate::store::reason::{Reason, Source};
+use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{ClockReading, NodeId, NodeSet, Time};
 
 /// The result of reading a key that has no entry.
@@ -39,6 +45,10 @@ pub struct LazyReplication {
     pub ttl: Option<Time>,
     /// The mechanism that is disabled, if any.
     pub disabled: Option<Mechanism>,
+    /// The consistency level that the store offers instead of its three guarantees, if any.
+    pub level: Option<Level>,
+    /// True if a client switches to the next server after each operation.
+    pub clients_move: bool,
 }
 
 /// A mechanism that enforces one of the guarantees.
@@ -102,15 +112,20 @@ struct Write {
     key: Key,
     stamp: Stamp,
     acknowledged: bool,
+    value: Value,
+    /// The value that the key had at this server before the write.
+    replaced: Value,
 }
 
-/// The state of a server. All of it survives a crash.
+/// The state of a server. All of it survives a crash, except for the waiting requests.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     /// One entry per key, in the order in which they were applied.
     entries: Vec<Entry>,
     /// The last write of each client.
     writes: Vec<Write>,
+    /// The requests that wait for a write in their token, at most one for each client.
+    waiting: Vec<(OpId, Op, Token)>,
 }
 
 impl State {
@@ -125,17 +140,41 @@ impl State {
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
+
+    /// Returns each client's last write at this server, oldest first, with its value and the value
+    /// that it replaced.
+    pub fn last_writes(&self) -> impl Iterator<Item = (OpId, Value, Value)> {
+        self.writes.iter().map(|write| (write.op, write.value, write.replaced))
+    }
+
+    /// Returns the value that a read of a key finds.
+    #[must_use]
+    pub fn value(&self, key: Key) -> Value {
+        self.entry(key).map_or(NEVER_WRITTEN, |entry| entry.value)
+    }
 }
 
 impl LazyReplication {
     /// Creates a configuration with every mechanism enabled and an anti-entropy interval of 200 ms.
     #[must_use]
     pub fn new(servers: u8) -> Self {
-        Self { servers, exchange: Time::ms(200), ttl: None, disabled: None }
+        Self {
+            servers,
+            exchange: Time::ms(200),
+            ttl: None,
+            disabled: None,
+            level: None,
+            clients_move: false,
+        }
     }
 
     fn has(&self, mechanism: Mechanism) -> bool {
-        self.disabled != Some(mechanism)
+        let is_needed = |level| match mechanism {
+            Mechanism::Dependencies => level == Level::Causal,
+            Mechanism::CommitWait => false,
+            Mechanism::Tombstones => true,
+        };
+        self.disabled != Some(mechanism) && self.level.is_none_or(is_needed)
     }
 
     /// Returns true if the server has every dependency of an entry, or a newer write to its key.
@@ -172,9 +211,13 @@ impl Server for LazyReplication {
     type Peer = PeerMessage;
     type Timer = Timer;
     type Note = Note;
-    type Session = ();
+    type Session = Token;
 
     const READS_CLOCK: bool = true;
+
+    fn route(&self, home: NodeId, id: OpId) -> NodeId {
+        if self.clients_move { client::next_home(home, id, self.servers) } else { home }
+    }
 
     fn boot(&self, _: NodeId, disk: State, out: &mut dyn client::ServerEffects<Self>) -> State {
         out.set_timer(Timer::Exchange, self.exchange..=self.exchange);
@@ -190,45 +233,72 @@ impl Server for LazyReplication {
     ) {
         let mut context = StepContext { server: self, me, state, out };
         match event {
-            ServerEvent::Request(op, Op::Read(key), ()) => {
-                let value = context.state.entry(key).map_or(NEVER_WRITTEN, |entry| entry.value);
-                context.out.explain(Reason::Read(op, value, Source::Local));
-                // The last writer wins, so a key never has concurrent values.
-                let sibling_count = 1;
-                context.out.respond(op, Outcome::Read(value, sibling_count), ());
-            }
-            ServerEvent::Request(op, Op::Write(key, value), ()) => {
-                context.on_write(op, (key, value));
+            ServerEvent::Request(id, op, token) => {
+                context.state.waiting.retain(|(other, ..)| other.client != id.client);
+                context.state.waiting.push((id, op, token));
             }
             ServerEvent::Peer(from, peer) => context.on_message(from, peer),
             ServerEvent::Timeout(Timer::Exchange) => context.exchange(),
             ServerEvent::Timeout(Timer::CommitWait(op)) => context.acknowledge(op),
             ServerEvent::Chosen(_) => {}
         }
+        context.serve_requests();
+    }
+
+    fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
+        state.waiting.iter().any(|(other, ..)| *other == id).then_some(Obstacle::Behind)
     }
 
     fn crash(&self, state: State) -> State {
-        state
+        State { waiting: Vec::new(), ..state }
     }
 }
 
 type StepContext<'a> = client::StepContext<'a, LazyReplication>;
 
 impl StepContext<'_> {
+    /// Serves every waiting request whose token allows it.
+    fn serve_requests(&mut self) {
+        while let Some(index) = self.state.waiting.iter().position(|(_, op, token)| {
+            self.server.level.is_none_or(|level| level.can_serve(self.state, *op, token))
+        }) {
+            match self.state.waiting.remove(index) {
+                (op, Op::Read(key), _) => self.on_read(op, key),
+                (op, Op::Write(key, value), _) => self.on_write(op, (key, value)),
+            }
+        }
+    }
+
+    fn on_read(&mut self, op: OpId, key: Key) {
+        let value = self.state.value(key);
+        self.out.explain(Reason::Read(op, value, Source::Local));
+        // The last writer wins, so a key never has concurrent values.
+        let sibling_count = 1;
+        self.respond(op, key, Outcome::Read(value, sibling_count));
+    }
+
+    /// Answers an operation on `key`, with the token that the level requires.
+    fn respond(&mut self, op: OpId, key: Key, outcome: Outcome) {
+        let known = self.server.level.zip(self.state.entry(key));
+        let token = known.map(|(level, entry)| level.token(entry, outcome == Outcome::Written));
+        self.out.respond(op, outcome, token.unwrap_or_default());
+    }
+
     /// Handles a client's write, which may be a retry.
     fn on_write(&mut self, op: OpId, (key, value): (Key, Value)) {
         let last = self.state.writes.iter().find(|write| write.op.client == op.client);
         if last.is_none_or(|last| last.op.number < op.number) {
+            let replaced = self.state.value(key);
             let stamp = self.write((key, value));
             self.out.explain(Reason::Stamped(value, (stamp.time.as_us(), stamp.writer)));
             self.state.writes.retain(|write| write.op.client != op.client);
-            let write = Write { op, key, stamp, acknowledged: false };
+            let write = Write { op, key, stamp, acknowledged: false, value, replaced };
             self.state.writes.push(write);
         }
         self.acknowledge(op);
     }
 
-    /// Acknowledges a write once its timestamp has passed on every clock (commit wait).
+    /// Acknowledges a write once its timestamp is certainly in the past (commit wait).
     fn acknowledge(&mut self, op: OpId) {
         let Some(write) = self.state.writes.iter_mut().find(|write| write.op == op) else { return };
         let ClockReading { time, uncertainty } = self.out.clock();
@@ -238,7 +308,8 @@ impl StepContext<'_> {
             return self.out.set_timer(Timer::CommitWait(op), wait..=wait);
         }
         write.acknowledged = true;
-        self.out.respond(op, Outcome::Written, ());
+        let key = write.key;
+        self.respond(op, key, Outcome::Written);
     }
 
     /// Applies a write locally and sends it to all other servers.
@@ -286,6 +357,18 @@ impl StepContext<'_> {
             let missing: Vec<Entry> = missing.cloned().collect();
             if !missing.is_empty() {
                 self.out.send(from, PeerMessage { entries: missing, wants_reply: false });
+            }
+        }
+        // Overwrites can leave two entries that each depend on the other's key. A server that has
+        // missed both can only apply them together.
+        if self.server.level == Some(Level::Causal) && entries.len() > 1 {
+            let mut merged = self.state.clone();
+            for entry in &entries {
+                self.server.merge(&mut merged, entry.clone());
+            }
+            if entries.iter().all(|entry| self.server.has_dependencies(&merged, entry)) {
+                *self.state = merged;
+                return;
             }
         }
         // The sender's order usually puts dependencies first. An entry that still lacks one is

@@ -16,6 +16,9 @@
 //! `Recovery` is half-open.
 
 pub mod breaker;
+mod catch_up;
+
+pub use catch_up::CatchUp;
 
 use crate::store::reason::{Obstacle, Reason};
 use breaker::{CallOutcome, CallerConfig, Chain};
@@ -23,6 +26,7 @@ use breaker::{CallOutcome, CallerConfig, Chain};
 use crate::store::client::admission::{Admission, AdmissionRecord, admit};
 use crate::store::client::{Op, OpId, Outcome, Server, ServerEffects, ServerEvent};
 use machine::{NodeId, NodeSet, Time};
+use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
 
@@ -33,7 +37,8 @@ pub enum Mode {
     Target,
     /// The server has not heard from a majority within the timeout.
     Minority,
-    /// The server reaches a majority again, and waits to see whether the connection is stable.
+    /// The server reaches a majority again, and waits to see whether the connection is stable. With
+    /// [`Modes::catches_up`], it also waits for the data that it has missed.
     Recovery,
 }
 
@@ -60,6 +65,8 @@ pub struct Modes<S> {
     /// The time for which a majority must be reachable again before normal operation resumes. Zero
     /// disables this hysteresis.
     pub hold_down: Time,
+    /// True if recovery also lasts until the server has caught up with every reachable peer.
+    pub catches_up: bool,
     /// True if a server refuses requests in every mode except [`Mode::Target`].
     pub refuses: bool,
     /// The services through which clients reach a server.
@@ -68,9 +75,9 @@ pub struct Modes<S> {
 
 /// A message between servers.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum PeerMessage<P> {
-    /// A heartbeat.
-    Heartbeat,
+pub enum PeerMessage<P, G> {
+    /// A heartbeat. With [`Modes::catches_up`], it reports the sender's progress.
+    Heartbeat(Option<G>),
     /// A message of the wrapped store.
     Store(P),
 }
@@ -123,15 +130,19 @@ impl<D> Disk<D> {
 
 /// The state of a running server.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct State<T> {
+pub struct State<T, G> {
     store: T,
     admissions: Vec<AdmissionRecord>,
     reachable: NodeSet,
     mode: Mode,
     chain: Chain,
+    /// True while the hold time of a recovery is running.
+    is_holding: bool,
+    /// The progress of each peer that the current recovery must reach.
+    goals: BTreeMap<NodeId, G>,
 }
 
-impl<T> State<T> {
+impl<T, G> State<T, G> {
     /// Returns the state of the wrapped store.
     pub fn store(&self) -> &T {
         &self.store
@@ -158,10 +169,10 @@ enum Decision {
 /// The number of heartbeat intervals in the failure detector's timeout.
 const HEARTBEATS_PER_TIMEOUT: u64 = 4;
 
-impl<S: Server> Server for Modes<S> {
-    type State = State<S::State>;
+impl<S: CatchUp> Server for Modes<S> {
+    type State = State<S::State, S::Progress>;
     type Disk = Disk<S::Disk>;
-    type Peer = PeerMessage<S::Peer>;
+    type Peer = PeerMessage<S::Peer, S::Progress>;
     type Timer = Timer<S::Timer>;
     type Note = Note<S::Note>;
     type Session = S::Session;
@@ -199,6 +210,8 @@ impl<S: Server> Server for Modes<S> {
             reachable,
             mode,
             chain: Chain::new(self.callers),
+            is_holding: false,
+            goals: BTreeMap::new(),
         }
     }
 
@@ -209,6 +222,30 @@ impl<S: Server> Server for Modes<S> {
         event: ServerEvent<Self>,
         out: &mut dyn ServerEffects<Self>,
     ) {
+        self.handle(me, state, event, out);
+        if state.mode == Mode::Recovery && self.has_recovered(me, state) {
+            self.enter(state, Mode::Target, out);
+        }
+    }
+
+    fn obstacle(&self, state: &Self::State, id: OpId) -> Option<Obstacle> {
+        self.store.obstacle(&state.store, id)
+    }
+
+    fn crash(&self, state: Self::State) -> Self::Disk {
+        Disk { store: self.store.crash(state.store), admissions: state.admissions, has_run: true }
+    }
+}
+
+impl<S: CatchUp> Modes<S> {
+    /// Handles an event of the wrapper, or passes it to the store.
+    fn handle(
+        &self,
+        me: NodeId,
+        state: &mut State<S::State, S::Progress>,
+        event: ServerEvent<Self>,
+        out: &mut dyn ServerEffects<Self>,
+    ) {
         let event = match event {
             ServerEvent::Request(id, op, session) => match self.admit_request(state, id, op, out) {
                 Decision::PassToStore => ServerEvent::Request(id, op, session),
@@ -216,20 +253,34 @@ impl<S: Server> Server for Modes<S> {
                 Decision::Ignore => return,
             },
             ServerEvent::Peer(from, peer) => {
+                let is_back = !state.reachable.contains(from);
                 self.mark_reachable(state, from, out);
                 match peer {
-                    PeerMessage::Heartbeat => return,
+                    PeerMessage::Heartbeat(Some(progress))
+                        if is_back || state.mode == Mode::Recovery =>
+                    {
+                        self.set_goal(me, state, from, progress);
+                        let Some(message) = self.store.keep_alive() else { return };
+                        ServerEvent::Peer(from, message)
+                    }
+                    PeerMessage::Heartbeat(_) => return,
                     PeerMessage::Store(peer) => ServerEvent::Peer(from, peer),
                 }
             }
             ServerEvent::Timeout(Timer::Store(timer)) => ServerEvent::Timeout(timer),
-            ServerEvent::Timeout(Timer::Heartbeat) => return self.send_heartbeats(me, out),
+            ServerEvent::Timeout(Timer::Heartbeat) => {
+                return self.send_heartbeats(me, &state.store, out);
+            }
             ServerEvent::Timeout(Timer::PeerTimeout(other)) => {
                 debug_assert!(other != me, "a server never suspects itself");
                 state.reachable.remove(other);
+                state.goals.remove(&other);
                 return self.update_mode(state, out);
             }
-            ServerEvent::Timeout(Timer::Hold) => return self.enter(state, Mode::Target, out),
+            ServerEvent::Timeout(Timer::Hold) => {
+                state.is_holding = false;
+                return;
+            }
             ServerEvent::Timeout(Timer::HalfOpen(service)) => {
                 return state.chain.half_open(service, &mut self.mode_callback(out));
             }
@@ -246,21 +297,11 @@ impl<S: Server> Server for Modes<S> {
         }
     }
 
-    fn obstacle(&self, state: &Self::State, id: OpId) -> Option<Obstacle> {
-        self.store.obstacle(&state.store, id)
-    }
-
-    fn crash(&self, state: Self::State) -> Self::Disk {
-        Disk { store: self.store.crash(state.store), admissions: state.admissions, has_run: true }
-    }
-}
-
-impl<S: Server> Modes<S> {
     /// Passes a request through the callers, and decides whether the store gets it. A refused write
     /// stays refused, and a write that was admitted before cannot be refused.
     fn admit_request(
         &self,
-        state: &mut State<S::State>,
+        state: &mut State<S::State, S::Progress>,
         id: OpId,
         op: Op,
         out: &mut dyn ServerEffects<Self>,
@@ -317,18 +358,18 @@ impl<S: Server> Modes<S> {
         }
     }
 
-    fn send_heartbeats(&self, me: NodeId, out: &mut dyn ServerEffects<Self>) {
+    fn send_heartbeats(&self, me: NodeId, store: &S::State, out: &mut dyn ServerEffects<Self>) {
         let interval = self.detector_timeout / HEARTBEATS_PER_TIMEOUT;
         out.set_timer(Timer::Heartbeat, interval..=interval);
         for other in NodeSet::first(self.servers.into()).without(me).iter() {
-            out.send(other, PeerMessage::Heartbeat);
+            out.send(other, PeerMessage::Heartbeat(self.catches_up.then(|| S::progress(store))));
         }
     }
 
     /// Marks a peer as reachable and restarts its timeout.
     fn mark_reachable(
         &self,
-        state: &mut State<S::State>,
+        state: &mut State<S::State, S::Progress>,
         from: NodeId,
         out: &mut dyn ServerEffects<Self>,
     ) {
@@ -339,25 +380,65 @@ impl<S: Server> Modes<S> {
     }
 
     /// Updates the mode after the set of reachable servers has changed.
-    fn update_mode(&self, state: &mut State<S::State>, out: &mut dyn ServerEffects<Self>) {
+    fn update_mode(
+        &self,
+        state: &mut State<S::State, S::Progress>,
+        out: &mut dyn ServerEffects<Self>,
+    ) {
         let has_majority = 2 * state.reachable.len() > usize::from(self.servers);
         match (has_majority, state.mode) {
             (false, Mode::Target | Mode::Recovery) => {
                 out.cancel_timer(Timer::Hold);
                 self.enter(state, Mode::Minority, out);
             }
-            (true, Mode::Minority) if self.hold_down == Time::ZERO => {
+            (true, Mode::Minority) if self.hold_down == Time::ZERO && !self.catches_up => {
                 self.enter(state, Mode::Target, out);
             }
             (true, Mode::Minority) => {
                 out.set_timer(Timer::Hold, self.hold_down..=self.hold_down);
+                state.is_holding = true;
+                state.goals.clear();
                 self.enter(state, Mode::Recovery, out);
             }
             (true, Mode::Target | Mode::Recovery) | (false, Mode::Minority) => {}
         }
     }
 
-    fn enter(&self, state: &mut State<S::State>, mode: Mode, out: &mut dyn ServerEffects<Self>) {
+    /// Takes a peer's first report as the goal, because steady writes would keep its latest report
+    /// out of reach. A later report that is reached also counts, in case the peer has lost data.
+    fn set_goal(
+        &self,
+        me: NodeId,
+        state: &mut State<S::State, S::Progress>,
+        peer: NodeId,
+        progress: S::Progress,
+    ) {
+        if !state.goals.contains_key(&peer) || self.store.has_reached(me, &state.store, &progress) {
+            state.goals.insert(peer, progress);
+        }
+    }
+
+    /// Returns true if a server in recovery mode may return to normal operation.
+    fn has_recovered(&self, me: NodeId, state: &State<S::State, S::Progress>) -> bool {
+        let has_reached = |peer| {
+            state
+                .goals
+                .get(&peer)
+                .is_some_and(|goal| self.store.has_reached(me, &state.store, goal))
+        };
+        let has_caught_up = || {
+            S::can_rejoin(&state.store, state.reachable)
+                && state.reachable.without(me).iter().all(has_reached)
+        };
+        !state.is_holding && (!self.catches_up || has_caught_up())
+    }
+
+    fn enter(
+        &self,
+        state: &mut State<S::State, S::Progress>,
+        mode: Mode,
+        out: &mut dyn ServerEffects<Self>,
+    ) {
         debug_assert!(state.mode != mode, "the server is already in this mode");
         state.mode = mode;
         out.note(Note::Entered(mode, state.reachable));
@@ -365,12 +446,12 @@ impl<S: Server> Modes<S> {
 }
 
 /// The adapter for the wrapped store's effects. It records whether each response is a success.
-struct EffectsAdapter<'a, 'b, S: Server> {
+struct EffectsAdapter<'a, 'b, S: CatchUp> {
     out: &'a mut (dyn ServerEffects<Modes<S>> + 'b),
     responses: Vec<(OpId, bool)>,
 }
 
-impl<S: Server> ServerEffects<S> for EffectsAdapter<'_, '_, S> {
+impl<S: CatchUp> ServerEffects<S> for EffectsAdapter<'_, '_, S> {
     fn send(&mut self, to: NodeId, peer: S::Peer) {
         self.out.send(to, PeerMessage::Store(peer));
     }

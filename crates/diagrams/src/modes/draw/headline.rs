@@ -1,15 +1,14 @@
-//! Words the headlines, which state the replicas' condition at the playhead. That of the main
-//! picture is also the place of the *floor*, in which no side has a majority.
+//! Words the headlines, which state the replicas' condition at the playhead. At the *floor*, no
+//! side has a majority.
 
 use super::Picture;
 use crate::kit::bars;
 use crate::modes::fault::Fault;
 use crate::modes::params::Policy;
-use crate::modes::periods::{self, FLOOR, Floor, MODE_IDS, ModePeriod};
-use crate::modes::target::ModesTarget;
+use crate::modes::periods::{self, Floor, ModePeriod};
 use i18n::tr;
 use protocols::store::modes::Mode;
-use scene::{Hit, Rect, Scene};
+use scene::{Rect, Scene};
 
 /// Returns a long and a short wording of the headline of the main picture.
 fn wordings(picture: &Picture<'_>, floor: Floor) -> [&'static str; 2] {
@@ -17,6 +16,7 @@ fn wordings(picture: &Picture<'_>, floor: Floor) -> [&'static str; 2] {
     let any = |test: fn(&ModePeriod) -> bool| current.iter().any(test);
     let is_one_way =
         |it: &ModePeriod| it.is_unaware() && Fault::of(&picture.report, it) == Fault::OneWay;
+    let is_recovering = any(|it| it.is_up() && it.mode == Mode::Recovery);
     match (floor, picture.params.policy) {
         (Floor::Reached, Policy::Cp) => [
             tr!("At the floor, no side has a majority, so all replicas refuse requests"),
@@ -46,7 +46,11 @@ fn wordings(picture: &Picture<'_>, floor: Floor) -> [&'static str; 2] {
             tr!("A replica stays degraded until it hears a majority, even if one is in reach"),
             tr!("A replica is degraded without need"),
         ],
-        _ if any(|it| it.is_up() && it.mode == Mode::Recovery) => [
+        _ if is_recovering && picture.params.catches_up => [
+            tr!("A replica returns to normal only after it has caught up"),
+            tr!("A replica must first catch up"),
+        ],
+        _ if is_recovering => [
             tr!("A replica returns to normal only after the network has been stable"),
             tr!("Recovery waits for a stable network"),
         ],
@@ -59,20 +63,7 @@ fn wordings(picture: &Picture<'_>, floor: Floor) -> [&'static str; 2] {
 
 /// Writes the headline at the top of `area`, and returns the rest of the area.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Rect {
-    let floor = Floor::of(&picture.periods);
-    let rest = bars::draw_headline(scene, area, &wordings(picture, floor));
-    let (label, symbol) = match floor {
-        Floor::Above => (tr!("Floor, if no side has a majority: all replicas are degraded."), ""),
-        Floor::Unnoticed => {
-            (tr!("Floor, once all replicas notice that no side has a majority."), "")
-        }
-        Floor::Reached => (tr!("At the floor, no side has a majority."), MODE_IDS[FLOOR]),
-    };
-    let rect = Rect { h: rest.y - area.y, ..area }.inset(4.0, 4.0);
-    scene.add_hit(
-        Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, rect).symbol(symbol),
-    );
-    rest
+    bars::draw_headline(scene, area, &wordings(picture, Floor::of(&picture.periods)))
 }
 
 /// Returns a long and a short wording of the headline of the view "Timeline".

@@ -30,7 +30,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let Picture { params, report, periods, .. } = picture;
     let (table, policy) = (area.inset(8.0, 8.0).centered(560.0, 320.0), params.policy);
     let row = |index| table.row(index, MODE_IDS.len() + 1, 6.0);
-    let counts = periods::count_responses(report, periods, params.client_delay());
+    let counts = periods::count_responses(report, periods, params);
     for (mode, counts) in counts.iter().enumerate() {
         let summary = summary(counts);
         let check = draw_row(scene, row(mode), (policy, mode), &summary);

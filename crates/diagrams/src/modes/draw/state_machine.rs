@@ -2,10 +2,10 @@
 //! its promise to clients, and each arrow its trigger.
 //!
 //! From left to right, the boxes are normal, degraded and recovery mode. On a phone, normal mode
-//! lies above the other two. A replica stays in recovery mode for the time `hold`, and skips it if
-//! that is zero.
+//! lies above the other two. The *floor*, in which no side has a majority, lies below them all. It
+//! is a state of the whole system, so its box lights up while the replicas stay in degraded mode.
 
-use super::{COLOURS, Picture};
+use super::{COLOURS, Picture, draw_mode_bar};
 use crate::kit::bars;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
@@ -17,13 +17,14 @@ use crate::kit::target::ClusterTarget;
 use crate::modes::diagram::duration_text;
 use crate::modes::fault::Fault;
 use crate::modes::params::Policy;
-use crate::modes::periods::{self, DEGRADED, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
+use crate::modes::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
 use crate::modes::target::ModesTarget;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
+use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height of a row for an arrow that passes above the boxes.
@@ -33,7 +34,7 @@ const SLOT_RADII: f32 = 2.65;
 /// The smallest radius that has room for a value.
 const VALUE_RADIUS_MIN: f32 = 21.0;
 /// The smallest width of a box, as a share of the widest.
-const WIDTH_SHARE_MIN: f32 = 0.7;
+const WIDTH_SHARE_MIN: f32 = 0.64;
 
 struct StateMachine<'a> {
     picture: &'a Picture<'a>,
@@ -48,17 +49,20 @@ struct StateMachine<'a> {
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (text, is_narrow) = (bars::label_style(scene), area.is_narrow());
     let capacities = capacities(picture);
+    let (padding, gap) = if is_narrow { (2.0, 10.0) } else { (8.0, 20.0) };
+    let [area, floor] = area.rows([Share(1.0), Fixed(text.font.line_height() + padding)], gap);
     let boxes = if is_narrow {
-        let [top, bottom] = area.rows([Share(0.6), Share(1.0)], (area.h * 0.2).max(32.0));
+        let [top, bottom] = area.rows([Share(0.58), Share(1.0)], (area.h * 0.2).max(32.0));
         [top, bottom.column(0, 2, 72.0), bottom.column(1, 2, 72.0)]
     } else {
         let narrowest = WIDTH_SHARE_MIN * capacities[NORMAL] as f32;
         let (_, row) = area.split_top(DETOUR_HEIGHT);
-        row.columns(capacities.map(|count| Share((count as f32).max(narrowest))), area.w * 0.13)
+        row.columns(capacities.map(|count| Share((count as f32).max(narrowest))), area.w * 0.12)
     };
     let current = periods::current(&picture.report);
     let machine = StateMachine { picture, current, boxes, text, is_narrow };
     machine.draw_transitions(scene);
+    machine.draw_floor(scene, floor);
     let rooms = [NORMAL, DEGRADED, RECOVERY].map(|mode| machine.draw_mode(scene, mode));
     machine.draw_replicas(scene, &rooms, capacities);
 }
@@ -112,7 +116,13 @@ impl StateMachine<'_> {
                     tr!("may be stale"),
                 ]
             }
-            _ if self.picture.params.hold == Time::ZERO => vec![tr!("is skipped")],
+            _ if self.picture.params.skips_recovery() => vec![tr!("is skipped")],
+            (_, Policy::Cp) if self.picture.params.catches_up => {
+                vec![tr!("refuses, and catches up"), tr!("still refuses")]
+            }
+            (_, Policy::Ap) if self.picture.params.catches_up => {
+                vec![tr!("answers, and catches up"), tr!("promise" => "answers")]
+            }
             (_, Policy::Cp) => vec![tr!("still refuses, and waits"), tr!("still refuses")],
             (_, Policy::Ap) => vec![tr!("answers, and waits"), tr!("promise" => "answers")],
         }
@@ -158,6 +168,57 @@ impl StateMachine<'_> {
             );
         }
         room
+    }
+
+    /// Draws the floor's box, and the arrows between degraded mode and that box.
+    fn draw_floor(&self, scene: &mut Scene, rect: Rect) {
+        let floor = Floor::of(&self.picture.periods);
+        if floor == Floor::Reached {
+            draw_mode_bar(scene, rect, FLOOR, false);
+        } else {
+            scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Muted, 1.25));
+        }
+        let promises = match self.picture.params.policy {
+            Policy::Cp => [
+                tr!("all replicas refuse requests, and no acknowledged write is lost"),
+                tr!("all refuse if no side has a majority"),
+            ],
+            Policy::Ap => [
+                tr!("all replicas accept requests, and their data can diverge"),
+                tr!("all accept even if no side has a majority"),
+            ],
+        };
+        let (name, promise) = (tr!("mode" => "Floor"), promises[usize::from(self.is_narrow)]);
+        let name_width = text_width(name, self.text.bold().font) + 10.0;
+        let line = rect.centered(name_width + text_width(promise, self.text.font) + 1.0, rect.h);
+        let (left, right) = line.split_left(name_width);
+        scene.fit_text(left, &[name], self.text.bold());
+        scene.fit_text(right, &[promise], self.text);
+        let (label, symbol) = match floor {
+            Floor::Above => {
+                (tr!("Floor, if no side has a majority: all replicas are degraded."), "")
+            }
+            Floor::Unnoticed => {
+                (tr!("Floor, once all replicas notice that no side has a majority."), "")
+            }
+            Floor::Reached => (tr!("At the floor, no side has a majority."), MODE_IDS[FLOOR]),
+        };
+        let hit = Hit::pointer_only(ModesTarget::State(MODE_IDS[FLOOR]), label, rect);
+        scene.add_hit(hit.symbol(symbol));
+        let degraded = self.boxes[DEGRADED];
+        let [top, bottom] = [degraded.bottom(), rect.y].map(|y| Point::new(degraded.center().x, y));
+        for (ends, shift, trigger) in [
+            ([top, bottom], -10.0, tr!("no side has a majority")),
+            ([bottom, top], 10.0, tr!("one side has a majority")),
+        ] {
+            // On a phone, the box itself states the trigger.
+            if self.is_narrow {
+                draw_arrow(scene, &ends.map(|at| at.offset(shift, 0.0)), Token::Ink);
+            } else {
+                let [from, to] = ends.map(|at| Rect::around(at, rect.w / 3.0, 0.0));
+                draw_transition(scene, (from, to), shift, &[trigger], self.text);
+            }
+        }
     }
 
     /// Returns the time in which a replica moves to another box.
@@ -242,14 +303,22 @@ impl StateMachine<'_> {
     /// Draws the arrows with their triggers.
     fn draw_transitions(&self, scene: &mut Scene) {
         let [normal, degraded, recovery] = self.boxes;
-        let (hold, regained) = (
-            self.picture.params.hold,
-            [tr!("hears a majority again"), tr!("hears it again"), tr!("majority")],
-        );
-        let stable =
-            [&*tr!("hears a majority for {time}", time = duration_text(hold)), tr!("stable")];
-        let (source, back) =
-            if hold == Time::ZERO { (degraded, &regained[..]) } else { (recovery, &stable[..]) };
+        let params = self.picture.params;
+        let regained = [tr!("hears a majority again"), tr!("hears it again"), tr!("majority")];
+        let time = duration_text(params.hold);
+        let (long, short) = match (params.catches_up, params.hold) {
+            (false, _) => (tr!("hears a majority for {time}"), tr!("stable")),
+            (true, Time::ZERO) => (tr!("has caught up").to_owned(), tr!("caught up")),
+            (true, _) => {
+                (tr!("has caught up, and has heard a majority for {time}"), tr!("caught up"))
+            }
+        };
+        let recovered = [&*long, short];
+        let (source, back) = if params.skips_recovery() {
+            (degraded, &regained[..])
+        } else {
+            (recovery, &recovered[..])
+        };
         // A vertical arrow has its label beside it, within half of the width of its boxes.
         let at_x =
             |rect: Rect, x: f32| Rect::around(Point::new(x, rect.center().y), 104.0, rect.h / 2.0);
@@ -258,14 +327,14 @@ impl StateMachine<'_> {
         let mut arrows: Vec<((Rect, Rect), f32, &[&str])> = Vec::new();
         if self.is_narrow {
             let (down, up) = (degraded.x + 20.0, source.right() - 12.0);
-            let side = if hold == Time::ZERO { 8.0 } else { -8.0 };
+            let side = if params.skips_recovery() { 8.0 } else { -8.0 };
             arrows.push(((at_x(normal, down), at_x(degraded, down)), 1.0, &lost));
             arrows.push(((at_x(source, up), at_x(normal, up)), side, back));
         } else {
             arrows.push(((normal, degraded), -1.0, &lost));
             self.draw_detour(scene, source, back);
         }
-        if hold > Time::ZERO {
+        if !params.skips_recovery() {
             arrows.push(((degraded, recovery), -7.0, &regained[1..]));
             arrows.push(((recovery, degraded), 7.0, &lost_again));
         }

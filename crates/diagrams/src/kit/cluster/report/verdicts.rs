@@ -65,19 +65,7 @@ impl ClusterReport<'_> {
     /// replica receives gets a response (Gilbert & Lynch 2002, sec. 2).
     pub fn availability(&self) -> Verdict {
         let id = "available";
-        let is_fault = |event: &&RecordedEvent| {
-            matches!(event.kind, EventKind::Crashed | EventKind::Restarted(_))
-        };
-        let mut faults: Vec<&RecordedEvent> = self.record.events.iter().filter(is_fault).collect();
-        machine::sort_by_key(&mut faults, |fault| fault.node);
-        let is_failure = |operation: &&ClientOperation| {
-            let outcome = operation.ended_by(self.now);
-            matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
-                && !operation.lost_in_network
-                && !self.home_was_down(operation, &faults)
-        };
-        let failed: Vec<&ClientOperation> =
-            self.analysis.operations().iter().filter(is_failure).collect();
+        let (faults, failed) = (self.crashes_and_restarts(), self.failures_at_live_replicas());
         let total = self.total();
         let loss_note = match total.lost_in_network {
             0 => String::new(),
@@ -114,6 +102,29 @@ impl ClusterReport<'_> {
         let explanation = sentences(&sentences(&failures, &example), &loss_note);
         let label = tr!("not every request answered");
         Verdict::new(id, label, VerdictStatus::Violated, explanation).since(first.ended)
+    }
+
+    /// Returns the failed requests that count against availability, in order of invocation. A
+    /// request does not count if its replica was down, or if the client's own link lost it.
+    pub fn failures_at_live_replicas(&self) -> Vec<&ClientOperation> {
+        let faults = self.crashes_and_restarts();
+        let is_failure = |operation: &&ClientOperation| {
+            let outcome = operation.ended_by(self.now);
+            matches!(outcome, Some(Outcome::Refused | Outcome::Unknown))
+                && !operation.lost_in_network
+                && !self.home_was_down(operation, &faults)
+        };
+        self.analysis.operations().iter().filter(is_failure).collect()
+    }
+
+    /// Returns every crash and restart, sorted by node and then by time.
+    fn crashes_and_restarts(&self) -> Vec<&RecordedEvent> {
+        let is_fault = |event: &&RecordedEvent| {
+            matches!(event.kind, EventKind::Crashed | EventKind::Restarted(_))
+        };
+        let mut faults: Vec<&RecordedEvent> = self.record.events.iter().filter(is_fault).collect();
+        machine::sort_by_key(&mut faults, |fault| fault.node);
+        faults
     }
 
     /// Explains why availability is still in doubt: no request has been answered yet, or a request

@@ -7,10 +7,11 @@ use super::{
 use crate::kit::cluster::text;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
-use protocols::store::client::Key;
+use protocols::store::client::{Key, OpId, Value};
 use protocols::store::lazy::invariants::{CAUSAL_ORDER, Ghost, LASTING_DELETIONS, TIMESTAMP_ORDER};
 use protocols::store::lazy::{LazyReplication, Note, PeerMessage, Stamp, State};
 use scene::number;
+use std::collections::{BTreeMap, VecDeque};
 
 static INVARIANTS: [InvariantInfo; 3] = [
     InvariantInfo::of(
@@ -41,26 +42,70 @@ fn describe_violation(id: &str, node: NodeId) -> String {
     }
 }
 
+/// The number of writes that are remembered. An older write is never reported as lost.
+const LINEAGE_MAX: usize = 1024;
+
+/// The history variables that detect lost writes.
+#[derive(Clone, Default)]
+pub struct Lineage {
+    /// The value of each recent write and the value that it replaced, newest first.
+    writes: VecDeque<(Value, Value)>,
+    /// The last recorded write, by server and client.
+    recorded: BTreeMap<(NodeId, NodeId), OpId>,
+}
+
+impl Lineage {
+    /// Records the writes that a server has accepted in its last step.
+    fn observe(&mut self, node: NodeId, state: &State) {
+        for (id, value, replaced) in state.last_writes() {
+            if self.recorded.insert((node, id.client), id) != Some(id) {
+                self.writes.push_front((value, replaced));
+            }
+        }
+        self.writes.truncate(LINEAGE_MAX);
+    }
+
+    /// Returns true if `value` is `ancestor` or has replaced it through a chain of writes, or if
+    /// `ancestor` is not remembered.
+    fn descends(&self, mut value: Value, ancestor: Value) -> bool {
+        for &(written, replaced) in &self.writes {
+            if written == ancestor {
+                return value == ancestor;
+            }
+            if written == value {
+                value = replaced;
+            }
+        }
+        true
+    }
+}
+
+/// A store with a consistency level is checked for lost writes. Without a level, commit wait orders
+/// the writes, and the invariants are checked instead.
 impl ObservableStore for LazyReplication {
-    type Ghost = Ghost;
+    type Ghost = (Ghost, Lineage);
     /// The latest timestamps, by key.
     type Goal = Vec<(Key, Stamp)>;
 
     fn invariants(&self) -> &'static [InvariantInfo] {
-        &INVARIANTS
+        if self.level.is_some() { &[] } else { &INVARIANTS }
     }
 
-    fn ghost(&self) -> Ghost {
-        Ghost::default()
+    fn ghost(&self) -> Self::Ghost {
+        (Ghost::default(), Lineage::default())
     }
 
     fn check_invariants(
         &self,
-        ghost: &mut Ghost,
+        (ghost, lineage): &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
     ) -> Vec<InvariantViolation> {
         let Some(state) = servers(node) else { return Vec::new() };
+        if self.level.is_some() {
+            lineage.observe(node, state);
+            return Vec::new();
+        }
         let violations = ghost.observe(self, (node, state)).into_iter();
         violations
             .map(|(id, _)| InvariantViolation { id, why: describe_violation(id, node) })
@@ -80,10 +125,17 @@ impl ObservableStore for LazyReplication {
         running.all(|state| goal.iter().all(|version| has_reached(state, version)))
     }
 
-    /// Always returns true. A later timestamp replaces a write by design, and the invariants check
-    /// the timestamps.
-    fn holds_write(_: &Ghost, _: ServerData<'_, Self>, _: Write) -> bool {
-        true
+    fn holds_write(
+        (_, lineage): &Self::Ghost,
+        data: ServerData<'_, Self>,
+        (_, key, value): Write,
+    ) -> bool {
+        let (ServerData::Up(state) | ServerData::Down(state)) = data;
+        lineage.descends(state.value(key), value)
+    }
+
+    fn discards_concurrent_writes(&self) -> bool {
+        self.level.is_some()
     }
 
     fn server_view(state: &State) -> ServerView {

@@ -14,9 +14,9 @@ use figure::sentences;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{OpId, Value};
-use protocols::store::modes::{self, Mode, Modes};
+use protocols::store::modes::{self, CatchUp, Mode, Modes};
 
-impl<S: ObservableStore> ObservableStore for Modes<S> {
+impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
     type Ghost = S::Ghost;
     type Goal = S::Goal;
 
@@ -132,14 +132,14 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
 
     fn message_kind(message: &Self::Peer) -> MessageKind {
         match message {
-            modes::PeerMessage::Heartbeat => MessageKind::Heartbeat,
+            modes::PeerMessage::Heartbeat(_) => MessageKind::Heartbeat,
             modes::PeerMessage::Store(message) => S::message_kind(message),
         }
     }
 
     fn operation(message: &Self::Peer) -> Option<OpId> {
         match message {
-            modes::PeerMessage::Heartbeat => None,
+            modes::PeerMessage::Heartbeat(_) => None,
             modes::PeerMessage::Store(message) => S::operation(message),
         }
     }
@@ -154,14 +154,14 @@ impl<S: ObservableStore> ObservableStore for Modes<S> {
 
     fn message_label(message: &Self::Peer) -> String {
         match message {
-            modes::PeerMessage::Heartbeat => tr!("heartbeat").to_owned(),
+            modes::PeerMessage::Heartbeat(_) => tr!("heartbeat").to_owned(),
             modes::PeerMessage::Store(message) => S::message_label(message),
         }
     }
 
     fn describe_message(message: &Self::Peer) -> String {
         match message {
-            modes::PeerMessage::Heartbeat => tr!("heartbeat").to_owned(),
+            modes::PeerMessage::Heartbeat(_) => tr!("heartbeat").to_owned(),
             modes::PeerMessage::Store(message) => S::describe_message(message),
         }
     }

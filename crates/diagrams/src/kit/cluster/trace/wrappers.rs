@@ -5,12 +5,12 @@
 use super::Traced;
 use machine::NodeId;
 use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfThree};
-use protocols::store::modes::{Mode, Modes, Note, PeerMessage};
+use protocols::store::modes::{CatchUp, Mode, Modes, Note, PeerMessage};
 
-impl<S: Traced> Traced for Modes<S> {
+impl<S: Traced + CatchUp> Traced for Modes<S> {
     fn trace_message(message: &Self::Peer) -> String {
         match message {
-            PeerMessage::Heartbeat => "heartbeat".to_owned(),
+            PeerMessage::Heartbeat(_) => "heartbeat".to_owned(),
             PeerMessage::Store(message) => S::trace_message(message),
         }
     }
