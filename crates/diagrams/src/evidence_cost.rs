@@ -8,7 +8,8 @@
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the metrics.
 //! - `runs` configures and observes the auxiliary runs.
-//! - `suspicions` calculates the false suspicions that message loss causes.
+//! - `suspicions` calculates the false suspicions that lost and late renewals cause.
+//! - `transit` calculates the time that the messages of a renewal take.
 //! - `costs` collects these results and converts them into yearly costs.
 //! - `measure` defines the sliders' curves, and explains how latency and loss change the cost.
 //! - `reason` explains the result.
@@ -28,6 +29,7 @@ mod sketches;
 mod suspicions;
 mod target;
 mod trade_off;
+mod transit;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::views::views;

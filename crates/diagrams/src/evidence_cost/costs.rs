@@ -105,8 +105,7 @@ pub fn dollars(value: f64) -> String {
 impl Cost {
     /// Returns the number of false suspicions in a year.
     pub fn suspicions(&self, params: &Params) -> f64 {
-        suspicions::rate(&Params { lifetime: self.lifetime, ..params.clone() }, self.kind)
-            * SECONDS_PER_YEAR
+        suspicions::per_year(&Params { lifetime: self.lifetime, ..params.clone() }, self.kind)
     }
 
     /// Returns the yearly cost of the false suspicions, in dollars.
@@ -160,10 +159,13 @@ impl Cost {
 }
 
 /// The number of seconds in a year.
-const SECONDS_PER_YEAR: f64 = 31_557_600.0;
+pub const SECONDS_PER_YEAR: f64 = 31_557_600.0;
 
 /// The longest lifetime that can be reported as the cheapest, in seconds.
 const LIFETIME_MAX: f64 = SECONDS_PER_YEAR;
+
+/// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
+const NEAR_CHEAPEST: f64 = 0.2;
 
 /// The number of cached measurements above which those of unusual lifetimes are discarded.
 const CACHE_MAX: usize = 200;
@@ -191,6 +193,8 @@ struct Measurements {
     /// The [`conditions`] under which all of `costs` were measured.
     conditions: Option<Params>,
     costs: Vec<Cost>,
+    /// The latest result of [`estimate_cheapest`] for each kind, with its parameters.
+    estimates: Vec<(Params, (f64, Time))>,
 }
 
 /// Returns the parameters with a fixed value for each setting that cannot invalidate the cache.
@@ -211,13 +215,47 @@ fn conditions(params: &Params) -> Params {
     conditions
 }
 
+/// Returns the cheapest usable lifetime, both in seconds and rounded to two digits.
+///
+/// It extrapolates from `reference`, a long lifetime at which latency matters little. The cost of
+/// messages is inversely proportional to the lifetime, and that of downtime is proportional. Their
+/// sum is lowest where both are equal. False suspicions can only favour a longer lifetime.
+fn estimate_cheapest(params: &Params, reference: Cost) -> Option<(f64, Time)> {
+    let [renewals, downtime] = reference.yearly(params)?;
+    let (messages, unit) = (reference.message_cost(params), reference.lifetime.as_s_f64());
+    let balance = |falling: f64| {
+        let seconds = unit * libm::sqrt(falling / downtime);
+        let seconds = seconds.clamp(STANDARD_LIFETIMES[0].as_s_f64(), LIFETIME_MAX);
+        (seconds, Time::us(rounded(seconds * 1e6).0 as u64))
+    };
+    let (_, mut lifetime) = balance(messages);
+    let (mut best, mut lowest) = (lifetime, f64::INFINITY);
+    while lifetime.as_s_f64() <= LIFETIME_MAX {
+        if runs::is_usable(&Params { lifetime, ..params.clone() }, reference.kind) {
+            let factor = lifetime.as_s_f64() / unit;
+            let rising = messages / factor + downtime * factor;
+            let total = rising + Cost { lifetime, ..reference }.suspicion_cost(params);
+            if total < lowest {
+                (best, lowest) = (lifetime, total);
+            }
+            if rising >= lowest {
+                break;
+            }
+        }
+        // Increments the second significant digit.
+        lifetime += Time::us(10_u64.pow(lifetime.as_us().ilog10() - 1));
+    }
+    // Where the square root agrees with the search, it gives further digits.
+    Some(Some(balance(renewals)).filter(|(_, it)| *it == best).unwrap_or((best.as_s_f64(), best)))
+}
+
 impl Costs {
     /// Returns a measurement if it is in the cache, after discarding those of other parameters.
     fn cached(&self, params: &Params, kind: EvidenceKind, lifetime: Time) -> Option<Cost> {
         let mut cache = self.0.borrow_mut();
         let conditions = conditions(params);
         if cache.conditions.as_ref() != Some(&conditions) {
-            *cache = Measurements { conditions: Some(conditions), costs: Vec::new() };
+            *cache = Measurements { conditions: Some(conditions), ..Measurements::default() };
         }
         if cache.costs.len() > CACHE_MAX {
             cache.costs.retain(|cost| {
@@ -256,23 +294,17 @@ impl Costs {
     /// Returns the cheapest usable lifetime of a kind in seconds, and the measurement at that
     /// lifetime rounded to two digits. Selecting the rounded lifetime therefore gives the same
     /// price.
-    ///
-    /// The lifetime is extrapolated from the longest standard lifetime, where latency matters
-    /// least. The cost of renewals is inversely proportional to the lifetime, and downtime is
-    /// proportional. Their sum is lowest where both are equal, which gives the square root below.
     pub fn cheapest(&self, params: &Params, kind: EvidenceKind) -> Option<(f64, Cost)> {
-        let reference = STANDARD_LIFETIMES[STANDARD_LIFETIMES.len() - 1];
-        let [renewals, downtime] = self.get(params, kind, reference).yearly(params)?;
-        let optimum = reference.as_s_f64() * libm::sqrt(renewals / downtime);
-        let optimum = optimum.clamp(STANDARD_LIFETIMES[0].as_s_f64(), LIFETIME_MAX);
-        let rounded_optimum = Time::us(rounded(optimum * 1e6).0 as u64);
-        // The cost rises beyond the optimum, so the first usable lifetime after it is the cheapest.
-        let mut lifetime = rounded_optimum;
-        while lifetime < reference && !runs::is_usable(&Params { lifetime, ..params.clone() }, kind)
-        {
-            // Increments the second significant digit.
-            lifetime += Time::us(10_u64.pow(lifetime.as_us().ilog10() - 1));
-        }
+        let reference = self.get(params, kind, STANDARD_LIFETIMES[STANDARD_LIFETIMES.len() - 1]);
+        let key = Params { kind, lifetime: reference.lifetime, ..params.clone() };
+        let (seconds, lifetime) = {
+            let estimates = &mut self.0.borrow_mut().estimates;
+            let known = estimates.iter().find(|(other, _)| *other == key).map(|(_, it)| *it);
+            let estimate = known.or_else(|| estimate_cheapest(params, reference))?;
+            estimates.retain(|(other, _)| other.kind != kind);
+            estimates.push((key, estimate));
+            estimate
+        };
         let best = self.get(params, kind, lifetime);
         let rounded_total = |cost: &Cost| cost.total(params).map(|total| rounded(total).0);
         let best_total = rounded_total(&best)?;
@@ -283,7 +315,17 @@ impl Costs {
         {
             return Some((selected.lifetime.as_s_f64(), selected));
         }
-        Some((if lifetime == rounded_optimum { optimum } else { lifetime.as_s_f64() }, best))
+        Some((seconds, best))
+    }
+
+    /// Returns true if the selected lifetime is about as good as the cheapest. Being close is not
+    /// enough, because late renewals can make a slightly shorter lifetime far more expensive.
+    pub fn is_near_cheapest(&self, params: &Params) -> bool {
+        self.cheapest(params, params.kind).is_some_and(|(seconds, best)| {
+            let extra = self.selected(params).suspicion_cost(params) - best.suspicion_cost(params);
+            (seconds / params.lifetime.as_s_f64() - 1.0).abs() < NEAR_CHEAPEST
+                && best.total(params).is_some_and(|total| extra < NEAR_CHEAPEST * total)
+        })
     }
 
     /// Returns the finished measurements of a kind, by ascending lifetime.

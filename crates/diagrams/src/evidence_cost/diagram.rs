@@ -36,9 +36,6 @@ pub struct EvidenceCost {
 /// The largest clock drift that a lease holder allows for.
 const DRIFT: Ratio = Ratio::percent(1);
 
-/// The relative distance from the cheapest lifetime within which a lifetime counts as near it.
-const NEAR_CHEAPEST: f64 = 0.2;
-
 /// The servers that follow the replicas: the lock service and the storage.
 const SERVICE_NODES: u64 = 2;
 
@@ -203,7 +200,7 @@ impl ClusterDiagram for EvidenceCost {
         };
         let relative_change = cheapest_seconds / params.lifetime.as_s_f64() - 1.0;
         let title = match relative_change {
-            _ if relative_change.abs() < NEAR_CHEAPEST => tr!("Near the lowest cost"),
+            _ if self.costs.is_near_cheapest(params) => tr!("Near the lowest cost"),
             ..0.0 => tr!("Lifetime too long"),
             _ => tr!("Lifetime too short"),
         };
@@ -242,13 +239,10 @@ impl ClusterDiagram for EvidenceCost {
         let selected = self.costs.selected(params);
         let cheapest_seconds =
             self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);
-        let is_near_cheapest = cheapest_seconds.is_some_and(|cheapest_seconds| {
-            (cheapest_seconds / params.lifetime.as_s_f64() - 1.0).abs() < NEAR_CHEAPEST
-        });
         let detects_quickly =
             selected.usable && selected.downtime.is_some_and(|downtime| downtime < Time::ms(500));
         vec![
-            ("least", is_near_cheapest && params.lifetime < Time::s(1)),
+            ("least", self.costs.is_near_cheapest(params) && params.lifetime < Time::s(1)),
             ("quick", detects_quickly),
             ("long", cheapest_seconds.is_some_and(|cheapest_seconds| cheapest_seconds > 30.0)),
         ]

@@ -6,6 +6,7 @@ use super::suspicions;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::{Cure, Explanation};
 use i18n::tr;
+use machine::Ratio;
 use scene::Token;
 use scene::number::duration;
 
@@ -55,18 +56,24 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
             trip = duration(params.network.latency.as_us() * 2),
             lifetime = duration(params.lifetime.as_us()),
         );
-        let best = costs.cheapest(params, params.kind).map(|(_, best)| best.lifetime);
-        let cure =
-            best.filter(|lifetime| lifetime.as_s_f64() <= LINK_LIFETIME_MAX).map(|lifetime| Cure {
-                label: tr!("Use the cheapest lifetime"),
-                settings: vec![("life", format!("{}ms", lifetime.as_us() / 1_000))],
-            });
-        return Some(Explanation { cause, cure });
+        return Some(Explanation { cause, cure: use_cheapest(params, costs) });
     }
     let total = selected.total(params)?;
     let suspicion_cost = selected.suspicion_cost(params);
     if suspicion_cost < total / 4.0 {
         return None;
+    }
+    let mut lossless = params.clone();
+    lossless.network.loss = Ratio::ZERO;
+    if selected.suspicion_cost(&lossless) > suspicion_cost / 2.0 {
+        let cause = tr!(
+            "Message delays vary, so some renewals arrive too late. At ${price} each, false \
+             suspicions cost {cost} a year.",
+            price = params.suspicion_price,
+            cost = dollars(suspicion_cost),
+        );
+        let cure = use_cheapest(params, costs).filter(|_| !costs.is_near_cheapest(params));
+        return Some(Explanation { cause, cure });
     }
     let cause = tr!(
         "At {loss} message loss, renewals fail and a live node is suspected. At ${price} each, \
@@ -80,6 +87,15 @@ pub fn explanation(params: &Params, costs: &Costs) -> Option<Explanation> {
         settings: vec![("renewals", renewals.to_string())],
     });
     Some(Explanation { cause, cure })
+}
+
+/// Offers the cheapest lifetime, if a link can set it.
+fn use_cheapest(params: &Params, costs: &Costs) -> Option<Cure> {
+    let (_, Cost { lifetime, .. }) = costs.cheapest(params, params.kind)?;
+    (lifetime.as_s_f64() <= LINK_LIFETIME_MAX).then(|| Cure {
+        label: tr!("Use the cheapest lifetime"),
+        settings: vec![("life", format!("{}ms", lifetime.as_us() / 1_000))],
+    })
 }
 
 /// Returns the number of renewals per lifetime that would cost least, if it saves a tenth or more.

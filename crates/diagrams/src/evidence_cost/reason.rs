@@ -46,7 +46,7 @@ pub fn reason(params: &Params, costs: &Costs) -> Option<Reason> {
 /// latency or the end of the range sets that lifetime.
 fn balance(params: &Params, costs: &Costs) -> Option<Cause> {
     let (_, best) = costs.cheapest(params, params.kind)?;
-    let [renewals, downtime] = best.yearly(params)?;
+    let (renewals, [_, downtime]) = (best.message_cost(params), best.yearly(params)?);
     let fact = describe_costs("balanced-costs", params, &best)?;
     let sentence = tr!(
         "Changing the lifetime lowers one cost and raises the other, so their sum is lowest where \

@@ -172,7 +172,8 @@ fn interval(params: &Params) -> Time {
     params.lifetime / (params.renewals * TICKS) * TICKS
 }
 
-fn swim(params: &Params) -> Swim {
+/// Returns the timers of SWIM.
+pub fn swim(params: &Params) -> Swim {
     let period = interval(params);
     Swim { period, probe_timeout: period / 3, proxies: PROXIES, suspicion_timeout: period }
 }

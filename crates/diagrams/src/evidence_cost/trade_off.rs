@@ -21,6 +21,8 @@ const SHORTEST: f64 = 0.1;
 const LONGEST: f64 = 30.0;
 /// The number of segments in a curve.
 const SEGMENTS: u32 = 192;
+/// The number of segments within which a cliff falls through half of the plot.
+const CLIFF_SEGMENTS: usize = 8;
 /// The number of translucent layers that fade the areas.
 const FADE_LAYERS: u8 = 24;
 /// The distance from the draggable point within which a drag can start, in pixels.
@@ -107,7 +109,7 @@ struct Chart<'a> {
     params: &'a Params,
     costs: &'a Costs,
     plot: Plot,
-    /// Each usable lifetime in seconds, with the yearly cost of its renewals and of its downtime.
+    /// Each usable lifetime in seconds, with the yearly cost of its messages and of its downtime.
     measured: Vec<(f64, [f64; 2])>,
     /// The end of the x axis, in seconds.
     longest: f64,
@@ -126,14 +128,13 @@ impl<'a> Chart<'a> {
         machine::sort(&mut lifetimes);
         let measurements =
             lifetimes.into_iter().map(|lifetime| costs.get(params, params.kind, lifetime));
-        let measured: Vec<_> = measurements
-            .filter_map(|cost| Some((cost.lifetime.as_s_f64(), cost.yearly(params)?)))
-            .collect();
-        let lowest_total = measured
-            .iter()
-            .map(|(_, [renewals, downtime])| renewals + downtime)
-            .reduce(f64::min)
-            .unwrap_or(1.0);
+        let totals = measurements.clone().filter_map(|cost| cost.total(params));
+        let lowest_total = totals.reduce(f64::min).unwrap_or(1.0);
+        let measured = measurements.filter_map(|cost| {
+            let [_, downtime] = cost.yearly(params)?;
+            Some((cost.lifetime.as_s_f64(), [cost.message_cost(params), downtime]))
+        });
+        let measured = measured.collect();
         let selected_total = costs.selected(params).total(params).unwrap_or(0.0);
         // The axis has four round steps, and shows the bottom of the U and the selected point.
         let step = (3.0 * lowest_total).max(1.15 * selected_total) / 4.0;
@@ -151,6 +152,12 @@ impl<'a> Chart<'a> {
 
     fn point(&self, lifetime: f64, cost: f64) -> Point {
         self.plot.point(self.share(lifetime), cost / self.cost_max)
+    }
+
+    /// Returns the cost of false suspicions, which falls too abruptly to be interpolated.
+    fn suspicion_cost(&self, lifetime: f64) -> f64 {
+        let lifetime = Time::us(libm::round(lifetime * 1e6) as u64);
+        Cost { lifetime, ..self.costs.selected(self.params) }.suspicion_cost(self.params)
     }
 
     /// Returns both costs at a lifetime, by a power law between the two nearest measurements.
@@ -207,7 +214,8 @@ impl<'a> Chart<'a> {
         for step in 0..=SEGMENTS {
             let lifetime = first * libm::pow(last / first, f64::from(step) / f64::from(SEGMENTS));
             let Some([messages, downtime]) = self.interpolate(lifetime) else { continue };
-            for (curve, cost) in curves.iter_mut().zip([messages, messages + downtime]) {
+            let renewals = messages + self.suspicion_cost(lifetime);
+            for (curve, cost) in curves.iter_mut().zip([renewals, renewals + downtime]) {
                 curve.push(self.point(lifetime, cost));
             }
         }
@@ -326,7 +334,10 @@ impl<'a> Chart<'a> {
         has_sketches: bool,
     ) {
         let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT && !has_sketches);
-        let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0;
+        let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0
+            || self.measured.iter().any(|(lifetime, [messages, _])| {
+                *messages < self.cost_max && self.suspicion_cost(*lifetime) > *messages
+            });
         let renewals = match (has_suspicion_cost, is_wide) {
             (false, true) => tr!("Messages\nA short lifetime needs\nconstant renewals."),
             (false, false) => tr!("Messages\nfor renewals"),
@@ -338,9 +349,17 @@ impl<'a> Chart<'a> {
         } else {
             tr!("Downtime\nafter crashes")
         };
+        // Late renewals make the curve start with a cliff, under which no label fits.
+        let starts_at_top = messages.first().is_some_and(|start| start.y <= rect.y + 1.0);
+        let has_cliff =
+            starts_at_top && messages.get(CLIFF_SEGMENTS).is_some_and(|at| at.y > rect.center().y);
+        if has_cliff {
+            let at = messages[0].offset(0.0, rect.h / 5.0);
+            self.plot.draw_callout(scene, (renewals, Token::Blue), at, Point::new(24.0, 0.0));
+        }
         // Each label has the high end of its curve, and the x direction from there into the plot.
         let labels = [
-            ((renewals, Token::Blue), messages.first(), 1.0),
+            ((renewals, Token::Blue), messages.first().filter(|_| !has_cliff), 1.0),
             ((crashes, Token::Red), total.last(), -1.0),
         ];
         for (text, end, inward) in labels {

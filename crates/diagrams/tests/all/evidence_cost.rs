@@ -169,7 +169,7 @@ fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
 
 #[test]
 fn the_cheapest_lifetime_has_one_price() {
-    for (harm, life) in [(200, "2.3"), (100_000, "0.10")] {
+    for (harm, life) in [(200, "2.3"), (100_000, "0.11")] {
         let mut figure = run(&format!("evidence-cost?harm={harm}"));
         let hits = ["trade-off", "methods"].map(|view| drawn(figure.as_mut(), view).hits).concat();
         let selected = run(&format!("evidence-cost?harm={harm}&life={life}s")).report().headline;
@@ -236,5 +236,5 @@ fn the_chart_explains_missing_curves_and_a_minimum_at_its_end() {
     };
     assert!(shows("harm=200&lat=500ms", "1 s and less"));
     assert!(!shows("harm=200", "No curve"));
-    assert!(shows("harm=100000", "shortest lifetime tried"));
+    assert!(shows("harm=100000&lat=10ms", "shortest lifetime tried"));
 }

@@ -40,6 +40,49 @@ fn round(method: &str, nodes: f64, arrives: f64) -> (f64, f64) {
     }
 }
 
+/// Returns the probability that a suspicion begins in a round, which takes a success followed by
+/// enough failures. It has this closed form only if every round ends within its interval.
+/// `evidence_cost_lapses` checks slower networks.
+fn suspicion_probability(figure: &dyn Figure, interval: f64, succeeds: f64) -> Option<f64> {
+    let value = |id| setting(figure, id);
+    let (latency, loss, method) =
+        (value("lat") / 1e6, value("loss") / 1e6, figure.param_value("kind")?);
+    let jitter = match &*figure.param_value("shape")? {
+        "fixed" => 0.0,
+        "uniform" => latency * value("jitter") / 1e6,
+        _ => return None,
+    };
+    // A read is of no use if the reader and all that answer lack the new heartbeat.
+    let useless = match &*method {
+        "reads" if 3.0 * jitter > latency => return None,
+        "reads" => {
+            let lacks = if jitter > 0.0 { f64::midpoint(1.0, loss) } else { loss };
+            let (answers, peers) = (libm::floor(value("n") / 2.0), value("n") - 1.0);
+            loss * (answers * pow(lacks, answers - 1.0) + (peers - answers) * pow(lacks, answers))
+                / peers
+        }
+        _ => 0.0,
+    };
+    let succeeds = succeeds * (1.0 - useless);
+    let fails = 1.0 - succeeds;
+    // The last renewal of a lifetime is due just as the evidence expires.
+    let with_late_share =
+        |late: f64| succeeds * pow(fails, value("renewals") - 1.0) * (fails + succeeds * late);
+    let probability = match &*method {
+        "swim" => succeeds * fails,
+        // A holder renews sooner, to allow for a drift of 1 %.
+        "lease" => with_late_share(1.0) * 1.01 / 0.99,
+        _ if jitter <= 0.0 => with_late_share(0.0),
+        "reads" | "certificate" => with_late_share(0.5),
+        // The difference of two delays is triangular, and must exceed the time to the next tick.
+        _ => {
+            let tick = interval / 32.0 / (2.0 * jitter);
+            with_late_share((1.0 - pow((1.0 - tick).max(0.0), 3.0)) / (6.0 * tick))
+        }
+    };
+    (2.0 * (latency + jitter) < 0.98 * interval && 6.0 * jitter < interval).then_some(probability)
+}
+
 fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
     let must_balance = match claim.cause.kind {
         "yearly-costs" => false,
@@ -53,9 +96,8 @@ fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
     let interval = lifetime / value("renewals");
     let (messages, succeeds) = round(&method, nodes, 1.0 - value("loss") / 1e6);
     let rounds = SECONDS_PER_YEAR / interval;
-    // A suspicion begins when a success is followed by enough failures.
-    let failures = if method == "swim" { 1.0 } else { value("renewals") };
-    let suspicions = rounds * succeeds * pow(1.0 - succeeds, failures) * value("alarm");
+    let suspicions = suspicion_probability(claim.figure, interval, succeeds)
+        .map(|it| rounds * it * value("alarm"));
     let messages = rounds * messages * value("price") / 1e6;
     let downtime = value("crashes") * wait / 60.0 * value("harm");
     let is_near = |name, dollars: f64, tolerance: f64| {
@@ -73,7 +115,7 @@ fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
     let is_selected = (lifetime * 1e6 - value("life")).abs() < 1.0;
     Some(
         is_near("messages", messages, 0.1)
-            && is_near("suspicions", suspicions, 1e-3)
+            && suspicions.is_none_or(|suspicions| is_near("suspicions", suspicions, 1e-3))
             && is_near("downtime", downtime, 1e-3)
             && (shortest - delays..=lifetime + spread + delays).contains(&wait)
             && if must_balance { is_balanced } else { is_selected },

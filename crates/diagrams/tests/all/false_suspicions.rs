@@ -7,8 +7,9 @@ const SECONDS_PER_YEAR: f64 = 31_557_600.0;
 
 #[test]
 fn a_suspicion_counts_once_however_long_it_lasts() {
-    // A renewal every 5 s succeeds with probability 1/4. A suspicion is a success and two failures.
-    let expected = SECONDS_PER_YEAR / 5.0 * 0.25 * 0.75 * 0.75;
+    // A renewal every 4.9 s succeeds with probability 1/4. A lapse is a success and a failure,
+    // because the next renewal starts only as the lease ends.
+    let expected = SECONDS_PER_YEAR / 4.9 * 0.25 * 0.75;
     let found = amount(run("evidence-cost?life=10s&harm=200&loss=50%").as_ref(), "suspicions");
     assert!((found / expected - 1.0).abs() < 1e-3, "{found}, not {expected}");
 }
@@ -19,7 +20,8 @@ fn the_calculated_rate_matches_simulated_heartbeats() {
     // two arrivals, so that jitter causes no suspicion.
     let simulated = run("partitions?kind=healthy&det=fixed&hb=250ms&to=625ms&base=50%&len=30s");
     let per_minute = amount(simulated.as_ref(), "rate");
-    let per_year = amount(run("evidence-cost?kind=all&life=500ms&loss=50%").as_ref(), "suspicions");
+    let per_year =
+        amount(run("evidence-cost?kind=all&life=500ms&loss=50%&jitter=0%").as_ref(), "suspicions");
     let calculated = per_year / SECONDS_PER_YEAR * 60.0;
     assert!((calculated / per_minute - 1.0).abs() < 0.15, "{calculated}, not {per_minute}");
 }
@@ -27,7 +29,7 @@ fn the_calculated_rate_matches_simulated_heartbeats() {
 #[test]
 fn the_reason_separates_renewals_from_false_suspicions() {
     let reason = run("evidence-cost?life=10s&harm=200&loss=4%").reason().expect("a reason").text;
-    assert!(reason.contains("renewals cost $64 a year, false suspicions cost $36"), "{reason}");
+    assert!(reason.contains("renewals cost $64 a year, false suspicions cost $470"), "{reason}");
 }
 
 #[test]

@@ -26,6 +26,7 @@ mod evidence;
 mod evidence_causes;
 mod evidence_cost;
 mod evidence_cost_causes;
+mod evidence_cost_lapses;
 mod examples;
 mod false_suspicions;
 mod first_screen;
