@@ -57,6 +57,7 @@ pub static ENTRY: Entry = Entry {
     ),
     legend: &legend::LEGEND,
     views: VIEWS,
+    keeps_violations: true,
     models: &[
         "wait-all",
         "wait-one",

@@ -64,6 +64,7 @@ pub static ENTRY: Entry = Entry {
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
+    keeps_violations: true,
     retired: &[("chain", "comparison"), ("history", "cluster")],
     legend: &SYMBOLS,
     ..cluster::entry::<diagram::Guardian>("guardian", 9)

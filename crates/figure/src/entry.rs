@@ -65,6 +65,8 @@ pub struct Entry {
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
+    /// True if the main picture shows a violation for the rest of the run.
+    pub keeps_violations: bool,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     pub causal: &'static [&'static str],
     /// One sentence of instructions, which appears under the picture when no guide is running.
@@ -112,6 +114,7 @@ impl Entry {
             views: &[],
             retired: &[],
             history: false,
+            keeps_violations: false,
             // Messages, processes and operations, by the prefixes of `RunTarget`.
             causal: &["m", "n", "o"],
             hint: tr!(const "Point at anything in the picture."),

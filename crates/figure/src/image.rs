@@ -14,7 +14,7 @@ use scene::Scene;
 use svg::Coloring;
 
 pub use compose::append_scene;
-pub use footer::{append_footers, link_height};
+pub use footer::{PrintedLink, append_footers};
 pub use print::{BOOK_SIZE, PrintOptions, print_scene, render_print};
 pub use span::{Span, span_from};
 

@@ -156,8 +156,8 @@ pub trait Figure {
     /// Returns a good time for a static image of the computed run. That is shortly after the first
     /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
     ///
-    /// A violation at the start of the run counts only if a fault or an intervention precedes it.
-    /// Otherwise it is an effect of starting up, and the picture is still almost empty.
+    /// The picture may still be almost empty at the start of the run. A violation there yields to a
+    /// later time that shows a violation too, unless a fault or an intervention precedes it.
     fn representative_time(&self) -> Time {
         let (end, marks) = (self.end(), self.report().marks);
         let one_percent = Time::us(end.as_us() / 100);
@@ -165,7 +165,9 @@ pub trait Figure {
             |mark: &&Mark| matches!(mark.kind, MarkKind::Cut | MarkKind::Crash | MarkKind::Act);
         let start_up = (one_percent * 20).min(START_UP_MAX);
         let earliest = marks.iter().find(is_cause).map_or(start_up, |mark| mark.at.min(start_up));
-        let violation = marks.iter().find(|it| it.kind == MarkKind::Verdict && it.at >= earliest);
+        let mut violations = marks.iter().filter(|mark| mark.kind == MarkKind::Verdict);
+        let first = violations.clone().next().filter(|_| !self.entry().keeps_violations);
+        let violation = violations.find(|mark| mark.at >= earliest).or(first);
         let time = violation.map_or(one_percent * 55, |mark| mark.at + one_percent * 2);
         // Between two steps, a picture is in motion.
         let nearest_step = Time::s((time + Time::ms(500)).as_us() / Time::s(1).as_us());

@@ -30,6 +30,8 @@ const FINAL_PAUSE_MS: u32 = 2_000;
 pub struct Format<'a> {
     /// The width and height in CSS pixels.
     pub size: (f32, f32),
+    /// True if the link must fit into `size`. Otherwise a long link adds to the height.
+    pub is_size_exact: bool,
     /// The shortest time between two pictures, in milliseconds.
     pub frame_ms: u32,
     /// A link for which each frame leaves room. [`image::append_footers`] prints it there.
@@ -39,7 +41,7 @@ pub struct Format<'a> {
 impl Default for Format<'_> {
     /// Returns the format of a GIF.
     fn default() -> Self {
-        Self { size: (1280.0, 720.0), frame_ms: 80, link: None }
+        Self { size: (1280.0, 720.0), is_size_exact: false, frame_ms: 80, link: None }
     }
 }
 
@@ -95,6 +97,12 @@ impl Slides {
     #[must_use]
     pub fn scale(&self) -> f32 {
         self.layout.scale
+    }
+
+    /// Returns the link for which each frame leaves room.
+    #[must_use]
+    pub fn link(&self) -> Option<&image::PrintedLink> {
+        self.layout.link.as_ref()
     }
 
     /// Returns the time for which each frame is shown, in milliseconds.

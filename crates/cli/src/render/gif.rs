@@ -33,7 +33,8 @@ impl<'a> Gif<'a> {
              for fewer pixels"
         );
         check_frame_pixels((width, height), args.scale.unwrap_or(1.0))?;
-        Ok(Self { args, format: Format { size: (width, height), link, ..default } })
+        let is_size_exact = args.size.is_some();
+        Ok(Self { args, format: Format { size: (width, height), is_size_exact, link, ..default } })
     }
 
     /// Returns the file, with `description` in its metadata.
@@ -45,7 +46,7 @@ impl<'a> Gif<'a> {
     ) -> Result<Vec<u8>> {
         let mut scenes: Vec<Scene> = (0..).map_while(|index| slides.draw(index)).collect();
         let legend = if self.args.legend { slides.entry().legend } else { &[] };
-        image::append_footers(&mut scenes, legend, self.format.link);
+        image::append_footers(&mut scenes, legend, slides.link());
         let theme = self.args.raster_theme();
         let frame = |(scene, ms)| Frame { svg: to_svg(&scene, theme), ms };
         let frames: Vec<Frame> = scenes.into_iter().zip(slides.durations_ms()).map(frame).collect();

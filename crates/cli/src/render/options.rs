@@ -111,7 +111,8 @@ impl PictureArgs {
     pub fn print_options(&self, view: Option<usize>, link: &str) -> PrintOptions {
         let defaults = PrintOptions::for_view(view, link);
         let size = self.size.unwrap_or(defaults.size);
-        PrintOptions { size, theme: self.theme, legend: self.legend, ..defaults }
+        let is_size_exact = self.size.is_some();
+        PrintOptions { size, is_size_exact, theme: self.theme, legend: self.legend, ..defaults }
     }
 
     /// The theme of a PNG or GIF, which cannot follow the reader's system setting.

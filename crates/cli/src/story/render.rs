@@ -12,7 +12,7 @@ use crate::render::options::{
 use crate::{ExitStatus, parsers};
 use anyhow::{Context, Result, anyhow, ensure};
 use diagrams::ENTRIES;
-use figure::image::{self, PrintOptions};
+use figure::image::{self, PrintOptions, PrintedLink};
 use lab::slides::{self, Slides};
 use lessons::Step;
 use lessons::story::{ReachedStep, Story};
@@ -191,7 +191,10 @@ impl Args {
         let mut options = PrintOptions::for_view(view, &last.link);
         figure.seek(from);
         let link = self.picture.with_link.then(|| options.replay_url(figure, &last.link));
-        let link_height = link.as_deref().map_or(0.0, |link| image::link_height(link, width));
+        let is_size_exact = self.picture.size.is_some();
+        let printed =
+            link.as_deref().map(|it| PrintedLink::new(it, (width, height), is_size_exact));
+        let link_height = printed.as_ref().map_or(0.0, PrintedLink::reserved_height);
         options.size = (width, height - link_height);
         let draw = |index: u64| {
             figure.seek(from + (to - from) * index / (FRAMES - 1));
@@ -199,7 +202,7 @@ impl Args {
         };
         let mut scenes: Vec<_> = (0..FRAMES).map(draw).collect();
         let legend = if self.picture.legend { entry.legend } else { &[] };
-        image::append_footers(&mut scenes, legend, link.as_deref());
+        image::append_footers(&mut scenes, legend, printed.as_ref());
 
         let theme = self.picture.raster_theme();
         let frame = |(number, scene)| Frame {

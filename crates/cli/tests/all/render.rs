@@ -91,7 +91,11 @@ fn a_bare_id_is_never_drawn_at_an_empty_moment() {
         let mut figure = entry.open(&params::Link::default());
         while figure.work(image::SLICE) {}
         let (time, end) = (figure.representative_time(), figure.end());
-        assert!(time >= end / 5, "{} is drawn at {time} s of {end} s", entry.id);
+        let is_violation = |mark: &figure::Mark| mark.kind == figure::MarkKind::Verdict;
+        let last = figure.report().marks.into_iter().rfind(is_violation);
+        // Only the run's last violation justifies an early moment.
+        let earliest = last.map_or(end / 5, |mark| mark.at.min(end / 5));
+        assert!(time >= earliest, "{} is drawn at {time} s of {end} s", entry.id);
         let mut items_at = |time: Time| {
             figure.seek(time);
             image::print_scene(figure.as_mut(), &PrintOptions::default()).items.len()
@@ -125,4 +129,38 @@ fn a_png_has_the_requested_size_scale_and_theme() {
     assert!(plain.data() != draw("--theme dark").data());
     let double = draw("--scale 2.5");
     assert_eq!((double.width(), double.height()), (800, 600));
+}
+
+#[test]
+fn an_early_violation_is_drawn_unless_a_later_moment_shows_one() {
+    for (link, ms) in [
+        ("hol", 221),
+        ("quorums?r=1&w=1", 528),
+        ("flp-triangle", 550),
+        ("guarantees?rate=50", 2_200),
+        ("guardian?guard=commit-wait&rate=50", 1_650),
+    ] {
+        let (mut figure, _) = lab::open::link(link).expect("a known diagram");
+        image::run_to_end(figure.as_mut());
+        let time = lessons::opening_time(figure.as_ref());
+        assert!(time.as_us().abs_diff(ms * 1_000) < 1_000, "{link} is drawn at {time} s");
+    }
+    assert!(bivalent("render hol").out.contains("packet 4 is lost"));
+}
+
+#[test]
+fn an_explicit_size_is_exact_however_long_the_link_is() {
+    let folder = folder("exact");
+    for (writes, is_whole) in [(30, true), (200, false)] {
+        let script: Vec<_> = (0..writes).map(|ms| format!("ic1-1@1.{ms:03}")).collect();
+        let render = format!("render cap?len=2s&ev={} --size 480x360", script.join(","));
+        let svg = bivalent(&render).out;
+        assert!(svg.contains("0 0 480 360") && svg.contains("&amp;fp="), "{svg}");
+        assert_eq!(svg.contains("…</text>"), !is_whole, "{svg}");
+        let [png, gif] = ["x.png", "x.gif"].map(|name| folder.join(name));
+        assert_eq!(bivalent(&format!("{render} -o {}", png.display())).status, 0);
+        assert_eq!(pixels(&png).height(), 360);
+        assert_eq!(bivalent(&format!("{render} --at 0 -o {}", gif.display())).status, 0);
+        assert_eq!(fs::read(gif).expect("a GIF")[8..10], 360_u16.to_le_bytes());
+    }
 }

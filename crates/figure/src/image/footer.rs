@@ -6,7 +6,7 @@
 use super::append_scene;
 use crate::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
-use scene::metrics::{text_width, wrap};
+use scene::metrics::{ellipsize, text_width, wrap};
 use scene::{Address, Hit, Item, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The distance of the legend and the link from the sides.
@@ -25,26 +25,22 @@ const SAMPLE_GAP: f32 = 6.0;
 const ROW_GAP: f32 = 7.0;
 const BELOW_LEGEND: f32 = 2.0;
 const LINK_TEXT: TextStyle = TextStyle::new(10.0);
-/// The number of a link's lines for which the picture makes room. Further lines enlarge the image.
-const LINK_LINES: f32 = 3.0;
+/// The number of a link's lines for which every picture makes room.
+const LINK_LINES: usize = 3;
+/// The largest share of an exact height that a longer link takes.
+const LINK_SHARE_MAX: f32 = 0.25;
 
 /// Extends all scenes downwards by the same height: with a legend of those `symbols` that any of
 /// them contains, and then with the link.
-pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Option<&str>) {
+pub fn append_footers(scenes: &mut [Scene], symbols: &[LegendSymbol], link: Option<&PrintedLink>) {
     let is_used = |symbol: &&LegendSymbol| scenes.iter().any(|scene| is_drawn(symbol, scene));
     let drawn: Vec<&LegendSymbol> = symbols.iter().filter(is_used).collect();
     for scene in scenes {
         append_legend(scene, &drawn);
-        if let Some(address) = link {
-            PrintedLink::new(address, scene.width).append_to(scene);
+        if let Some(link) = link {
+            link.append_to(scene);
         }
     }
-}
-
-/// Returns the height that a picture of this width gives up for the link below it.
-#[must_use]
-pub fn link_height(address: &str, width: f32) -> f32 {
-    PrintedLink::new(address, width).height().min(LINK_LINES * LINE_HEIGHT)
 }
 
 fn append_legend(scene: &mut Scene, drawn: &[&LegendSymbol]) {
@@ -107,14 +103,18 @@ fn appearance(item: &Item) -> Option<(Option<Shape>, Token)> {
 }
 
 /// A link in small print, broken into lines.
-struct PrintedLink<'a> {
-    address: &'a str,
+pub struct PrintedLink {
+    address: String,
     lines: Vec<String>,
+    /// The number of lines for which the picture makes room. Further lines enlarge the image.
+    reserved_lines: usize,
 }
 
-impl<'a> PrintedLink<'a> {
-    /// Breaks `address` at any character, to fit a picture that is `width` pixels wide.
-    fn new(address: &'a str, width: f32) -> Self {
+impl PrintedLink {
+    /// Breaks `address` at any character, to fit an image of this size. If the size is exact, a
+    /// link that would crowd out the picture ends in an ellipsis.
+    #[must_use]
+    pub fn new(address: &str, (width, height): (f32, f32), is_size_exact: bool) -> Self {
         let width = width - 2.0 * MARGIN;
         let mut lines = vec![String::new()];
         for character in address.chars() {
@@ -125,23 +125,31 @@ impl<'a> PrintedLink<'a> {
                 lines.push(character.into());
             }
         }
-        Self { address, lines }
+        let room = if is_size_exact { (height * LINK_SHARE_MAX / LINE_HEIGHT) as usize } else { 0 };
+        let reserved_lines = lines.len().min(room.max(LINK_LINES));
+        if is_size_exact {
+            let rest = lines.split_off(reserved_lines - 1).concat();
+            lines.push(ellipsize(&rest, LINK_TEXT.font, width));
+        }
+        Self { address: address.to_owned(), lines, reserved_lines }
     }
 
-    fn height(&self) -> f32 {
-        LINE_HEIGHT * self.lines.len() as f32
+    /// Returns the height that the picture gives up for the link below it.
+    #[must_use]
+    pub fn reserved_height(&self) -> f32 {
+        LINE_HEIGHT * self.reserved_lines as f32
     }
 
     /// Extends the scene downwards with the link.
-    fn append_to(self, scene: &mut Scene) {
-        let area = Rect::new(0.0, scene.height, scene.width, self.height());
+    fn append_to(&self, scene: &mut Scene) {
+        let area = Rect::new(0.0, scene.height, scene.width, LINE_HEIGHT * self.lines.len() as f32);
         scene.height = area.bottom();
-        for (line, text) in self.lines.into_iter().enumerate() {
+        for (line, text) in self.lines.iter().cloned().enumerate() {
             let middle = area.y + LINE_HEIGHT * (line as f32 + 0.5);
             scene.text_middle(Point::new(MARGIN, middle), text, LINK_TEXT.muted());
         }
-        if svg::is_url(self.address) {
-            scene.add_hit(Hit::new(Address(self.address), tr!("Open this run"), area));
+        if svg::is_url(&self.address) {
+            scene.add_hit(Hit::new(Address(&self.address), tr!("Open this run"), area));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Pictures for print: one view without its controls, with an optional legend and link.
 
-use super::{footer, replay_url, scene_to_svg};
+use super::{PrintedLink, footer, replay_url, scene_to_svg};
 use crate::{Figure, Frame};
 use scene::Scene;
 use svg::Coloring;
@@ -16,9 +16,10 @@ const WIDE_SIZE: (f32, f32) = (915.0, 472.0);
 pub struct PrintOptions {
     /// An index into [`Entry::views`](crate::Entry::views), or `None` for all views together.
     pub view: Option<usize>,
-    /// The width and height in CSS pixels. They include three lines of the link. Its further lines
-    /// and a legend add to the height.
+    /// The width and height in CSS pixels. A legend adds to the height.
     pub size: (f32, f32),
+    /// True if the link must fit into `size`. Otherwise a long link adds to the height.
+    pub is_size_exact: bool,
     /// The source of the colours.
     pub theme: Coloring,
     /// The span of the time axis, as a multiple of its default span. See [`span_from`](super::span_from).
@@ -32,7 +33,15 @@ pub struct PrintOptions {
 impl Default for PrintOptions {
     fn default() -> Self {
         let (view, theme) = (Some(0), Coloring::Light);
-        Self { view, size: BOOK_SIZE, theme, zoom: 1.0, legend: false, link: None }
+        Self {
+            view,
+            size: BOOK_SIZE,
+            is_size_exact: false,
+            theme,
+            zoom: 1.0,
+            legend: false,
+            link: None,
+        }
     }
 }
 
@@ -97,12 +106,13 @@ pub fn render_print(figure: &mut dyn Figure, options: &PrintOptions) -> String {
 /// Draws the scene that [`render_print`] writes.
 pub fn print_scene(figure: &mut dyn Figure, options: &PrintOptions) -> Scene {
     let (width, height) = options.size;
-    let link = options.link.as_deref();
-    let height = height - link.map_or(0.0, |address| footer::link_height(address, width));
+    let link =
+        options.link.as_deref().map(|it| PrintedLink::new(it, options.size, options.is_size_exact));
+    let height = height - link.as_ref().map_or(0.0, PrintedLink::reserved_height);
     let mut scene = Scene { print: true, ..Scene::default() };
     super::complete_view(figure, options.view);
     figure.draw(Frame { width, height, view: options.view, zoom: options.zoom }, &mut scene);
     let legend = if options.legend { figure.entry().legend } else { &[] };
-    footer::append_footers(std::slice::from_mut(&mut scene), legend, link);
+    footer::append_footers(std::slice::from_mut(&mut scene), legend, link.as_ref());
     scene
 }

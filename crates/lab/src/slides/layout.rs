@@ -2,7 +2,7 @@
 
 use super::Format;
 use super::caption::{Band, Caption, MARGIN_X, Page};
-use figure::image::{self, append_scene};
+use figure::image::{PrintedLink, append_scene};
 use figure::{Headline, Report, Tone, VerdictStatus};
 use scene::metrics::{ellipsize, text_width};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
@@ -47,6 +47,8 @@ pub struct Layout {
     pub picture_size: (f32, f32),
     /// The number of CSS pixels per layout unit.
     pub scale: f32,
+    /// The link below the caption.
+    pub link: Option<PrintedLink>,
     title_height: f32,
     result_height: f32,
 }
@@ -65,10 +67,12 @@ impl Layout {
         let title_height = (TITLE_HEIGHT_EMS * band.font_size()).round();
         let result_height =
             if has_result { (RESULT_HEIGHT_EMS * band.font_size()).round() } else { 0.0 };
-        let link_height = format.link.map_or(0.0, |link| image::link_height(link, width));
+        let link =
+            format.link.map(|it| PrintedLink::new(it, (width, height), format.is_size_exact));
+        let link_height = link.as_ref().map_or(0.0, PrintedLink::reserved_height);
         let texts_height = title_height + result_height + band.height() + link_height;
         let picture_size = (width, height - texts_height);
-        Self { band, picture_size, scale, title_height, result_height }
+        Self { band, picture_size, scale, link, title_height, result_height }
     }
 
     /// Draws a slide around a picture of [`Layout::picture_size`].
