@@ -9,7 +9,7 @@
 //! - `params` declares the parameters, and `chain` parses and prints the graph.
 //! - `edit` changes the graph in response to menus and drags.
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
-//! - `violations` checks a run against a vector.
+//! - `violations` checks a run against a vector, and `order` explains a missing order.
 //! - `result` measures each guarantee and writes the headline.
 //! - `stages` arranges the graph as a row. `boxes` and `lanes` draw that row as the main picture.
 //! - `trips` finds the service that answered a request, and `narration` describes those trips.
@@ -21,6 +21,7 @@ pub mod lattice;
 
 mod chain;
 mod compose;
+mod order;
 mod params;
 mod result;
 mod violations;
@@ -61,6 +62,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["store", "cache", "lat", "loss", "crash"],
     claims: &[diagram::UPPER_BOUND, diagram::COMPOSED, diagram::OWN_WRITES],
     views: VIEWS,
+    keeps_violations: true,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     ..cluster::entry::<diagram::Guarantees>("guarantees", 6)

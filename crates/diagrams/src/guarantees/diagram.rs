@@ -233,7 +233,7 @@ impl ClusterDiagram for Guarantees {
 
     fn reason(&self, params: &Params, report: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
         let (graph, composed) = self.computed(params);
-        narration::reason(params, (graph, &composed[0]), report)
+        narration::reason(params, (graph, &composed[0]), self.findings.as_ref(), report)
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {

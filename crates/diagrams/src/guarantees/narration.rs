@@ -5,10 +5,12 @@
 //! Every replica runs its own caches, so a sentence about a cache names the replica.
 
 use super::compose::{Composition, Graph};
-use super::lattice::Axis;
+use super::lattice::{Axis, SEQUENTIAL};
+use super::order;
 use super::params::Params;
 use super::target::ChainTarget;
 use super::trips::{self, Source, Trip};
+use super::violations::Findings;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterReport, Narrator};
 use crate::kit::parts::text::{key, series};
@@ -252,14 +254,28 @@ impl TripNarrator<'_> {
     }
 }
 
-/// Returns the reason for the stalest read, or else for the guarantees that the chain keeps.
+/// Returns the reason for a missing order, or for the stalest read that bears on the result, or else
+/// for the guarantees that the chain keeps.
 pub fn reason(
     params: &Params,
     (graph, composition): (&Graph, &Composition),
+    findings: Option<&Findings>,
     report: &ClusterReport<'_>,
 ) -> Option<Reason> {
-    let reads = report.operations().iter().filter(|operation| operation.answered_by(report.now));
-    let stale_reads = reads.filter_map(|read| Some((read.stale?.lag, read)));
+    let witness = match findings.and_then(|findings| findings.reported(composition, report.now)) {
+        Some(
+            (axis @ Axis::Order, SEQUENTIAL, violation) | (axis @ Axis::Visibility, _, violation),
+        ) => {
+            return Some(order::reason(axis, violation, report));
+        }
+        None | Some((Axis::Recency, ..)) => None,
+        // A stale read explains another violation only if it takes part in it.
+        Some((.., violation)) => Some(&violation.ops),
+    };
+    let reads = (0..).zip(report.operations()).filter(|(index, operation)| {
+        operation.answered_by(report.now) && witness.is_none_or(|ops| ops.contains(index))
+    });
+    let stale_reads = reads.filter_map(|(_, read)| Some((read.stale?.lag, read)));
     let stalest = stale_reads.max_by_key(|(age, _)| *age);
     if let Some((age, read)) = stalest {
         let trip = &Trip::of(read, graph, report, trips::client_delay(params))?;

@@ -68,6 +68,72 @@ fn confirms_reply(claim: &Claim<'_>) -> Option<bool> {
     Some(holds && reply.at.to_string() == claim.field("at"))
 }
 
+/// A client's request, as the trace has it.
+struct Request<'a> {
+    client: &'a str,
+    number: u32,
+    is_write: bool,
+    key: &'a str,
+    value: &'a str,
+}
+
+fn request<'a>(trace: &'a [TraceEvent], name: &'a str) -> Option<Request<'a>> {
+    let (client, number) = name.split_once(':')?;
+    let suffix = format!("(operation {number})");
+    let mut own = trace
+        .iter()
+        .filter(|it| it.kind == Client && is_at(it, client) && it.text.ends_with(&suffix));
+    let start = own.next()?;
+    let write = fact(start, "write-start");
+    let key = write.or_else(|| fact(start, "read-start"))?.field("key")?;
+    let value = write.or_else(|| fact(own.next()?, "read"))?.field("value")?;
+    Some(Request { client, number: number.parse().ok()?, is_write: write.is_some(), key, value })
+}
+
+/// Checks that no request of a witness can come first, because each has to follow another.
+fn confirms_order(claim: &Claim<'_>) -> Option<bool> {
+    if claim.cause.kind != "no-single-order" {
+        return None;
+    }
+    let names = claim.field("operations").split(',');
+    let requests: Vec<_> = names.map(|name| request(claim.past(), name).expect(name)).collect();
+    let precedes = |a: &Request<'_>, b: &Request<'_>| {
+        let is_tied = match claim.field("axis") {
+            "order" => a.number < b.number,
+            _ => a.number != b.number && a.number.div_ceil(2) == b.number.div_ceil(2),
+        };
+        // A write replaces another value, and a read returns the value of a write.
+        let depends =
+            if b.is_write { a.value != b.value } else { a.is_write && a.value == b.value };
+        (a.client == b.client && is_tied) || (a.key == b.key && depends)
+    };
+    Some(requests.iter().all(|b| requests.iter().any(|a| precedes(a, b))))
+}
+
+#[test]
+fn a_cycle_is_blamed_on_the_missing_order_and_not_on_staleness() {
+    for (level, script, observations) in [
+        (
+            "sequential",
+            "ic1-1@0.6,ic2-3@0.6,ic1-2@0.645,ic2-0@0.645",
+            "Client 1 wrote x = 1, and then read y = empty. Client 2 wrote y = 2, and then read \
+             x = empty.",
+        ),
+        (
+            "serializable",
+            "ic1-0@0.5,ic2-2@0.5,ic1-1@0.6,ic2-3@0.6,ic1-0@0.645,ic2-2@0.645,ic1-2@0.652,ic2-0@0.652",
+            "Client 1 read x = 1 and y = empty in one transaction. Client 2 read y = 2 and \
+             x = empty in one transaction.",
+        ),
+    ] {
+        let settings = "keys=2&pace=manual&values=ordered&jitter=0%&len=3s";
+        let link = format!("guarantees?chain=router:2:3,{level},{level}&{settings}&ev={script}");
+        let reason = bounded_run(&ENTRY, &link).reason().expect("a reason");
+        assert_eq!(reason.kind, "no-single-order");
+        assert!(reason.text.starts_with(observations), "{}", reason.text);
+    }
+}
+
 const KINDS: [&str; 5] =
     ["cache-hit", "cache-miss", "cache-fallback", "service-error", "other-replica"];
 
@@ -80,12 +146,13 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
 fn the_trace_confirms_every_cause() {
     let extra = [
         TWO_REPLICAS,
+        "guarantees?chain=router:2:3,sequential,sequential&keys=2&rate=40",
         "guarantees?pace=manual&chain=cache:token,store&ev=ic1-1@0.6,ic1-0@0.9,ic1-1@1.1,ic1-0@1.3",
         "guarantees?part=oneway&loss=5%&crash=30",
         "guarantees?chain=gateway:rekey:70%,cache:fallback,router:4:5,causal:80%,bounded&keys=2",
         "guarantees?chain=gateway:2:3,cache:60%:4,gateway:60%,store&clients=6&ev=zA@1,aA@1.5",
     ];
-    check_causes(ENTRY.id, &extra, &KINDS, &[cluster_causes::confirms, confirms]);
+    check_causes(ENTRY.id, &extra, &KINDS, &[cluster_causes::confirms, confirms, confirms_order]);
 }
 
 #[test]
