@@ -146,6 +146,7 @@ fn format_text(curves: &Curves, curve: &SliderCurve) -> String {
         table(&columns, &rows) + "\n",
         "Each cell has the mean, and its 95 % confidence interval in parentheses.\n".to_owned(),
         wrapped(&curve_table.caption, 0),
+        curves.remark(curve, &all).map(|remark| wrapped(remark, 0)).unwrap_or_default(),
     ];
     // No-break spaces are needed only on a web page.
     parts.concat().replace('\u{a0}', " ")

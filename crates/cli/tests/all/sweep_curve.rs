@@ -43,3 +43,10 @@ fn a_curve_that_does_not_exist_is_refused_with_the_reason() {
         assert!(printed.err.contains(reason), "{line}: {}", printed.err);
     }
 }
+
+#[test]
+fn a_surprising_fall_is_explained() {
+    let explains =
+        |link| bivalent(&format!("sweep {link} --curve lat")).out.contains("only a finished write");
+    assert_eq!(["cap?mode=ap", "cap?mode=cp&len=2s"].map(explains), [true, false]);
+}

@@ -9,7 +9,7 @@ use super::nemesis;
 use super::params::{Guard, Params};
 use super::seed_search::SeedSearch;
 use crate::kit::outcomes::{self, RunOutcome};
-use figure::curves::{Measure, Plot, Sample, Series, Unit};
+use figure::curves::{Measure, Plot, Sample, Series, Unit, occurred};
 use i18n::tr;
 use machine::Time;
 use scene::Token;
@@ -28,7 +28,7 @@ pub fn measure() -> Measure {
     };
     let with = Series {
         id: "with",
-        label: tr!(const "violating runs with the mechanism"),
+        label: tr!(const "tested runs that violate with the mechanism"),
         colour: Token::Blue,
         ..without
     };
@@ -78,8 +78,7 @@ pub fn sample(params: &Params) -> Sample {
     };
     let [without, with] = [false, true].map(violates);
     let outcome = RunOutcome::of(with, without);
-    let tested = [without, with].map(|violates| outcome.if_tested(violates));
-    tested.into_iter().chain(outcome.values()).collect()
+    [occurred(without), outcome.if_tested(with)].into_iter().chain(outcome.values()).collect()
 }
 
 /// Adds the requests and the faults of the attack on the store that lacks the mechanism.

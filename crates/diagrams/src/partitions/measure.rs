@@ -145,8 +145,16 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     if world.exhausted(&setup) {
         return Sample::new();
     }
-    let quality = writer.record.quality(params.nodes as usize, params.method(), params.length);
-    let times: Vec<f64> = quality.detections.iter().map(|time| time.as_ms_f64()).collect();
+    let (record, nodes) = (&writer.record, params.nodes as usize);
+    let quality = record.quality(nodes, params.method(), params.length);
+    // Behind a dead link, the timeout starts before the crash, and detects the link's failure.
+    let truth = GroundTruth { network: &setup.network, record };
+    let is_connected = |(by, of)| {
+        let mut crashes = record.up_periods(of).into_iter().filter_map(|(_, crash)| crash);
+        crashes.all(|at| truth.link_state((of, by), at) != LinkState::Dead)
+    };
+    let connected = record.quality_of_pairs(nodes, params.method(), params.length, &is_connected);
+    let times: Vec<f64> = connected.detections.iter().map(|time| time.as_ms_f64()).collect();
     // A randomly crashed node may restart before it is suspected. Without random crashes, a missed
     // crash has an unknown detection time, so there is no mean.
     let is_known = quality.missed == 0 || params.crashes > 0;

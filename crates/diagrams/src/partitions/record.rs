@@ -260,6 +260,18 @@ impl Record {
 
     /// Measures a detector's quality of service over the monitoring processes that are up at `now`.
     pub fn quality(&self, nodes: usize, method: Method, now: Time) -> QualityOfService {
+        self.quality_of_pairs(nodes, method, now, &|_| true)
+    }
+
+    /// Returns the [quality](Self::quality) for the selected pairs of a monitoring and a monitored
+    /// process.
+    pub fn quality_of_pairs(
+        &self,
+        nodes: usize,
+        method: Method,
+        now: Time,
+        is_selected: &dyn Fn((NodeId, NodeId)) -> bool,
+    ) -> QualityOfService {
         let mut quality = QualityOfService::default();
         let up_periods: Vec<_> =
             NodeSet::first(nodes).iter().map(|node| self.up_periods(node)).collect();
@@ -268,7 +280,7 @@ impl Record {
             begun.is_some_and(|(_, crash)| crash.is_none_or(|at| at > now))
         };
         for by in NodeSet::first(nodes).iter().filter(|&by| is_up(by)) {
-            for of in NodeSet::first(nodes).iter().filter(|&of| of != by) {
+            for of in NodeSet::first(nodes).iter().filter(|&of| of != by && is_selected((by, of))) {
                 let changes = self.outputs((by, of), method, now);
                 let up_periods = &up_periods[of.index()];
                 quality.add(&DetectorTrace {

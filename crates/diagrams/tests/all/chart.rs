@@ -137,8 +137,8 @@ fn a_run_in_which_the_threat_never_arose_is_not_counted_as_safe() {
     for (mut figure, released, share) in [
         (opening("evidence"), "late", 100.0),
         (fenced, "late", 0.0),
-        (guardian("dedup"), "without", 100.0),
-        (guardian("read-index"), "without", 100.0),
+        (guardian("dedup"), "with", 0.0),
+        (guardian("read-index"), "with", 0.0),
     ] {
         let link = figure.link(false).to_string();
         let curves = curve_of(figure.as_mut(), "loss");
@@ -149,6 +149,14 @@ fn a_run_in_which_the_threat_never_arose_is_not_counted_as_safe() {
             assert_eq!(value, (untested < Some(100.0)).then_some(share), "{link}");
         }
     }
+}
+
+#[test]
+fn the_violations_without_a_mechanism_are_a_share_of_all_runs() {
+    let mut figure = open("guardian?guard=dedup");
+    let curves = curve_of(figure.as_mut(), "loss");
+    assert_eq!(means(curves, "without")[0], Some(50.0));
+    assert_eq!(means(curves, "without"), means(curves, "safe"));
 }
 
 #[test]

@@ -91,3 +91,12 @@ fn every_size_has_the_timeout_curve_and_all_nodes() {
         }
     }
 }
+
+#[test]
+fn a_timeout_that_a_partition_has_started_does_not_count_as_detection() {
+    let link = "partitions?kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&len=10s";
+    for timeout in [750.0, 8_900.0] {
+        let detection = means(&format!("{link}&to={timeout}ms"))[1];
+        assert!((timeout - 50.0..timeout + 250.0).contains(&detection), "{timeout}: {detection}");
+    }
+}

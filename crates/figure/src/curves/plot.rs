@@ -151,7 +151,8 @@ impl Curves {
     }
 
     /// Returns the sentence that explains a surprising fall of one of the `shown` quantities.
-    pub(super) fn remark(&self, curve: &SliderCurve, shown: &[usize]) -> Option<&'static str> {
+    #[must_use]
+    pub fn remark(&self, curve: &SliderCurve, shown: &[usize]) -> Option<&'static str> {
         let measure = &self.plan.measure;
         let applies = |remark: &&Remark| {
             let series = measure.index(remark.series).filter(|index| shown.contains(index));
