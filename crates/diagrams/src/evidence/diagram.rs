@@ -285,12 +285,12 @@ impl ClusterDiagram for Evidence {
 
     fn headline(
         &self,
-        _params: &Params,
+        params: &Params,
         report: &ClusterReport<'_>,
         _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        super::headline::headline(report)
+        super::headline::headline(params, report)
     }
 
     fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<figure::ColoredValue>) {

@@ -2,16 +2,18 @@
 
 use super::cause::unnoticed_end;
 use super::diagram::IN_TIME;
+use super::params::Params;
 use crate::kit::cluster::ClusterReport;
-use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind};
+use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger};
 use figure::names::node::marked;
 use figure::{Headline, Tone};
 use i18n::tr;
 use machine::Time;
+use protocols::store::client::{Op, Outcome};
 use scene::number::duration;
 
 /// Returns the main result at the time of the report.
-pub fn headline(report: &ClusterReport<'_>) -> Headline {
+pub fn headline(params: &Params, report: &ClusterReport<'_>) -> Headline {
     let ledger = report.evidence();
     let result = |tone, title: &str, sentence: String, verdict| {
         Headline::new(tone, title, sentence).explained_by(verdict)
@@ -55,9 +57,33 @@ pub fn headline(report: &ClusterReport<'_>) -> Headline {
         let sentence = tr!("No replica has acted on a lease or a vote yet.").to_owned();
         return result(Tone::Waiting, tr!("Waiting for an action"), sentence, IN_TIME.0);
     }
+    if let Some(sentence) = untested(params, &ledger, report) {
+        return result(Tone::Measured, tr!("Not tested"), sentence.to_owned(), IN_TIME.0);
+    }
     let sentence =
         tr!("No replica has read or written after the end of its lease or term.").to_owned();
     result(Tone::Holds, tr!("No late action so far"), sentence, IN_TIME.0)
+}
+
+/// Returns the reason why the lack of a late action proves nothing, if failed requests have kept
+/// the threat from arising. With a write buffer, the threat is a buffered write.
+pub fn untested(
+    params: &Params,
+    ledger: &Ledger,
+    report: &ClusterReport<'_>,
+) -> Option<&'static str> {
+    let has_none = |kind| ledger.actions.iter().all(|action| action.act.kind != kind);
+    let mut failed = report.operations().iter().filter(|request| {
+        matches!(request.ended_by(report.now), Some(Outcome::Refused | Outcome::Unknown))
+    });
+    if params.is_raft() || !has_none(ActionKind::Write) {
+        None
+    } else if has_none(ActionKind::Read) {
+        failed.next().map(|_| tr!("No request has taken effect, so none could be late."))
+    } else {
+        (params.buffer > Time::ZERO && failed.any(|request| matches!(request.op, Op::Write(..))))
+            .then(|| tr!("No write has reached the storage, so none could be late."))
+    }
 }
 
 /// Describes a late action. With fencing, a read takes effect when the storage confirms its token.

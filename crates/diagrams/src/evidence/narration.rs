@@ -257,7 +257,8 @@ pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
          delay has carried an action past the end of a lease."
     );
     let has_request = ledger.actions.iter().any(|action| action.act.kind != ActionKind::Load);
-    has_request.then(|| Reason::new("in-time", text, latest))
+    let is_tested = has_request && super::headline::untested(params, &ledger, report).is_none();
+    is_tested.then(|| Reason::new("in-time", text, latest))
 }
 
 /// Returns the reason why the late action with this index took effect.

@@ -114,9 +114,9 @@ impl AttemptView<'_> {
         let labels = [tr!("waited {done} of {needed} ms"), tr!("{done} of {needed} ms")];
         scene.fit_text(bar.inset(3.0, 0.0), &[&labels[0], &labels[1]], TEXT.bold().middle());
         let remark = if waited < wait.needed {
-            [tr!("Some clocks have not reached {stamp}"), tr!("Stamp {stamp} is still ahead")]
+            [tr!("{stamp} may still be in the future"), tr!("{stamp} may be ahead")]
         } else {
-            [tr!("Every clock has passed {stamp}"), tr!("Stamp {stamp} has passed")]
+            [tr!("{stamp} is certainly in the past"), tr!("Stamp {stamp} has passed")]
         };
         (bar.right(), remark)
     }

@@ -319,7 +319,7 @@ static CHAINS: &[Chain] = &[
         unit: Unit::Single,
         threat: tr!(const "Clocks are wrong, here by up to 40 ms."),
         invariant: tr!(const "Of two successive writes, the later one wins."),
-        mechanism: tr!(const "A write waits until its timestamp has passed on every clock."),
+        mechanism: tr!(const "A write waits until its timestamp is certainly in the past."),
         stress_query: "lat=40ms&rate=30&reads=0%&len=1s",
         nemesis: NO_FAULTS,
         // An earlier write and a later one.

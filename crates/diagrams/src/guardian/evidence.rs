@@ -93,7 +93,7 @@ pub struct Wait {
     pub stamp: Time,
     /// The time at which the write got its timestamp.
     pub from: Time,
-    /// The time after which every clock has passed the timestamp.
+    /// The time after which the timestamp is certainly in the past.
     pub needed: Time,
 }
 

@@ -14,7 +14,7 @@ use super::navigation::{Navigation, search_results};
 use super::normalize::normalize;
 use super::params::Subject;
 use super::path::Path;
-use super::route::{Route, applies, assumptions, listed, missing};
+use super::route::{Route, applies, assumptions, listed, missing, stall_sentence};
 use super::run::Run;
 use super::setup::STEP;
 use super::target::LayersTarget;
@@ -427,5 +427,7 @@ fn describe_node(params: &Settings, node: &MapNode) -> String {
         return description;
     }
     let needs = listed(&unmet);
-    sentences(&description, &tr!("The assumptions rule it out, because it needs {needs}."))
+    let lack = stall_sentence(node.label(), &unmet)
+        .unwrap_or_else(|| tr!("The assumptions rule it out, because it needs {needs}."));
+    sentences(&description, &lack)
 }

@@ -11,7 +11,7 @@ mod overview;
 
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, Relation};
-use super::route::{Route, applies, assumptions};
+use super::route::{Route, applies, missing, only_stalls};
 use super::summary::gist;
 use super::target::LayersTarget;
 use super::workbench::{self, Phase};
@@ -151,8 +151,13 @@ impl MapView<'_> {
 
 /// Returns the meaning of a node that applies, or else the first assumption that it lacks.
 fn status(params: &Settings, node: &MapNode) -> String {
-    let lacking = assumptions(params, node).into_iter().find(|need| !need.is_met);
-    let Some(need) = lacking else { return gist(node).to_owned() };
+    let unmet = missing(params, node);
+    if only_stalls(&unmet) {
+        return tr!("Safe, but may stall").to_owned();
+    }
+    let Some(need) = unmet.iter().find(|need| !need.is_eventual) else {
+        return gist(node).to_owned();
+    };
     match need.condition {
         Some((Assumption::Asynchrony, true)) => tr!("Only with unbounded delays").to_owned(),
         Some((Assumption::Byzantine, true)) if node.layer != Layer::Limit => {

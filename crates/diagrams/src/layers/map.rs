@@ -71,6 +71,12 @@ impl MapNode {
         translate(self.name)
     }
 
+    /// Returns true if the node needs bounded delays only eventually, and only to make progress.
+    #[must_use]
+    pub fn is_partially_synchronous(&self) -> bool {
+        matches!(self.id, "timeouts" | "pbft" | "hotstuff" | "raft" | "paxos")
+    }
+
     /// Returns the name followed by the statement.
     pub(super) fn labelled_statement(&self) -> String {
         tr!("{name}: {statement}", name = self.label(), statement = translate(self.statement))

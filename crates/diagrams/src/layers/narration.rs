@@ -8,7 +8,7 @@ use super::map::{Assumption, EDGES, Layer, MapNode, NODES};
 use super::overview::{Overview, SWITCHES};
 use super::params::assumption_key;
 use super::path::Path;
-use super::route::{Requirement, Route, applies, assumptions, listed, missing};
+use super::route::{Requirement, Route, applies, assumptions, listed, missing, stall_sentence};
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use crate::kit::parts::text::series;
@@ -121,7 +121,8 @@ pub fn map_reason(params: &Settings) -> Reason {
     targets.push(LayersTarget::Node(node.id).into());
     let unmet = missing(params, node);
     let (protocol, needs) = (title(node), listed(&unmet));
-    let sentence = tr!("{protocol} cannot be used, because it needs {needs}.");
+    let sentence = stall_sentence(protocol, &unmet)
+        .unwrap_or_else(|| tr!("{protocol} cannot be used, because it needs {needs}."));
     let mut cause = Cause::new(lack(node, &unmet[0]), sentence);
     cause.basis.causes.extend(unmet[1..].iter().map(|need| lack(node, need)));
     Reason::new(kind, premise, targets).stating(fact).because(Some(cause))
@@ -201,11 +202,16 @@ pub fn map_explanation(params: &Settings) -> Explanation {
             let assumption = translate(need.key);
             tr!("The limit “{limit}” does not apply, because you do not assume {assumption}.")
         }
-        (None, Some(node)) => tr!(
-            "{protocol} is ruled out: it needs {unmet}. “More settings” has further assumptions.",
-            protocol = title(node),
-            unmet = listed(&missing(params, node)),
-        ),
+        (None, Some(node)) => {
+            let (protocol, unmet) = (title(node), missing(params, node));
+            stall_sentence(protocol, &unmet).unwrap_or_else(|| {
+                tr!(
+                    "{protocol} is ruled out: it needs {unmet}. “More settings” has further \
+                     assumptions.",
+                    unmet = listed(&unmet),
+                )
+            })
+        }
         (None, None) => tr!("The limit “{limit}” applies, and all its protocols can be used."),
     };
     Explanation { cause, cure: None }

@@ -25,6 +25,8 @@ pub struct Requirement {
     pub condition: Option<(Assumption, bool)>,
     /// True if the user makes the assumption.
     pub is_met: bool,
+    /// True for bounded delays that the node needs only eventually, and only to make progress.
+    pub is_eventual: bool,
 }
 
 /// Returns the assumptions that a node needs. Among alternative sets of assumptions, it picks the
@@ -34,6 +36,7 @@ pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
         key: assumption_key(assumption, expected),
         condition: Some((assumption, expected)),
         is_met: params.values.assumes(assumption) == expected,
+        is_eventual: node.is_partially_synchronous() && assumption == Assumption::Asynchrony,
     };
     let nearest = node
         .needs
@@ -45,7 +48,8 @@ pub fn assumptions(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     // problem.
     if node.id == "flp" && selects_weaker_problem(params) {
         let key = tr!(const "exact consensus");
-        requirements.insert(0, Requirement { key, condition: None, is_met: false });
+        requirements
+            .insert(0, Requirement { key, condition: None, is_met: false, is_eventual: false });
     }
     requirements
 }
@@ -65,9 +69,24 @@ pub fn missing(params: &Settings, node: &MapNode) -> Vec<Requirement> {
     requirements
 }
 
+/// Returns true if a node that lacks these assumptions is still safe, and can only stall.
+pub fn only_stalls(unmet: &[Requirement]) -> bool {
+    matches!(unmet, [need] if need.is_eventual)
+}
+
+/// Returns the sentence for a node that [only stalls](only_stalls), or `None` for any other node.
+pub fn stall_sentence(name: &str, unmet: &[Requirement]) -> Option<String> {
+    only_stalls(unmet).then(|| {
+        tr!("With {name}, safety still holds, but progress needs eventually bounded delays.")
+    })
+}
+
 /// Lists the names of assumptions in prose.
 pub fn listed(requirements: &[Requirement]) -> String {
-    series(requirements.iter().map(|it| translate(it.key).to_owned()).collect())
+    let name = |need: &Requirement| {
+        if need.is_eventual { tr!("eventually bounded delays") } else { translate(need.key) }
+    };
+    series(requirements.iter().map(|need| name(need).to_owned()).collect())
 }
 
 /// Returns true if the user makes all assumptions that a node needs.

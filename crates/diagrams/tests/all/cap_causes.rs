@@ -100,3 +100,14 @@ fn one_write_through_raft_has_this_narration() {
     ];
     assert_eq!(texts, expected);
 }
+
+#[test]
+fn only_the_owners_of_a_key_are_said_to_have_its_writes() {
+    let link =
+        "cap?r=1&part=none&pace=manual&len=2s&ev=pDE@0.1,ic3-0@0.2,ic1-1@0.5,h@1,ic3-0@1.001";
+    for (copies, has_fallbacks) in [(3, true), (5, false)] {
+        let cues = cues(&format!("{link}&copies={copies}"));
+        let cue = cues.iter().find(|cue| cue.kind == "converged").expect("a cue");
+        assert_eq!(cue.text.contains("Other replicas may lack them"), has_fallbacks, "{cue:?}");
+    }
+}

@@ -50,3 +50,11 @@ fn only_masking_quorums_outvote_an_adaptive_forgery() {
         assert!(!nothing_forged(masking.as_ref()).waiting, "seed {seed}");
     }
 }
+
+#[test]
+fn the_runs_that_the_map_offers_test_their_forgery() {
+    let nodes = diagrams::layers::map::NODES.iter();
+    for link in nodes.map(|node| node.run).filter(|link| link.contains("=masking")) {
+        assert!(!nothing_forged(run(link).as_ref()).waiting, "{link}");
+    }
+}

@@ -361,3 +361,13 @@ fn the_main_picture_names_the_real_systems_with_their_sources() {
         assert!(texts.contains(system), "{system}: {texts}");
     }
 }
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_label_of_a_model_has_its_number_of_replicas() {
+    let mut figure = crate::helpers::measured("frontier?net=continents&runs=1&x=stored&y=asked");
+    let texts = crate::first_screen::main_texts(figure.as_mut()).join(" ");
+    for label in ["Spanner model 5 replicas", "CockroachDB model 3 replicas"] {
+        assert!(texts.contains(label), "{texts}");
+    }
+}

@@ -191,7 +191,11 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         ("masking", "Only E reports 999999 | taken anyway", "waiting"),
         ("pbft", "2 of 3 required votes | taken anyway", "3 votes | authorized"),
         ("causes", "x is missing | taken anyway. C stores y = 2", "x is missing | waiting"),
-        ("commit-wait", "not reached 182 | taken anyway", "has passed 182 | authorized"),
+        (
+            "commit-wait",
+            "182 may still be in the future | taken anyway",
+            "182 is certainly in the past | authorized",
+        ),
         ("tombstones", "No record of the deletion | taken anyway", "is older | blocked"),
         ("membership", "taken anyway. C will remove A", "blocked. C cannot"),
     ] {

@@ -233,3 +233,15 @@ fn a_violation_is_not_blamed_on_byzantine_nodes_that_the_protocol_tolerates() {
     let causes = run("layers?show=pbft&quorum=small").reason().unwrap().basis.causes;
     assert_eq!(causes.iter().map(|it| it.field("key")).collect::<Vec<_>>(), [Some("quorum")]);
 }
+
+#[test]
+fn asynchrony_costs_a_partially_synchronous_protocol_only_its_progress() {
+    let why =
+        |query| run(&format!("layers?det=off&loss=off{query}")).reason().expect("a reason").text;
+    let stalls = "With Raft, safety still holds, but progress needs eventually bounded delays.";
+    assert!(why("").ends_with(stalls), "{}", why(""));
+    assert!(!why("&lie=on").contains(stalls));
+    let is_partial = |id| map_node(id).expect(id).is_partially_synchronous();
+    assert!(["raft", "paxos", "pbft", "hotstuff"].into_iter().all(is_partial));
+    assert!(!is_partial("flood-min"));
+}

@@ -246,3 +246,17 @@ fn convergence_does_not_wait_for_the_checker() {
     let converged = verdicts.iter().find(|verdict| verdict.id == "converged").expect("the verdict");
     assert!(converged.since.is_some() && !converged.waiting, "{converged:?}");
 }
+
+#[test]
+fn a_lease_is_not_tested_by_requests_that_fail() {
+    let link =
+        "evidence?clock=monotonic&pause=2s&pace=manual&jitter=0%&timeout=3s&len=4s&lat=180ms";
+    for query in ["buffer=200ms&ev=ic1-1@0.7,ic3-1@2,ic3-0@3.5,iD-0@3.6,ic3-0@3.9", "ev=ic1-1@0.7"]
+    {
+        let figure = run(&format!("{link}&{query}"));
+        assert_eq!(figure.report().headline.title, "Not tested", "{query}");
+        assert!(figure.reason().is_none(), "{query}");
+    }
+    let served = run(&format!("{link}&buffer=200ms&ev=ic1-1@0.7,ic3-1@3"));
+    assert_eq!(served.report().headline.title, "No late action so far");
+}

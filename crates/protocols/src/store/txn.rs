@@ -7,7 +7,7 @@
 //!
 //! A client sends a whole transaction to the leader of one of its shards, which becomes the
 //! coordinator. The coordinator asks the other shards to prepare, chooses a timestamp later than
-//! all of theirs, and logs the decision. It responds when the timestamp has passed on every clock
+//! all of theirs, and logs the decision. It responds when the timestamp is certainly in the past
 //! (commit wait). A read-only transaction takes no locks and reads all shards at one timestamp.
 //!
 //! Deviations from Spanner:

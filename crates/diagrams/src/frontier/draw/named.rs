@@ -25,7 +25,8 @@ const ARROW_LENGTH_MIN: f32 = 30.0;
 struct Group {
     at: Point,
     has_user: bool,
-    products: Vec<&'static Product>,
+    /// The models, each with its number of replicas.
+    products: Vec<(&'static Product, usize)>,
 }
 
 impl Canvas<'_> {
@@ -83,6 +84,7 @@ impl Canvas<'_> {
             {
                 let name = tr!("A design like {system}", system = product.citation());
                 let at = self.add_design(design, &name, "named");
+                let product = (product, design.plan.regions.len());
                 match groups.iter_mut().find(|group| group.at.distance(at) <= GROUP_RADIUS) {
                     Some(group) => group.products.push(product),
                     None => groups.push(Group { at, has_user: false, products: vec![product] }),
@@ -158,14 +160,21 @@ impl Canvas<'_> {
             lines.push(self.summary(&plans::user_design(params)));
         } else {
             let has_source = is_sparse && !narrow;
-            lines.extend(group.products.iter().map(|product| {
+            lines.extend(group.products.iter().map(|&(product, replicas)| {
                 let (name, source) = (translate(product.name), translate(product.source));
-                if has_source { tr!("{name} model\n({source})") } else { tr!("{name} model") }
+                if has_source {
+                    tr!("{name} model\n{count} replica ({source})"
+                        | "{name} model\n{count} replicas ({source})" % replicas)
+                } else if is_sparse {
+                    tr!("{name}\n{count} replica" | "{name}\n{count} replicas" % replicas)
+                } else {
+                    tr!("{name} model")
+                }
             }));
         }
         let (token, name) = match group.has_user {
             true => (Token::Blue, user_name(self.scene)),
-            false => (Token::Ink, translate(group.products[0].name)),
+            false => (Token::Ink, translate(group.products[0].0.name)),
         };
         let toward = match (is_sparse, group.has_user) {
             (true, true) => Point::new(10.0, 10.0),
@@ -175,7 +184,7 @@ impl Canvas<'_> {
             (false, false) => Point::new(0.0, 13.0),
         };
         let wordings = [&lines.join("\n"), &lines[0], name, &name.replace(' ', "\n")];
-        let is_brief = narrow && !group.has_user && group.products.len() == 1;
+        let is_brief = narrow && !is_sparse && !group.has_user && group.products.len() == 1;
         self.label(&wordings[if is_brief { 2 } else { 0 }..], token, &[group.at], toward);
     }
 
@@ -183,7 +192,7 @@ impl Canvas<'_> {
     fn list_models(&mut self, groups: &[Group], footer: Rect) {
         let list = |is_listed: fn(&&Group) -> bool| {
             let products = groups.iter().filter(is_listed).flat_map(|group| &group.products);
-            let citations: Vec<String> = products.map(|it| it.citation()).collect();
+            let citations: Vec<String> = products.map(|(it, _)| it.citation()).collect();
             let citations: Vec<&str> = citations.iter().map(String::as_str).collect();
             (!citations.is_empty()).then(|| attributes(&citations))
         };

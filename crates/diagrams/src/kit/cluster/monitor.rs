@@ -132,6 +132,7 @@ impl ClusterMonitor {
             },
             discards_concurrent_writes: store.discards_concurrent_writes(),
             has_forger: store.has_forger(),
+            has_key_owners: store.has_key_owners(),
             timeout: run.setup().machine.workload.timeout,
             record: &run.record().record,
             analysis: &self.analysis,

@@ -39,6 +39,8 @@ pub struct ClusterReport<'a> {
     pub(super) discards_concurrent_writes: bool,
     /// True if a Byzantine server answers reads with forged values.
     pub(super) has_forger: bool,
+    /// True if each key belongs to only some of the servers.
+    pub(super) has_key_owners: bool,
     /// The time that a client waits for a response before it retries or gives up.
     pub(super) timeout: Time,
     /// The record of the run.

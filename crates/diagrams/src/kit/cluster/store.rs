@@ -87,6 +87,10 @@ pub trait ObservableStore: Server + Traced + 'static {
     fn discards_concurrent_writes(&self) -> bool {
         false
     }
+    /// Returns true if each key belongs to only some of the servers, so that only those converge.
+    fn has_key_owners(&self) -> bool {
+        false
+    }
     /// Returns true if a Byzantine server answers reads with forged values.
     fn has_forger(&self) -> bool {
         false

@@ -191,7 +191,7 @@ pub static NODES: &[MapNode] = &[
             To mask unsigned data, they must share f + 1 honest processes (n > 4f)."),
         source: tr!(const "Malkhi & Reiter 1998"),
         needs: &[&[(Byzantine, true), TWO_THIRDS]],
-        run: "guardian?guard=masking",
+        run: "guardian?guard=masking&adaptive=on",
         ..PATTERN
     },
     MapNode {
@@ -360,7 +360,7 @@ pub static NODES: &[MapNode] = &[
             a value that f + 1 replicas report."),
         source: tr!(const "Malkhi & Reiter 1998"),
         needs: &[&[(Byzantine, true), (FaultyBelow(4), true)]],
-        run: "quorums?system=masking&liars=1",
+        run: "quorums?system=masking&liars=1&adaptive=on",
         ..PROTOCOL
     },
     MapNode {

@@ -5,7 +5,7 @@
 //! transaction decides to abort it.
 //!
 //! A *part* is the share of a transaction on one shard. *Commit wait* holds back a commit until its
-//! timestamp has passed on every clock.
+//! timestamp is certainly in the past.
 
 use super::message::{Call, Decision, Reads, Transaction};
 use super::server::{LeaderState, Server};

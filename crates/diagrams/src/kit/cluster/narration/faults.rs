@@ -27,8 +27,14 @@ impl Narrator<'_> {
                 && !connectivity_at(record, healed).is_partitioned
                 && self.report.has_acknowledged_write(healed)
             {
-                let text =
-                    tr!("The running replicas have caught up with each other's state at the heal.");
+                let text = if self.report.has_key_owners {
+                    tr!(
+                        "The running replicas that own a key have its writes from before the heal. \
+                         Other replicas may lack them."
+                    )
+                } else {
+                    tr!("The running replicas have caught up with each other's state at the heal.")
+                };
                 cues.push(Cue::new("converged", at.max(healed), text).outcome());
             }
         }

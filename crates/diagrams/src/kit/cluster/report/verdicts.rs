@@ -249,9 +249,13 @@ impl ClusterReport<'_> {
             ),
             Some((healed, Some(converged))) if *converged <= self.now => {
                 let duration = number::duration((*converged - *healed).as_us());
-                let explanation = tr!(
-                    "Within {duration} of the heal, every running replica had all surviving writes."
-                );
+                let explanation = if self.has_key_owners {
+                    tr!("Within {duration} of the heal, every running replica had all surviving \
+                         writes to the keys that it owns.")
+                } else {
+                    tr!("Within {duration} of the heal, every running replica had all surviving \
+                         writes.")
+                };
                 verdict(
                     translate(converged_label),
                     VerdictStatus::Holds,

@@ -412,6 +412,10 @@ impl ObservableStore for Dynamo {
         Some(crate::kit::facts::suspicion(true, server))
     }
 
+    fn has_key_owners(&self) -> bool {
+        self.owners(0).count() < self.servers.into()
+    }
+
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Goal {
         let mut goals: Vec<(Key, Versions)> = Vec::new();
         for node in NodeSet::first(self.servers.into()).iter() {

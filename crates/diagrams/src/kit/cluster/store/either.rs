@@ -108,6 +108,12 @@ macro_rules! impl_observable_store {
                 }
             }
 
+            fn has_key_owners(&self) -> bool {
+                match self {
+                    $(Self::$variant(store) => store.has_key_owners(),)+
+                }
+            }
+
             fn has_forger(&self) -> bool {
                 match self {
                     $(Self::$variant(store) => store.has_forger(),)+

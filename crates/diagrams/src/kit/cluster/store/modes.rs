@@ -52,6 +52,10 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
         }
     }
 
+    fn has_key_owners(&self) -> bool {
+        self.store.has_key_owners()
+    }
+
     fn has_leaders(&self) -> bool {
         self.store.has_leaders()
     }
