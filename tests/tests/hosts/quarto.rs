@@ -57,7 +57,8 @@ fn an_epub_has_every_step() {
     project.run("python3 -m zipfile -e _book/Replication.epub epub");
     let page = project.read("epub/EPUB/text/ch002.xhtml");
     assert_eq!(project.run("ls epub/EPUB/media/*.png").lines().count(), 6);
-    assert_in_order(&page, &["id=\"fig-raft\"", "a write, step 1", "step 2", "step 3"]);
+    let alt = |seconds: &str| format!("alt=\"The cluster at {seconds} s.");
+    assert_in_order(&page, &["id=\"fig-raft\"", &alt("0.7"), &alt("0.9"), &alt("1.7")]);
     assert!(page.contains("href=\"https://example.org/?a=1&amp;b=@2\""), "{page}");
     assert!(!page.contains("bivalent-figure"), "{page}");
     let text = text_of(&page);
