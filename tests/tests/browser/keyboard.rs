@@ -136,6 +136,7 @@ fn the_first_tab_stop_skips_to_the_controls() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_replicas_name_labels_its_version() {
     let reader = Reader::without_motion("cap/");
+    reader.open_page("cap/");
     let name = "document.querySelector('.hits [aria-label^=\"Replica A\"]')?.ariaLabel";
     reader.wait_for("the version", &format!("return {name}?.includes('x = 2, version A2')"));
 }
