@@ -138,5 +138,5 @@ fn a_replicas_name_labels_its_version() {
     let reader = Reader::without_motion("cap/");
     reader.open_page("cap/");
     let name = "document.querySelector('.hits [aria-label^=\"Replica A\"]')?.ariaLabel";
-    reader.wait_for("the version", &format!("return {name}?.includes('x = 2, version A2')"));
+    reader.wait_for("the version", &format!("return {name}?.includes('x=2, version A2')"));
 }
