@@ -57,6 +57,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     retired: &[("life", "evidence"), ("history", "cluster")],
     legend: &FULL_LEGEND,
+    keeps_violations: true,
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
 

@@ -65,7 +65,7 @@ pub struct Entry {
     /// True if clients use registers. Runs then have a history to export, and an imported history
     /// can be checked and drawn in the same way.
     pub history: bool,
-    /// True if the main picture shows a violation for the rest of the run.
+    /// True if the main picture loses no sign of a violation as the run goes on.
     pub keeps_violations: bool,
     /// The kinds of target whose causal past a reader can ask for, besides verdicts.
     pub causal: &'static [&'static str],
