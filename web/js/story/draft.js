@@ -148,7 +148,7 @@ export function problemIn({ steps, names }) {
 }
 
 /** @param {string} text */
-const oneLine = (text) => text.replace(/\s+/g, " ").trim();
+const oneLine = (text) => text.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").trim();
 
 /**
  * Converts a complete question, and leaves out its empty answers.

@@ -9,7 +9,7 @@ const ENTITIES = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
  * Escapes a text for HTML. The text is put on one line, because a blank line would end HTML inside Markdown.
  * @param {string} text
  */
-export const escaped = (text) => text.replace(/\s+/g, " ").replace(/[&<>"]/g, (char) => ENTITIES[char]);
+export const escaped = (text) => text.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").replace(/[&<>"]/g, (char) => ENTITIES[char]);
 
 /**
  * Escapes a text between tags, where MDX and its plugins also read their own syntax.
@@ -129,7 +129,7 @@ export function storyHtml(story, base, start = 1) {
 export function storyBlock(story, start) {
   const { src, options, list } = partsOf(story, start);
   /** @param {string} value */
-  const quoted = (value) => `"${value.replace(/\s+/g, " ").replace(/["\\]/g, "\\$&")}"`;
+  const quoted = (value) => `"${value.replace(/[^\S\u00a0\u2007\u202f]+/g, " ").replace(/["\\]/g, "\\$&")}"`;
   const lines = [...options, ["caption", story.title]].flatMap(([key, value]) => (value ? [`${key} = ${quoted(value)}`] : []));
   return ["```bivalent", src, ...lines, "compact", ...list, "```"].join("\n");
 }
