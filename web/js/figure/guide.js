@@ -3,6 +3,7 @@
 import { Commentary } from "./commentary.js";
 import { button, content, h, show, text } from "./dom.js";
 import { tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** The index of an example's opening moment. Its guided steps follow. */
 export const OPENING = 0;
@@ -198,7 +199,7 @@ export class Guide {
   renderIdle() {
     const { examples, entry, caption } = this.figure;
     const label = this.index > OPENING ? tr("Resume the guide") : tr("Guide me");
-    const paused = this.index > OPENING ? `${tr("The guide is paused.")} ${entry.hint}` : "";
+    const paused = this.index > OPENING ? sentences(tr("The guide is paused."), entry.hint) : "";
     // The opening's caption is known before the examples have arrived.
     const early = examples.length ? "" : caption;
     const words = this.commentary.besides(this.#explanation || paused || early) || entry.hint;

@@ -1,5 +1,7 @@
 // Brings everything around the picture up to date with the playhead.
 
+import { sentences } from "../sentences.js";
+
 /** @import { Report } from "../../types/page.d.ts" */
 /** @import { Figure } from "./figure.js" */
 
@@ -28,7 +30,7 @@ export class Results {
     const known = JSON.stringify([note, explanation]);
     if (known === this.#explained) return;
     this.#explained = known;
-    guide.explain([note, explanation?.cause].filter(Boolean).join(" "));
+    guide.explain(sentences(...[note, explanation?.cause].filter(Boolean)));
     controls.free(() => {
       panel.headline.offer(explanation?.cure);
       this.#figure.stage.showActs();

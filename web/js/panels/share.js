@@ -9,6 +9,7 @@ import { save } from "../figure/save.js";
 import { button, h, permalink, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
 import { tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** Opens it for the run at hand; in a frame of no origin, which may keep none, without files. */
 export async function share(figure) {
@@ -181,7 +182,7 @@ class Files {
         origin === "null"
           ? tr("Created {name}: {size}. If no download starts, open the run on its own page.", { name, size: size(blob.size) })
           : tr("Saved {name}: {size}.", { name, size: size(blob.size) });
-      text(this.status, note ? `${result} ${note}` : result);
+      text(this.status, note ? sentences(result, note) : result);
     } catch (error) {
       this.cancel();
       text(this.status, tr("{file}: {reason}.", { file: what, reason: error.message }));

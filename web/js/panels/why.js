@@ -3,6 +3,7 @@
 import { Job } from "../workers/job.js";
 import { button, h, text } from "../figure/shell.js";
 import { tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** @import { Past } from "../../types/page.d.ts" */
 /** @import { Figure } from "../figure/figure.js" */
@@ -78,7 +79,7 @@ export class Answer {
       ],
       { count: events },
     );
-    text(this.count, `${position} ${influence}`);
+    text(this.count, sentences(position, influence));
     // A button that is switched off would take the focus with it.
     if (first || !step) this.el.focus({ preventScroll: true });
     this.effect.disabled = !step;

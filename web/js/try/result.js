@@ -3,6 +3,7 @@
 import { button, h, show } from "../figure/shell.js";
 import { part, showHeadline } from "./parts.js";
 import { tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** @import { ChallengeReport, ChallengeText, GoalResult } from "../../types/page.d.ts" */
 
@@ -39,7 +40,7 @@ export function showResult(report, challenge, shown, choose) {
   part("goals").append(...goals);
   showBounds(report);
   const proof = report.runs[shown]?.proof;
-  if (proof) part("proof").append(`${proof} `);
+  if (proof) part("proof").append(sentences(proof, ""));
   if (proof && challenge.proof) part("proof").append(h("a", { href: `../read/#${challenge.proof}` }, tr("Read the proof in the chapter.")));
 }
 
@@ -65,11 +66,11 @@ function unviolatedText({ label, is_searched }, { status }) {
 
 /** @param {ChallengeReport} report */
 function showBounds({ complete, unfinished, advice }) {
-  const sentences = [
+  const paragraphs = [
     ...complete.map((bounds) => tr("Searched completely: {bounds}.", { bounds })),
     ...unfinished.map((bounds) => tr("Not searched completely: {bounds}.", { bounds })),
     ...advice,
   ];
-  part("bounds").append(...sentences.map((sentence) => h("p", {}, sentence)));
-  show(part("coverage"), sentences.length > 0);
+  part("bounds").append(...paragraphs.map((sentence) => h("p", {}, sentence)));
+  show(part("coverage"), paragraphs.length > 0);
 }

@@ -4,6 +4,7 @@ import { button, h, show, slide, text } from "../figure/shell.js";
 import { inline } from "../panels/below.js";
 import { nodeName, part } from "./parts.js";
 import { lengthOf, tr } from "../i18n.js";
+import { sentences } from "../sentences.js";
 
 /** @import { Moment, RunReport } from "../../types/page.d.ts" */
 
@@ -109,7 +110,7 @@ export class RunView {
     const { moments, cause, line, kind, turning_point } = this.#run;
     const { sentence, lines, states, pending, prints, valency } = moments[step];
     const isLast = step === this.#last;
-    part("sentence").replaceChildren(sentence, isLast && kind !== "played" ? h("b", {}, ` ${cause}`) : "");
+    part("sentence").replaceChildren(sentence, isLast && kind !== "played" ? h("b", {}, sentences("", cause)) : "");
     part("prints").replaceChildren(...printed(prints));
     part("valency").dataset.valency = valency ?? "";
     text(part("valency"), valencyText(valency));
