@@ -27,10 +27,10 @@ export class Results {
    */
   #explain({ note, explanation }) {
     const { guide, panel, controls } = this.#figure;
-    const known = JSON.stringify([note, explanation]);
+    const known = JSON.stringify([note ?? "", explanation]);
     if (known === this.#explained) return;
     this.#explained = known;
-    guide.explain(sentences(...[note, explanation?.cause].filter(Boolean)));
+    guide.explain(sentences(...[note ?? "", explanation?.cause ?? ""].filter(Boolean)));
     controls.free(() => {
       panel.headline.offer(explanation?.cure);
       this.#figure.stage.showActs();
