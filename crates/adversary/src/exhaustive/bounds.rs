@@ -154,11 +154,15 @@ impl Bounds {
                 tr!("The exhaustive search reached the last decision.").to_owned()
             }
             Some((_, 0)) => {
-                tr!("The exhaustive search reached only runs without an early timeout.").to_owned()
+                tr!("The exhaustive search covered only the runs in which no timer expires early.")
+                    .to_owned()
             }
             Some((_, count)) => {
-                tr!("The exhaustive search reached runs with {count} early timeout."
-                    | "The exhaustive search reached runs with {count} early timeouts." % count)
+                tr!(
+                    "The exhaustive search covered the runs in which at most {count} timer expires early."
+                        | "The exhaustive search covered the runs in which at most {count} timers expire early."
+                            % count
+                )
             }
         }
     }

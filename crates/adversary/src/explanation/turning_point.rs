@@ -60,8 +60,8 @@ pub fn of_violation(
         ),
         match turn {
             Some((_, abandoned)) => tr!(
-                "The turning point is step {step}: from then on, a retry without {node} decides \
-                 {value}.",
+                "The turning point is step {step}: after it, the other nodes would decide \
+                 {value} if {node} fell silent.",
                 node = node_name(abandoned.node),
                 value = 1 - abandoned.value
             ),

@@ -159,7 +159,7 @@ fn every_mistake_loses() {
 fn correct_paxos_wins_and_learns_how_far_the_search_went() {
     let (report, _) = attack("consensus", PAXOS);
     assert_eq!(report.status, Status::Won, "{}", report.summary);
-    assert!(report.summary.contains("reached runs with 1 early timeout."), "{}", report.summary);
+    assert!(report.summary.contains("at most 1 timer expires early."), "{}", report.summary);
     let faults = Faults { restarts: true, duplication: true, ..Faults::default() };
     let goals = vec![Goal::Agreement, Goal::Validity];
     let harder = Challenge { nodes: 5, faults, goals, ..challenge("consensus").clone() };

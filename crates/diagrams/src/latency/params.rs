@@ -76,7 +76,7 @@ choice! {
     pub enum WritePath {
         /// A Raft leader orders every write, although the level does not require that.
         Raft "raft" => "through Raft",
-        /// The client's replica acknowledges a write, even during a partition, and passes it on in the background. Of two concurrent writes, the later one wins. [Bailis 2013]
+        /// The client's replica acknowledges a write, even during a partition, and passes it on in the background. Of two concurrent writes, the higher timestamp wins. [Bailis 2013]
         Local "local" => "at the local replica",
     }
 }
