@@ -20,7 +20,6 @@ mod caption;
 mod claim;
 mod error;
 mod expansion;
-mod formula;
 mod language;
 mod links;
 mod markup;

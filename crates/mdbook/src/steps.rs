@@ -12,9 +12,11 @@
 //! A state machine reads the tokens. As in HTML, `</li>` and `</p>` may be left out, so some tags
 //! are accepted in two states.
 
+mod formula;
+
 use crate::caption::Caption;
 use crate::error::BlockError;
-use crate::formula::{Formula, gap_after_script};
+use formula::{Formula, gap_after_script};
 use html5ever::tokenizer::{
     BufferQueue, Tag, TagKind, Token, TokenSink, TokenSinkResult, Tokenizer, TokenizerOpts,
 };
@@ -24,7 +26,7 @@ use machine::Time;
 use std::cell::RefCell;
 
 /// The elements that separate words.
-pub const BLOCK_ELEMENTS: [&str; 20] = [
+const BLOCK_ELEMENTS: [&str; 20] = [
     "br",
     "hr",
     "p",
@@ -346,7 +348,7 @@ impl Draft {
 }
 
 /// Returns the value of an attribute, if the tag has it.
-pub fn attribute(tag: &Tag, name: &str) -> Option<String> {
+fn attribute(tag: &Tag, name: &str) -> Option<String> {
     let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
     found.map(|attribute| attribute.value.to_string())
 }

@@ -319,13 +319,7 @@ class BivalentFigure extends HTMLElement {
     if (pair && !this.#placeholder.isSupplied) return;
     const figures = pair ? await Promise.all(pair.elements.map((one) => one.start())) : [this.#figure];
     if (generation !== this.#generation || !figures.every((figure) => figure?.player)) return;
-    // An example's link without a time opens at the example's moment, which is among the diagram's texts.
-    const awaitsTexts = figures.filter((figure) => !figure.playing && figure.playback.isDefaultMoment);
-    const opened = Promise.allSettled([narrated, ...awaitsTexts.map(({ texts }) => texts)]);
-    const isExact = this.#placeholder.isExact(figures[0].stage.view === 0);
-    this.#placeholder.offerStart(false);
-    el.hidden = false;
-    await keepPoster(figures, { content: el, isExact, opened, place: pair?.el.querySelector(".runs") });
+    await keepPoster(figures, { ...this.#placeholder.asPoster(figures, narrated), place: pair?.el.querySelector(".runs") });
     this.#body.prepend(el);
     el.hidden = !this.#live.hidden;
   }

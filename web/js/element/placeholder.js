@@ -7,6 +7,7 @@ import { hasStory, stepElements, storyFragment } from "./story-source.js";
 import { isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
 
+/** @import { Figure } from "../figure/figure.js" */
 /** @import { Language } from "../language/language.js" */
 
 export class Placeholder {
@@ -93,6 +94,21 @@ export class Placeholder {
     this.#showsRun = showsRun;
     this.#show(src, alt);
     this.#showAddresses(links);
+  }
+
+  /**
+   * Shows the image again, and returns the options with which it covers live figures until they are complete.
+   * @param {Figure[]} figures
+   * @param {Promise<unknown>} narrated resolves once the story or the attribute `moment` has taken effect
+   */
+  asPoster(figures, narrated) {
+    // An example's link without a time opens at the example's moment, which is among the diagram's texts.
+    const awaitsTexts = figures.filter((figure) => !figure.playing && figure.playback.isDefaultMoment);
+    const opened = Promise.allSettled([narrated, ...awaitsTexts.map(({ texts }) => texts)]);
+    const isExact = this.isExact(figures[0].stage.view === 0);
+    this.offerStart(false);
+    this.el.hidden = false;
+    return { content: this.el, isExact, opened };
   }
 
   /** @param {string[]} links */

@@ -1,5 +1,5 @@
 // Writes a formula as one line of text with the same meaning, such as `2^(n−1)`. The element and the MyST plugin use it.
-// crates/mdbook/src/formula.rs follows the same rules, and tests/steps.json has the cases that all three must pass.
+// crates/mdbook/src/steps/formula.rs follows the same rules, and tests/steps.json has the cases that all three must pass.
 
 /**
  * An element of MathML, or a `<sup>` or `<sub>`, or a text.

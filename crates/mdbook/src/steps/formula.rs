@@ -3,7 +3,7 @@
 //! A live figure gets a formula's markup. All other formats get one line of text with the same
 //! meaning, by the rules of `web/js/story/formula-text.js`.
 
-use crate::steps::{BLOCK_ELEMENTS, attribute};
+use super::{BLOCK_ELEMENTS, attribute};
 use html5ever::tokenizer::{Tag, TagKind, Token};
 use lessons::story::html;
 
