@@ -5,6 +5,9 @@ import { withData } from "../figure/fragment.js";
 /** The attributes that select parts of a figure. Any one of them makes the figure small. */
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
+/** The attributes that an element with `against` passes on to its two figures. */
+export const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock"];
+
 /** The attributes that are either on or off. */
 const SWITCHES = ["autoplay", "controls", "compact", "opening"];
 

@@ -10,6 +10,7 @@ import {
   keyOf,
   PARTS,
   reflectAttributes,
+  SHARED,
   sourceOf,
   upgradeProperties,
   viewOf,
@@ -40,9 +41,6 @@ import { selectLanguage, tr } from "../i18n.js";
 
 /** The distance from the window at which a figure starts to load. */
 const LOAD_MARGIN = "50%";
-
-/** The attributes that an element with `against` passes on to its two figures. */
-const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock"];
 
 /** The events in whose handlers a figure may format a message. */
 const INPUT_EVENTS = ["click", "keydown", "input", "change", "pointerdown", "pointermove", "pointerup", "focusin", "toggle"];
