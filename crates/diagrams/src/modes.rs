@@ -22,6 +22,7 @@
 mod diagram;
 mod draw;
 mod fault;
+mod finding;
 mod headline;
 mod measure;
 mod narration;

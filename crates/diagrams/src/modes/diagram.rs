@@ -116,9 +116,9 @@ impl ClusterDiagram for OperatingModes {
         &self,
         params: &Params,
         report: &ClusterReport<'_>,
-        headline: &Headline,
+        _headline: &Headline,
     ) -> Option<Reason> {
-        reason::reason(params, report, headline)
+        reason::reason(params, report)
     }
 
     fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
@@ -166,10 +166,10 @@ impl ClusterDiagram for OperatingModes {
         &self,
         params: &Params,
         report: &ClusterReport<'_>,
-        verdicts: &[Verdict],
+        _verdicts: &[Verdict],
         _metrics: &[Metric],
     ) -> Headline {
-        super::headline::headline(params, report, verdicts)
+        super::headline::headline(params, report)
     }
 
     /// Returns the id of each task in the lesson, and true if this run completes the task.
@@ -203,7 +203,7 @@ impl ClusterDiagram for OperatingModes {
 }
 
 /// Checks each mode's promise against the responses that clients received.
-fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
+pub(super) fn promise_verdict(params: &Params, report: &ClusterReport<'_>) -> Verdict {
     let policy = params.policy;
     let counts = periods::count_responses(report, &periods::of_replicas(report), params);
     let broken = (0..MODE_IDS.len()).find(|mode| !keeps_promise(policy, *mode, &counts[*mode]));

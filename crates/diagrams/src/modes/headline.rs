@@ -1,98 +1,89 @@
-//! The main result: how late or how needlessly replicas changed their mode.
-//!
-//! A broken promise takes precedence, then the *floor* (no side has a majority), and then the
-//! replicas' reaction. In a *false alarm*, a replica degrades although it can reach a majority.
+//! Words a [`Finding`] as the main result.
 
 use super::diagram::{PROMISES_KEPT, duration_text};
 use super::fault::{self, Fault};
+use super::finding::Finding;
 use super::params::{Params, Policy};
-use super::periods::{self, Floor, ModePeriod};
+use super::periods::{self, ModePeriod};
 use crate::kit::cluster::ClusterReport;
-use figure::{Headline, Tone, Verdict, VerdictStatus, sentences};
+use figure::{Headline, Tone, sentences};
 use i18n::tr;
-use protocols::store::modes::Mode;
 
 /// Returns the main result at the time of the report.
-pub fn headline(params: &Params, report: &ClusterReport<'_>, verdicts: &[Verdict]) -> Headline {
-    let periods = periods::of_replicas(report);
-    let (verdict_id, _) = PROMISES_KEPT;
-    let result = |tone, title: &str, sentence: String| {
-        Headline::new(tone, title, sentence).explained_by(verdict_id)
+pub fn headline(params: &Params, report: &ClusterReport<'_>) -> Headline {
+    let timeout = duration_text(params.detection);
+    let (tone, title, sentence) = match Finding::of(params, report) {
+        Finding::BrokenPromise => {
+            (Tone::Violated, tr!("A mode broke its promise"), broken_promise(params, report))
+        }
+        Finding::Floor => {
+            let sentence = match params.policy {
+                Policy::Cp => {
+                    tr!("The system is at its floor. Every running replica refuses all requests.")
+                }
+                Policy::Ap => {
+                    tr!(
+                        "Every running replica is degraded, but an AP store still accepts requests."
+                    )
+                }
+            };
+            (Tone::Measured, tr!("No side has a majority"), sentence.to_owned())
+        }
+        Finding::LateDetection { period, false_alarms } => {
+            late_detection(params.policy, report, &period, false_alarms)
+        }
+        Finding::FalseAlarms { count: alarms, .. } => {
+            let sentence = tr!(
+                "The replicas raised {count} false alarm, by degrading although a majority was \
+             reachable."
+                    | "The replicas raised {count} false alarms, by degrading although a majority was \
+                   reachable."
+                        % alarms
+            );
+            let title = if alarms == 1 { tr!("False alarm") } else { tr!("False alarms") };
+            (Tone::Measured, title, sentence)
+        }
+        Finding::Unnoticed(period) => unnoticed(report, &period, &timeout),
+        Finding::Degraded(changes) => {
+            let sentence = tr!("A replica has entered degraded mode once."
+                | "A replica has entered degraded mode {count} times." % changes);
+            (Tone::Measured, tr!("Replicas changed mode"), sentence)
+        }
+        Finding::Normal => {
+            let sentence = if report.has_crash_or_pause() {
+                tr!("No replica has entered degraded mode.").to_owned()
+            } else {
+                tr!("No replica has gone {timeout} without hearing from a majority.")
+            };
+            (Tone::Waiting, tr!("No partition detected"), sentence)
+        }
     };
-    if verdicts
-        .iter()
-        .any(|verdict| verdict.id == verdict_id && verdict.status == VerdictStatus::Violated)
-    {
-        let counts = periods::count_responses(report, &periods, params);
-        let sentence = match params.policy {
-            Policy::Ap => {
-                let failed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
-                tr!("Every mode promises an answer, but {count} of the requests got none."
-                    | "Every mode promises an answer, but {count} of the requests got none."
-                        % failed)
-            }
-            Policy::Cp => {
-                let [normal, refusing @ ..] = counts;
-                let wrong = normal.stale + refusing.iter().map(|mode| mode.answered).sum::<u32>();
-                tr!("Of the answers so far, {count} should have been fresher or refused."
-                    | "Of the answers so far, {count} should have been fresher or refused." % wrong)
-            }
-        };
-        return result(Tone::Violated, tr!("A mode broke its promise"), sentence);
-    }
-    if Floor::of(&periods) == Floor::Reached {
-        let sentence = match params.policy {
-            Policy::Cp => {
-                tr!("The system is at its floor. Every running replica refuses all requests.")
-            }
-            Policy::Ap => {
-                tr!("Every running replica is degraded, but an AP store still accepts requests.")
-            }
-        };
-        return result(Tone::Measured, tr!("No side has a majority"), sentence.to_owned());
-    }
-    let (tone, title, sentence) = reaction(params, report, &periods);
     // At the end of the run, there is nothing left to wait for.
     let is_final = tone == Tone::Waiting && report.now >= params.length;
-    result(if is_final { Tone::Measured } else { tone }, title, sentence)
+    let (verdict_id, _) = PROMISES_KEPT;
+    Headline::new(if is_final { Tone::Measured } else { tone }, title, sentence)
+        .explained_by(verdict_id)
 }
 
 /// A result's tone, title and sentence.
-type Finding = (Tone, &'static str, String);
+type Wording = (Tone, &'static str, String);
 
-/// Returns the result about the replicas' changes of mode.
-fn reaction(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeriod]) -> Finding {
-    let alarms = fault::false_alarms(report, periods, params.detection).len();
-    if let Some(late) = periods::main_detection(report, periods) {
-        return late_detection(params.policy, report, &late, alarms);
+/// Counts the responses that have broken a promise.
+fn broken_promise(params: &Params, report: &ClusterReport<'_>) -> String {
+    let counts = periods::count_responses(report, &periods::of_replicas(report), params);
+    match params.policy {
+        Policy::Ap => {
+            let failed: u32 = counts.iter().map(|mode| mode.refused + mode.unanswered).sum();
+            tr!("Every mode promises an answer, but {count} of the requests got none."
+                | "Every mode promises an answer, but {count} of the requests got none." % failed)
+        }
+        Policy::Cp => {
+            let [normal, refusing @ ..] = counts;
+            let wrong = normal.stale + refusing.iter().map(|mode| mode.answered).sum::<u32>();
+            tr!("Of the answers so far, {count} should have been fresher or refused."
+                | "Of the answers so far, {count} should have been fresher or refused." % wrong)
+        }
     }
-    if alarms > 0 {
-        let sentence =
-            tr!("The replicas raised {count} false alarm, by degrading although a majority was \
-             reachable."
-                | "The replicas raised {count} false alarms, by degrading although a majority was \
-                   reachable."
-                    % alarms);
-        let title = if alarms == 1 { tr!("False alarm") } else { tr!("False alarms") };
-        return (Tone::Measured, title, sentence);
-    }
-    let timeout = duration_text(params.detection);
-    let ongoing = periods.iter().find(|period| period.is_unaware() && period.end == report.now);
-    if let Some(period) = ongoing.or_else(|| periods::longest_unaware(periods)) {
-        return unnoticed(report, period, &timeout);
-    }
-    let changes = report.mode_changes().filter(|&(_, _, mode, _)| mode == Mode::Minority).count();
-    if changes > 0 {
-        let sentence = tr!("A replica has entered degraded mode once."
-            | "A replica has entered degraded mode {count} times." % changes);
-        return (Tone::Measured, tr!("Replicas changed mode"), sentence);
-    }
-    let sentence = if report.has_crash_or_pause() {
-        tr!("No replica has entered degraded mode.").to_owned()
-    } else {
-        tr!("No replica has gone {timeout} without hearing from a majority.")
-    };
-    (Tone::Waiting, tr!("No partition detected"), sentence)
 }
 
 /// Returns the result for a replica that degraded at the end of the period `late`.
@@ -101,7 +92,7 @@ fn late_detection(
     report: &ClusterReport<'_>,
     late: &ModePeriod,
     alarms: usize,
-) -> Finding {
+) -> Wording {
     let (name, time) = (report.name(late.server), duration_text(late.length()));
     let (title, noticed) = if Fault::of(report, late) == Fault::Partition {
         (tr!("Partition detected late"), tr!("{name} noticed the partition after {time}."))
@@ -121,7 +112,7 @@ fn late_detection(
 }
 
 /// Returns the result for a period in which a replica has no majority, and has not degraded.
-fn unnoticed(report: &ClusterReport<'_>, period: &ModePeriod, timeout: &str) -> Finding {
+fn unnoticed(report: &ClusterReport<'_>, period: &ModePeriod, timeout: &str) -> Wording {
     let (name, time) = (report.name(period.server), duration_text(period.length()));
     let fault =
         if fault::is_paused(report, period) { Fault::Other } else { Fault::of(report, period) };

@@ -5,11 +5,12 @@
 
 use super::diagram::duration_text;
 use super::fault::{self, Fault};
+use super::finding::Finding;
 use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use super::target::ModesTarget;
 use crate::kit::cluster::{ClientOperation, ClusterReport, ids};
-use figure::{Cause, Fact, Headline, Reason, Server, Tone, sentences};
+use figure::{Cause, Fact, Reason, Server, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
@@ -52,15 +53,36 @@ pub fn one_way_cause(period: &ModePeriod, until: Time) -> Cause {
 }
 
 /// Returns the plain answer to "Why?".
-pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
-    if headline.tone == Tone::Violated {
-        return broken_promise(params.policy, report);
+pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
+    match Finding::of(params, report) {
+        Finding::BrokenPromise => broken_promise(params.policy, report),
+        Finding::Floor => floor(params, report),
+        Finding::LateDetection { period, .. } | Finding::FalseAlarms { first: period, .. } => {
+            wrong_mode(params, report, period)
+        }
+        Finding::Unnoticed(period) if period.mode == Mode::Target => {
+            wrong_mode(params, report, period)
+        }
+        Finding::Unnoticed(_) | Finding::Degraded(_) | Finding::Normal => None,
     }
+}
+
+/// Explains the floor by the last running replica that has degraded after a timeout.
+fn floor(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
     let periods = periods::of_replicas(report);
-    let unaware = || periods::longest_unaware(&periods).filter(|it| it.mode == Mode::Target);
-    let alarm = || fault::false_alarms(report, &periods, params.detection).first().copied();
-    // The result names its period in the same order.
-    let period = periods::main_detection(report, &periods).or_else(alarm).or(unaware().copied())?;
+    let is_running =
+        |server| periods::latest(&periods).any(|it| it.server == server && it.majority.is_some());
+    let degradations = report.mode_changes().filter(|&(at, server, mode, _)| {
+        mode == Mode::Minority && is_running(server) && !fault::is_back(report, server, at, true)
+    });
+    let (at, server, _, heard) = degradations.last()?;
+    let text = describe_heard(params, report, (at, server, heard));
+    let reason = Reason::new("floor", text, vec![report.target(server)]);
+    Some(reason.stating(heard_fact(server, heard, at)).rests_on(at))
+}
+
+/// Explains a period in which a replica's mode has disagreed with its connectivity.
+fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -> Option<Reason> {
     let (server, name) = (period.server, report.name(period.server));
     let targets = vec![
         ModesTarget::Period(Server(server), period.start.as_us()).into(),

@@ -81,6 +81,18 @@ fn a_replica_that_still_hears_a_majority_is_not_called_cut_off() {
 }
 
 #[test]
+fn the_result_and_its_reason_concern_the_same_event() {
+    // D's partition was longer, but E's has not ended.
+    let figure = run("modes?part=none&pace=manual&wait=2s&ev=pD@0.5,h@1.5,pE@3.5");
+    assert!(figure.report().headline.sentence.starts_with("E has been cut off"));
+    assert_eq!(figure.reason().expect("a reason").basis.causes[0].field("node"), Some("E"));
+    let figure = run("modes?part=none&pace=manual&ev=xA@1,xB@1,xC@1");
+    assert_eq!(figure.report().headline.title, "No side has a majority");
+    let reason = figure.reason().expect("a reason");
+    assert_eq!((reason.kind, reason.basis.causes[0].field("peers")), ("floor", Some("D,E")));
+}
+
+#[test]
 fn crashes_are_not_called_a_partition_and_a_restart_is_not_a_timeout() {
     let figure = run("modes?part=none&pace=manual&ev=xA@1,xB@1,xC@1,rA@2");
     assert_eq!(figure.report().headline.title, "Fault detected late");
