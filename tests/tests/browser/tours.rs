@@ -98,6 +98,12 @@ fn the_gallery_search_works_by_keyboard() {
     reader.press(key::DOWN);
     reader.press(key::ENTER);
     reader.wait_for("the term", "return location.hash === '#term-read-repair'");
+
+    let reader = Reader::without_motion("");
+    reader.type_into(".search input", "read repair");
+    reader.wait_for_text(".search li", "Term");
+    reader.press(key::ENTER);
+    reader.wait_for("the first result", "return location.hash === '#term-read-repair'");
 }
 
 #[test]

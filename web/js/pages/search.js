@@ -17,9 +17,9 @@ field.addEventListener("input", () =>
     text(status, tr("The search index could not be loaded. Type again to retry."));
   }),
 );
-form.addEventListener("submit", (event) => {
-  event.preventDefault();
-  found.querySelector("a")?.click();
+field.addEventListener("keydown", (event) => {
+  // Enter also confirms the text of an input method. Safari marks that only by the key code 229.
+  if (event.key === "Enter" && !event.isComposing && event.keyCode !== 229) found.querySelector("a")?.click();
 });
 form.addEventListener("keydown", (event) => {
   const all = [field, ...found.querySelectorAll("a")];
