@@ -19,7 +19,7 @@ pub fn links() -> Vec<String> {
 }
 
 /// Opens a link of a known diagram.
-pub fn open(link: &str) -> Box<dyn Figure> {
+pub fn open(link: &str) -> Figure {
     let (link, _) = Link::parse(link);
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     entry.open(&link)

@@ -56,7 +56,7 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
 /// A live figure and its most recently drawn scene.
 #[wasm_bindgen]
 pub struct Player {
-    figure: Box<dyn Figure>,
+    figure: Figure,
     /// The warnings from parsing the link.
     warnings: Vec<Warning>,
     /// True if the link asks for playback to start at once.
@@ -133,7 +133,7 @@ impl Player {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Value[]")]
     pub fn values(&self) -> JsValue {
-        to_js(&wire::values(self.figure.as_ref()))
+        to_js(&wire::values(&self.figure))
     }
 
     /// Returns the value of one parameter in link syntax.
@@ -486,14 +486,14 @@ impl Player {
 
     /// Returns a moment, from the playhead on, at which the computed run has completed a task.
     pub fn completion(&mut self, task: &str) -> Option<f64> {
-        figure::guidance::completion(self.figure.as_mut(), task).map(to_micros)
+        figure::guidance::completion(&mut self.figure, task).map(to_micros)
     }
 
     /// Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
     /// and the x and y of its arrow, or nothing if the picture has no such target or no room.
     #[must_use]
     pub fn invitation(&self, target: &str, text: &str) -> Vec<f32> {
-        let placed = figure::guidance::invitation(self.figure.as_ref(), &self.scene, target, text);
+        let placed = figure::guidance::invitation(&self.figure, &self.scene, target, text);
         placed.map_or_else(Vec::new, |(rect, arrow)| vec![rect.x, rect.y, rect.w, arrow.x, arrow.y])
     }
 
@@ -514,7 +514,7 @@ impl Player {
     /// Describes the picture at the playhead, optionally with the result.
     #[must_use]
     pub fn alt_text(&self, with_result: bool) -> String {
-        figure::alt_text(self.figure.as_ref(), self.frame.view, with_result)
+        figure::alt_text(&self.figure, self.frame.view, with_result)
     }
 
     /// Returns the content of the picture as a table.

@@ -127,7 +127,7 @@ mod tests {
             .find(|example| example.id == "chain")
             .expect("chain");
         let link = format!("modes?{}", example.query());
-        let mut figure: Box<dyn Figure> = entry.open(&params::Link::parse(&link).0);
+        let mut figure: Figure = entry.open(&params::Link::parse(&link).0);
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let mut scene = Scene::default();

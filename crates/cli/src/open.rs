@@ -11,7 +11,7 @@ use params::Warning;
 ///
 /// # Errors
 /// The link names no known diagram.
-pub fn link(link: &str) -> Result<(Box<dyn Figure>, Vec<Warning>)> {
+pub fn link(link: &str) -> Result<(Figure, Vec<Warning>)> {
     let (figure, warnings) =
         lab::open::link(link).map_err(|error| with_suggestion(&error, Some(&error)))?;
     warnings.iter().for_each(print_warning);
@@ -34,7 +34,7 @@ pub fn with_suggestion(
 
 /// Computes and checks the whole run. Warns if a limit ends it early, or if it differs from the
 /// fingerprint in its link.
-pub fn complete(figure: &mut dyn Figure) -> Vec<Warning> {
+pub fn complete(figure: &mut Figure) -> Vec<Warning> {
     let limit_warning = image::run_to_end(figure);
     let warnings: Vec<Warning> =
         limit_warning.into_iter().chain(figure.replay_warning().cloned()).collect();

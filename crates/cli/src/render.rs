@@ -83,7 +83,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
-    open::complete(figure.as_mut());
+    open::complete(&mut figure);
     let options = args.picture.print_options(view, link);
     let mut rasterizer = rasterizer_for(locale.as_ref());
     let picture = localized(locale.as_ref(), || {
@@ -91,14 +91,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             // The first figure has given its warnings in English. A run keeps the texts that it has
             // computed, so the picture needs a new figure.
             figure = figure.entry().open(&parsed);
-            image::run_to_end(figure.as_mut());
+            image::run_to_end(&mut figure);
         }
         if is_gif {
             return args.animation(figure, &options, &mut rasterizer);
         }
         let time = args.at.or(link_time);
-        figure.seek(time.unwrap_or_else(|| lessons::opening_time(figure.as_ref())));
-        args.static_image(figure.as_mut(), options, png_scale, &mut rasterizer)
+        figure.seek(time.unwrap_or_else(|| lessons::opening_time(&figure)));
+        args.static_image(&mut figure, options, png_scale, &mut rasterizer)
     })?;
     if args.file == "-" {
         out.write_all(&picture)?;
@@ -128,7 +128,7 @@ impl Args {
     /// Draws the figure at its playhead: as a PNG if there is a `png_scale`, and otherwise as SVG.
     fn static_image(
         &self,
-        figure: &mut dyn Figure,
+        figure: &mut Figure,
         mut options: PrintOptions,
         png_scale: Option<f32>,
         rasterizer: &mut Rasterizer,
@@ -155,7 +155,7 @@ impl Args {
     /// Returns a GIF of the run from `--from` to `--at`.
     fn animation(
         &self,
-        mut figure: Box<dyn Figure>,
+        mut figure: Figure,
         options: &PrintOptions,
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
@@ -165,16 +165,16 @@ impl Args {
         let to = self.at.unwrap_or(end).min(end);
         ensure!(from <= to, "the animation would start at {from} s, after its end at {to} s");
         figure.seek(from);
-        let replay_url = options.replay_url(figure.as_ref(), &self.link);
+        let replay_url = options.replay_url(&figure, &self.link);
         let gif = Gif::new(&self.picture, (!self.picture.no_link).then_some(&*replay_url))?;
-        let poster = lessons::opening_time(figure.as_ref());
+        let poster = lessons::opening_time(&figure);
         let excerpt = Excerpt { view: options.view, zoom: options.zoom, from, to, poster };
         gif.encode(Slides::of_run(figure, excerpt, &gif.format), rasterizer, &replay_url)
     }
 }
 
 /// Draws the SVG for a PNG. Fails if the PNG would be too large, which depends on the legend.
-pub fn checked_svg(figure: &mut dyn Figure, options: &PrintOptions, scale: f32) -> Result<String> {
+pub fn checked_svg(figure: &mut Figure, options: &PrintOptions, scale: f32) -> Result<String> {
     let scene = image::print_scene(figure, options);
     check_pixels((scene.width, scene.height), scale)?;
     Ok(image::render_print(figure, options))

@@ -72,33 +72,33 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut figure, mut warnings) = open::link(&args.link)?;
     let mut until = Time::MAX;
     if let Some(length) = args.until {
-        let (requested_end, warning) = set_length(figure.as_mut(), length)?;
+        let (requested_end, warning) = set_length(&mut figure, length)?;
         until = requested_end;
         warnings.extend(warning);
     }
-    warnings.extend(open::complete(figure.as_mut()));
+    warnings.extend(open::complete(&mut figure));
     figure.seek(until.min(figure.end()));
     let report = figure.report();
     let status = exit_status(&report, args.verdict.as_deref())?;
-    let transcript = args.narration.then(|| Transcript::of(figure.as_ref()));
+    let transcript = args.narration.then(|| Transcript::of(&figure));
     if let Some(format) = args.trace {
-        write_lines(out, |line| trace::write(figure.as_ref(), format, line))?;
+        write_lines(out, |line| trace::write(&figure, format, line))?;
     } else if let Some(format) = args.history {
         write_lines(out, |line| history::write(&figure.history(), format, line))?;
     } else if args.json {
-        let json = RunJson { transcript, ..RunJson::of(figure.as_mut(), &report, &warnings) };
+        let json = RunJson { transcript, ..RunJson::of(&mut figure, &report, &warnings) };
         writeln!(out, "{}", serde_json::to_string(&json)?)?;
     } else if let Some(transcript) = transcript {
         write!(out, "{}", format_narration(&transcript, &report.headline))?;
     } else {
-        write!(out, "{}", format_report(figure.as_mut(), &report))?;
+        write!(out, "{}", format_report(&mut figure, &report))?;
     }
     Ok(status)
 }
 
 /// Sets the length of the run through the parameter `len`, if the diagram has that parameter.
 /// Returns the requested end time, and a warning if the length could not be set as requested.
-pub fn set_length(figure: &mut dyn Figure, until: RunLength) -> Result<(Time, Option<Warning>)> {
+pub fn set_length(figure: &mut Figure, until: RunLength) -> Result<(Time, Option<Warning>)> {
     let seconds = |count: u64| Time::s(count.min(u64::from(u32::MAX)));
     // `length` is in the unit of `len`: steps or microseconds. In a diagram that counts steps, each
     // step takes one second of simulated time.
@@ -199,7 +199,7 @@ struct VerdictJson<'a> {
 }
 
 impl<'a> RunJson<'a> {
-    fn of(figure: &mut dyn Figure, report: &'a Report, warnings: &'a [Warning]) -> Self {
+    fn of(figure: &mut Figure, report: &'a Report, warnings: &'a [Warning]) -> Self {
         Self {
             link: figure.link(false).to_string(),
             permalink: figure.permalink(false).to_string(),
@@ -242,7 +242,7 @@ fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
 }
 
 /// Formats the run's result, verdicts and metrics as text.
-fn format_report(figure: &mut dyn Figure, report: &Report) -> String {
+fn format_report(figure: &mut Figure, report: &Report) -> String {
     let mut out = format!("{}\n", figure.link(false));
     let (hash, events, now) = (figure.hash(), figure.event_count(), figure.now());
     out.push_str(&format!("{events} events in {now} s, hash {hash:016x}\n\n"));

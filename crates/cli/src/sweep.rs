@@ -73,16 +73,16 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     }
     let (mut figure, _) = open::link(&args.link)?;
     if let Some(until) = args.until {
-        run::set_length(figure.as_mut(), until)?;
+        run::set_length(&mut figure, until)?;
     }
     if let Some(key) = &args.curve {
-        return curve::run(figure.as_mut(), key, args.output.curve_format(), out);
+        return curve::run(&mut figure, key, args.output.curve_format(), out);
     }
     // clap requires `--seeds` unless there is a `--curve`.
     let seeds = args.seeds.clone().unwrap_or_default();
     let vary = args.vary.clone();
     let request = sweep::SweepRequest { seeds, vary, runs_max: sweep::SweepRequest::RUNS_MAX };
-    let plan = Plan::new(figure.as_ref(), request).map_err(option_error)?;
+    let plan = Plan::new(&figure, request).map_err(option_error)?;
     plan.warnings.iter().for_each(open::print_warning);
     args.output.check(&plan)?;
     let interrupt = Interrupt::install()?;

@@ -13,6 +13,7 @@
 //!   [`history`] draws client histories.
 //! - `parts` has the look of a replica, and common legend symbols, menu entries and text.
 //! - `bars` draws periods of time as bars, and `state_diagram` draws states with moving tokens.
+//! - `query` bundles a diagram's state with its run, to answer a figure's questions.
 //! - `views` declares a diagram's views.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
@@ -43,6 +44,7 @@ pub(crate) mod one_of;
 pub(crate) mod outcomes;
 pub(crate) mod parts;
 pub(crate) mod plot;
+pub(crate) mod query;
 pub(crate) mod remarks;
 pub(crate) mod replica_row;
 pub(crate) mod request_cues;

@@ -35,8 +35,8 @@ mod target;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::views::views;
+use figure::Figure;
 use figure::curves::sampling;
-use figure::live::LiveFigure;
 use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
 
@@ -74,7 +74,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[("history", "cluster")],
     legend: &SYMBOLS,
     sampler: Some(sampling::sample::<systems::Systems>),
-    start: LiveFigure::start::<systems::Systems>,
+    start: Figure::start::<systems::Systems>,
     ..cluster::entry::<diagram::OperatingModes>("modes", 7)
 };
 

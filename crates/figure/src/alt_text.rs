@@ -6,13 +6,15 @@ use i18n::tr;
 /// Describes the picture of `view` at the playhead: its state, the latest event and the result.
 /// A picture that goes with a question is described without the result, which may be the answer.
 #[must_use]
-pub fn alt_text(figure: &dyn Figure, view: Option<usize>, with_result: bool) -> String {
+pub fn alt_text(figure: &Figure, view: Option<usize>, with_result: bool) -> String {
     let entry = figure.entry();
     let is_timeless = entry.clock == Clock::Static
         || entry.is_many_runs(view)
         || view.and_then(|index| entry.views.get(index)).is_some_and(|view| view.timeless);
     let cues = if is_timeless { Vec::new() } else { figure.narration().cues };
     let event = cues.into_iter().rfind(|cue| cue.at <= figure.now()).map(|cue| cue.text);
+    let crate::Report { headline, caption: finding, .. } = figure.report();
+    let event = finding.filter(|_| with_result && (view == Some(0) || !is_timeless)).or(event);
     let caption = figure.text_alternative().caption;
     // A table's caption is either a title or whole sentences.
     let is_sentence = caption.trim_end_matches(scene::metrics::LINE_BREAK).ends_with(['.', '。']);
@@ -21,7 +23,6 @@ pub fn alt_text(figure: &dyn Figure, view: Option<usize>, with_result: bool) -> 
     if !with_result {
         return text;
     }
-    let headline = figure.report().headline;
     let text = sentences(&text, &tr!("Result: {title}.", title = headline.title));
     // The sentence of a result usually repeats the latest event.
     if event.is_some() { text } else { sentences(&text, &headline.sentence) }

@@ -4,19 +4,16 @@
 //! An *intervention*, or *input*, is a timed change to the run, such as a crash. A *target* is an
 //! object in the picture. A slider's *curve* charts a measure over many *sampled* runs.
 
-use crate::action::{Action, MenuItem};
 use crate::curves::{Measure, Sample};
 use crate::entry::Entry;
-#[cfg(feature = "files")]
-use crate::export::{HistoryEvent, TraceEvent};
-use crate::report::{LogLine, Mark, MarkKind, Metric, TextAlternative, Verdict};
+use crate::report::{Mark, MarkKind};
 use crate::run::{InputOf, Notation, Run};
 use crate::work_items::WorkItems;
-use crate::{Cue, Explanation, Fingerprint, Frame, Headline, Milestone, Reason};
+use crate::{Account, Fingerprint, Frame, Milestone, Objects, Outcome};
 use i18n::tr;
 use machine::Time;
 use params::{Parameters, Warning};
-use scene::{Point, Scene, Target};
+use scene::Scene;
 
 /// A time that the reader can jump to, and the label of its button.
 pub type TimeJump = (Time, &'static str);
@@ -28,7 +25,7 @@ pub fn message_jumps((sent, ended): (Time, Time)) -> Vec<TimeJump> {
 
 /// The behaviour that is specific to one diagram: building, checking, describing and drawing runs.
 ///
-/// [`LiveFigure`](crate::live::LiveFigure) owns the parameters and the run, and calls these
+/// [`Figure`](crate::Figure) owns the parameters and the run, and calls these
 /// methods. The implementing value holds any other state, such as a checker, values cached for the
 /// playhead, or the reader's selection.
 pub trait Diagram: Sized + 'static {
@@ -38,9 +35,8 @@ pub trait Diagram: Sized + 'static {
     type Params: Parameters;
     /// The kind of run that the diagram shows.
     type Run: Run;
-    /// The function that returns the quantities on the sliders' curves. A diagram that has one also
-    /// implements [`Diagram::sample`].
-    const MEASURE: Option<fn(&Self::Params) -> Measure> = None;
+    /// The way in which runs are sampled, if the diagram's sliders have curves.
+    const SAMPLING: Option<Sampling<Self>> = None;
     /// The ids of the parameters that are network conditions, such as the message loss. They can
     /// change the outcome of a [script](Diagram::is_scripted).
     const CONDITIONS: &'static [&'static str] = &[];
@@ -93,30 +89,6 @@ pub trait Diagram: Sized + 'static {
         Preserved::Inputs
     }
 
-    /// Turns a scenario into the one that is sampled for the curves. That scenario has steady
-    /// traffic and the same faults. Settings that cannot affect the measure may be reset, so that
-    /// changing them keeps the sample. A second call must change nothing.
-    fn make_steady(params: &mut Self::Params, inputs: &mut Vec<InputOf<Self::Run>>) {
-        let _ = (params, inputs);
-    }
-
-    /// Computes a sampled run, and returns one value for each quantity of [`Diagram::MEASURE`].
-    /// The run is never drawn or rewound.
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        let _ = plan;
-        Sample::new()
-    }
-
-    /// Prepares a sampled run to replace the run with the settings `shown`. It restores the settings
-    /// that [`Diagram::make_steady`] has reset, and adds the interventions that the seed determines.
-    fn prepare_sampled_run(
-        shown: &Self::Params,
-        params: &mut Self::Params,
-        inputs: &mut Vec<InputOf<Self::Run>>,
-    ) {
-        let _ = (shown, params, inputs);
-    }
-
     /// Returns true if all requests are interventions, so that they form a script.
     fn is_scripted(params: &Self::Params) -> bool {
         let _ = params;
@@ -128,13 +100,6 @@ pub trait Diagram: Sized + 'static {
     fn milestones(at: RunAt<'_, Self>) -> Vec<Milestone> {
         let _ = at;
         Vec::new()
-    }
-
-    /// Returns the period in which a run without a script shows its point, if a slider can move that
-    /// period away from the playhead.
-    fn outcome_period(at: RunAt<'_, Self>) -> Option<(Time, Time)> {
-        let _ = at;
-        None
     }
 
     /// Resets the diagram's state after the run has been rebuilt.
@@ -179,84 +144,11 @@ pub trait Diagram: Sized + 'static {
     /// Updates the diagram's state after the reader has intervened in the run.
     fn on_intervention(&mut self) {}
 
-    /// Returns the times that the reader can jump to from a target, such as a message's send time
-    /// and arrival time.
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        let _ = (at, target);
-        Vec::new()
-    }
-
     /// Returns a short description of an intervention, such as `crash A`.
     fn intervention_label(params: &Self::Params, input: &InputOf<Self::Run>) -> String;
-    /// Returns the event log lines for notable events after `between.0`, up to and including
-    /// `between.1`.
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine>;
-    /// Returns the log lines for routine events, such as message arrivals. They are requested only
-    /// for the short interval of a single step.
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        let _ = (at, between);
-        Vec::new()
-    }
-    /// Returns a full description of a target, if it has one.
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        let _ = (at, target);
-        None
-    }
-    /// Returns the targets to highlight together with `target`, such as an operation's messages or
-    /// a message's operation.
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        let _ = (at, target);
-        Vec::new()
-    }
-    /// Returns the actions available on a target. The empty target means the whole figure.
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem>;
-    /// Returns the action for a pointer trail over the most recently drawn scene, if any.
-    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        let _ = (at, trail);
-        None
-    }
 
     /// Draws the run at the playhead into an empty scene of the frame's size.
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene);
-    /// Returns the verdict of each checked property, up to `at.now`.
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict>;
-    /// Returns the metrics measured up to `at.now`.
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric>;
-    /// Returns the main result at `at.now`, given the verdicts and metrics at that time.
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
-    /// Returns the reason why a setting has changed the lesson, if one has. `at.now` is the end of
-    /// the computed part, so that the explanation stays the same during playback.
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        let _ = at;
-        None
-    }
-    /// Returns the sentences that narrate the run up to `at.now`, which is the end of the computed
-    /// part. They may be in any order.
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        let _ = at;
-        Vec::new()
-    }
-    /// Returns the plain answer to "Why?" about `headline`, which is the result at `at.now`.
-    fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
-        let _ = (at, headline);
-        None
-    }
-    /// Returns the id of each task in the diagram's lesson, with true if the run has completed that
-    /// task by `at.now`.
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        let _ = at;
-        Vec::new()
-    }
-    /// Returns the values that have a colour in the picture at `at.now`.
-    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<crate::ColoredValue> {
-        let _ = at;
-        Vec::new()
-    }
-    /// Returns the timeline marks, except those for interventions and violated verdicts.
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        let _ = at;
-        Vec::new()
-    }
     /// Returns the timeline marks for the reader's interventions.
     fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
         let notation = Self::notation(at.params);
@@ -266,18 +158,31 @@ pub trait Diagram: Sized + 'static {
         };
         at.run.inputs().iter().map(mark).collect()
     }
-    /// Returns the content of the picture as a table, for assistive technology.
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative;
 
-    /// Calls `each` for every event of the trace, in order.
-    #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&TraceEvent));
-    /// Returns the clients' register history in order.
-    #[cfg(feature = "files")]
-    fn history(&self, at: RunAt<'_, Self>) -> Vec<HistoryEvent> {
-        let _ = at;
-        Vec::new()
-    }
+    /// Decides the finding of the run up to `at.now`, which need not be the playhead.
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Outcome + 'a>;
+    /// Returns the record of the run up to `at.now`.
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a>;
+    /// Returns the objects in the picture. `at.now` is the playhead.
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a>;
+}
+
+/// A diagram's interventions in time order.
+pub type Inputs<D> = Vec<InputOf<<D as Diagram>::Run>>;
+
+/// The functions that supply the curves of a diagram's sliders.
+pub struct Sampling<D: Diagram> {
+    /// Returns the quantities on the curves.
+    pub measure: fn(&D::Params) -> Measure,
+    /// Turns a scenario into the one that is sampled, which has steady traffic and the same faults.
+    /// Settings that cannot affect the measure may be reset, so that changing them keeps the
+    /// sample. A second call must change nothing.
+    pub make_steady: fn(&mut D::Params, &mut Inputs<D>),
+    /// Computes a run that is never drawn or rewound, and returns one value for each quantity.
+    pub sample: fn(RunPlan<'_, D>) -> Sample,
+    /// Prepares a sampled run to replace the run whose settings are the first argument. It restores
+    /// the settings that `make_steady` has reset, and adds the interventions that the seed determines.
+    pub prepare: fn(&D::Params, &mut D::Params, &mut Inputs<D>),
 }
 
 /// The notation for a diagram's interventions.

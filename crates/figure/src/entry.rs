@@ -6,7 +6,6 @@
 use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
-use crate::live::LiveFigure;
 use crate::{Figure, View};
 use check::analysis::statistics::Summary;
 use i18n::tr;
@@ -90,7 +89,7 @@ pub struct Entry {
     /// have curves.
     pub sampler: Option<fn(&Link, u64) -> Sample>,
     /// The function that opens a link with a limit on the number of events. See [`Entry::open`].
-    pub start: fn(&Link, u64) -> Box<dyn Figure>,
+    pub start: fn(&Link, u64) -> Figure,
 }
 
 impl Entry {
@@ -125,8 +124,8 @@ impl Entry {
             charts: &[],
             summarize_sweep: None,
             samples: None,
-            sampler: if D::MEASURE.is_some() { Some(sampling::sample::<D>) } else { None },
-            start: LiveFigure::start::<D>,
+            sampler: if D::SAMPLING.is_some() { Some(sampling::sample::<D>) } else { None },
+            start: Figure::start::<D>,
         }
     }
 
@@ -181,13 +180,13 @@ impl Entry {
 
     /// Opens a link. Invalid link values are reported in [`Figure::warnings`].
     #[must_use]
-    pub fn open(&self, link: &Link) -> Box<dyn Figure> {
+    pub fn open(&self, link: &Link) -> Figure {
         self.open_with_limit(sim::Limits::default().events, link)
     }
 
     /// Opens a link, and limits the run to `events` events.
     #[must_use]
-    pub fn open_with_limit(&self, events: u64, link: &Link) -> Box<dyn Figure> {
+    pub fn open_with_limit(&self, events: u64, link: &Link) -> Figure {
         (self.start)(link, events)
     }
 }

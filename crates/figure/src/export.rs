@@ -3,7 +3,7 @@
 //! The *trace* lists every event of the run. The *history* has only the clients' operations. A
 //! [`Fact`] is an event in a form that programs can match, such as `leader node=B term=1`.
 
-use crate::Fact;
+use crate::{Fact, FactKind};
 use machine::Time;
 use scene::Target;
 use serde::Serialize;
@@ -179,18 +179,18 @@ pub enum TraceKind {
 
 impl TraceKind {
     /// Returns the kind of the event's basic fact, or `None` if only its details describe it.
-    fn fact_kind(self) -> Option<&'static str> {
+    fn fact_kind(self) -> Option<FactKind> {
         Some(match self {
-            Self::Sent => "sent",
-            Self::Arrived => "arrived",
-            Self::Lost => "lost",
-            Self::Timeout => "timeout",
-            Self::Suspected => "suspected",
-            Self::Trusted => "trusted",
-            Self::Crash => "crash",
-            Self::Restart => "restart",
-            Self::Pause => "pause",
-            Self::Resume => "resume",
+            Self::Sent => FactKind::Sent,
+            Self::Arrived => FactKind::Arrived,
+            Self::Lost => FactKind::Lost,
+            Self::Timeout => FactKind::Timeout,
+            Self::Suspected => FactKind::Suspected,
+            Self::Trusted => FactKind::Trusted,
+            Self::Crash => FactKind::Crash,
+            Self::Restart => FactKind::Restart,
+            Self::Pause => FactKind::Pause,
+            Self::Resume => FactKind::Resume,
             Self::Client | Self::Server | Self::Network | Self::Impossible => return None,
         })
     }

@@ -1,5 +1,6 @@
 //! Facts: events in a form without wording, which authors' expectations can rely on.
 
+use crate::FactKind;
 use std::fmt::{self, Display};
 
 /// An event as a kind and named values, such as `leader node=B term=1`. The kinds and the field
@@ -7,7 +8,7 @@ use std::fmt::{self, Display};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
     /// The kind of event.
-    pub kind: &'static str,
+    pub kind: FactKind,
     /// The name and the value of each field. No value contains a space.
     pub fields: Vec<(&'static str, String)>,
 }
@@ -15,7 +16,7 @@ pub struct Fact {
 impl Fact {
     /// Creates a fact without fields.
     #[must_use]
-    pub fn new(kind: &'static str) -> Self {
+    pub fn new(kind: FactKind) -> Self {
         Self { kind, fields: Vec::new() }
     }
 
@@ -42,7 +43,7 @@ impl Fact {
 
 impl Display for Fact {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(self.kind)?;
+        f.write_str(self.kind.id())?;
         self.fields.iter().try_for_each(|(name, value)| write!(f, " {name}={value}"))
     }
 }

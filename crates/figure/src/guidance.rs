@@ -18,7 +18,7 @@ const AFTERMATH_DIVISOR: u64 = 20;
 /// has a menu and room for the note.
 #[must_use]
 pub fn invitation(
-    figure: &dyn Figure,
+    figure: &Figure,
     scene: &Scene,
     target: &str,
     text: &str,
@@ -35,7 +35,7 @@ pub fn invitation(
 
 /// Returns an early moment, from the playhead on, at which the computed run has completed a task.
 /// The playhead stays where it is.
-pub fn completion(figure: &mut dyn Figure, task: &str) -> Option<Time> {
+pub fn completion(figure: &mut Figure, task: &str) -> Option<Time> {
     let (now, end) = (figure.now().as_us(), figure.end().as_us());
     let mut is_completed = |time: u64| {
         figure.seek(Time::us(time));

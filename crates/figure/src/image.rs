@@ -23,7 +23,7 @@ pub const SLICE: u32 = 65_536;
 
 /// Computes and checks the whole run, including auxiliary runs. Returns a warning if a limit ends
 /// the run early.
-pub fn run_to_end(figure: &mut dyn Figure) -> Option<Warning> {
+pub fn run_to_end(figure: &mut Figure) -> Option<Warning> {
     while figure.work(SLICE) || figure.work_auxiliary(SLICE) {}
     let (computed, end, events) = (figure.computed_until(), figure.end(), figure.event_count());
     (computed < end).then(|| Warning {
@@ -33,7 +33,7 @@ pub fn run_to_end(figure: &mut dyn Figure) -> Option<Warning> {
 }
 
 /// Renders the run at the playhead as a standalone SVG file.
-pub fn render_svg(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> String {
+pub fn render_svg(figure: &mut Figure, frame: Frame, theme: Coloring) -> String {
     let mut scene = Scene::default();
     complete_view(figure, frame.view);
     figure.draw(frame, &mut scene);
@@ -41,7 +41,7 @@ pub fn render_svg(figure: &mut dyn Figure, frame: Frame, theme: Coloring) -> Str
 }
 
 /// Computes the sampled runs that the view "Many runs" needs. Other views need none.
-fn complete_view(figure: &mut dyn Figure, view: Option<usize>) {
+fn complete_view(figure: &mut Figure, view: Option<usize>) {
     let entry = figure.entry();
     if entry.is_many_runs(view) {
         figure.curves().into_iter().for_each(|curves| curves.complete(entry));
@@ -51,7 +51,7 @@ fn complete_view(figure: &mut dyn Figure, view: Option<usize>) {
 /// Returns the URL that replays the run at the playhead, on the same site as the URL `opened`.
 /// Returns a bare link if `opened` is not a URL.
 #[must_use]
-pub fn replay_url(figure: &dyn Figure, opened: &str) -> String {
+pub fn replay_url(figure: &Figure, opened: &str) -> String {
     let link = figure.permalink(true).to_string();
     let page = opened.trim().split(['?', '#']).next().unwrap_or_default();
     let page = page.trim_end_matches("index.html").trim_end_matches('/');
@@ -67,7 +67,7 @@ pub fn replay_url(figure: &dyn Figure, opened: &str) -> String {
 }
 
 fn scene_to_svg(
-    figure: &dyn Figure,
+    figure: &Figure,
     (scene, view): (&Scene, Option<usize>),
     theme: Coloring,
     address: &str,

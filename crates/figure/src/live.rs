@@ -1,6 +1,6 @@
-//! The implementation of [`Figure`] that all diagrams share.
+//! The [`Figure`], which all diagrams share.
 //!
-//! A [`Diagram`] supplies the behaviour that is specific to it. [`LiveFigure`] does the rest: it
+//! A [`Diagram`] supplies the behaviour that is specific to it. The figure does the rest: it
 //! opens the link, drives the run and applies the reader's actions.
 //!
 //! The run is computed in slices, ahead of the *playhead* (the time that is shown). A seek beyond
@@ -12,12 +12,13 @@ mod any_params;
 mod experiment;
 mod instance;
 mod pending_seek;
+mod results;
 mod script;
 mod settings;
 mod sliders;
 mod stretch;
 
-use self::adjust::Playhead;
+use self::adjust::{Origin, Playhead};
 use self::any_params::{Params, TypedParams};
 use self::instance::Instance;
 use self::script::{Plan, Script};
@@ -25,15 +26,13 @@ use self::sliders::Sliders;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
 use crate::curves::{Curves, draw_chart};
 use crate::diagram::{Diagram, TimeJump};
-use crate::entry::{Clock, Entry};
-#[cfg(feature = "files")]
-use crate::export::{HistoryEvent, TraceEvent};
+use crate::entry::Entry;
 use crate::highlight::highlight;
 use crate::link_inputs::{describe_time, unmarked, warning};
 use crate::names::Names;
-use crate::report::{LogLine, Mark, MarkKind, Report, TextAlternative, VerdictStatus};
+use crate::report::LogLine;
 use crate::work_items::WorkItems;
-use crate::{Figure, Fingerprint, Frame, Headline, Metric, Narration, Reason, Verdict};
+use crate::{Fingerprint, Frame};
 use i18n::tr;
 use machine::Time;
 use params::{Link, ShortHash, Warning};
@@ -51,8 +50,12 @@ struct StepStart {
     earlier_lines: Vec<LogLine>,
 }
 
-/// A running instance of any diagram.
-pub struct LiveFigure {
+/// A running instance of a diagram: its parameters, its run and a playhead on that run.
+///
+/// The run is computed ahead of the playhead, one slice at a time ([`Figure::work`]). The playhead
+/// moves freely over the computed part. An intervention, such as a crash, happens at the playhead,
+/// and everything after it is computed again.
+pub struct Figure {
     entry: &'static Entry,
     params: Params,
     /// The warnings about the link, followed by those about the run.
@@ -90,6 +93,8 @@ pub struct LiveFigure {
     plan: Option<Plan>,
     /// The playhead after the last change to a script's settings.
     playhead: Option<Playhead>,
+    /// The scenario before the reader began to move the present control.
+    origin: Option<Origin>,
     /// True if the reader has chosen the run in the view "Many runs".
     is_sampled: bool,
     sliders: Sliders,
@@ -99,15 +104,15 @@ pub struct LiveFigure {
     shows_curve: bool,
 }
 
-impl LiveFigure {
+impl Figure {
     /// Opens a link to the diagram `D`, and limits the run to `events` events. See [`Entry::start`].
     #[must_use]
-    pub fn start<D: Diagram>(link: &Link, events: u64) -> Box<dyn Figure> {
+    pub fn start<D: Diagram>(link: &Link, events: u64) -> Self {
         let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
         Self::open(D::ENTRY, &defaults, link, events)
     }
 
-    fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Box<dyn Figure> {
+    fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Self {
         let (mut params, mut warnings) = defaults.read_pairs(&link.pairs);
         warnings.extend(params.normalize());
         warnings.extend(entry.view_index(link.view.as_deref()).err());
@@ -135,6 +140,7 @@ impl LiveFigure {
             script: None,
             plan: None,
             playhead: None,
+            origin: None,
             is_sampled: false,
             sliders: Sliders::default(),
             is_adjusted: false,
@@ -143,30 +149,7 @@ impl LiveFigure {
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
         live.request_seek(link.moment.map_or(Time::ZERO, Time::us));
-        Box::new(live)
-    }
-
-    /// Returns the main result at the playhead, given the verdicts and metrics there.
-    fn headline(&self, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        let headline = self.instance.headline(self.now(), verdicts, metrics);
-        match &self.plan {
-            Some(plan) => plan.result(headline, self.now()),
-            None => headline,
-        }
-    }
-
-    /// Returns the timeline marks of the computed part of the run, in time order.
-    fn marks(&self) -> Vec<Mark> {
-        let whole = self.instance.computed_until();
-        let mut marks = self.instance.marks(whole);
-        for verdict in self.instance.verdicts(whole) {
-            if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
-                marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
-            }
-        }
-        marks.extend(self.instance.intervention_marks(whole));
-        machine::sort_by_key(&mut marks, |mark| mark.at);
-        marks
+        live
     }
 
     /// Warns about interventions and a link time after the end of the run, and clamps the pending
@@ -216,44 +199,59 @@ impl LiveFigure {
         self.finish_pending_seek();
         Ok(())
     }
-}
 
-impl Figure for LiveFigure {
-    fn entry(&self) -> &'static Entry {
+    /// Returns the catalogue entry of the diagram.
+    pub fn entry(&self) -> &'static Entry {
         self.entry
     }
 
-    fn param_value(&self, id: &str) -> Option<String> {
+    /// Returns the value of the parameter `id` in link syntax, or `None` for an unknown id.
+    pub fn param_value(&self, id: &str) -> Option<String> {
         self.params.text(id)
     }
 
-    fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning> {
+    /// Sets one parameter from text in link syntax and recomputes the run. Unreadable text changes
+    /// nothing.
+    ///
+    /// # Errors
+    /// Returns a warning if the value is invalid, if it was replaced by the nearest valid value, or
+    /// if the change removed interventions.
+    pub fn set_param(&mut self, id: &str, text: &str) -> Result<(), Warning> {
         self.forget_script();
         self.change(&[(id.to_owned(), text.to_owned())], None)
     }
 
-    fn adjust(&mut self, id: &str, text: &str) -> Adjustment {
+    /// Sets one parameter as a reader's control does. Unlike [`Figure::set_param`], it keeps the
+    /// scene: the steps of a script wait for each other, and the playhead follows the outcome.
+    pub fn adjust(&mut self, id: &str, text: &str) -> Adjustment {
         self.adjust_settings(&[(id.to_owned(), text.to_owned())])
     }
 
-    fn curves(&mut self) -> Option<&mut Curves> {
+    /// Returns the curve of the selected slider for the present settings. Returns `None` if the diagram
+    /// has no measure, or if the settings do not fit in a link.
+    pub fn curves(&mut self) -> Option<&mut Curves> {
         self.current_curves()
     }
 
-    fn choose_curves(&mut self, ids: Vec<String>) {
+    /// Chooses the sliders that can have the curve, in place of the visible ones.
+    pub fn choose_curves(&mut self, ids: Vec<String>) {
         self.sliders.choose(ids);
     }
 
-    fn enlarge_curve(&mut self, id: &str) {
+    /// Selects the slider whose curve the small chart and the view "Many runs" show.
+    pub fn enlarge_curve(&mut self, id: &str) {
         self.sliders.select(id);
     }
 
-    fn enlarged_curve(&mut self) -> Option<&'static str> {
+    /// Returns the id of the slider whose curve the view "Many runs" shows.
+    pub fn enlarged_curve(&mut self) -> Option<&'static str> {
         self.current_curves()?;
         self.sliders.enlarged_curve().map(|(_, curve)| curve.spec.id)
     }
 
-    fn link(&self, with_moment: bool) -> Link {
+    /// Returns the link to this run, which holds its parameters and interventions. With
+    /// `with_moment`, it also holds the playhead time.
+    pub fn link(&self, with_moment: bool) -> Link {
         Link {
             diagram: self.entry.id.to_owned(),
             pairs: self.params.to_pairs(),
@@ -264,18 +262,33 @@ impl Figure for LiveFigure {
         }
     }
 
-    fn fits_in_link(&self) -> bool {
+    /// Returns the link to share. It carries the run's fingerprint once the run is computed.
+    pub fn permalink(&self, with_moment: bool) -> Link {
+        let fingerprint = self.fingerprint().map(|run| ShortHash::of(run.bits()));
+        Link { fingerprint, ..self.link(with_moment) }
+    }
+
+    /// Returns true if the link's text reads back as the same settings. Only a link that exceeds a
+    /// limit does not.
+    pub fn fits_in_link(&self) -> bool {
         let (link, warnings) = Link::parse(&self.permalink(true).to_string());
         let (mut params, _) = self.params.read_pairs(&link.pairs);
         params.normalize();
         warnings.is_empty() && *params == *self.params
     }
 
-    fn warnings(&self) -> &[Warning] {
+    /// Returns the warning that the computed run differs from its link's fingerprint, if any.
+    pub fn replay_warning(&self) -> Option<&Warning> {
+        self.warnings().iter().find(|warning| warning.key == crate::fingerprint::KEY)
+    }
+
+    /// Returns the warnings about the opened link, followed by those about the run.
+    pub fn warnings(&self) -> &[Warning] {
         &self.warnings
     }
 
-    fn work(&mut self, events: u32) -> bool {
+    /// Computes and checks about `events` more events. Returns true while work remains.
+    pub fn work(&mut self, events: u32) -> bool {
         let running = self.instance.work(events);
         self.finish_pending_seek();
         if !running && !self.is_complete {
@@ -292,42 +305,53 @@ impl Figure for LiveFigure {
         checking || running
     }
 
-    fn work_auxiliary(&mut self, events: u32) -> bool {
+    /// Advances the auxiliary runs, whose measurements appear next to the main run, by about
+    /// `events` events. Returns true while work remains.
+    ///
+    /// Call this after [`Figure::work`] has finished. Sweeps skip it.
+    pub fn work_auxiliary(&mut self, events: u32) -> bool {
         let more = self.instance.work_auxiliary(events);
         self.is_checked = self.is_complete && !more;
         more
     }
 
-    fn work_items(&mut self) -> Option<&mut dyn WorkItems> {
+    /// Returns the auxiliary work as items that workers can compute from the link alone. Returns
+    /// `None` if there is no such work, or if the settings do not fit in a link.
+    pub fn work_items(&mut self) -> Option<&mut dyn WorkItems> {
         // Workers receive only the link. Most diagrams have no work items, and skip the link check.
         self.instance.work_items()?;
         if self.fits_in_link() { self.instance.work_items() } else { None }
     }
 
-    fn now(&self) -> Time {
+    /// Returns the time of the playhead.
+    pub fn now(&self) -> Time {
         self.instance.now()
     }
 
-    fn end(&self) -> Time {
+    /// Returns the end time of the run, or the playhead time while the end is unknown.
+    pub fn end(&self) -> Time {
         self.instance.known_end().unwrap_or_else(|| self.instance.now())
     }
 
-    fn computed_until(&self) -> Time {
+    /// Returns the time up to which the run is computed.
+    pub fn computed_until(&self) -> Time {
         self.instance.computed_until()
     }
 
-    fn seek(&mut self, to: Time) {
+    /// Moves the playhead to `to`, but not past [`Figure::computed_until`].
+    pub fn seek(&mut self, to: Time) {
         self.pending_seek = None;
         self.instance.seek(to);
         self.logged_until = self.logged_until.min(to);
         self.instance.sync_to_playhead();
     }
 
-    fn step(&mut self, forward: bool) {
+    /// Moves the playhead forward or backward by one event.
+    pub fn step(&mut self, forward: bool) {
         self.pending_seek = None;
         self.last_step = forward.then(|| {
             let after = Time::us(self.now().as_us().saturating_sub(1));
-            let earlier_lines = self.instance.detail_log_lines((after, self.now()));
+            let earlier_lines = self.account().detail_log_lines((after, self.now()));
             StepStart { after, earlier_lines }
         });
         self.instance.step(forward);
@@ -335,21 +359,29 @@ impl Figure for LiveFigure {
         self.instance.sync_to_playhead();
     }
 
-    fn hash(&mut self) -> u64 {
+    /// Computes the rest of the run and returns its hash, which is the same on every machine.
+    pub fn hash(&mut self) -> u64 {
         while self.instance.work(SLICE) {}
         self.finish_pending_seek();
         self.instance.hash()
     }
 
-    fn fingerprint(&self) -> Option<Fingerprint> {
+    /// Returns the fingerprint of the whole run, once [`Figure::work`] has computed all of it.
+    pub fn fingerprint(&self) -> Option<Fingerprint> {
         self.is_complete.then(|| self.instance.fingerprint())
     }
 
-    fn event_count(&self) -> u64 {
+    /// Returns the number of events computed so far.
+    pub fn event_count(&self) -> u64 {
         self.instance.event_count()
     }
 
-    fn apply_action(&mut self, action: &Action) -> Result<(), Warning> {
+    /// Applies a reader's action at the playhead.
+    ///
+    /// # Errors
+    /// Returns a warning, and changes nothing, if an intervention is not possible now. Also returns
+    /// a warning for an invalid view code, or for a value as in [`Figure::set_param`].
+    pub fn apply_action(&mut self, action: &Action) -> Result<(), Warning> {
         match action {
             Action::Intervene(code) => self.intervene(code).map_err(warning),
             Action::Set(query) => {
@@ -382,13 +414,15 @@ impl Figure for LiveFigure {
         }
     }
 
-    fn interventions(&self) -> Vec<InterventionRecord> {
+    /// Returns the run's interventions in time order.
+    pub fn interventions(&self) -> Vec<InterventionRecord> {
         let mut inputs = self.instance.inputs();
         inputs.iter_mut().for_each(|input| self.names.apply(&mut input.label));
         inputs
     }
 
-    fn remove_intervention(&mut self, index: usize) {
+    /// Removes the intervention at `index` and recomputes the run without it.
+    pub fn remove_intervention(&mut self, index: usize) {
         let now = self.requested_time();
         self.instance.remove_input(index);
         self.rebuild_for_inputs();
@@ -398,35 +432,49 @@ impl Figure for LiveFigure {
         self.request_seek(now);
     }
 
-    fn describe(&self, target: &Target) -> Option<String> {
-        self.instance.describe(target).map(|text| self.names.applied(text))
+    /// Returns a full description of a target, such as a message's content and its operation.
+    pub fn describe(&self, target: &Target) -> Option<String> {
+        self.instance.objects().describe(target).map(|text| self.names.applied(text))
     }
 
-    fn set_highlights(&mut self, targets: Vec<Target>) {
+    /// Sets the targets to highlight in later scenes. Related targets are highlighted too.
+    ///
+    /// The target `sign:ID` selects everything drawn with that legend symbol. If any target has the
+    /// form `past:TARGET`, everything except those targets is dimmed. The form `focus:TARGET` gives
+    /// a target a frame, but not its related targets.
+    pub fn set_highlights(&mut self, targets: Vec<Target>) {
         self.highlights = targets;
     }
 
-    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+    /// Returns the actions that a reader can take on a target. At most three of them are on the
+    /// menu's first level.
+    pub fn menu(&self, target: &Target) -> Vec<MenuItem> {
         if let Some(item) = self.sliders.menu(target) {
             return vec![item];
         }
         let computed = self.instance.computed_until();
-        let jumps = self.instance.time_jumps(target).into_iter();
+        let jumps = self.instance.objects().time_jumps(target).into_iter();
         let to_item = |(to, label): TimeJump| {
             MenuItem::in_menu(Action::Seek(to.as_us().to_string()), label).under_more()
         };
         let mut items: Vec<_> = jumps.filter(|(to, _)| *to <= computed).map(to_item).collect();
-        items.extend(self.instance.menu(target));
+        items.extend(self.instance.objects().menu(target));
         crate::action::limit_first_level(&mut items);
         items.iter_mut().for_each(|item| self.names.apply(&mut item.label));
         items
     }
 
-    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        if self.shows_curve { None } else { self.instance.gesture_action(trail) }
+    /// Returns the action for a pointer trail over the most recently drawn scene, if any.
+    ///
+    /// The trail is a loop around replicas, the path of a drag, or the latest move of a pan
+    /// ([`Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
+    /// grabs the object under it.
+    pub fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        if self.shows_curve { None } else { self.instance.objects().gesture_action(trail) }
     }
 
-    fn draw(&mut self, frame: Frame, into: &mut Scene) {
+    /// Clears `into` and draws the run at the playhead.
+    pub fn draw(&mut self, frame: Frame, into: &mut Scene) {
         into.clear(frame.width, frame.height);
         self.shows_curve = self.entry.is_many_runs(frame.view);
         if self.shows_curve {
@@ -436,104 +484,8 @@ impl Figure for LiveFigure {
         }
         self.instance.draw(frame, into);
         self.names.apply_to_scene(into);
-        highlight(into, &self.highlights, &|target| self.instance.related_targets(target));
-    }
-
-    fn report(&self) -> Report {
-        let (verdicts, metrics) =
-            (self.instance.verdicts(self.now()), self.instance.metrics(self.now()));
-        let headline = self.headline(&verdicts, &metrics);
-        let explain = || match &self.plan {
-            Some(plan) => plan.explanation(&*self.instance),
-            None => self.instance.explanation(self.instance.computed_until()),
-        };
-        // A run that counts steps can always be continued by the reader.
-        let is_over =
-            self.entry.clock == Clock::Time && self.is_checked && self.now() >= self.end();
-        self.names.in_report(Report {
-            headline: if is_over { headline.at_end() } else { headline },
-            explanation: self.is_adjusted.then(explain).flatten(),
-            note: self
-                .is_sampled
-                .then_some(tr!("This is one of the runs that were sampled for the chart.")),
-            earlier_outcome: self
-                .plan
-                .as_ref()
-                .filter(|_| self.script.is_some())
-                .and_then(Plan::earlier_outcome),
-            values: self.instance.colored_values(),
-            verdicts,
-            metrics,
-            tasks: self.instance.tasks(),
-            marks: self.marks(),
-        })
-    }
-
-    fn narration(&self) -> Narration {
-        let whole = self.instance.computed_until();
-        let mut cues = self.instance.narrate(whole);
-        for cue in &mut cues {
-            self.names.apply(&mut cue.text);
-            self.names.apply(&mut cue.name);
-        }
-        Narration::new(cues, self.instance.known_end().unwrap_or(whole))
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        let at = self.now();
-        let (verdicts, metrics) = (self.instance.verdicts(at), self.instance.metrics(at));
-        let reason = self.instance.reason(&self.headline(&verdicts, &metrics))?;
-        Some(Reason { text: self.names.applied(reason.text), ..reason })
-    }
-
-    fn take_log_lines(&mut self) -> Vec<LogLine> {
-        let (from, until) = (self.logged_until, self.now());
-        self.logged_until = until;
-        let is_new = |at: Time| at > from && at <= until;
-        let mut lines = self.instance.log_lines((from, until));
-        if let Some(step) = self.last_step.take() {
-            let routine = self.instance.detail_log_lines((step.after, until));
-            lines.extend(routine.into_iter().filter(|line| !step.earlier_lines.contains(line)));
-        }
-        for InterventionRecord { at, label, .. } in self.instance.ineffective_inputs() {
-            if is_new(at) {
-                lines.push(LogLine::new(at, tr!("not possible then: {label}")));
-            }
-        }
-        if from < until {
-            for verdict in self.instance.verdicts(self.now()) {
-                if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
-                    lines.push(LogLine::new(
-                        at,
-                        tr!(
-                            "{name}: {meaning}",
-                            name = verdict.label,
-                            meaning = verdict.explanation
-                        ),
-                    ));
-                }
-            }
-        }
-        machine::sort_by_key(&mut lines, |line| line.at);
-        lines.dedup();
-        lines.iter_mut().for_each(|line| self.names.apply(&mut line.text));
-        lines
-    }
-
-    fn text_alternative(&self) -> TextAlternative {
-        match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
-            Some((curves, curve)) => curves.table(curve, &curves.enlarged_series(curve)),
-            None => self.names.in_table(self.instance.text_alternative()),
-        }
-    }
-
-    #[cfg(feature = "files")]
-    fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
-        self.instance.trace(each);
-    }
-
-    #[cfg(feature = "files")]
-    fn history(&self) -> Vec<HistoryEvent> {
-        self.instance.history()
+        highlight(into, &self.highlights, &|target| {
+            self.instance.objects().related_targets(target)
+        });
     }
 }

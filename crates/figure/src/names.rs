@@ -96,6 +96,7 @@ impl Names {
     pub fn in_report(&self, mut report: Report) -> Report {
         self.apply(&mut report.headline.title);
         self.apply(&mut report.headline.sentence);
+        report.caption.iter_mut().for_each(|caption| self.apply(caption));
         report.explanation.iter_mut().for_each(|it| self.apply(&mut it.cause));
         for verdict in &mut report.verdicts {
             self.apply(&mut verdict.label);

@@ -7,7 +7,7 @@
 //! There are two clocks: a [`Time`] is simulated time in the run, and a number of `ms` is real
 //! playing time. The *pace* maps one to the other.
 
-use crate::{Basis, Cause, Fact};
+use crate::{Basis, Cause, CueKind, Fact};
 use i18n::tr;
 use machine::Time;
 use scene::Target;
@@ -57,8 +57,9 @@ fn length(text: &str, ideograph: usize) -> usize {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct Cue {
-    /// The stable id of the kind of cue, in kebab case, such as `request-refused`.
-    pub kind: &'static str,
+    /// The kind of event.
+    #[cfg_attr(feature = "types", ts(type = "string"))]
+    pub kind: CueKind,
     /// The time from which the sentence is true.
     #[cfg_attr(feature = "types", ts(type = "number"))]
     pub at: Time,
@@ -81,11 +82,11 @@ pub struct Cue {
 
 impl Cue {
     /// Creates a cue for an instant.
-    pub fn new(kind: &'static str, at: Time, text: impl Into<String>) -> Self {
+    pub fn new(kind: CueKind, at: Time, text: impl Into<String>) -> Self {
         Self::with_text(kind, at, text.into())
     }
 
-    fn with_text(kind: &'static str, at: Time, text: String) -> Self {
+    fn with_text(kind: CueKind, at: Time, text: String) -> Self {
         let (name, basis) = (String::new(), Basis::default());
         Self { kind, at, until: at, text, name, is_outcome: false, is_optional: false, basis }
     }
@@ -327,7 +328,7 @@ mod tests {
     use super::*;
 
     fn cue(ms: u64, characters: usize) -> Cue {
-        Cue::new("event", Time::ms(ms), "a".repeat(characters))
+        Cue::new(CueKind::Crash, Time::ms(ms), "a".repeat(characters))
     }
 
     #[test]
@@ -354,10 +355,10 @@ mod tests {
     fn simultaneous_cues_are_joined() {
         let at = Time::ms(5);
         let cues = vec![
-            Cue::new("event", at, "A crashes."),
-            Cue::new("event", at, "B crashes.").named("crash"),
+            Cue::new(CueKind::Crash, at, "A crashes."),
+            Cue::new(CueKind::Crash, at, "B crashes.").named("crash"),
         ];
-        let joined = Cue::new("event", at, "A crashes. B crashes.").named("crash");
+        let joined = Cue::new(CueKind::Crash, at, "A crashes. B crashes.").named("crash");
         assert_eq!(Narration::new(cues, Time::s(1)).cues, [joined]);
     }
 

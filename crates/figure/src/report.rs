@@ -93,6 +93,10 @@ pub struct ColoredValue {
 pub struct Report {
     /// The main result.
     pub headline: Headline,
+    /// The caption for the finding, if the playhead is at the finding's moment.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub caption: Option<String>,
     /// The reason why a setting has changed the lesson, if one has.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]

@@ -239,7 +239,7 @@ pub struct Value {
 
 /// Returns the values of all parameters, in the schema's order.
 #[must_use]
-pub fn values(figure: &dyn Figure) -> Vec<Value> {
+pub fn values(figure: &Figure) -> Vec<Value> {
     let value = |spec: &Spec| {
         let text = figure.param_value(spec.id).unwrap_or_else(|| spec.text(spec.default));
         let (raw, _) = spec.parse(&text, spec.default);

@@ -55,7 +55,7 @@ const INTERPOLATION_STEPS: u32 = 12;
 
 /// A comparison of two runs, which computes them incrementally.
 pub struct Comparison {
-    runs: [Box<dyn Figure>; 2],
+    runs: [Figure; 2],
 }
 
 impl Comparison {
@@ -99,7 +99,7 @@ impl Comparison {
         let index = self
             .first_difference(unnumbered_text)
             .or_else(|| self.first_difference(|event| event.text.clone()))?;
-        let events = self.runs.each_ref().map(|run| event_at(run.as_ref(), index));
+        let events = self.runs.each_ref().map(|run| event_at(run, index));
         let at = events.iter().flatten().map(|event| event.at).min()?;
         let lines = |describe: fn(&TraceEvent) -> String| {
             let line =
@@ -186,7 +186,7 @@ impl Comparison {
     /// Returns a table of the parameters, interventions, verdicts and metrics that differ.
     #[must_use]
     pub fn differences(&self) -> TextAlternative {
-        let runs = self.runs.each_ref().map(Box::as_ref);
+        let runs = self.runs.each_ref();
         let reports = runs.map(Figure::report);
         let groups = [
             runs.map(rows::settings),
@@ -219,7 +219,7 @@ fn interpolate(spec: &Spec, [from, to]: [u64; 2]) -> Vec<u64> {
 }
 
 /// Returns the event at `index` in the trace of a run.
-fn event_at(run: &dyn Figure, index: usize) -> Option<TraceEvent> {
+fn event_at(run: &Figure, index: usize) -> Option<TraceEvent> {
     let (mut position, mut found) = (0, None);
     run.trace(&mut |event| {
         if position == index {
@@ -289,7 +289,7 @@ mod tests {
     fn the_divergence_matches_a_line_by_line_comparison() {
         let lines = |link: &str| {
             let (mut run, _) = open::link(link).expect("a run");
-            image::run_to_end(run.as_mut());
+            image::run_to_end(&mut run);
             let mut lines = Vec::new();
             run.trace(&mut |event| lines.push(format!("{} s: {}", event.at, describe(event))));
             lines.into_iter().chain([String::new()])

@@ -33,7 +33,7 @@ pub struct Statement {
 impl Transcript {
     /// Collects the narration of a computed run.
     #[must_use]
-    pub fn of(figure: &dyn Figure) -> Self {
+    pub fn of(figure: &Figure) -> Self {
         let now = figure.now();
         let (mut cues, reason) = (figure.narration().cues, figure.reason());
         cues.retain(|cue| cue.at <= now);
@@ -56,12 +56,12 @@ impl Transcript {
             }
         };
         let narration =
-            cues.into_iter().map(|cue| statement(cue.at, cue.kind, cue.text, cue.basis));
+            cues.into_iter().map(|cue| statement(cue.at, cue.kind.id(), cue.text, cue.basis));
         let why = reason.map(|reason| statement(now, reason.kind, reason.text, reason.basis));
         Self { narration: narration.collect(), why }
     }
 }
 
 fn fields(fact: Fact) -> BTreeMap<&'static str, String> {
-    fact.fields.into_iter().chain([("kind", fact.kind.to_owned())]).collect()
+    fact.fields.into_iter().chain([("kind", fact.kind.id().to_owned())]).collect()
 }

@@ -23,7 +23,7 @@ pub enum UnknownDiagram {
 ///
 /// # Errors
 /// Fails if the link names no known diagram.
-pub fn link(text: &str) -> Result<(Box<dyn Figure>, Vec<Warning>), UnknownDiagram> {
+pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), UnknownDiagram> {
     let (link, mut warnings) = Link::parse(text);
     let figure = entry(&link.diagram)?.open(&link);
     warnings.extend_from_slice(figure.warnings());

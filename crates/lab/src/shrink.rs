@@ -53,23 +53,22 @@ pub enum Error {
 
 /// A fully computed run in which the verdict is violated.
 struct ViolatingRun {
-    figure: Box<dyn Figure>,
+    figure: Figure,
     /// The time of the violation.
     since: Time,
 }
 
 impl ViolatingRun {
     /// Computes the run. Returns `None` if it does not violate the verdict.
-    fn of(mut figure: Box<dyn Figure>, verdict: &str) -> Option<Self> {
-        let violation = violated_verdicts(figure.as_mut())
-            .into_iter()
-            .find(|violation| violation.id == verdict)?;
+    fn of(mut figure: Figure, verdict: &str) -> Option<Self> {
+        let violation =
+            violated_verdicts(&mut figure).into_iter().find(|violation| violation.id == verdict)?;
         let since = violation.since.unwrap_or_else(|| figure.end());
         Some(Self { figure, since })
     }
 
     fn size(&self) -> Size {
-        let faults = enabled_faults(self.figure.as_ref()).len();
+        let faults = enabled_faults(&self.figure).len();
         let interventions = self.figure.interventions().len();
         Size { faults, interventions, length: self.figure.end() }
     }
@@ -118,7 +117,7 @@ impl Shrinker {
     pub fn new(link: &str, verdict: Option<&str>) -> Result<(Self, Vec<Warning>), Error> {
         let (mut figure, mut warnings) = open::link(link)?;
         let violated_ids: Vec<_> =
-            violated_verdicts(figure.as_mut()).iter().map(|verdict| verdict.id).collect();
+            violated_verdicts(&mut figure).iter().map(|verdict| verdict.id).collect();
         warnings.extend(figure.replay_warning().cloned());
         let requested =
             violated_ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
@@ -128,7 +127,7 @@ impl Shrinker {
             }
             _ => Error::NoViolation,
         })?;
-        let faults = enabled_faults(figure.as_ref());
+        let faults = enabled_faults(&figure);
         let best = ViolatingRun::of(figure, verdict).ok_or(Error::NoViolation)?;
         let original_size = best.size();
         let step = Step::DisableFault { index: 0, attempt: 0, progressed: false };
@@ -196,7 +195,7 @@ impl Shrinker {
     fn disable_fault(&mut self, index: usize, attempt: u64, progressed: bool) {
         let Some(&spec) = self.faults.get(index) else {
             // This pass over the fault types is complete.
-            self.faults = enabled_faults(self.best.figure.as_ref());
+            self.faults = enabled_faults(&self.best.figure);
             let count = self.best.figure.interventions().len().div_ceil(2);
             self.step = match progressed {
                 true => Step::DisableFault { index: 0, attempt: 0, progressed: false },
@@ -257,7 +256,7 @@ impl Shrinker {
     /// could then have more losses than a link has room for.
     fn end_at_first_violation(&mut self) {
         let Some(spec) = self.length_spec() else { return };
-        let figure = self.best.figure.as_mut();
+        let figure = &mut self.best.figure;
         let mut times = (spec.min..self.best.since.as_us()).step_by(LENGTH_STEP_US as usize);
         let first = times.find(|&time| {
             figure.seek(Time::us(time));
@@ -293,12 +292,12 @@ impl Shrinker {
         self.step = Step::RemoveInterventions { from, count, progressed: progressed || accepted };
     }
 
-    fn open(&self, link: &Link) -> Box<dyn Figure> {
+    fn open(&self, link: &Link) -> Figure {
         self.best.figure.entry().open(link)
     }
 
     /// Computes a candidate run. If it violates the verdict, keeps it as the best and returns true.
-    fn try_candidate(&mut self, figure: Box<dyn Figure>) -> bool {
+    fn try_candidate(&mut self, figure: Figure) -> bool {
         self.runs_tried += 1;
         let Some(run) = ViolatingRun::of(figure, self.verdict) else { return false };
         self.best = run;
@@ -360,7 +359,7 @@ fn set_param(link: &mut Link, spec: &Spec, value: u64) {
 }
 
 /// Returns the parameters of the enabled fault types.
-fn enabled_faults(figure: &dyn Figure) -> Vec<&'static Spec> {
+fn enabled_faults(figure: &Figure) -> Vec<&'static Spec> {
     let is_enabled = |spec: &&Spec| {
         let Some(value) = figure.param_value(spec.id) else { return false };
         let is_negligible = LOSS_PARAMS.contains(&spec.id) && value == spec.text(NEGLIGIBLE_LOSS);
@@ -370,7 +369,7 @@ fn enabled_faults(figure: &dyn Figure) -> Vec<&'static Spec> {
 }
 
 /// Computes the run, and returns the verdicts that are violated at its end.
-fn violated_verdicts(figure: &mut dyn Figure) -> Vec<Verdict> {
+fn violated_verdicts(figure: &mut Figure) -> Vec<Verdict> {
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());
     let mut verdicts = figure.report().verdicts;

@@ -80,7 +80,7 @@ pub struct Slides {
     /// The ids of the verdicts that replace the result.
     verdicts: Option<Vec<String>>,
     /// The completely computed runs, which all belong to one diagram. There is at least one.
-    runs: Vec<Box<dyn Figure>>,
+    runs: Vec<Figure>,
     layout: Layout,
     frame_ms: u32,
     frames: Vec<Slide>,
@@ -118,7 +118,7 @@ impl Slides {
     /// Draws a frame. Returns `None` after the last one.
     pub fn draw(&mut self, index: usize) -> Option<Scene> {
         let Slide { shot, page, .. } = self.frames.get(index)?;
-        let figure = self.runs[shot.run].as_mut();
+        let figure = &mut self.runs[shot.run];
         figure.seek(shot.at);
         // The result and the controls are not in the picture, so they match no object.
         let focus = |item: &String| FocusTarget::Focus(Target::parse(item)).into();

@@ -35,7 +35,7 @@ pub const FORMATS: [(&str, TraceFormat); 3] =
 pub const SHIVIZ_PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
 /// Formats a run's trace, and calls `line` for each output line.
-pub fn write(figure: &dyn Figure, file_format: TraceFormat, line: &mut dyn FnMut(&str)) {
+pub fn write(figure: &Figure, file_format: TraceFormat, line: &mut dyn FnMut(&str)) {
     match file_format {
         TraceFormat::Text => {
             figure.trace(&mut |event| line(&format!("{} {}", event.at, event.text)));

@@ -69,7 +69,7 @@ pub struct Cause {
 ///
 /// # Errors
 /// Fails if the query is malformed, or if its target has no event up to that time.
-pub fn causal_past(figure: &mut dyn Figure, query: &str) -> Result<CausalPast, Error> {
+pub fn causal_past(figure: &mut Figure, query: &str) -> Result<CausalPast, Error> {
     let (target, time) = parse_query(query).ok_or_else(|| Error::Unreadable(query.to_owned()))?;
     let target = &target;
     while figure.work(image::SLICE) {}
@@ -93,7 +93,7 @@ pub fn causal_past(figure: &mut dyn Figure, query: &str) -> Result<CausalPast, E
     Ok(CausalPast { events: past.len() - 1, targets: graph.targets(&past), path })
 }
 
-fn verdict(figure: &dyn Figure, target: &Target) -> Option<Verdict> {
+fn verdict(figure: &Figure, target: &Target) -> Option<Verdict> {
     let RunTarget::Verdict(id) = target.decode()? else { return None };
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id)
 }
@@ -161,7 +161,7 @@ struct CausalGraph {
 
 impl CausalGraph {
     /// Builds the graph from the events up to `until` that belong to a process.
-    fn of(figure: &dyn Figure, until: Time) -> Self {
+    fn of(figure: &Figure, until: Time) -> Self {
         let mut events = Vec::new();
         // Both maps hold indices into `events`.
         let (mut last_by_process, mut send_by_message) = (BTreeMap::new(), BTreeMap::new());
@@ -202,7 +202,7 @@ impl CausalGraph {
 
     /// Returns the index of the last event that concerns a target. For a verdict, this is the last
     /// event that could have decided it.
-    fn find(&self, figure: &dyn Figure, target: &Target) -> Option<usize> {
+    fn find(&self, figure: &Figure, target: &Target) -> Option<usize> {
         let shows = |event: &Event| event.targets.contains(target);
         let Some(verdict) = verdict(figure, target) else {
             // A message has the past of its sender, not that of its receiver.
@@ -281,7 +281,7 @@ impl CausalGraph {
     }
 
     /// Describes the events of `path`, latest first.
-    fn describe_path(&self, figure: &mut dyn Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
+    fn describe_path(&self, figure: &mut Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
         let names = Names::parse(&figure.link(false).names, &mut Vec::new());
         let playhead = figure.now();
         let mut causes = Vec::new();
@@ -304,7 +304,7 @@ impl CausalGraph {
 }
 
 /// Returns the operation index and the kind of each event in the client history.
-fn operations(figure: &dyn Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
+fn operations(figure: &Figure) -> impl Iterator<Item = (usize, HistoryEventKind)> {
     let (mut count, mut open_by_process) = (0, BTreeMap::new());
     figure.history().into_iter().map(move |event| {
         if event.kind == HistoryEventKind::Invoke {
@@ -325,7 +325,7 @@ mod tests {
                          &ev=ic1-1@0.45,pCD@0.8,ic1-1@1,ic2-0@1.6,h@2.6";
 
     fn past_of(link: &str, query: &str) -> Result<CausalPast, Error> {
-        causal_past(open::link(link).expect("a run").0.as_mut(), query)
+        causal_past(&mut open::link(link).expect("a run").0, query)
     }
 
     #[test]
@@ -382,13 +382,13 @@ mod tests {
             "hol?n=30",
         ] {
             let (mut figure, _) = open::link(link).expect("a run");
-            image::run_to_end(figure.as_mut());
+            image::run_to_end(&mut figure);
             let log = crate::collect_lines(|line| {
-                trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line);
+                trace::write(&figure, trace::TraceFormat::Shiviz, line);
             });
             let clock = |line: &str| serde_json::from_str(line.split_once(' ')?.1).ok();
             let clocks: Vec<BTreeMap<String, u64>> = log.lines().filter_map(clock).collect();
-            let graph = CausalGraph::of(figure.as_ref(), figure.end());
+            let graph = CausalGraph::of(&figure, figure.end());
             assert!(clocks.len() == graph.events.len() && clocks.len() > 30, "{link}");
             for (event, clock) in clocks.iter().enumerate().step_by(7) {
                 let before = |index: &usize| {

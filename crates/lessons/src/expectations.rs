@@ -58,7 +58,7 @@ pub struct Expectations {
 #[derive(Clone, Copy)]
 pub struct Observed<'a> {
     /// The figure, at the moment of the expectations.
-    pub figure: &'a dyn Figure,
+    pub figure: &'a Figure,
     /// The moment after which events count.
     pub since: Time,
     /// The event log since that moment.

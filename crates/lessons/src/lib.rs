@@ -157,7 +157,7 @@ pub fn of(id: &str) -> &'static Lesson {
 /// same run, this is that example's opening moment. Otherwise it is
 /// [`Figure::representative_time`].
 #[must_use]
-pub fn opening_time(figure: &dyn Figure) -> Time {
+pub fn opening_time(figure: &Figure) -> Time {
     let entry = figure.entry();
     // Display names do not affect a run.
     let run = Link { names: String::new(), ..figure.link(false) };

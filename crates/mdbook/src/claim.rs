@@ -66,7 +66,7 @@ impl<'a> Claim<'a> {
     ///
     /// # Errors
     /// Fails if the claim is malformed or false.
-    pub fn check(&self, figure: &mut dyn Figure) -> Result<(), Unmet> {
+    pub fn check(&self, figure: &mut Figure) -> Result<(), Unmet> {
         let moment = Link::parse(self.overrides).0.moment.map_or(figure.end(), Time::us);
         if moment > figure.end() {
             let end = figure.end();
@@ -97,7 +97,7 @@ impl<'a> Claim<'a> {
             .map_or(Ok(()), Err)
     }
 
-    fn check_verdict(&self, figure: &dyn Figure) -> Result<(), Unmet> {
+    fn check_verdict(&self, figure: &Figure) -> Result<(), Unmet> {
         let id = self.subject;
         let observed = Observed { figure, since: Time::ZERO, log: &[] };
         let mismatch_with =

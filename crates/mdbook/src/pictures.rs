@@ -43,7 +43,7 @@ pub struct Picture {
 impl Picture {
     /// Draws a figure at its playhead.
     fn of(
-        figure: &mut dyn Figure,
+        figure: &mut Figure,
         options: &PrintOptions,
         link: Link,
         book: OutputTarget<'_>,
@@ -153,7 +153,7 @@ impl Pictures {
 
 /// A completely computed run.
 struct Run {
-    figure: Box<dyn Figure>,
+    figure: Figure,
     /// The author's link, with the block's names for nodes, clients and keys.
     link: Link,
 }
@@ -172,7 +172,7 @@ impl Run {
         };
         let mut figure = entry.open(&link);
         warnings.extend_from_slice(figure.warnings());
-        warnings.extend(image::run_to_end(figure.as_mut()));
+        warnings.extend(image::run_to_end(&mut figure));
         warnings.extend(figure.replay_warning().cloned());
         if let Some(warning) = warnings.first() {
             return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
@@ -255,13 +255,13 @@ impl Run {
     ) -> Result<(), Unmet> {
         let claim = Claim::parse(text)?;
         let Some(link) = claim.variant_of(&self.link) else {
-            return claim.check(self.figure.as_mut());
+            return claim.check(&mut self.figure);
         };
         let checked = match variants.entry(link) {
-            Entry::Occupied(cached) => claim.check(cached.into_mut().figure.as_mut()),
+            Entry::Occupied(cached) => claim.check(&mut cached.into_mut().figure),
             Entry::Vacant(slot) => {
                 let run = Self::new(slot.key(), "")?;
-                claim.check(slot.insert(run).figure.as_mut())
+                claim.check(&mut slot.insert(run).figure)
             }
         };
         checked.map_err(|unmet| Unmet {
@@ -275,7 +275,7 @@ impl Run {
     fn seek_opening(&mut self, prefers_example_moment: bool) {
         let moment = match self.link.moment {
             Some(moment) => Time::us(moment),
-            None if prefers_example_moment => lessons::opening_time(self.figure.as_mut()),
+            None if prefers_example_moment => lessons::opening_time(&mut self.figure),
             None => self.figure.representative_time(),
         };
         self.figure.seek(moment);
@@ -296,7 +296,7 @@ impl Run {
         if self.figure.entry().is_many_runs(options.view) {
             link.view = Some("runs".to_owned());
         }
-        Ok(Picture::of(self.figure.as_mut(), &options, link, book, language))
+        Ok(Picture::of(&mut self.figure, &options, link, book, language))
     }
 }
 

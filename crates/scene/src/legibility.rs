@@ -1,6 +1,6 @@
 //! Finds text that a reader could not read, for the tests of figures.
 
-use crate::item::{Item, Rect, Scene};
+use crate::item::{Item, Point, Rect, Scene};
 use crate::validate::text_box;
 
 impl Scene {
@@ -42,6 +42,73 @@ impl Scene {
         }
         problems
     }
+
+    /// Returns a message for each text that collides with a solid object, such as a node or a
+    /// message. Either the object is painted over the text, or the text runs into a disc.
+    #[must_use]
+    pub fn covered_texts(&self) -> Vec<String> {
+        let mut clips: Vec<Rect> = Vec::new();
+        let (mut texts, mut solids) = (Vec::new(), Vec::new());
+        for (order, item) in self.items.iter().enumerate() {
+            match item {
+                Item::Clip(rect) => clips.push(*rect),
+                Item::EndClip => _ = clips.pop(),
+                Item::Text { at, text, font, anchor, .. } => {
+                    let rect = text_box(*at, text, *font, *anchor).inset(1.0, 1.0);
+                    if clips.iter().all(|clip| clip.overlaps(rect)) {
+                        texts.push((order, text, rect));
+                    }
+                }
+                _ => solids.extend(Solid::of(item, order, clips.last().copied())),
+            }
+        }
+        let problem = |(order, text, rect): (usize, &String, Rect)| {
+            let topmost = solids.iter().rfind(|solid| solid.touches(rect))?;
+            let runs_into_disc = topmost.is_disc && !topmost.bounds.contains(rect.center());
+            let Point { x, y } = topmost.bounds.center();
+            (topmost.order > order || runs_into_disc)
+                .then(|| format!("{text:?} collides with the object at ({x:.0}, {y:.0})"))
+        };
+        texts.into_iter().filter_map(problem).collect()
+    }
+}
+
+/// A filled shape that is more opaque than transparent.
+struct Solid {
+    /// The position in the painting order.
+    order: usize,
+    bounds: Rect,
+    is_disc: bool,
+    clip: Option<Rect>,
+}
+
+impl Solid {
+    fn of(item: &Item, order: usize, clip: Option<Rect>) -> Option<Self> {
+        let (bounds, is_disc, style) = match *item {
+            Item::Rect { rect, style, .. } => (rect, false, style),
+            Item::Circle { center: at, radius: size, style }
+            | Item::Mark { at, size, style, .. } => {
+                (Rect::new(at.x - size, at.y - size, 2.0 * size, 2.0 * size), true, style)
+            }
+            _ => return None,
+        };
+        (style.fill.is_some() && style.alpha > u8::MAX / 2).then_some(Self {
+            order,
+            bounds,
+            is_disc,
+            clip,
+        })
+    }
+
+    fn touches(&self, rect: Rect) -> bool {
+        let center = self.bounds.center();
+        let dx = (rect.x - center.x).max(center.x - rect.right()).max(0.0);
+        let dy = (rect.y - center.y).max(center.y - rect.bottom()).max(0.0);
+        let is_in_reach = !self.is_disc || libm::hypotf(dx, dy) < self.bounds.w / 2.0;
+        self.bounds.overlaps(rect)
+            && is_in_reach
+            && self.clip.is_none_or(|clip| clip.overlaps(rect))
+    }
 }
 
 #[cfg(test)]
@@ -65,6 +132,21 @@ mod tests {
         assert_eq!(problems(write(10.0, 35.0, 13.0)), "");
         let clip = Rect::new(100.0, 0.0, 100.0, 100.0);
         assert_eq!(problems(|scene| scene.clip(clip, write(10.0, 20.0, 11.0))), "");
+    }
+
+    #[test]
+    fn a_text_may_be_inside_a_node_but_not_under_or_partly_on_one() {
+        let collisions = |x, is_node_on_top| {
+            let mut scene = Scene::default();
+            scene.circle(Point::new(x, 46.0), 30.0, crate::Style::fill(crate::Token::Blue));
+            write(30.0, 50.0, 13.0)(&mut scene);
+            if is_node_on_top {
+                scene.items.reverse();
+            }
+            scene.covered_texts().len()
+        };
+        assert_eq!([55.0, 100.0, 150.0].map(|x| collisions(x, false)), [0, 1, 0]);
+        assert_eq!([55.0, 100.0, 150.0].map(|x| collisions(x, true)), [1, 1, 0]);
     }
 
     #[test]

@@ -138,9 +138,9 @@ impl Builder<'_> {
     }
 
     /// Computes the whole run of a link and seeks to a representative time.
-    fn complete_run(&self, entry: &Entry, link: &str) -> Box<dyn Figure> {
+    fn complete_run(&self, entry: &Entry, link: &str) -> Figure {
         let mut figure = entry.open(&Link::parse(link).0);
-        let ended_early = image::run_to_end(figure.as_mut());
+        let ended_early = image::run_to_end(&mut figure);
         for warning in ended_early.iter().chain(figure.replay_warning()) {
             (self.options.warn)(&warning.message);
         }
@@ -149,14 +149,14 @@ impl Builder<'_> {
     }
 
     /// Computes an example's whole run and seeks to its opening moment.
-    fn example_run(&self, entry: &Entry, example: &Example) -> Box<dyn Figure> {
+    fn example_run(&self, entry: &Entry, example: &Example) -> Figure {
         let mut figure = self.complete_run(entry, &example.link);
         figure.seek(example.at);
         figure
     }
 
     /// Writes a diagram's page and the images next to it, and returns the run of its poster.
-    fn write_diagram_page(&self, entry: &Entry) -> Result<Box<dyn Figure>> {
+    fn write_diagram_page(&self, entry: &Entry) -> Result<Figure> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let wants_all_images = self.wants_all_images(entry);
         let example = lessons::of(entry.id).first_example();
@@ -170,12 +170,11 @@ impl Builder<'_> {
         };
         let page = pages::diagram::render(&self.site, entry, &figure.text_alternative())?;
         self.write_page(&file("index.html"), page)?;
-        let poster =
-            if has_run { images::poster(figure.as_mut(), None) } else { images::cover(entry) };
+        let poster = if has_run { images::poster(&mut figure, None) } else { images::cover(entry) };
         self.write_page(&file("poster.svg"), poster)?;
         self.write_page(&file("cover.svg"), images::cover(entry))?;
         if wants_all_images {
-            let image = images::poster(self.complete_run(entry, "").as_mut(), None);
+            let image = images::poster(&mut self.complete_run(entry, ""), None);
             self.write_page(&images::default_path(entry), image)?;
         }
         Ok(figure)
@@ -189,7 +188,7 @@ impl Builder<'_> {
         let mut figure = self.write_diagram_page(entry)?;
         let mut precomputed = Precomputed::default();
         if wants_all_images {
-            self.write(&file("card.png"), social_card::for_diagram(figure.as_mut())?)?;
+            self.write(&file("card.png"), social_card::for_diagram(&mut figure)?)?;
             precomputed = Precomputed::of(entry);
         }
         // A diagram with a sampler plots a curve for each slider, from many sampled runs.
@@ -222,7 +221,7 @@ impl Builder<'_> {
             if let Some(at) = at {
                 figure.seek(*at);
             }
-            self.write_page(path, images::poster(figure.as_mut(), view.as_deref()))
+            self.write_page(path, images::poster(&mut figure, view.as_deref()))
         })
     }
 
@@ -235,10 +234,10 @@ impl Builder<'_> {
                 return Ok(());
             }
             let mut figure = self.complete_run(entry, link);
-            let image = images::poster(figure.as_mut(), view.as_deref());
+            let image = images::poster(&mut figure, view.as_deref());
             let path = images::step_path(tour_step);
             let view = entry.view_index(view.as_deref()).unwrap_or_default();
-            self.site.describe_image(&path, figure::alt_text(figure.as_ref(), view, false));
+            self.site.describe_image(&path, figure::alt_text(&figure, view, false));
             self.write(&path, image)
         })
     }
@@ -302,7 +301,7 @@ impl Builder<'_> {
         if self.options.images != Selection::Nothing {
             let featured = pages::gallery::featured();
             let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
-            self.write("card.png", social_card::for_site(figure.as_mut())?)?;
+            self.write("card.png", social_card::for_site(&mut figure)?)?;
         }
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
@@ -326,7 +325,7 @@ fn diagram_of(link: &str) -> Result<&'static Entry> {
 }
 
 /// Computes an example without the extra runs for its charts, and seeks to its opening moment.
-fn main_run(entry: &Entry, example: &Example) -> Box<dyn Figure> {
+fn main_run(entry: &Entry, example: &Example) -> Figure {
     let mut figure = entry.open(&Link::parse(&example.link).0);
     while figure.work(image::SLICE) {}
     figure.seek(example.at);

@@ -81,7 +81,7 @@ pub fn step_path(step: &TourStep) -> String {
 }
 
 /// Draws one view of a run at its playhead. The default is the main picture.
-pub fn poster(figure: &mut dyn Figure, view: Option<&str>) -> String {
+pub fn poster(figure: &mut Figure, view: Option<&str>) -> String {
     let (width, height) = (POSTER_SIZE.0.into(), POSTER_SIZE.1.into());
     let main_view = Some(0);
     let view = figure.entry().view_index(view).unwrap_or(main_view);

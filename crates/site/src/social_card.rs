@@ -36,14 +36,14 @@ const BOTTOM_MARGIN: f32 = 48.0;
 const LINE_HEIGHT: f32 = 1.3;
 
 /// Returns a diagram's card as PNG: its title and purpose next to a sketch of the figure.
-pub fn for_diagram(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+pub fn for_diagram(figure: &mut Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
     draw_summary(figure.entry(), &mut panel);
     compose(&panel, figure)
 }
 
 /// Returns the site's card as PNG: its headline next to a sketch of the figure.
-pub fn for_site(figure: &mut dyn Figure) -> Result<Vec<u8>> {
+pub fn for_site(figure: &mut Figure) -> Result<Vec<u8>> {
     let mut panel = text_panel();
     let bottom =
         paragraph(&mut panel, TITLE_BASELINE, SITE_TITLE, TextStyle::new(TITLE_SIZE).bold());
@@ -67,7 +67,7 @@ fn text_panel() -> Scene {
 }
 
 /// Places the figure next to the text panel and returns the PNG.
-fn compose(panel: &Scene, figure: &mut dyn Figure) -> Result<Vec<u8>> {
+fn compose(panel: &Scene, figure: &mut Figure) -> Result<Vec<u8>> {
     let (width, height) = (f32::from(SIZE.0), f32::from(SIZE.1));
     let (left, zoom) = (FIGURE_LEFT, FIGURE_ZOOM);
     let mut picture = Scene::default();

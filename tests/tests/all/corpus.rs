@@ -39,7 +39,7 @@ fn replayed(link: &str) -> String {
     let (mut figure, _) = lab::open::link(link).expect(link);
     // Only the verdicts of these two diagrams depend on auxiliary runs, which are slow.
     if ["frontier", "pacelc"].contains(&figure.entry().id) {
-        image::run_to_end(figure.as_mut());
+        image::run_to_end(&mut figure);
     }
     while figure.work(image::SLICE) {}
     figure.seek(figure.end());

@@ -31,7 +31,7 @@ fn every_released_example_keeps_its_opening_moment() {
             let Some(at) = example.at else { continue };
             // Opening a link can be slow, and is not needed if the example is unchanged.
             let current = lessons::of(entry.id).examples.iter().find(|it| it.link == example.link);
-            let opening = || lessons::opening_time(open(example.link).as_ref());
+            let opening = || lessons::opening_time(&open(example.link));
             assert_eq!(
                 current.map_or_else(opening, |current| current.at),
                 at,
@@ -45,7 +45,7 @@ fn every_released_example_keeps_its_opening_moment() {
 #[test]
 fn a_page_gets_the_opening_moment_of_a_retired_example() {
     let figure = open(STALE_READ);
-    assert_eq!(lessons::opening_time(figure.as_ref()), Time::ms(1_420));
+    assert_eq!(lessons::opening_time(&figure), Time::ms(1_420));
     let texts = json!(Texts::of(figure.entry(), BTreeMap::new()).for_embedding());
     assert_eq!(texts["openings"][figure.link(false).to_string()], 1_420_000);
 }

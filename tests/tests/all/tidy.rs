@@ -67,7 +67,7 @@ const PROGRAMS: [(&str, &str); 10] = [
 ];
 
 /// Crates whose modules may import each other. In `figure`, a `Diagram` names its `Entry`, and the
-/// entry starts a `LiveFigure` of that diagram.
+/// entry starts a `Figure` of that diagram.
 const MAY_HAVE_CYCLES: [&str; 1] = ["figure"];
 
 /// The crates that embed the files in `content/`, and the parser of those files.

@@ -124,7 +124,7 @@ fn pasted_regions_survive_undo_reload_back_exports_and_sharing() {
     reader.run(CAPTURE_DOWNLOADS, &[]);
     reader.press_named("Share");
     reader.press_named("CSV");
-    figure::image::run_to_end(native.as_mut());
+    figure::image::run_to_end(&mut native);
     let csv = lab::collect_lines(|line| {
         lab::history::write(&native.history(), lab::history::HistoryFormat::Csv, line);
     });

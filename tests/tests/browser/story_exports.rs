@@ -260,8 +260,8 @@ fn the_animation_of_a_run_is_narrated_and_can_be_cancelled() {
     let reader = Reader::on_desktop("cap/?mode=cp&t=1");
     reader.open_exports();
     let (mut figure, _) = lab::open::link("cap?mode=cp").expect("a known diagram");
-    run_to_end(figure.as_mut());
-    let (from, to, poster) = (Time::ZERO, figure.end(), lessons::opening_time(figure.as_ref()));
+    run_to_end(&mut figure);
+    let (from, to, poster) = (Time::ZERO, figure.end(), lessons::opening_time(&figure));
     let excerpt = Excerpt { view: Some(0), zoom: 1.0, from, to, poster };
     let expected = Slides::of_run(figure, excerpt, &Format::default()).durations_ms();
     // The narration determines the frames' durations, which are the worker's first answer.

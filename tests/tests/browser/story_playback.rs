@@ -231,8 +231,8 @@ fn the_attribute_moment_opens_the_moment_that_the_command_draws() {
         let link = Link::parse(src).0;
         let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram).expect(src);
         let mut figure = entry.open(&link);
-        figure::image::run_to_end(figure.as_mut());
-        let expected = lessons::opening_time(figure.as_ref()).as_us();
+        figure::image::run_to_end(&mut figure);
+        let expected = lessons::opening_time(&figure).as_us();
         assert_eq!(moment(json!({ "src": src, "moment": "poster" })), Some(expected), "{src}");
     }
     assert_eq!(moment(json!({ "src": "cap?mode=cp&seed=7" })), Some(0));

@@ -26,7 +26,7 @@ const CHUNK_BYTES: usize = 4 << 20;
 /// A link's run, computed to its end for export.
 #[wasm_bindgen]
 pub struct Whole {
-    figure: Box<dyn Figure>,
+    figure: Figure,
     /// The link as it was given, which is a full URL if the run's page has one.
     original_link: String,
     /// The playhead time when the link was opened.

@@ -152,7 +152,7 @@ impl Args {
         let link = if self.picture.with_link {
             let mut figure = story.compute(ENTRIES, first).map_err(|message| anyhow!(message))?;
             figure.seek(Time::ZERO);
-            Some(options(first).replay_url(figure.as_ref(), &first.link))
+            Some(options(first).replay_url(&figure, &first.link))
         } else {
             None
         };
@@ -175,7 +175,7 @@ impl Args {
             .map_err(|error| anyhow!("{error}, or add --no-animation"))?;
         let last = story.steps.last().context("the story has no step")?;
         let mut figure = story.compute(ENTRIES, last).map_err(|message| anyhow!(message))?;
-        let figure = figure.as_mut();
+        let figure = &mut figure;
         let entry = figure.entry();
         let end = figure.end();
         let (default_from, default_to) = match story.steps.iter().map(|step| step.at).min() {

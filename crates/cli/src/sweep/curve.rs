@@ -52,7 +52,7 @@ struct MeasureJson {
 
 /// Computes and prints the curve of the slider `key`.
 pub fn run(
-    figure: &mut dyn Figure,
+    figure: &mut Figure,
     key: &str,
     format: Format,
     out: &mut dyn Write,
@@ -86,7 +86,7 @@ pub fn run(
     Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
 }
 
-fn check_key(figure: &dyn Figure, key: &str) -> Result<()> {
+fn check_key(figure: &Figure, key: &str) -> Result<()> {
     let entry = figure.entry();
     if entry.sampler.is_none() {
         bail!("--curve: the diagram {} has no curves", entry.id);

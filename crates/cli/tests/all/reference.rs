@@ -7,10 +7,10 @@ use machine::Time;
 use reference::{Expectation, Run, dualities, numbered_tables, runs};
 use std::collections::BTreeSet;
 
-fn complete_run(link: &str) -> Box<dyn Figure> {
+fn complete_run(link: &str) -> Figure {
     let (mut figure, warnings) = lab::open::link(link).expect(link);
     assert_eq!(warnings, [], "{link}");
-    assert_eq!(image::run_to_end(figure.as_mut()), None, "{link}");
+    assert_eq!(image::run_to_end(&mut figure), None, "{link}");
     figure
 }
 
@@ -21,7 +21,7 @@ fn metric(report: &Report, id: &str) -> Option<String> {
 }
 
 /// Returns a message for each claim about a run that is false at the figure's playhead.
-fn false_claims(run: &Run, figure: &dyn Figure) -> Vec<String> {
+fn false_claims(run: &Run, figure: &Figure) -> Vec<String> {
     let mut messages = Vec::new();
     for claim in run.also.iter().chain([&run.shows]) {
         let mut expected = Expectations::default();
@@ -52,7 +52,7 @@ fn every_run_has_its_expected_results() {
         let mut figure = complete_run(link);
         figure.seek(figure.end());
         for run in runs().filter(|run| run.link == link) {
-            let messages = false_claims(run, figure.as_ref());
+            let messages = false_claims(run, &figure);
             failures.extend(messages.iter().map(|message| format!("{link}\n  {message}")));
         }
     }

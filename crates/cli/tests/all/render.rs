@@ -99,7 +99,7 @@ fn a_bare_id_is_never_drawn_at_an_empty_moment() {
         );
         let mut items_at = |time: Time| {
             figure.seek(time);
-            image::print_scene(figure.as_mut(), &PrintOptions::default()).items.len()
+            image::print_scene(&mut figure, &PrintOptions::default()).items.len()
         };
         let most = (1..=4).map(|quarter| items_at(end * quarter / 4)).max().unwrap_or_default();
         let drawn = items_at(time);
@@ -111,7 +111,7 @@ fn a_bare_id_is_never_drawn_at_an_empty_moment() {
 fn an_early_violation_is_drawn_if_a_fault_precedes_it() {
     let link = "cap?mode=ap&pace=manual&clients=2&part=none&len=9s&ev=pCD@0.1,ic1-1@0.2,ic2-0@0.5";
     let (mut figure, _) = lab::open::link(link).expect("a known diagram");
-    image::run_to_end(figure.as_mut());
+    image::run_to_end(&mut figure);
     assert!((Time::ms(500)..Time::s(1)).contains(&figure.representative_time()));
 }
 
@@ -143,8 +143,8 @@ fn an_early_violation_is_drawn_unless_a_later_moment_shows_one() {
         ("guardian?guard=commit-wait&rate=50", 1_650),
     ] {
         let (mut figure, _) = lab::open::link(link).expect("a known diagram");
-        image::run_to_end(figure.as_mut());
-        let time = lessons::opening_time(figure.as_ref());
+        image::run_to_end(&mut figure);
+        let time = lessons::opening_time(&figure);
         assert!(time.as_us().abs_diff(ms * 1_000) < 1_000, "{link} is drawn at {time} s");
     }
     assert!(bivalent("render hol").out.contains("packet 4 is lost"));

@@ -7,11 +7,11 @@ use machine::Time;
 use scene::{Item, Scene};
 
 /// Opens the first example of each diagram at its opening moment.
-fn first_examples() -> impl Iterator<Item = Box<dyn Figure>> {
+fn first_examples() -> impl Iterator<Item = Figure> {
     diagrams::ENTRIES.iter().map(|entry| {
         let example = lessons::of(entry.id).first_example();
         let mut figure = entry.open(&params::Link::parse(&example.link).0);
-        image::run_to_end(figure.as_mut());
+        image::run_to_end(&mut figure);
         figure.seek(example.at);
         figure
     })
@@ -42,7 +42,7 @@ fn controls(scene: &Scene) -> Vec<String> {
 fn every_view_prints_without_controls_and_at_a_chosen_span() {
     let mut problems = Vec::new();
     for mut figure in first_examples() {
-        let (figure, mut diagram_problems) = (figure.as_mut(), Vec::new());
+        let (figure, mut diagram_problems) = (&mut figure, Vec::new());
         let (entry, from) = (figure.entry(), figure.now() - figure.now() / 5);
         for view in (0..entry.views.len()).map(Some).chain([None]) {
             let options = PrintOptions { legend: true, ..PrintOptions::for_view(view, "") };

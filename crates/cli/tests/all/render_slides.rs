@@ -218,11 +218,11 @@ fn no_label_of_a_message_lies_across_a_partition() {
     let link = params::Link::parse(link).0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
-    image::run_to_end(figure.as_mut());
+    image::run_to_end(&mut figure);
     let mut labels = 0;
     for ms in (900..1800).step_by(10) {
         figure.seek(machine::Time::ms(ms));
-        let scene = image::print_scene(figure.as_mut(), &PrintOptions::default());
+        let scene = image::print_scene(&mut figure, &PrintOptions::default());
         let marks = scene.hits.iter().filter(|hit| hit.symbol == "cut");
         let boundary = marks.max_by(|a, b| a.rect.h.total_cmp(&b.rect.h)).expect("a partition");
         let x = boundary.rect.center().x;

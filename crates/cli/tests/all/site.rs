@@ -149,11 +149,11 @@ fn assert_every_example_and_default_run_has_an_image(dir: &Path) {
             }
             expected.insert(figure.link(false).to_string(), path.into());
             if id == "cap" {
-                image::run_to_end(figure.as_mut());
+                image::run_to_end(&mut figure);
                 figure.seek(at.unwrap_or_else(|| figure.representative_time()));
                 let view = entry.view_index(view.as_deref()).expect("a known view");
                 let frame = Frame { width: 816.0, height: 459.0, view, zoom: 1.0 };
-                let drawn = image::render_svg(figure.as_mut(), frame, svg::Coloring::Auto);
+                let drawn = image::render_svg(&mut figure, frame, svg::Coloring::Auto);
                 assert!(file == Some(drawn), "{link} has the image of another run");
             }
         }

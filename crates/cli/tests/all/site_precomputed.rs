@@ -3,7 +3,7 @@
 use figure::{Figure, image};
 use site::precomputed::Precomputed;
 
-fn open(link: &str) -> Box<dyn Figure> {
+fn open(link: &str) -> Figure {
     lab::open::link(link).expect(link).0
 }
 
@@ -23,7 +23,7 @@ fn an_untouched_page_needs_no_auxiliary_runs_and_shows_the_live_results() {
         assert_eq!(items.next_pending(1), [0; 0], "{id} still has work");
 
         for figure in [&mut page, &mut live] {
-            image::run_to_end(figure.as_mut());
+            image::run_to_end(figure);
             figure.seek(figure.end());
         }
         assert_eq!(page.report(), live.report(), "{id}");

@@ -49,12 +49,12 @@ fn every_step_agrees_with_its_run() {
     for TourStep { id, step, .. } in tours::all_steps() {
         let (mut figure, warnings) = lab::open::link(&step.link).expect(id);
         assert_eq!(warnings, [], "{id}");
-        assert_eq!(image::run_to_end(figure.as_mut()), None, "{id}");
+        assert_eq!(image::run_to_end(&mut figure), None, "{id}");
         figure.seek(Time::ZERO);
         figure.take_log_lines();
         figure.seek(figure.end());
         let log = figure.take_log_lines();
-        let observed = Observed { figure: figure.as_ref(), since: Time::ZERO, log: &log };
+        let observed = Observed { figure: &figure, since: Time::ZERO, log: &log };
         let failures = step.expect.unmet(observed).into_iter().map(|unmet| unmet.message);
         let unknown_view = figure.entry().view_index(step.view.as_deref()).err();
         let messages = failures.chain(unknown_view.map(|warning| warning.message));

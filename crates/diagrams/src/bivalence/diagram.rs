@@ -15,11 +15,13 @@ use super::snapshot::{Endpoints, Snapshot};
 use super::target::BivalenceTarget;
 use super::tasks::TaskChecker;
 use super::{target, text};
+use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{
-    Action, Cue, Entry, Frame, Headline, LogLine, Mark, Metric, Reason, TextAlternative, Verdict,
+    Account, Action, Cue, Entry, Frame, Headline, LogLine, Mark, Metric, Objects, Reason,
+    TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -179,39 +181,6 @@ impl Diagram for Bivalence {
         text::choice(input.choice)
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
-        let Some(played) = at.run.played() else { return Vec::new() };
-        let turn = |step| {
-            let line = text::turn(&at.run.state_graph, &played.run, step);
-            LogLine::new(Time::s(u64::from(step) + 1), line)
-        };
-        (step_of(from)..step_of(to)).map(turn).collect()
-    }
-
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        self.target_context(at)?.describe(target)
-    }
-
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        self.target_context(at).map_or_else(Vec::new, |context| context.related(target))
-    }
-
-    fn time_jumps(&self, _at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        let Some(BivalenceTarget::Turn(turn)) = target.decode() else { return Vec::new() };
-        vec![(Time::s(turn.into()), tr!("Go to this delivery"))]
-    }
-
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<figure::MenuItem> {
-        if at.run.played().is_none() {
-            return Vec::new();
-        }
-        super::menu::choices(&self.snapshot, (self.view.levels, self.view.siblings), target)
-    }
-
-    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        self.drag_regions.dragged(step_of(at.now), trail).map(Action::ChangeView)
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let Some(played) = at.run.played() else {
             super::draw::placeholder(frame, at.run.state_graph.search().graph().states(), into);
@@ -238,35 +207,60 @@ impl Diagram for Bivalence {
         self.drag_regions = picture.draw(frame, into);
     }
 
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.verdicts())
+    /// Marks the deliveries that the user chose, but not those delegated to a scheduler.
+    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
+        self.report_input(at).map_or_else(Vec::new, |report| report.user_marks())
     }
 
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.metrics())
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl figure::Outcome for Query<'_, Bivalence> {
+    fn headline(&self) -> Headline {
+        let verdicts = &self.verdicts();
         let searching = || {
             let sentence = tr!("The search of all message orders is still running.");
             Headline::new(figure::Tone::Waiting, tr!("Searching"), sentence)
         };
-        self.report_input(at).map_or_else(searching, |report| report.headline(verdicts))
+        self.diagram
+            .report_input(self.at)
+            .map_or_else(searching, |report| report.headline(verdicts))
     }
 
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<figure::Explanation> {
-        self.report_input(at)?.explanation()
+    fn reason(&self) -> Option<Reason> {
+        Some(self.diagram.report_input(self.at)?.reason())
     }
 
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.narration())
+    fn explanation(&self) -> Option<figure::Explanation> {
+        self.diagram.report_input(self.at)?.explanation()
     }
 
-    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
-        Some(self.report_input(at)?.reason())
+    fn moment(&self) -> Option<Time> {
+        None
+    }
+}
+
+impl Account for Query<'_, Bivalence> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.verdicts())
     }
 
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
+    fn metrics(&self) -> Vec<Metric> {
+        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.metrics())
+    }
+
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        let at = self.at;
         let Some(played) = at.run.played() else { return Vec::new() };
         let now = step_of(at.now);
         let tasks = TaskChecker {
@@ -279,26 +273,71 @@ impl Diagram for Bivalence {
         tasks.all().map(|(id, done)| (id, has_user_choices && done)).to_vec()
     }
 
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.marks())
-    }
-
-    /// Marks the deliveries that the user chose, but not those delegated to a scheduler.
-    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report_input(at).map_or_else(Vec::new, |report| report.user_marks())
-    }
-
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
+    fn text_alternative(&self) -> TextAlternative {
         let alternative = |played: &super::schedule::PlayedRun| {
-            super::text_alternative::text_alternative(&self.snapshot, played.curves.as_ref())
+            super::text_alternative::text_alternative(
+                &self.diagram.snapshot,
+                played.curves.as_ref(),
+            )
         };
-        at.run.played().map_or_else(TextAlternative::default, alternative)
+        self.at.run.played().map_or_else(TextAlternative::default, alternative)
+    }
+
+    fn narrate(&self) -> Vec<Cue> {
+        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.narration())
+    }
+
+    fn marks(&self) -> Vec<Mark> {
+        self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.marks())
+    }
+
+    fn log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let at = self.at;
+        let Some(played) = at.run.played() else { return Vec::new() };
+        let turn = |step| {
+            let line = text::turn(&at.run.state_graph, &played.run, step);
+            LogLine::new(Time::s(u64::from(step) + 1), line)
+        };
+        (step_of(from)..step_of(to)).map(turn).collect()
     }
 
     #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let at = self.at;
         if let Some(played) = at.run.played() {
             super::trace::trace(&at.run.state_graph, &played.run, each);
         }
+    }
+}
+
+impl Objects for Query<'_, Bivalence> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        self.diagram.target_context(self.at)?.describe(target)
+    }
+
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        self.diagram
+            .target_context(self.at)
+            .map_or_else(Vec::new, |context| context.related(target))
+    }
+
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        let Some(BivalenceTarget::Turn(turn)) = target.decode() else { return Vec::new() };
+        vec![(Time::s(turn.into()), tr!("Go to this delivery"))]
+    }
+
+    fn menu(&self, target: &Target) -> Vec<figure::MenuItem> {
+        if self.at.run.played().is_none() {
+            return Vec::new();
+        }
+        super::menu::choices(
+            &self.diagram.snapshot,
+            (self.diagram.view.levels, self.diagram.view.siblings),
+            target,
+        )
+    }
+
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        self.diagram.drag_regions.dragged(step_of(self.at.now), trail).map(Action::ChangeView)
     }
 }

@@ -13,14 +13,14 @@ use super::target::BivalenceTarget;
 use super::text;
 use crate::kit::parts::text::paragraph;
 use explore::valency::Valency;
-use figure::{Cause, Cue, Fact, Reason};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
 use protocols::consensus::naive::Input;
 
 /// Creates a cue from its sentences.
-fn cue(kind: &'static str, step: u32, sentences: &[&str]) -> Cue {
+fn cue(kind: CueKind, step: u32, sentences: &[&str]) -> Cue {
     Cue::new(kind, Time::s(step.into()), paragraph(sentences))
 }
 
@@ -39,7 +39,7 @@ fn delivery(turn: &Turn) -> String {
 
 /// Returns the fact that the adversary avoided a threat after `step` deliveries.
 fn avoidance(step: u32, Threat { pair: (to, from), value }: Threat) -> Fact {
-    let fact = Fact::new("threat-avoided").with("step", step).with("node", name(to));
+    let fact = Fact::new(FactKind::ThreatAvoided).with("step", step).with("node", name(to));
     match suspected(from) {
         Some(suspect) => fact.with("suspect", name(suspect)),
         None => fact.with("from", name(from)),
@@ -153,7 +153,7 @@ impl ReportInput<'_> {
 
     fn delivery_cue(&self, step: u32) -> Cue {
         let turn = &self.run.turns[step as usize - 1];
-        cue("delivery", step, &[&delivery(turn), self.describe_outcomes(step)])
+        cue(CueKind::Delivery, step, &[&delivery(turn), self.describe_outcomes(step)])
     }
 
     fn opening_cue(&self) -> Cue {
@@ -173,7 +173,7 @@ impl ReportInput<'_> {
             }
             _ => self.describe_outcomes(0),
         };
-        cue("start", 0, &[tr!("Processes p1, p2 and p3 must agree on 0 or 1."), rule])
+        cue(CueKind::Start, 0, &[tr!("Processes p1, p2 and p3 must agree on 0 or 1."), rule])
     }
 
     /// Returns the process that decides in a step, and its value.
@@ -198,7 +198,7 @@ impl ReportInput<'_> {
             } else {
                 tr!("Process {process} decides {value}.")
             };
-            let cue = cue("decision", step, &[&delivery(turn), &decision]);
+            let cue = cue(CueKind::Decision, step, &[&delivery(turn), &decision]);
             return Some(cue.named(tr!("{process} decides")).outcome());
         }
         if turn.stabilized {
@@ -208,7 +208,7 @@ impl ReportInput<'_> {
                 }
                 None => tr!("From here on, clocks can be trusted.").to_owned(),
             };
-            let cue = cue("stabilization", step, &[&trusted, self.describe_outcomes(step)]);
+            let cue = cue(CueKind::Stabilization, step, &[&trusted, self.describe_outcomes(step)]);
             return Some(cue.named(tr!("stable")));
         }
         let valency = self.valency(step);
@@ -255,8 +255,8 @@ impl ReportInput<'_> {
             }
         };
         vec![
-            cue("threat", step, &[&warning]).named(tr!("order matters")),
-            cue("threat-avoided", step + 1, &[&escape])
+            cue(CueKind::Threat, step, &[&warning]).named(tr!("order matters")),
+            cue(CueKind::ThreatAvoided, step + 1, &[&escape])
                 .stating(avoidance(step, threat))
                 .rests_on(Time::s(step.into())),
         ]
@@ -272,7 +272,7 @@ impl ReportInput<'_> {
             if is_open && self.state_graph.tosses_coins() {
                 let text =
                     tr!("The adversary picks the order of messages, but not the coin tosses.");
-                cues.push(cue("coin-tosses", start + 2, &[text]));
+                cues.push(cue(CueKind::CoinTosses, start + 2, &[text]));
             }
             return cues;
         };
@@ -292,7 +292,7 @@ impl ReportInput<'_> {
             } else {
                 tr!("Again, the adversary avoids a move that would settle the outcome.")
             };
-            cues.push(cue("threat", step, &[text]).stating(avoidance(step, threat)));
+            cues.push(cue(CueKind::Threat, step, &[text]).stating(avoidance(step, threat)));
         }
         if let Some((first, last)) = cycle {
             let text =
@@ -302,8 +302,8 @@ impl ReportInput<'_> {
                        repeat them forever, so no process decides."
                         % last
                         - first);
-            let repeats = Fact::new("state-repeats").with("first", first).with("last", last);
-            let cue = cue("state-repeats", last, &[&text]).named(tr!("state repeats"));
+            let repeats = Fact::new(FactKind::StateRepeats).with("first", first).with("last", last);
+            let cue = cue(CueKind::StateRepeats, last, &[&text]).named(tr!("state repeats"));
             cues.push(cue.stating(repeats).rests_on(Time::s(first.into())));
         }
         cues
@@ -344,7 +344,9 @@ impl ReportInput<'_> {
             only_value(valency).filter(|_| !self.params.has_coin_or_oracle())
         {
             answer("settled", &tr!("Delivery {step} settled the outcome."))
-                .stating(Fact::new("settling-delivery").with("step", step).with("value", value))
+                .stating(
+                    Fact::new(FactKind::SettlingDelivery).with("step", step).with("value", value),
+                )
                 .rests_on(Time::s(step.into()))
         } else {
             // A coin toss or the stabilization may coincide with the delivery.
@@ -381,7 +383,7 @@ impl ReportInput<'_> {
                 let process = name(node);
                 let sentence =
                     tr!("Process {process} decided 1 before any input 0 had reached it.");
-                let fact = Fact::new("input-missed").with("node", process);
+                let fact = Fact::new(FactKind::InputMissed).with("node", process);
                 Cause::new(fact, sentence).rests_on(Time::s(step.into()))
             })
         });

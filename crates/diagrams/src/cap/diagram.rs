@@ -7,8 +7,8 @@ use super::params::{Conflict, Homes, Mode, Params};
 use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
-    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run, raft_admin,
-    shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
+    raft_admin, shared_view,
 };
 use figure::{Entry, Explanation, Frame, Headline, MenuItem, Metric, Verdict, sentences};
 use i18n::tr;
@@ -117,7 +117,8 @@ impl ClusterDiagram for Cap {
         }
     }
 
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let is_cp = params.mode == Mode::Cp;
         let quorums_overlap = params.read_quorum + params.write_quorum > params.replication;
         let has_strict_quorums = !is_cp && quorums_overlap && !params.sloppy;

@@ -2,8 +2,8 @@
 
 use super::params::Mode;
 use crate::kit::cluster::{ClientOperation, ClusterMonitor, Run};
-use figure::VerdictStatus;
 use figure::run::Run as _;
+use figure::{FactKind, VerdictStatus};
 use i18n::tr;
 use protocols::store::any::Store;
 use protocols::store::client::Outcome;
@@ -15,7 +15,8 @@ pub fn finding(monitor: &ClusterMonitor, run: &Run<Store>, mode: Mode) -> [&'sta
     let mut in_minority = monitor.minority_operations(run);
     let missed_write = |read: &ClientOperation| {
         let cause = read.stale.and_then(|_| report.cause(read));
-        cause.is_some_and(|it| it.basis.causes.iter().any(|fact| fact.kind == "missed-write"))
+        cause
+            .is_some_and(|it| it.basis.causes.iter().any(|fact| fact.kind == FactKind::MissedWrite))
     };
     match (report.violates_linearizability(), has_failure) {
         (false, false) => {

@@ -3,28 +3,29 @@
 //! A lease's *token* is its fencing token, or the term of a Raft leader.
 
 use check::analysis::evidence::{Evidence, Ledger};
-use figure::Fact;
+use figure::{Fact, FactKind};
 use machine::Time;
 
 /// Returns the fact that at the time `at`, a holder still relied on evidence that had ended.
 pub fn unaware(evidence: &Evidence, at: Time) -> Fact {
-    about_lease("unaware-holder", evidence).with("at", at)
+    about_lease(FactKind::UnawareHolder, evidence).with("at", at)
 }
 
 /// Returns the fact that a holder was paused while its lease was valid.
 pub fn paused(evidence: &Evidence) -> Fact {
-    about_lease("holder-paused", evidence)
+    about_lease(FactKind::HolderPaused, evidence)
 }
 
 /// Returns the fact that the storage accepted a request of an ended lease at the time `at`. A storage
 /// with fencing does so only until it has seen a higher token.
 pub fn accepted(evidence: &Evidence, at: Time, has_fencing: bool) -> Fact {
-    about_lease(if has_fencing { "no-higher-token" } else { "no-fencing" }, evidence).with("at", at)
+    about_lease(if has_fencing { FactKind::NoHigherToken } else { FactKind::NoFencing }, evidence)
+        .with("at", at)
 }
 
 /// Returns the fact that the storage had seen a higher token when it rejected `token`.
 pub fn rejected((at, token): (Time, u32)) -> Fact {
-    Fact::new("higher-token").with("token", token).with("at", at)
+    Fact::new(FactKind::HigherToken).with("token", token).with("at", at)
 }
 
 /// Returns evidence that has ended and that its holder still relies on, with the time of its end.
@@ -37,6 +38,6 @@ pub fn unnoticed_end(ledger: &Ledger) -> Option<(&Evidence, Time)> {
     })
 }
 
-fn about_lease(kind: &'static str, evidence: &Evidence) -> Fact {
+fn about_lease(kind: FactKind, evidence: &Evidence) -> Fact {
     Fact::new(kind).with("node", evidence.holder).with("token", evidence.epoch)
 }

@@ -9,7 +9,9 @@ use super::params::{HolderClock, Params, Validator};
 use super::target::EvidenceTarget;
 use super::{ENTRY, measure, narration, pause, text};
 use crate::kit::cluster::sample::add_steady_traffic;
-use crate::kit::cluster::{ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run};
+use crate::kit::cluster::{
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+};
 use crate::kit::parts::menu::{intervention_item, process_named};
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
@@ -247,8 +249,8 @@ impl ClusterDiagram for Evidence {
         }
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, report)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        narration::narrate(at.params, at.run, &at.report)
     }
 
     fn reason(
@@ -260,7 +262,8 @@ impl ClusterDiagram for Evidence {
         narration::reason(params, report)
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let (params, report) = (at.params, &at.report);
         let ledger = report.evidence();
         let mut verdicts = vec![expiry_verdict(&ledger), report.linearizability()];
         if params.checks == Validator::Majority {
@@ -273,7 +276,8 @@ impl ClusterDiagram for Evidence {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let (params, report) = (at.params, &at.report);
         let ledger = report.evidence();
         if params.checks == Validator::Majority {
             return majority_metrics(&ledger, report);
@@ -297,7 +301,8 @@ impl ClusterDiagram for Evidence {
         super::values::recolor(&report.evidence(), report, values);
     }
 
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let ledger = report.evidence();
         let excess = params.drift.as_ppm().saturating_sub(params.assumed.as_ppm());
         let is_small_excess = (1..=DRIFT_EXCESS_MAX_PPM).contains(&excess);

@@ -12,7 +12,7 @@ use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use crate::kit::request_cues;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::names::node::marked;
-use figure::{Cause, Cue, Reason};
+use figure::{Cause, Cue, CueKind, FactKind, Reason};
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use protocols::store::client::Op;
@@ -27,12 +27,12 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         true => tr!("Only the elected leader may serve clients."),
         false => tr!("Only the holder of a lease may write."),
     };
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, introduction)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction)];
     cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
     // The pause of a lease holder gets a more specific sentence than the shared one. The cues and
     // the outages list the pauses in the same order.
     let pauses = report.record.outages(report.now).into_iter().filter(|outage| !outage.is_crash);
-    for (cue, pause) in cues.iter_mut().filter(|cue| cue.kind == "pause").zip(pauses) {
+    for (cue, pause) in cues.iter_mut().filter(|cue| cue.kind == CueKind::Pause).zip(pauses) {
         if let Some((lease, _)) = lease_in_use(&ledger, pause.node, pause.from) {
             let holder = marked(pause.node);
             cue.text = tr!("{holder} pauses, so it cannot renew its lease.");
@@ -55,9 +55,11 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
     for operation in request_cues::requested(&narrator, report) {
         cues.extend(check_cue(params, report, &ledger, operation));
         // A correct read adds nothing to the story, and the storage's rejection has its own cue.
-        let is_fenced = |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == "fenced");
-        let response =
-            narrator.response(operation).filter(|cue| cue.kind != "read-result" && !is_fenced(cue));
+        let is_fenced =
+            |cue: &Cue| cue.basis.causes.iter().any(|cause| cause.kind == FactKind::Fenced);
+        let response = narrator
+            .response(operation)
+            .filter(|cue| cue.kind != CueKind::ReadResult && !is_fenced(cue));
         cues.extend(response.map(|cue| Cue { name: String::new(), ..cue.optional() }));
     }
     // The picture's bars keep growing between events, so each cue lasts half a lease or a lease.
@@ -116,7 +118,7 @@ fn check_cue(
     (has_arrived && !is_stopped && !is_refused).then(|| {
         let (holder, value) = (marked(home), values::value(write));
         let text = tr!("{holder} checks its lease, and prepares to write {value}.");
-        Cue::new("lease-check", write.invoked, text)
+        Cue::new(CueKind::LeaseCheck, write.invoked, text)
     })
 }
 
@@ -134,19 +136,21 @@ fn grant_and_end_cues(params: &Params, evidence: &Evidence) -> Vec<Cue> {
         EvidenceKind::Votes => tr!("A majority elects {holder} for term {epoch}."),
     };
     let (kind, name) = match evidence.kind {
-        EvidenceKind::Votes => ("elected", tr!("{holder} elected")),
-        _ => ("lease-granted", tr!("lease for {holder}")),
+        EvidenceKind::Votes => (CueKind::Elected, tr!("{holder} elected")),
+        _ => (CueKind::LeaseGranted, tr!("lease for {holder}")),
     };
     let grant = Cue::new(kind, evidence.granted_at, text);
     let is_takeover = epoch > 1;
     let grant = if is_takeover { grant.named(name).outcome() } else { grant };
     let end = match evidence.ends {
         Some((at, State::Expired)) => {
-            Some(Cue::new("lease-expired", at, tr!("{holder}'s lease expires.")))
+            Some(Cue::new(CueKind::LeaseExpired, at, tr!("{holder}'s lease expires.")))
         }
-        Some((at, State::Revoked)) => {
-            Some(Cue::new("lease-returned", at, tr!("{holder} returns its lease on request.")))
-        }
+        Some((at, State::Revoked)) => Some(Cue::new(
+            CueKind::LeaseReturned,
+            at,
+            tr!("{holder} returns its lease on request."),
+        )),
         _ => None,
     };
     [grant].into_iter().chain(end).collect()
@@ -170,7 +174,8 @@ fn action_cues(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> 
         let text = tr!(
             "The storage rejects a request with token {token}, because it has seen a higher token."
         );
-        let cue = Cue::new("token-rejected", at, text).stating(cause::rejected(rejections[0]));
+        let cue =
+            Cue::new(CueKind::TokenRejected, at, text).stating(cause::rejected(rejections[0]));
         cues.push(cue.named(tr!("request" => "rejected")).outcome());
     }
     cues
@@ -192,7 +197,7 @@ fn action_cue(
             let text = tr!(
                 "The storage accepts {value} from {holder}, as the first write with this lease."
             );
-            Cue::new("first-write", at, text)
+            Cue::new(CueKind::FirstWrite, at, text)
         }
         ActionKind::Write => {
             let text = if values::overwrites_later_holder(report, ledger, action) {
@@ -202,7 +207,7 @@ fn action_cue(
                 tr!("The storage cannot know that {holder}'s lease has ended, so it accepts \
                      {value}.")
             };
-            Cue::new("late-write", at, text).stating(accepted).named(tr!("late write"))
+            Cue::new(CueKind::LateWrite, at, text).stating(accepted).named(tr!("late write"))
         }
         ActionKind::Read => {
             let (text, fact) = if action.act.shared {
@@ -216,11 +221,11 @@ fn action_cue(
                 );
                 (text, cause::unaware(lease, at))
             };
-            Cue::new("late-read", at, text).stating(fact).named(tr!("late read"))
+            Cue::new(CueKind::LateRead, at, text).stating(fact).named(tr!("late read"))
         }
         ActionKind::Load => {
             let text = tr!("{holder} loads the data, although its lease has ended.");
-            Cue::new("late-load", at, text).named(tr!("late load"))
+            Cue::new(CueKind::LateLoad, at, text).named(tr!("late load"))
         }
     }
 }

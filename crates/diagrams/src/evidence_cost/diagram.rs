@@ -10,14 +10,14 @@ use super::target::CostTarget;
 use super::trade_off::DragHandle;
 use super::{ENTRY, measure, reason, suspicions};
 use crate::kit::cluster::{
-    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
 };
 use figure::curves::{Measure, Sample, Unit};
 use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::{
-    Action, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, TextAlternative,
-    Tone, Verdict,
+    Action, Cue, CueKind, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason,
+    TextAlternative, Tone, Verdict,
 };
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
@@ -118,11 +118,12 @@ impl ClusterDiagram for EvidenceCost {
         Some(Action::Set(format!("life={}ms", lifetime.as_us() / 1_000)))
     }
 
-    fn verdicts(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
-        vec![report.linearizability()]
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        vec![at.report.linearizability()]
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let (params, report) = (at.params, &at.report);
         let selected = self.costs.selected(params);
         let estimate = |id, label, value: Option<f64>| {
             let metric = Metric::new(id, label, value).auxiliary();
@@ -212,8 +213,9 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     /// Narrates the run of the views Cluster and Messages, which always uses a lease.
-    fn narrate(&self, params: &Params, run: &Run<Lock>, report: &ClusterReport<'_>) -> Vec<Cue> {
-        let narrator = Narrator::new(run, report);
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let params = at.params;
+        let narrator = Narrator::new(at.run, &at.report);
         let introduction = tr!(
             "The lock service, {service}, grants one replica a lease of {lifetime}. Its holder \
              must keep renewing it.",
@@ -222,9 +224,9 @@ impl ClusterDiagram for EvidenceCost {
         );
         let mut faults = narrator.faults();
         // The replicas share one storage, so they have nothing to catch up on after a partition.
-        faults.retain(|cue| cue.kind != "converged");
+        faults.retain(|cue| cue.kind != CueKind::Converged);
         let parts = [faults, narrator.notes(), narrator.requests()];
-        [Cue::new("introduction", Time::ZERO, introduction)]
+        [Cue::new(CueKind::Introduction, Time::ZERO, introduction)]
             .into_iter()
             .chain(parts.into_iter().flatten())
             .collect()
@@ -235,7 +237,8 @@ impl ClusterDiagram for EvidenceCost {
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let params = at.params;
         let selected = self.costs.selected(params);
         let cheapest_seconds =
             self.costs.cheapest(params, params.kind).map(|(lifetime, _)| lifetime);

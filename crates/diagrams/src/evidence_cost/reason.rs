@@ -3,7 +3,7 @@
 use super::costs::{Cost, Costs, dollars};
 use super::params::Params;
 use super::target::CostTarget;
-use figure::{Cause, Fact, Reason};
+use figure::{Cause, Fact, FactKind, Reason};
 use i18n::tr;
 use scene::number;
 
@@ -19,7 +19,7 @@ pub fn lifetime(params: &Params) -> String {
 /// result already gives the cause.
 pub fn reason(params: &Params, costs: &Costs) -> Option<Reason> {
     let selected = costs.selected(params);
-    let fact = describe_costs("yearly-costs", params, &selected)?;
+    let fact = describe_costs(FactKind::YearlyCosts, params, &selected)?;
     let [_, downtime] = selected.yearly(params)?;
     let (lifetime, wait) = (lifetime(params), selected.downtime_text().replace(' ', "\u{a0}"));
     let [messages, suspicions, downtime] =
@@ -47,7 +47,7 @@ pub fn reason(params: &Params, costs: &Costs) -> Option<Reason> {
 fn balance(params: &Params, costs: &Costs) -> Option<Cause> {
     let (_, best) = costs.cheapest(params, params.kind)?;
     let (renewals, [_, downtime]) = (best.message_cost(params), best.yearly(params)?);
-    let fact = describe_costs("balanced-costs", params, &best)?;
+    let fact = describe_costs(FactKind::BalancedCosts, params, &best)?;
     let sentence = tr!(
         "Changing the lifetime lowers one cost and raises the other, so their sum is lowest where \
          they are about equal."
@@ -57,7 +57,7 @@ fn balance(params: &Params, costs: &Costs) -> Option<Cause> {
 }
 
 /// Returns a fact with a lifetime and its wait after a crash in seconds, and its costs in cents.
-fn describe_costs(kind: &'static str, params: &Params, cost: &Cost) -> Option<Fact> {
+fn describe_costs(kind: FactKind, params: &Params, cost: &Cost) -> Option<Fact> {
     let [_, downtime] = cost.yearly(params)?;
     let cents = |dollars: f64| libm::round(dollars * 100.0) as u64;
     let fact = Fact::new(kind).with("lifetime", cost.lifetime).with("wait", cost.downtime?);

@@ -12,12 +12,12 @@ use super::target::TriangleTarget;
 use super::{ENTRY, competition, crashes, measure, target, text, text_alternative};
 use crate::kit::agreement::Narrator;
 use crate::kit::parts::{menu, text as common};
-use figure::curves::{Measure, Sample};
-use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
+use crate::kit::query::Query;
+use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Action, ActionId, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric,
-    Reason, RunTarget, TextAlternative, Verdict,
+    Account, Action, ActionId, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem,
+    Metric, Objects, Reason, RunTarget, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -48,21 +48,12 @@ impl Diagram for Triangle {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = Run;
-    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
-
-    /// Sets the length of a run that is sampled for the sliders' curves.
-    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        let last = inputs.last().map_or(Time::ZERO, |input| input.at);
-        params.length = (last + measure::sampled_length(params)).min(Time::s(60));
-    }
-
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        measure::sample(plan)
-    }
-
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        measure::explanation(&report_input(at))
-    }
+    const SAMPLING: Option<Sampling<Self>> = Some(Sampling {
+        measure: measure::measure,
+        make_steady,
+        sample: measure::sample,
+        prepare: |_, _, _| (),
+    });
 
     fn notation(params: &Params) -> NodeNames {
         NodeNames { servers: params.processes as u8, nodes: params.processes as u8 }
@@ -148,54 +139,6 @@ impl Diagram for Triangle {
         common::intervention(Self::notation(params), &input.intervention)
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        narrator(at).log_lines(between)
-    }
-
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        narrator(at).detail_log_lines(between)
-    }
-
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        target::describe(at.params, at.run, target)
-    }
-
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        narrator(at).related_targets(target)
-    }
-
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        narrator(at).time_jumps(target)
-    }
-
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        // The target is decoded twice: as this diagram's type, and as the shared type.
-        let item = match (target.decode(), target.decode()) {
-            (Some(TriangleTarget::Assumption(assumption)), _) => {
-                Some(toggle_item(at.params, assumption))
-            }
-            (Some(TriangleTarget::Position(position)), _) => Some(MenuItem::direct(
-                move_knob(at.params, position),
-                KnobPosition(position).label(),
-            )),
-            (_, Some(RunTarget::Process(name))) => {
-                let node = menu::process_named(Self::notation(at.params), name);
-                node.and_then(|node| process_item(at, node))
-            }
-            _ if target.is_malformed::<TriangleTarget>() => None,
-            _ => restore_all_item(at.params),
-        };
-        item.into_iter().collect()
-    }
-
-    /// Moves the knob to the end of a drag that started on it.
-    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        let (from, last) = (trail.first()?, trail.last()?);
-        let starts_on_knob = from.distance(self.layout.knob) < GRAB_RADIUS;
-        let KnobPosition(position) = self.layout.nearest(*last).filter(|_| starts_on_knob)?;
-        Some(move_knob(at.params, position))
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
         let picture = Picture {
             params: at.params,
@@ -208,43 +151,129 @@ impl Diagram for Triangle {
         }
     }
 
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        report_input(at).verdicts()
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        report_input(at).metrics()
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
-        report_input(at).headline(verdicts)
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl figure::Outcome for Query<'_, Triangle> {
+    fn headline(&self) -> Headline {
+        let verdicts = &self.verdicts();
+        report_input(self.at).headline(verdicts)
     }
 
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        report_input(at).narrate()
+    fn reason(&self) -> Option<Reason> {
+        Some(report_input(self.at).reason())
     }
 
-    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
-        Some(report_input(at).reason())
+    fn explanation(&self) -> Option<Explanation> {
+        measure::explanation(&report_input(self.at))
     }
 
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        report_input(at).tasks()
+    fn moment(&self) -> Option<Time> {
+        None
+    }
+}
+
+impl Account for Query<'_, Triangle> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        report_input(self.at).verdicts()
     }
 
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        report_input(at).marks()
+    fn metrics(&self) -> Vec<Metric> {
+        report_input(self.at).metrics()
     }
 
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        report_input(self.at).tasks()
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        let at = self.at;
         text_alternative::text_alternative(at.params, at.run)
     }
 
+    fn narrate(&self) -> Vec<Cue> {
+        report_input(self.at).narrate()
+    }
+
+    fn marks(&self) -> Vec<Mark> {
+        report_input(self.at).marks()
+    }
+
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        narrator(self.at).log_lines(between)
+    }
+
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        narrator(self.at).detail_log_lines(between)
+    }
+
     #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        let names = Self::notation(at.params);
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let at = self.at;
+        let names = Triangle::notation(at.params);
         at.run.replay(&mut crate::kit::agreement::Tracer { narrator: narrator(at), names, each });
     }
+}
+
+impl Objects for Query<'_, Triangle> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        let at = self.at;
+        target::describe(at.params, at.run, target)
+    }
+
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        narrator(self.at).related_targets(target)
+    }
+
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        narrator(self.at).time_jumps(target)
+    }
+
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let at = self.at;
+        // The target is decoded twice: as this diagram's type, and as the shared type.
+        let item = match (target.decode(), target.decode()) {
+            (Some(TriangleTarget::Assumption(assumption)), _) => {
+                Some(toggle_item(at.params, assumption))
+            }
+            (Some(TriangleTarget::Position(position)), _) => Some(MenuItem::direct(
+                move_knob(at.params, position),
+                KnobPosition(position).label(),
+            )),
+            (_, Some(RunTarget::Process(name))) => {
+                let node = menu::process_named(Triangle::notation(at.params), name);
+                node.and_then(|node| process_item(at, node))
+            }
+            _ if target.is_malformed::<TriangleTarget>() => None,
+            _ => restore_all_item(at.params),
+        };
+        item.into_iter().collect()
+    }
+
+    /// Moves the knob to the end of a drag that started on it.
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        let (from, last) = (trail.first()?, trail.last()?);
+        let starts_on_knob = from.distance(self.diagram.layout.knob) < GRAB_RADIUS;
+        let KnobPosition(position) =
+            self.diagram.layout.nearest(*last).filter(|_| starts_on_knob)?;
+        Some(move_knob(self.at.params, position))
+    }
+}
+
+/// Sets the length of a run that is sampled for the sliders' curves.
+fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+    let last = inputs.last().map_or(Time::ZERO, |input| input.at);
+    params.length = (last + measure::sampled_length(params)).min(Time::s(60));
 }
 
 /// Returns the action that applies `change` to the parameters.

@@ -10,7 +10,7 @@ use crate::kit::agreement::{EventKind, FirstMessage, ObservableConsensus as _};
 use crate::kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cause, Cue, Fact, Reason, RunTarget};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, RunTarget};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::consensus::Note;
@@ -39,7 +39,7 @@ impl ReportInput<'_> {
             events.retain(|cue| cue.at >= undisturbed_until);
         } else if witness.is_competition() {
             cues.extend(competition::cues(self));
-            events.retain(|cue| cue.kind != "new-round");
+            events.retain(|cue| cue.kind != CueKind::NewRound);
         } else {
             let later = narrator.first_messages(self.now).filter(|(it, _)| it.sent > Time::ZERO);
             cues.extend(later.map(|(first, msg)| message_cue(first, msg)));
@@ -51,7 +51,9 @@ impl ReportInput<'_> {
                 true => tr!("From now on, every message arrives within {delay}."),
                 false => tr!("From now on, every message that is not lost arrives within {delay}."),
             };
-            cues.push(Cue::new("delays-bounded", params.gst, text).named(tr!("delays bounded")));
+            cues.push(
+                Cue::new(CueKind::DelaysBounded, params.gst, text).named(tr!("delays bounded")),
+            );
         }
         cues.extend(events);
         cues
@@ -61,10 +63,10 @@ impl ReportInput<'_> {
         let witness = Witness::of(self.params);
         let task = tr!("One process must agree on 0 or 1."
             | "{count} processes must agree on 0 or 1." % self.params.processes);
-        let cue = |rule: &str| Cue::new("opening", Time::ZERO, paragraph(&[&task, rule]));
+        let cue = |rule: &str| Cue::new(CueKind::Opening, Time::ZERO, paragraph(&[&task, rule]));
         if witness.is_tied() {
             cue(tr!("One may crash, so none can wait for every vote."))
-                .stating(Fact::new("crash-allowed"))
+                .stating(Fact::new(FactKind::CrashAllowed))
         } else if witness.is_competition() {
             let [first, second] = [NodeId(0), NodeId(2)].map(marked);
             cue(&tr!("{first} wants 1, and {second} wants 0."))
@@ -102,12 +104,13 @@ impl ReportInput<'_> {
             "Only {sender} saw a majority. It must not decide alone, because the others might \
              never hear of its value."
         );
-        let held = Cue::new("vote-held", latency / 2, held).until(latency).stating(held_vote());
+        let held =
+            Cue::new(CueKind::VoteHeld, latency / 2, held).until(latency).stating(held_vote());
         let mut cues = vec![
             held.rests_on(latency).named(tr!("vote held back")),
-            Cue::new("lone-majority", latency, alone)
+            Cue::new(CueKind::LoneMajority, latency, alone)
                 .until(latency * 2)
-                .stating(Fact::new("lone-majority").with("node", HELD_VOTE[0])),
+                .stating(Fact::new(FactKind::LoneMajority).with("node", HELD_VOTE[0])),
         ];
         let Some(recurrence) = record.recurrence else { return cues };
         let (at, (_, round)) = (recurrence.at, recurrence.rounds);
@@ -121,13 +124,14 @@ impl ReportInput<'_> {
                 "{name} hears of no majority in time, and falls back to {value}. Round {round} \
                  starts with the same votes."
             );
-            let cue = Cue::new("round-repeats", at, text).until(later).named(tr!("same votes"));
-            Some(cue.stating(Fact::new("no-proposal-heard").with("node", event.node)))
+            let cue =
+                Cue::new(CueKind::RoundRepeats, at, text).until(later).named(tr!("same votes"));
+            Some(cue.stating(Fact::new(FactKind::NoProposalHeard).with("node", event.node)))
         }));
         let forever = tr!(
             "The held messages arrive too late to count. The adversary can repeat this forever."
         );
-        let cue = Cue::new("endless-run", later, forever).until(later + latency * 6);
+        let cue = Cue::new(CueKind::EndlessRun, later, forever).until(later + latency * 6);
         cues.push(cue.named(tr!("no decision")));
         cues
     }
@@ -189,13 +193,14 @@ impl ReportInput<'_> {
             && record.undecided(self.now).len() == running;
         let sentence = tr!("Only one of the {total} processes is running."
             | "Only {count} of the {total} processes are running." % running);
-        is_blocked
-            .then(|| Cause::new(Fact::new("minority-running").with("count", running), sentence))
+        is_blocked.then(|| {
+            Cause::new(Fact::new(FactKind::MinorityRunning).with("count", running), sentence)
+        })
     }
 }
 
 fn held_vote() -> Fact {
-    Fact::new("vote-delayed").with("from", HELD_VOTE[0]).with("to", HELD_VOTE[1])
+    Fact::new(FactKind::VoteDelayed).with("from", HELD_VOTE[0]).with("to", HELD_VOTE[1])
 }
 
 /// Narrates the first message of its kind. A protocol sends each kind for only one reason, so the
@@ -207,35 +212,35 @@ fn message_cue(first: &FirstMessage, msg: &Msg) -> Cue {
     let (text, cause) = match msg {
         Msg::BenOr(msg) if msg.payload == Payload::Proposal(None) => (
             tr!("{name} sends “{label}” because the votes that it heard were split."),
-            Some(fact("votes-split").with("round", msg.round)),
+            Some(fact(FactKind::VotesSplit).with("round", msg.round)),
         ),
         Msg::BenOr(msg) if matches!(msg.payload, Payload::Proposal(_)) => (
             tr!("{name} sends “{label}” because more than half of the votes were equal."),
-            Some(fact("votes-equal").with("round", msg.round)),
+            Some(fact(FactKind::VotesEqual).with("round", msg.round)),
         ),
         Msg::Paxos(Message::Promise(..)) => {
             (tr!("{name} sends “{label}” and will ignore all earlier leaders."), None)
         }
         Msg::Paxos(Message::Accept(ballot, _)) => (
             tr!("{name} sends “{label}” because a majority has promised to follow it."),
-            of_ballot("majority-promised", ballot),
+            of_ballot(FactKind::MajorityPromised, ballot),
         ),
         Msg::Paxos(Message::Accepted(ballot, _)) => (
             tr!("{name} sends “{label}” because it has promised no higher ballot."),
-            of_ballot("no-higher-promise", ballot),
+            of_ballot(FactKind::NoHigherPromise, ballot),
         ),
         Msg::Paxos(Message::Nack(ballot)) => (
             tr!("{name} sends “{label}” because it has promised a higher ballot."),
-            of_ballot("higher-promise", ballot),
+            of_ballot(FactKind::HigherPromise, ballot),
         ),
         Msg::Paxos(Message::Chosen(value)) => (
             tr!("{name} sends “{label}” because a majority has accepted that value."),
-            Some(Fact::new("majority-accepted").with("value", value)),
+            Some(Fact::new(FactKind::MajorityAccepted).with("value", value)),
         ),
         Msg::Paxos(Message::Query) => (tr!("{name} sends “{label}” to stay up to date."), None),
         _ => (tr!("{name} sends “{label}” to all the others."), None),
     };
-    let cue = Cue::new("first-message", first.sent, text).until(first.due);
+    let cue = Cue::new(CueKind::FirstMessage, first.sent, text).until(first.due);
     cause.into_iter().fold(cue, Cue::stating)
 }
 

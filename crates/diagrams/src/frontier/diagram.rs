@@ -19,7 +19,8 @@ use super::text_alternative;
 use super::trials::Period;
 use super::{ENTRY, ViewId};
 use crate::kit::cluster::{
-    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run, shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
+    shared_view,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
 use crate::kit::setups;
@@ -121,13 +122,9 @@ impl ClusterDiagram for Frontier {
         Rank::of(params, &designs).explanation(params, &designs)
     }
 
-    fn narrate(
-        &self,
-        params: &Params,
-        run: &Run<AnyStore>,
-        report: &ClusterReport<'_>,
-    ) -> Vec<Cue> {
-        narration::narrate(params.texts.sites(), &Narrator::new(run, report), report)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let report = &at.report;
+        narration::narrate(at.params.texts.sites(), &Narrator::new(at.run, report), report)
     }
 
     fn reason(&self, params: &Params, _: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
@@ -182,17 +179,18 @@ impl ClusterDiagram for Frontier {
         }
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let report = &at.report;
         vec![
-            self.frontier_verdict(params),
+            self.frontier_verdict(at.params),
             report.linearizability(),
             report.availability(),
             report.durability(),
         ]
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
-        let designs = self.designs.get(params);
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let designs = self.designs.get(at.params);
         let user_design = designs.user_design();
         let metric = |&axis: &Axis| {
             let note = match user_design.filter(|design| design.is_lower_bound(axis)) {
@@ -213,7 +211,7 @@ impl ClusterDiagram for Frontier {
         let (done, total) = (designs.measured().count(), designs.count());
         let tried = Metric::count("tried", tr!("designs measured"), done as u64);
         metrics.push(tried.note(tr!("of {total}")).auxiliary());
-        metrics.extend(report.metrics().into_iter().filter(|metric| metric.id == "stale"));
+        metrics.extend(at.report.metrics().into_iter().filter(|metric| metric.id == "stale"));
         metrics
     }
 
@@ -249,7 +247,8 @@ impl ClusterDiagram for Frontier {
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, params: &Params, _report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let params = at.params;
         let unbeaten = self.frontier_verdict(params).status == VerdictStatus::Holds;
         let sites = params.texts.sites();
         let is_widespread = sites.diameter() > Time::ms(50);

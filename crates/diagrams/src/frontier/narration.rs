@@ -8,7 +8,7 @@ use super::store::StoreKind;
 use super::target::FrontierTarget;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use crate::kit::geography::Sites;
-use figure::{Cue, Fact, Reason, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
@@ -21,7 +21,7 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
         &tr!("Your design has one replica." | "Your design has {count} replicas." % replicas),
         &tr!("It serves users in one region." | "It serves users in {count} regions." % users),
     );
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, text)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
     cues.extend(narrator.faults());
     cues.extend(narrator.elections().into_iter().skip(1));
     cues.extend(narrator.requests());
@@ -38,10 +38,10 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
             let region = sites.region_name_of(slowest.id.client);
             let (kind, text, name) = if is_write {
                 let text = tr!("The slowest write of this run starts in {region}.");
-                ("slowest-write", text, tr!("slowest write"))
+                (CueKind::SlowestWrite, text, tr!("slowest write"))
             } else {
                 let text = tr!("The slowest read of this run starts in {region}.");
-                ("slowest-read", text, tr!("slowest read"))
+                (CueKind::SlowestRead, text, tr!("slowest read"))
             };
             cues.push(
                 Cue::new(kind, slowest.invoked, text).until(slowest.invoked + latency).named(name),
@@ -93,7 +93,7 @@ pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reas
             old_time = duration(old_trip.as_us()),
             new_time = duration(new_trip.as_us())
         );
-        ("nearer-leader", text)
+        (FactKind::NearerLeader, text)
     } else {
         let text = tr!(
             "Another design is clearly better on one axis, and no worse on the other. It uses \
@@ -101,7 +101,7 @@ pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reas
             store = store.label(),
             regions = better.plan.placement(&sites.matrix)
         );
-        ("better-design", text)
+        (FactKind::BetterDesign, text)
     };
     let fact = Fact::new(kind).with("design", better.plan.query(&sites.matrix));
     let targets = vec![user_target, FrontierTarget::Design(designs.number(better)).into()];

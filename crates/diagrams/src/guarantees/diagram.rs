@@ -14,7 +14,7 @@ use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
 use super::{ENTRY, draw, narration, result, trips};
 use crate::kit::cluster::{
-    CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
     PropertyViolation, Run, sample,
 };
 use crate::kit::parts::text::series;
@@ -215,14 +215,10 @@ impl ClusterDiagram for Guarantees {
         });
     }
 
-    fn narrate(
-        &self,
-        params: &Params,
-        run: &Run<Services>,
-        report: &ClusterReport<'_>,
-    ) -> Vec<Cue> {
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let (params, report) = (at.params, &at.report);
         let graph = self.graph(params);
-        let narrator = Narrator::new(run, report);
+        let narrator = Narrator::new(at.run, report);
         narration::narrate(
             (params, graph),
             &narrator,
@@ -306,7 +302,8 @@ impl ClusterDiagram for Guarantees {
         edit.or_else(|| Some(Action::ChangeView("clear".to_owned())))
     }
 
-    fn verdicts(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let report = &at.report;
         let (findings, now) = (self.findings.as_ref(), report.now);
         let first = |violations| {
             first_violation(violations, now).map(|(axis, violation)| (axis.label(), violation))
@@ -344,7 +341,8 @@ impl ClusterDiagram for Guarantees {
         result::headline(self, composition, report, report.now >= params.values.length)
     }
 
-    fn metrics(&self, _params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let report = &at.report;
         let mut metrics = report.metrics();
         metrics.push(
             Metric::percent("served", tr!("requests answered"), request_counts(report)).decimals(2),
@@ -355,7 +353,8 @@ impl ClusterDiagram for Guarantees {
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let (graph, composed) = self.computed(params);
         let (services, composition) = (&graph.services.graph, &composed[0]);
         let mut caches = services.iter().filter(

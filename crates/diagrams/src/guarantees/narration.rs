@@ -14,7 +14,7 @@ use super::violations::Findings;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterReport, Narrator};
 use crate::kit::parts::text::{key, series};
-use figure::{Cause, Cue, Fact, Reason, sentences};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
@@ -33,7 +33,7 @@ pub fn narrate(
         count => tr!("The clients call a chain of {count} service."
             | "The clients call a chain of {count} services." % count),
     };
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, text)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
     cues.extend(narrator.faults());
     let mut has_read = false;
     for trip in trips {
@@ -67,7 +67,7 @@ impl TripNarrator<'_> {
     }
 
     /// Returns the fact of a cause at one of these services. `at` is the time of the reply.
-    fn fact(&self, kind: &'static str, service: u8) -> Fact {
+    fn fact(&self, kind: FactKind, service: u8) -> Fact {
         let (id, names) = (self.trip.request.id, self.report.names);
         let fact =
             Fact::new(kind).with("client", names.name(id.client)).with("operation", id.number);
@@ -108,14 +108,14 @@ impl TripNarrator<'_> {
                     "{client} writes {value}, which updates {cache} at {home}, but not at other \
                      replicas."
                 );
-                ("write-through", text)
+                (CueKind::WriteThrough, text)
             }
             Some((cache, _)) => {
                 let (cache, service) = (graph.noun(cache), graph.noun(trip.service));
                 let text = tr!("{client} writes {value} to {service}, but {cache} is not updated.");
-                ("write-around", text)
+                (CueKind::WriteAround, text)
             }
-            None => ("write", tr!("{client} writes {value}.")),
+            None => (CueKind::Write, tr!("{client} writes {value}.")),
         };
         let cue = Cue::new(kind, trip.request.invoked, text);
         match trip.request.outcome {
@@ -132,14 +132,14 @@ impl TripNarrator<'_> {
         let Self { graph, trip, .. } = *self;
         let (client, key) = (self.client(), key(trip.request.op.key()));
         let (service, home) = (graph.noun(trip.service), self.home());
-        let cue = |text| Cue::new("read", trip.request.invoked, text).until(trip.answered);
+        let cue = |text| Cue::new(CueKind::Read, trip.request.invoked, text).until(trip.answered);
         let plain = cue(tr!("{client} reads {key}."));
         match self.passed_cache() {
             _ if trip.ended - trip.request.invoked >= timeout => plain,
             Some((index, _)) => {
                 let cache = graph.subject(index);
                 let text = tr!("{cache} at {home} passes the read on to {service}.");
-                let miss = Cause::new(self.fact("cache-miss", index), text);
+                let miss = Cause::new(self.fact(FactKind::CacheMiss, index), text);
                 plain.because(Some(miss.rests_on(trip.answered)))
             }
             None if trip.source == Source::Cache => {
@@ -159,13 +159,15 @@ impl TripNarrator<'_> {
             _ if trip.source == Source::Error && self.is_unavoidable(trip.service) => {
                 let service = graph.subject(trip.service);
                 let text = tr!("{service} is unavailable, so the request fails.");
-                let fact = self.fact("service-error", trip.service);
-                return Some(cue("request-failed", &text).stating(fact));
+                let fact = self.fact(FactKind::ServiceError, trip.service);
+                return Some(cue(CueKind::RequestFailed, &text).stating(fact));
             }
-            (_, Outcome::Refused) => cue("request-refused", tr!("The request is refused.")),
-            (Op::Read(_), _) => cue("request-timed-out", tr!("The request times out.")),
+            (_, Outcome::Refused) => cue(CueKind::RequestRefused, tr!("The request is refused.")),
+            (Op::Read(_), _) => cue(CueKind::RequestTimedOut, tr!("The request times out.")),
             // A service that fails a write reports an unknown outcome at once.
-            (Op::Write(..), _) => cue("write-unconfirmed", tr!("The write is not confirmed.")),
+            (Op::Write(..), _) => {
+                cue(CueKind::WriteUnconfirmed, tr!("The write is not confirmed."))
+            }
         };
         // A service that was down is no cause if the request went on along another branch.
         let is_final =
@@ -199,15 +201,15 @@ impl TripNarrator<'_> {
             Some((_, newer)) => {
                 let newer = assignment(request.op.key(), newer);
                 let remark = tr!("That is stale: {newer} is already written.");
-                ("stale-read", sentences(&text, &remark), tr!("stale read"))
+                (CueKind::StaleRead, sentences(&text, &remark), tr!("stale read"))
             }
-            None if kept.is_some() => ("read-result", text, tr!("cached")),
-            None => ("read-result", text, tr!("request" => "read")),
+            None if kept.is_some() => (CueKind::ReadResult, text, tr!("cached")),
+            None => (CueKind::ReadResult, text, tr!("request" => "read")),
         };
         let cue = Cue::new(kind, trip.answered, text).named(name);
         match trip.source {
-            Source::Cache => cue.stating(self.fact("cache-hit", trip.service)),
-            Source::Fallback => cue.stating(self.fact("cache-fallback", trip.service)),
+            Source::Cache => cue.stating(self.fact(FactKind::CacheHit, trip.service)),
+            Source::Fallback => cue.stating(self.fact(FactKind::CacheFallback, trip.service)),
             _ => cue,
         }
     }
@@ -218,11 +220,11 @@ impl TripNarrator<'_> {
         let (service, home) = (graph.subject(trip.service), self.home());
         let (kind, text) = match trip.source {
             Source::Cache => (
-                "cache-hit",
+                FactKind::CacheHit,
                 tr!("{service} at {home} answered from its own copy, and did not ask the store."),
             ),
             Source::Fallback => (
-                "cache-fallback",
+                FactKind::CacheFallback,
                 tr!("{service} at {home} got no value, and fell back on its old copy."),
             ),
             Source::Store => return report.cause(trip.request),
@@ -248,8 +250,10 @@ impl TripNarrator<'_> {
             newer = assignment(write.op.key(), newer),
             writer = report.name(writer),
         );
-        let fact =
-            self.fact("other-replica", trip.service).with("newer", newer).with("peers", writer);
+        let fact = self
+            .fact(FactKind::OtherReplica, trip.service)
+            .with("newer", newer)
+            .with("peers", writer);
         applies.then(|| Cause::new(fact, text).rests_on(write.invoked))
     }
 }

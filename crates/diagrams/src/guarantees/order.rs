@@ -8,7 +8,7 @@ use super::lattice::Axis;
 use super::target::ChainTarget;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterReport, PropertyViolation};
-use figure::{Fact, Reason, RunTarget, sentences};
+use figure::{Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome};
 
@@ -31,7 +31,7 @@ pub fn reason(axis: Axis, violation: &PropertyViolation, report: &ClusterReport<
     let text =
         pairs.iter().flatten().rfold(conclusion.to_owned(), |rest, pair| sentences(pair, &rest));
     let name = |op: &usize| format!("{}:{}", report.names.name(id(*op).client), id(*op).number);
-    let fact = Fact::new("no-single-order").with("axis", axis.name());
+    let fact = Fact::new(FactKind::NoSingleOrder).with("axis", axis.name());
     let fact = fact.with("operations", witness.iter().map(name).collect::<Vec<_>>().join(","));
     let mut targets = vec![ChainTarget::Row(axis as u8).into()];
     targets.extend(witness.iter().map(|op| scene::Target::from(RunTarget::Operation(*op))));

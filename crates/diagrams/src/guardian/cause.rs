@@ -10,7 +10,7 @@ use super::violation;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 use figure::names::node::marked;
-use figure::{Cause, Fact, Verdict};
+use figure::{Cause, Fact, FactKind, Verdict};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::byzantine::max_faulty;
@@ -73,7 +73,7 @@ fn excess_of_byzantine(params: &Params) -> Option<Cause> {
         tr!("{count} of the {replicas} replicas is Byzantine, but PBFT tolerates {tolerated}."
             | "{count} of the {replicas} replicas are Byzantine, but PBFT tolerates {tolerated}."
                 % faulty.len());
-    let fact = Fact::new("too-many-byzantine").with("peers", ids(faulty));
+    let fact = Fact::new(FactKind::TooManyByzantine).with("peers", ids(faulty));
     (faulty.len() > tolerated).then(|| Cause::new(fact, sentence))
 }
 
@@ -120,11 +120,11 @@ impl<'a> Case<'a> {
         let leaders = self.report.group(leaders);
         let Some(voter) = shared.iter().next() else {
             let sentence = tr!("{leaders} won term {term} with no voter in common.");
-            return action(second, fact("disjoint-voters"), sentence);
+            return action(second, fact(FactKind::DisjointVoters), sentence);
         };
         let name = marked(voter);
         let sentence = tr!("{name} forgot its vote in a crash, and voted for both {leaders}.");
-        action(second, fact("double-vote").with("voter", voter), sentence)
+        action(second, fact(FactKind::DoubleVote).with("voter", voter), sentence)
     }
 
     /// Returns the only risky commit or membership change. Raft is safe without any, but the record
@@ -140,13 +140,13 @@ impl<'a> Case<'a> {
         let name = marked(attempt.actor);
         let (kind, sentence) = if matches!(attempt.act, Act::Commit(_)) {
             (
-                "old-entry-committed",
+                FactKind::OldEntryCommitted,
                 tr!("{name} had committed an old entry by counting its copies."),
             )
         } else {
             let sentence =
                 tr!("{name} had changed the membership before its first commit as leader.");
-            ("early-change", sentence)
+            (FactKind::EarlyChange, sentence)
         };
         action(attempt, Fact::new(kind), sentence)
     }
@@ -165,7 +165,8 @@ impl<'a> Case<'a> {
             replies = holders.len(),
             value = assignment(key, value),
         );
-        let fact = Fact::new("minority-commit").with("peers", ids(holders)).with("value", value);
+        let fact =
+            Fact::new(FactKind::MinorityCommit).with("peers", ids(holders)).with("value", value);
         let cause = Cause::new(fact.with("node", leader).with("at", at), sentence).rests_on(at);
         (2 * holders.len() <= self.report.servers()).then_some(cause)
     }
@@ -178,7 +179,8 @@ impl<'a> Case<'a> {
             names = self.report.group(losers),
             value = assignment(key, value),
         );
-        let fact = Fact::new("unsaved-entry").with("peers", ids(losers)).with("value", value);
+        let fact =
+            Fact::new(FactKind::UnsavedEntry).with("peers", ids(losers)).with("value", value);
         action(attempt, fact, sentence)
     }
 
@@ -190,7 +192,7 @@ impl<'a> Case<'a> {
             name = marked(attempt.actor),
             value = assignment(earlier.op.key(), value),
         );
-        action(attempt, Fact::new("no-write-back").with("value", value), sentence)
+        action(attempt, Fact::new(FactKind::NoWriteBack).with("value", value), sentence)
     }
 
     fn unchecked_read(&self, read: &ClientOperation, guard: Guard) -> Option<Cause> {
@@ -200,7 +202,7 @@ impl<'a> Case<'a> {
         let name = marked(attempt.actor);
         if guard == Guard::ReadIndex {
             let sentence = tr!("{name} answered without asking a majority whether it still leads.");
-            return action(attempt, Fact::new("unconfirmed-leader"), sentence);
+            return action(attempt, Fact::new(FactKind::UnconfirmedLeader), sentence);
         }
         let (token, highest) = attempt.topic;
         let sentence = tr!(
@@ -208,7 +210,7 @@ impl<'a> Case<'a> {
         );
         action(
             attempt,
-            Fact::new("old-token").with("token", token).with("newer", highest),
+            Fact::new(FactKind::OldToken).with("token", token).with("newer", highest),
             sentence,
         )
     }
@@ -226,7 +228,7 @@ impl<'a> Case<'a> {
         );
         action(
             attempt,
-            Fact::new("small-quorum").with("value", value).with("votes", votes),
+            Fact::new(FactKind::SmallQuorum).with("value", value).with("votes", votes),
             sentence,
         )
     }
@@ -238,12 +240,12 @@ impl<'a> Case<'a> {
         let (name, value) = (marked(attempt.actor), assignment(key, stored));
         let (kind, sentence) = if guard == Guard::Tombstones {
             (
-                "forgotten-deletion",
+                FactKind::ForgottenDeletion,
                 tr!("{name} had no record of the deletion, and stored {value} again."),
             )
         } else {
             (
-                "missing-dependency",
+                FactKind::MissingDependency,
                 tr!("{name} stored {value}, but lacked an update that it depends on."),
             )
         };
@@ -268,7 +270,8 @@ impl<'a> Case<'a> {
             name = marked(attempt.actor),
             value = assignment(key, value),
         );
-        let fact = Fact::new("early-confirmation").with("value", value).with("timestamp", stamp);
+        let fact =
+            Fact::new(FactKind::EarlyConfirmation).with("value", value).with("timestamp", stamp);
         action(attempt, fact, sentence)
     }
 }

@@ -23,7 +23,8 @@ use super::{ENTRY, ViewId};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::{
-    CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, raft_admin,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    raft_admin,
 };
 use crate::kit::replica_row::ReplicaRow;
 use crate::kit::target::FigureTarget;
@@ -313,7 +314,8 @@ impl ClusterDiagram for Guardian {
             .map_or_else(Vec::new, |(at, _)| vec![(*at, tr!("Go to this step"))])
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let (params, run, report) = (at.params, at.run, &at.report);
         let inputs = run.inputs();
         let control_run = self.control_run.as_ref().filter(|run| run.is_for(params, inputs));
         let other = control_run.map(|control_run| control_run.report(report.now));
@@ -335,7 +337,8 @@ impl ClusterDiagram for Guardian {
         narration::reason(params, report, headline, cause.map(|it| it.cause))
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let (params, report) = (at.params, &at.report);
         // A store with its own invariant does not promise linearizability.
         if params.guard.invariant_id().is_some() {
             let availability = (params.guard != Guard::Pbft).then(|| report.availability());
@@ -346,7 +349,8 @@ impl ClusterDiagram for Guardian {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let (params, report) = (at.params, &at.report);
         let (without, with, tried) = self.search(params).map_or((0, 0, 0), |search| {
             (search.violations_without, search.violations_with, search.tried)
         });
@@ -387,7 +391,8 @@ impl ClusterDiagram for Guardian {
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let is_violated = |id: &str| {
             report
                 .invariants()

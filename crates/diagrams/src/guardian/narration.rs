@@ -16,7 +16,9 @@ use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
 use crate::kit::request_cues;
 use figure::names::node::marked;
-use figure::{Cause, Cue, Fact, Headline, Reason, Tone, VerdictStatus, sentences};
+use figure::{
+    Cause, Cue, CueKind, Fact, FactKind, Headline, Reason, Tone, VerdictStatus, sentences,
+};
 use i18n::{tr, translate};
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
@@ -77,8 +79,10 @@ impl<'a> NarratedRun<'a> {
         let mut victories =
             events.filter(|event| matches!(event.kind, EventKind::BecameLeader(_))).enumerate();
         // Candidacies are left out, because two runs have too many.
-        for cue in self.narrator.elections().into_iter().filter(|cue| cue.kind != "candidacy") {
-            let victory = if cue.kind == "elected" { victories.next() } else { None };
+        for cue in
+            self.narrator.elections().into_iter().filter(|cue| cue.kind != CueKind::Candidacy)
+        {
+            let victory = if cue.kind == CueKind::Elected { victories.next() } else { None };
             cues.push(match victory {
                 // The first election is routine, so its cue is optional.
                 Some((0, victory)) => self.elected(cue, victory.node).optional(),
@@ -106,7 +110,8 @@ impl<'a> NarratedRun<'a> {
             && is_minority(report.side_of(winner, cue.at).len())
             && !has_changed_members()
         {
-            let fact = Fact::new("minority-election").with("node", winner).with("at", cue.at);
+            let fact =
+                Fact::new(FactKind::MinorityElection).with("node", winner).with("at", cue.at);
             Cue { text: tr!("{name} is elected by a minority."), ..cue }.stating(fact)
         } else {
             Cue { text: tr!("{name} is elected leader."), ..cue }
@@ -147,7 +152,7 @@ impl<'a> NarratedRun<'a> {
     /// Returns the cause of a failed request in few words, for a cue that has named the mechanism.
     fn brief_cause(&self, request: &ClientOperation) -> Option<Cause> {
         let cause = self.report.cause(request)?;
-        let text = match cause.basis.causes.iter().find(|fact| fact.kind == "no-majority") {
+        let text = match cause.basis.causes.iter().find(|fact| fact.kind == FactKind::NoMajority) {
             Some(fact) => {
                 tr!("{name} had no majority to elect a leader.", name = marked(fact.field("node")?))
             }
@@ -161,7 +166,9 @@ impl<'a> NarratedRun<'a> {
     fn violation<'c>(&self, guard: Guard, mut reads: impl Iterator<Item = &'c Cue>) -> Option<Cue> {
         let verdict = invariant_verdict(guard, self.report);
         let at = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated)?;
-        if reads.any(|cue| cue.at == at && matches!(cue.kind, "stale-read" | "forged-read")) {
+        if reads
+            .any(|cue| cue.at == at && matches!(cue.kind, CueKind::StaleRead | CueKind::ForgedRead))
+        {
             return None;
         }
         let violation = violation::describe(&verdict, self.report);
@@ -172,7 +179,7 @@ impl<'a> NarratedRun<'a> {
         };
         let cause = self.cause.as_ref().map(|it| it.cause.clone());
         Some(self.adopt(
-            Cue::new("violation", at, text).because(cause).named(tr!("violation")).outcome(),
+            Cue::new(CueKind::Violation, at, text).because(cause).named(tr!("violation")).outcome(),
         ))
     }
 
@@ -191,7 +198,7 @@ pub fn narrate<'a>(
 ) -> Vec<Cue> {
     let text =
         tr!("Two runs get the same faults. Only one has {mechanism}.", mechanism = guard.label());
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, text)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
     let mut control_cues = control.map_or_else(Vec::new, NarratedRun::events);
     for cue in main.events() {
         let is_same = |other: &Cue| {
@@ -262,12 +269,12 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
                 tr!("The write is confirmed only without the mechanism.")
             };
             let cause = loser.brief_cause(failure);
-            let cue = Cue::new("confirmed-in-one-run", failed.at, text).because(cause);
+            let cue = Cue::new(CueKind::ConfirmedInOneRun, failed.at, text).because(cause);
             let cue = cue.named(failed.name).until(success.ended.unwrap_or_default());
             return vec![loser.adopt(cue.outcome())];
         }
     }
-    let ranked = |cue: Cue| if cue.kind == "read-result" { cue.optional() } else { cue };
+    let ranked = |cue: Cue| if cue.kind == CueKind::ReadResult { cue.optional() } else { cue };
     let own = own.map(|cue| main_run.attribute(ranked(cue)));
     own.into_iter().chain(other.map(|cue| control_run.attribute(ranked(cue)))).collect()
 }

@@ -10,13 +10,13 @@ use super::params::{Mode, NAMES, Params};
 use super::report::ReportInput;
 use super::run::{QUIC, TCP};
 use super::{curves, narration, target, text};
-use figure::curves::{Measure, Sample};
-use figure::diagram::{Diagram, RunAt, RunPlan, TimeJump};
+use crate::kit::query::Query;
+use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{
-    Action, ActionId, Cue, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason,
-    TextAlternative, Verdict,
+    Account, Action, ActionId, Cue, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric,
+    Objects, Reason, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -68,19 +68,12 @@ impl Diagram for Hol {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = PairedRun;
-    const MEASURE: Option<fn(&Params) -> Measure> = Some(curves::measure);
-
-    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        curves::make_steady(params, inputs);
-    }
-
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        curves::sample(&Self::build_run(plan))
-    }
-
-    fn outcome_period(at: RunAt<'_, Self>) -> Option<(Time, Time)> {
-        narration::main_stall(at.run)
-    }
+    const SAMPLING: Option<Sampling<Self>> = Some(Sampling {
+        measure: curves::measure,
+        make_steady: curves::make_steady,
+        sample: |plan| curves::sample(&Self::build_run(plan)),
+        prepare: |_, _, _| (),
+    });
 
     fn notation(_params: &Params) -> NodeNames {
         NAMES
@@ -128,33 +121,140 @@ impl Diagram for Hol {
         text::intervention(&input.intervention)
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+        // Show 2.5 retransmission delays or 2 round trips, with a margin of some packets.
+        let default_span = match at.params.mode {
+            Mode::Ideal => at.params.packet_time * (at.params.resend_after * 5 / 2 + 12),
+            Mode::Window => at.params.packet_time * 24 + at.params.rtt * 2,
+        };
+        let end = at.run.end();
+        let zoomed_us = (default_span.as_us() as f32 * frame.zoom).max(1.0) as u64;
+        let span = Time::us(zoomed_us.min(end.as_us()));
+        let picture = Picture {
+            workload: at.run.workload,
+            lanes: &at.run.lanes,
+            measured: self.measured(at.now),
+            now: at.now,
+            span,
+            packet_time: at.params.packet_time,
+            one_way: at.params.link_config().one_way,
+            end,
+        };
+        picture.draw(frame, into);
+    }
+
+    /// Marks each dropped packet at its send time.
+    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
+        self.report_input(at).drops()
+    }
+
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl figure::Outcome for Query<'_, Hol> {
+    fn headline(&self) -> Headline {
+        let at = self.at;
+        self.diagram.report_input(at).headline(at.now >= at.run.end())
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let at = self.at;
+        Some(narration::reason(at.run, self.diagram.measured(at.now), at.now))
+    }
+
+    fn explanation(&self) -> Option<figure::Explanation> {
+        let at = self.at;
+        narration::explanation(at.params, at.run)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        narration::main_stall(self.at.run).map(|(from, to)| from + (to - from) * 4 / 5)
+    }
+}
+
+impl Account for Query<'_, Hol> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        self.diagram.report_input(self.at).verdicts()
+    }
+
+    fn metrics(&self) -> Vec<Metric> {
+        self.diagram.report_input(self.at).metrics()
+    }
+
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        self.diagram.report_input(self.at).tasks()
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        let at = self.at;
+        text::text_alternative(
+            &at.run.workload,
+            &at.run.lanes,
+            self.diagram.measured(at.now),
+            at.now,
+        )
+    }
+
+    fn narrate(&self) -> Vec<Cue> {
+        narration::narrate(self.at.run, &self.diagram.at_end)
+    }
+
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        let at = self.at;
         let lane_lines = |index| text::lines(&at.run.workload, &at.run.lanes, index, between);
         [TCP, QUIC].into_iter().flat_map(lane_lines).collect()
     }
 
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        let at = self.at;
         let lanes = at.run.lanes.iter().zip(text::transports());
         lanes
             .flat_map(|(lane, name)| text::detail_lines(&at.run.workload, lane, name, between))
             .collect()
     }
 
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        self.target_context(at).target(target)?.describe()
+    #[cfg(feature = "files")]
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let at = self.at;
+        super::trace::trace(at.run, &at.params.link_config(), each);
+    }
+}
+
+impl Objects for Query<'_, Hol> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        self.diagram.target_context(self.at).target(target)?.describe()
     }
 
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        self.target_context(at).target(target).map(|target| target.related()).unwrap_or_default()
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        self.diagram
+            .target_context(self.at)
+            .target(target)
+            .map(|target| target.related())
+            .unwrap_or_default()
     }
 
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        self.target_context(at).target(target).map_or_else(Vec::new, |target| target.time_jumps())
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        self.diagram
+            .target_context(self.at)
+            .target(target)
+            .map_or_else(Vec::new, |target| target.time_jumps())
     }
 
     /// Offers to drop the selected packet or, without a target, the latest packet that arrived.
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let selected = self.target_context(at).target(target).and_then(|target| target.packet());
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let at = self.at;
+        let selected =
+            self.diagram.target_context(at).target(target).and_then(|target| target.packet());
         if selected.is_none() && !target.is_empty() {
             return Vec::new();
         }
@@ -180,69 +280,5 @@ impl Diagram for Hol {
             })
         };
         number.and_then(drop_item).into_iter().collect()
-    }
-
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        // Show 2.5 retransmission delays or 2 round trips, with a margin of some packets.
-        let default_span = match at.params.mode {
-            Mode::Ideal => at.params.packet_time * (at.params.resend_after * 5 / 2 + 12),
-            Mode::Window => at.params.packet_time * 24 + at.params.rtt * 2,
-        };
-        let end = at.run.end();
-        let zoomed_us = (default_span.as_us() as f32 * frame.zoom).max(1.0) as u64;
-        let span = Time::us(zoomed_us.min(end.as_us()));
-        let picture = Picture {
-            workload: at.run.workload,
-            lanes: &at.run.lanes,
-            measured: self.measured(at.now),
-            now: at.now,
-            span,
-            packet_time: at.params.packet_time,
-            one_way: at.params.link_config().one_way,
-            end,
-        };
-        picture.draw(frame, into);
-    }
-
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        self.report_input(at).verdicts()
-    }
-
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        self.report_input(at).metrics()
-    }
-
-    fn headline(&self, at: RunAt<'_, Self>, _: &[Verdict], _: &[Metric]) -> Headline {
-        self.report_input(at).headline(at.now >= at.run.end())
-    }
-
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<figure::Explanation> {
-        narration::explanation(at.params, at.run)
-    }
-
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        narration::narrate(at.run, &self.at_end)
-    }
-
-    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
-        Some(narration::reason(at.run, self.measured(at.now), at.now))
-    }
-
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        self.report_input(at).tasks()
-    }
-
-    /// Marks each dropped packet at its send time.
-    fn intervention_marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report_input(at).drops()
-    }
-
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        text::text_alternative(&at.run.workload, &at.run.lanes, self.measured(at.now), at.now)
-    }
-
-    #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        super::trace::trace(at.run, &at.params.link_config(), each);
     }
 }

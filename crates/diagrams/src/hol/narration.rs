@@ -10,7 +10,7 @@ use super::run::{BYTES, Lane, PacketRecord, QUIC, TCP};
 use super::target::{HolTarget, lane_target};
 use super::text;
 use crate::kit::parts::text::paragraph;
-use figure::{Cause, Cue, Explanation, Fact, Reason};
+use figure::{Cause, Cue, CueKind, Explanation, Fact, FactKind, Reason};
 use i18n::tr;
 use machine::Time;
 use sim::LossReason;
@@ -42,7 +42,8 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
         count => tr!("{count} streams share one connection, and take turns to send data."),
     };
     let first_gap_at = gaps.first().map_or(end, |gap| gap.from);
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, introduction).until(first_gap_at)];
+    let mut cues =
+        vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction).until(first_gap_at)];
     let mut is_summarized = false;
     for (index, gap) in gaps.iter().enumerate() {
         if index < GAPS_MAX || gap.is_manual() {
@@ -52,7 +53,7 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
             // One cue covers all consecutive gaps that are not narrated.
             is_summarized = true;
             let text = tr!("More packets are lost, and each loss stalls data until it is resent.");
-            cues.push(Cue::new("more-losses", gap.from, text).until(end));
+            cues.push(Cue::new(CueKind::MoreLosses, gap.from, text).until(end));
         }
     }
     if let [Some(tcp_done), Some(quic_done)] = run.lanes.each_ref().map(Lane::done) {
@@ -64,7 +65,9 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
                 tr!("In all, {tcp} of the data was late over TCP, and {quic} over QUIC.")
             }
         };
-        cues.push(Cue::new("done", tcp_done.max(quic_done), text).until(end).named(tr!("done")));
+        cues.push(
+            Cue::new(CueKind::Done, tcp_done.max(quic_done), text).until(end).named(tr!("done")),
+        );
     }
     cues
 }
@@ -106,7 +109,7 @@ fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
     let end = gap.to.unwrap_or_else(|| run.end());
     let third = end.saturating_sub(gap.from) / 3;
     let mut cues = vec![loss_cue(run, gap).until(gap.from + third).named(tr!("packet lost"))];
-    for (transport, kind, thirds) in [(TCP, "tcp-stall", 1), (QUIC, "quic-stall", 2)] {
+    for (transport, kind, thirds) in [(TCP, CueKind::TcpStall, 1), (QUIC, CueKind::QuicStall, 2)] {
         let at = gap.from + third * thirds;
         if let Some(Cause { sentence, basis }) = stall_cause(run, transport, at) {
             cues.push(Cue { basis, ..Cue::new(kind, at, sentence).until(at + third) });
@@ -144,15 +147,16 @@ fn loss_cue(run: &PairedRun, gap: &Gap<'_>) -> Cue {
         true => paragraph(&[&loss, &effect]),
         false => paragraph(&[&loss, &effect, tr!("This happens on the TCP connection.")]),
     };
-    let fact = Fact::new("packet-lost").with("transport", TRANSPORTS[TCP]).with("packet", number);
-    Cue::new("packet-lost", gap.from, text)
+    let fact =
+        Fact::new(FactKind::PacketLost).with("transport", TRANSPORTS[TCP]).with("packet", number);
+    Cue::new(CueKind::PacketLost, gap.from, text)
         .stating(fact.with("reason", reason))
         .rests_on(first.ended)
 }
 
 /// Returns the cue for the retransmission that closes a gap at `at`.
 fn repair_cue(run: &PairedRun, gap: &Gap<'_>, at: Time) -> Cue {
-    let cue = |text| Cue::new("retransmission-arrives", at, text);
+    let cue = |text| Cue::new(CueKind::RetransmissionArrives, at, text);
     // The data may still wait for another packet, which is only late.
     if run.lanes[TCP].deliveries.iter().all(|(time, _)| *time != at) {
         return cue(tr!("The retransmission arrives, but TCP cannot deliver the data yet."));
@@ -161,13 +165,13 @@ fn repair_cue(run: &PairedRun, gap: &Gap<'_>, at: Time) -> Cue {
         1 => tr!("The retransmission arrives, and TCP delivers the data that waited."),
         _ => tr!("The last retransmission arrives, and TCP delivers the data that waited."),
     };
-    cue(text).stating(Fact::new("retransmission-arrived").with("transport", TRANSPORTS[TCP]))
+    cue(text).stating(Fact::new(FactKind::RetransmissionArrived).with("transport", TRANSPORTS[TCP]))
 }
 
 /// Returns the fact that a complete frame waits at `at` for a packet with another stream's data.
 fn held_fact(run: &PairedRun, transport: usize, frame: u32, at: Time) -> Fact {
     let packet = awaited_number(&run.workload, &run.lanes[transport], frame, at);
-    let fact = Fact::new("held-for-other-stream").with("transport", TRANSPORTS[transport]);
+    let fact = Fact::new(FactKind::HeldForOtherStream).with("transport", TRANSPORTS[transport]);
     fact.with("frame", frame + 1).with("packet", packet).with("at", at)
 }
 
@@ -192,7 +196,7 @@ fn stall_cause(run: &PairedRun, transport: usize, at: Time) -> Option<Cause> {
         return Some(cause.rests_on(lane.arrived[frame as usize]?));
     }
     let frames: Vec<String> = stalled.iter().map(|frame| (frame + 1).to_string()).collect();
-    let mut fact = Fact::new("own-data-missing").with("transport", TRANSPORTS[transport]);
+    let mut fact = Fact::new(FactKind::OwnDataMissing).with("transport", TRANSPORTS[transport]);
     let sentence = match transport {
         _ if stalled.is_empty() => return None,
         TCP => tr!("TCP stalls a stream while that stream's own data is missing."),

@@ -7,7 +7,7 @@ use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text::stream_numbers;
 use crate::kit::trace;
 use figure::run::Run;
-use figure::{Fact, RunTarget, TraceEvent, TraceKind, TraceMessage};
+use figure::{Fact, FactKind, RunTarget, TraceEvent, TraceKind, TraceMessage};
 use machine::{Machine, NodeId, Time};
 use protocols::transport::{Note, TransportConfig};
 use scene::Target;
@@ -59,8 +59,9 @@ impl Tracer<'_> {
         let id = 2 * u64::from(flight.id.0) + self.transport as u64;
         let targets = index.map(|index| self.targets(kind, index)).unwrap_or_default();
         let lost = index.filter(|_| kind == TraceKind::Lost);
-        let fact =
-            lost.map(|index| Fact::new("lost").with("packet", transmissions[index].shown_number()));
+        let fact = lost.map(|index| {
+            Fact::new(FactKind::Lost).with("packet", transmissions[index].shown_number())
+        });
         let message = TraceMessage { id, from, to };
         let mut traced = TraceEvent::of_message(at, kind, message, payload);
         traced.drop_id = lost.and_then(|index| transmissions[index].number);
@@ -105,7 +106,9 @@ impl<M: Machine<Note = Note>> Observer<M> for Tracer<'_> {
                     lane_target(HolTarget::Delivered, self.transport, *frame),
                     lane_target(HolTarget::Stream, self.transport, stream),
                 ];
-                let fact = Fact::new("deliver").with("stream", stream + 1).with("frame", frame + 1);
+                let fact = Fact::new(FactKind::Deliver)
+                    .with("stream", stream + 1)
+                    .with("frame", frame + 1);
                 convert(text).with_header("server ").with_targets(targets).with_details([fact])
             }
             _ => return,

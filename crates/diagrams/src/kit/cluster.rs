@@ -50,7 +50,7 @@ pub use adapter::{ClusterAdapter, entry};
 pub use analysis::HistoryAnalysis;
 pub use analysis::{ClientOperation, PropertyViolation, newest_value};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
-pub use diagram::{ClusterDiagram, DrawContext};
+pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use draw::{draw_partition_mark, message_style, pill_style};
 pub use legend::LEGEND;
 pub use narration::Narrator;

@@ -3,7 +3,7 @@
 
 use super::cluster::{NEVER_WRITTEN, ids};
 use super::parts::text::key;
-use figure::Fact;
+use figure::{Fact, FactKind};
 use machine::NodeSet;
 use protocols::consensus;
 use protocols::store::client::{ClientNote, Op, Outcome};
@@ -14,37 +14,40 @@ use sim::{BlockedLinks, NodeNames};
 
 /// Returns the fact that a failure detector began or ceased to suspect `peer`.
 pub fn suspicion(suspects: bool, peer: impl std::fmt::Display) -> Fact {
-    Fact::new(if suspects { "suspected" } else { "trusted" }).with("peer", peer)
+    Fact::new(if suspects { FactKind::Suspected } else { FactKind::Trusted }).with("peer", peer)
 }
 
 /// Returns the fact of a change to the links between the servers.
 pub fn network(names: NodeNames, blocked: &BlockedLinks) -> Fact {
     if !blocked.any() {
-        return Fact::new("heal");
+        return Fact::new(FactKind::Heal);
     }
     let groups = blocked.components(NodeSet::first(names.servers.into()));
-    Fact::new("partition").with("groups", groups.into_iter().map(ids).collect::<Vec<_>>().join("/"))
+    Fact::new(FactKind::Partition)
+        .with("groups", groups.into_iter().map(ids).collect::<Vec<_>>().join("/"))
 }
 
 /// Returns the fact of a client's request or response.
 pub fn client(note: ClientNote) -> Fact {
     match note {
-        ClientNote::Invoked(_, Op::Read(name)) => Fact::new("read-start").with("key", key(name)),
+        ClientNote::Invoked(_, Op::Read(name)) => {
+            Fact::new(FactKind::ReadStart).with("key", key(name))
+        }
         ClientNote::Invoked(_, Op::Write(name, value)) => {
-            Fact::new("write-start").with("key", key(name)).with("value", value)
+            Fact::new(FactKind::WriteStart).with("key", key(name)).with("value", value)
         }
         ClientNote::Returned(_, Outcome::Read(NEVER_WRITTEN, _)) => {
-            Fact::new("read").with("value", "none")
+            Fact::new(FactKind::Read).with("value", "none")
         }
         ClientNote::Returned(_, Outcome::Read(value, siblings)) if siblings <= 1 => {
-            Fact::new("read").with("value", value)
+            Fact::new(FactKind::Read).with("value", value)
         }
         ClientNote::Returned(_, Outcome::Read(_, siblings)) => {
-            Fact::new("read").with("siblings", siblings)
+            Fact::new(FactKind::Read).with("siblings", siblings)
         }
-        ClientNote::Returned(_, Outcome::Written) => Fact::new("written"),
-        ClientNote::Returned(_, Outcome::Refused) => Fact::new("refused"),
-        ClientNote::Returned(_, Outcome::Unknown) => Fact::new("no-answer"),
+        ClientNote::Returned(_, Outcome::Written) => Fact::new(FactKind::Written),
+        ClientNote::Returned(_, Outcome::Refused) => Fact::new(FactKind::Refused),
+        ClientNote::Returned(_, Outcome::Unknown) => Fact::new(FactKind::NoAnswer),
     }
 }
 
@@ -52,10 +55,10 @@ pub fn client(note: ClientNote) -> Fact {
 pub fn consensus(note: consensus::Note) -> Option<Fact> {
     use consensus::Note;
     Some(match note {
-        Note::EnteredRound(number) => Fact::new("round").with("number", number),
-        Note::Adopted(value) => Fact::new("adopt").with("value", value),
-        Note::Flipped(value) => Fact::new("coin").with("value", value),
-        Note::Decided(value) => Fact::new("decide").with("value", value),
+        Note::EnteredRound(number) => Fact::new(FactKind::Round).with("number", number),
+        Note::Adopted(value) => Fact::new(FactKind::Adopt).with("value", value),
+        Note::Flipped(value) => Fact::new(FactKind::Coin).with("value", value),
+        Note::Decided(value) => Fact::new(FactKind::Decide).with("value", value),
         Note::Suspects(peer) => suspicion(true, peer),
         Note::Trusts(peer) => suspicion(false, peer),
         Note::Stable(_) => return None,
@@ -66,21 +69,21 @@ pub fn consensus(note: consensus::Note) -> Option<Fact> {
 pub fn raft(note: &raft::Note) -> Option<Fact> {
     use raft::Note;
     Some(match note {
-        Note::StartedPreVote { term } => Fact::new("pre-vote").with("term", term),
-        Note::StartedElection { term } => Fact::new("candidate").with("term", term),
-        Note::BecameLeader { term } => Fact::new("leader").with("term", term),
+        Note::StartedPreVote { term } => Fact::new(FactKind::PreVote).with("term", term),
+        Note::StartedElection { term } => Fact::new(FactKind::Candidate).with("term", term),
+        Note::BecameLeader { term } => Fact::new(FactKind::Leader).with("term", term),
         Note::SteppedDown { .. } | Note::Deposed { .. } | Note::Admin(AdminNote::LeaderRemoved) => {
-            Fact::new("step-down")
+            Fact::new(FactKind::StepDown)
         }
-        Note::Truncated { .. } => Fact::new("truncate"),
-        Note::Admin(AdminNote::Started(request)) => change("change-start", *request),
-        Note::Admin(AdminNote::Refused(request, _)) => change("change-refused", *request),
-        Note::Admin(AdminNote::ChangeCommitted) => Fact::new("change-commit"),
+        Note::Truncated { .. } => Fact::new(FactKind::Truncate),
+        Note::Admin(AdminNote::Started(request)) => change(FactKind::ChangeStart, *request),
+        Note::Admin(AdminNote::Refused(request, _)) => change(FactKind::ChangeRefused, *request),
+        Note::Admin(AdminNote::ChangeCommitted) => Fact::new(FactKind::ChangeCommit),
         _ => return None,
     })
 }
 
-fn change(kind: &'static str, AdminRequest { action, server }: AdminRequest) -> Fact {
+fn change(kind: FactKind, AdminRequest { action, server }: AdminRequest) -> Fact {
     let action = match action {
         AdminAction::AddLearner => "add",
         AdminAction::Promote => "promote",
@@ -93,11 +96,12 @@ fn change(kind: &'static str, AdminRequest { action, server }: AdminRequest) -> 
 /// Returns the fact of a note of the log with in-sync replicas.
 pub fn isr(note: &isr::Note) -> Option<Fact> {
     Some(match *note {
-        isr::Note::Elected { leader, epoch, unclean } => {
-            Fact::new("leader").with("node", leader).with("term", epoch).with("unclean", unclean)
-        }
-        isr::Note::InSync(servers) => Fact::new("in-sync").with("nodes", ids(servers)),
-        isr::Note::Truncated(_) => Fact::new("truncate"),
+        isr::Note::Elected { leader, epoch, unclean } => Fact::new(FactKind::Leader)
+            .with("node", leader)
+            .with("term", epoch)
+            .with("unclean", unclean),
+        isr::Note::InSync(servers) => Fact::new(FactKind::InSync).with("nodes", ids(servers)),
+        isr::Note::Truncated(_) => Fact::new(FactKind::Truncate),
         isr::Note::Offline => return None,
     })
 }
@@ -105,11 +109,11 @@ pub fn isr(note: &isr::Note) -> Option<Fact> {
 /// Returns the fact of a note of the lock service or of a lock holder.
 pub fn lock(note: &lock::Note) -> Option<Fact> {
     let (kind, token) = match note {
-        lock::Note::StartedRelying(token) => ("lock-acquire", token),
-        lock::Note::StoppedRelying(token) => ("lock-release", token),
-        lock::Note::Returned(token) => ("lock-return", token),
-        lock::Note::Ended(token) => ("lock-expire", token),
-        lock::Note::Fenced(token, _) => ("lock-fence", token),
+        lock::Note::StartedRelying(token) => (FactKind::LockAcquire, token),
+        lock::Note::StoppedRelying(token) => (FactKind::LockRelease, token),
+        lock::Note::Returned(token) => (FactKind::LockReturn, token),
+        lock::Note::Ended(token) => (FactKind::LockExpire, token),
+        lock::Note::Fenced(token, _) => (FactKind::LockFence, token),
         lock::Note::Granted(..) | lock::Note::Acted { .. } => return None,
     };
     Some(Fact::new(kind).with("token", token))
@@ -117,11 +121,11 @@ pub fn lock(note: &lock::Note) -> Option<Fact> {
 
 /// Returns the fact that a replica entered a mode.
 pub fn mode(mode: Mode) -> Fact {
-    Fact::new("mode").with("mode", ["target", "minority", "recovery"][mode as usize])
+    Fact::new(FactKind::Mode).with("mode", ["target", "minority", "recovery"][mode as usize])
 }
 
 /// Returns the fact that the circuit breaker of a service changed its state. `index` starts at 0.
 pub fn breaker(index: u8, mode: Mode) -> Fact {
     let state = ["closed", "open", "half-open"][mode as usize];
-    Fact::new("breaker").with("service", index + 1).with("state", state)
+    Fact::new(FactKind::Breaker).with("service", index + 1).with("state", state)
 }

@@ -3,7 +3,7 @@
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use crate::kit::parts::text::key;
-use figure::Cue;
+use figure::{Cue, CueKind};
 use i18n::tr;
 use protocols::store::client::Op;
 
@@ -12,9 +12,9 @@ pub fn request(report: &ClusterReport<'_>, operation: &ClientOperation) -> Cue {
     let client = report.name(operation.id.client);
     let home = report.name(report.home(operation.id.client));
     let (kind, text) = match operation.op {
-        Op::Read(name) => ("read", tr!("{client} asks {home} for {key}.", key = key(name))),
+        Op::Read(name) => (CueKind::Read, tr!("{client} asks {home} for {key}.", key = key(name))),
         Op::Write(name, value) => {
-            ("write", tr!("{client} writes {value}.", value = assignment(name, value)))
+            (CueKind::Write, tr!("{client} writes {value}.", value = assignment(name, value)))
         }
     };
     Cue::new(kind, operation.invoked, text).until(operation.ended.unwrap_or(operation.invoked))

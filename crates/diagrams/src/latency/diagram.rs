@@ -15,8 +15,8 @@ use super::track::Track;
 use super::{ENTRY, ViewId, all_levels, guarantee, narration, reason, replay, text_alternative};
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, newest_value,
-    sample, shared_view,
+    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    newest_value, sample, shared_view,
 };
 use crate::kit::geography::{
     ChartPosition, ClientPlacement, Map, Sites, Spread, draw_map, draw_views,
@@ -232,8 +232,9 @@ impl ClusterDiagram for Latency {
         self.races = Races::default();
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, report, &self.races.get(params, run).races)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let (params, run) = (at.params, at.run);
+        narration::narrate(params, run, &at.report, &self.races.get(params, run).races)
     }
 
     fn reason_from_run(
@@ -315,7 +316,8 @@ impl ClusterDiagram for Latency {
         super::headline::headline(params, report, verdicts)
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let (params, report) = (at.params, &at.report);
         let mut verdicts = Vec::new();
         verdicts.extend(guarantee::verdict(&params.values, report));
         let mut linearizable = report.linearizability();
@@ -332,7 +334,8 @@ impl ClusterDiagram for Latency {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let (params, report) = (at.params, &at.report);
         let sites = params.texts.sites();
         let client = sites.own_client();
         let predicted = own_prediction(params);
@@ -384,7 +387,8 @@ impl ClusterDiagram for Latency {
     }
 
     /// Returns the id of each task in the lesson, and true if this run completes the task.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let (settings, sites) = (&params.values, params.texts.sites());
         let client = sites.own_client();
         let linearizable = settings.level.is_linearizable();

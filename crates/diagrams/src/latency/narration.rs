@@ -11,7 +11,7 @@ use super::reason::fact;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, MessageKind, Narrator, Run, ids};
 use crate::kit::geography::Sites;
-use figure::{Cause, Cue, Fact, sentences};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
@@ -30,7 +30,7 @@ pub fn narrate(
             | "{count} replicas store the data. You are in {region}." % sites.servers.len(),
         region = sites.own_region_name()
     );
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, text)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, text)];
     cues.extend(narrator.faults());
     // The first election is part of the configuration.
     cues.extend(narrator.elections().into_iter().skip(1));
@@ -53,9 +53,8 @@ pub fn narrate(
                 // The first write is brief.
                 let cue = match has_written {
                     true => write_cue(params, &narrator, operation, &text),
-                    false => {
-                        Cue::new("write", operation.invoked, text).named(tr!("request" => "write"))
-                    }
+                    false => Cue::new(CueKind::Write, operation.invoked, text)
+                        .named(tr!("request" => "write")),
                 };
                 cues.push(cue.until(operation.ended.unwrap_or_default()).outcome());
                 has_written = true;
@@ -73,13 +72,14 @@ pub fn narrate(
 
 /// Returns the cue for a successful write, which adds its wait to the sentence `text`.
 fn write_cue(params: &Params, narrator: &Narrator<'_>, write: &ClientOperation, text: &str) -> Cue {
-    let cue = |detail: &str| Cue::new("write", write.invoked, sentences(text, detail));
+    let cue = |detail: &str| Cue::new(CueKind::Write, write.invoked, sentences(text, detail));
     match (params.values.acknowledge, narrator.majority_commit(write)) {
         (AckPolicy::Leader, _) if params.values.has_leader() => {
             cue(tr!("Only the leader must store the write."))
         }
         (_, Some((at, leader, holders))) => {
-            let fact = Fact::new("majority-wait").with("node", leader).with("peers", ids(holders));
+            let fact =
+                Fact::new(FactKind::MajorityWait).with("node", leader).with("peers", ids(holders));
             let cause = Cause::new(fact.with("at", at), tr!("The write waits for a majority."));
             cue("").because(Some(cause.rests_on(at)))
         }
@@ -101,7 +101,8 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
         Some(_) => tr!("Your {weak} races a {strong} in a separate Raft store."),
         None => tr!("Your {weak} races a {strong}."),
     };
-    let start = Cue::new("race", race.start(), text).until(first_end).named(tr!("reads start"));
+    let start =
+        Cue::new(CueKind::Race, race.start(), text).until(first_end).named(tr!("reads start"));
     let mut cues = vec![start, result_cue(faster, params, report).until(last_end)];
     for (index, hop) in slower.read.hops.iter().enumerate() {
         if hop.ended > first_end
@@ -110,7 +111,7 @@ fn narrate_race(race: &Race, params: &Params, report: &ClusterReport<'_>) -> Vec
         {
             let fact = fact(kind, report, (slower.level, &slower.read), std::slice::from_ref(hop));
             let at = if hop.is_lost { hop.ended } else { hop.sent.max(first_end) };
-            let cue = Cue::new("read-message", at, text).stating(fact).until(last_end);
+            let cue = Cue::new(CueKind::ReadMessage, at, text).stating(fact).until(last_end);
             cues.extend((at < last_end).then_some(cue));
         }
     }
@@ -126,7 +127,7 @@ fn describe_hop(
     index: usize,
     sites: &Sites,
     is_in_flight: bool,
-) -> Option<(&'static str, String)> {
+) -> Option<(FactKind, String)> {
     let (read, (earlier, later)) = (&racer.read, racer.read.hops.split_at(index));
     let hop = &later[0];
     let (from, to) = (sites.region_name_of(hop.from), sites.region_name_of(hop.to));
@@ -157,25 +158,29 @@ fn describe_hop(
             || index == 0 && hop.from == read.id.client);
     let is_forwarded = hop.carries_read && hop.kind == Some(MessageKind::Read);
     Some(match (racer.level, hop.kind) {
-        _ if hop.is_lost => ("message-lost", tr!("The message from {from} to {to} is lost.")),
-        _ if is_in_flight && is_forwarded && racer.level.has_leader() && read.value.is_some() => {
-            ("asked-leader", tr!("The other must ask the leader.").to_owned())
+        _ if hop.is_lost => {
+            (FactKind::MessageLost, tr!("The message from {from} to {to} is lost."))
         }
-        _ if is_in_flight && is_question => ("asked-replica", tr!("The other must ask {to}.")),
+        _ if is_in_flight && is_forwarded && racer.level.has_leader() && read.value.is_some() => {
+            (FactKind::AskedLeader, tr!("The other must ask the leader.").to_owned())
+        }
+        _ if is_in_flight && is_question => {
+            (FactKind::AskedReplica, tr!("The other must ask {to}."))
+        }
         (ConsistencyLevel::Log, Some(MessageKind::Append)) if is_first_round => {
-            ("read-logged", tr!("The leader logs the read, and waits for {to}."))
+            (FactKind::ReadLogged, tr!("The leader logs the read, and waits for {to}."))
         }
         (ConsistencyLevel::ReadIndex, Some(MessageKind::Heartbeat)) if is_first_round => {
-            ("leader-check", tr!("The leader checks with {to} that it still leads."))
+            (FactKind::LeaderCheck, tr!("The leader checks with {to} that it still leads."))
         }
-        _ if is_question => ("asked-replica", tr!("{from} needs a round trip to {to}.")),
+        _ if is_question => (FactKind::AskedReplica, tr!("{from} needs a round trip to {to}.")),
         _ if is_reply && is_own_end(hop.to) && earlier.iter().any(is_reverse) => {
-            ("waited-for", tr!("The reply travels back to {to}."))
+            (FactKind::WaitedFor, tr!("The reply travels back to {to}."))
         }
         // The sentence about a question between two remote regions also covers its reply.
         _ if is_reply && earlier.iter().any(is_reverse) => return None,
         _ => (
-            "waited-for",
+            FactKind::WaitedFor,
             tr!("The {name} waits for a message from {from} to {to}.", name = racer.name()),
         ),
     })
@@ -192,16 +197,17 @@ fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_>) -
     };
     match racer.value() {
         _ if read.is_refused => {
-            cue("request-refused", tr!("The {name} is refused after {time}.")).because(cause())
+            cue(CueKind::RequestRefused, tr!("The {name} is refused after {time}."))
+                .because(cause())
         }
         _ if read.value.is_none() => {
-            cue("request-timed-out", tr!("The {name} fails after {time}.")).because(cause())
+            cue(CueKind::RequestTimedOut, tr!("The {name} fails after {time}.")).because(cause())
         }
         Some(value) if read.is_stale => {
-            cue("stale-read", tr!("The {name} takes {time}, but returns the stale {value}."))
+            cue(CueKind::StaleRead, tr!("The {name} takes {time}, but returns the stale {value}."))
         }
-        Some(value) => cue("read-result", tr!("The {name} returns {value} after {time}.")),
+        Some(value) => cue(CueKind::ReadResult, tr!("The {name} returns {value} after {time}.")),
         // The read succeeded, but at another time than its rival, so its value is left out.
-        None => cue("read-result", tr!("The {name} takes {time}.")),
+        None => cue(CueKind::ReadResult, tr!("The {name} takes {time}.")),
     }
 }

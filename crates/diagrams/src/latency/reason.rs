@@ -4,7 +4,7 @@ use super::journey::{Hop, Journey};
 use super::params::{ConsistencyLevel as L, Params, Settings};
 use super::target::LatencyTarget;
 use crate::kit::cluster::ClusterReport;
-use figure::{Cause, Fact, Reason, sentences};
+use figure::{Cause, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
@@ -15,7 +15,7 @@ const HOPS_MAX: usize = 10;
 /// Returns the fact that a read at `level` waited for a chain of messages, which is not empty. Its
 /// `span` is the time from the first message to the end of the read.
 pub fn fact(
-    kind: &'static str,
+    kind: FactKind,
     report: &ClusterReport<'_>,
     (level, read): (L, &Journey),
     hops: &[Hop],
@@ -66,7 +66,7 @@ fn cause(params: &Params, report: &ClusterReport<'_>, read: &Journey) -> Option<
         ),
         (false, true) => return None,
     };
-    let fact = fact("waited-for", report, (params.values.level, read), hops);
+    let fact = fact(FactKind::WaitedFor, report, (params.values.level, read), hops);
     Some(Cause::new(fact, sentence).rests_on(first.sent).rests_on(read.ended))
 }
 

@@ -22,12 +22,13 @@ use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
 use super::{ENTRY, ViewId};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
+use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
 use figure::{
-    Claim, Cue, Entry, Explanation, Frame, Headline, LogLine, MenuItem, Metric, Reason,
-    TextAlternative, Verdict, VerdictStatus, sentences,
+    Account, Claim, Cue, Entry, Explanation, Frame, Headline, LogLine, MenuItem, Metric, Objects,
+    Reason, TextAlternative, Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
 use machine::Time;
@@ -172,55 +173,6 @@ impl Diagram for Layers {
         }
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        match current_view(at) {
-            CurrentView::Map(map) => map.route.log_lines(between),
-            CurrentView::Workbench(workbench) => workbench.narrator().log_lines(between),
-        }
-    }
-
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        match current_view(at) {
-            CurrentView::Map(_) => Vec::new(),
-            CurrentView::Workbench(workbench) => workbench.narrator().detail_log_lines(between),
-        }
-    }
-
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        match current_view(at) {
-            CurrentView::Map(_) => target_node(target).map(|node| describe_node(at.params, node)),
-            CurrentView::Workbench(workbench) => match target_node(target) {
-                Some(node) => Some(describe_node(at.params, node)),
-                None => workbench.narrator().describe(target),
-            },
-        }
-    }
-
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        match current_view(at) {
-            CurrentView::Map(_) => target_node(target).map_or_else(Vec::new, |node| {
-                node.edges().map(|edge| LayersTarget::Node(edge.to().id).into()).collect()
-            }),
-            CurrentView::Workbench(workbench) => workbench.narrator().related_targets(target),
-        }
-    }
-
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        match current_view(at) {
-            CurrentView::Map(_) => Vec::new(),
-            CurrentView::Workbench(workbench) => workbench.narrator().time_jumps(target),
-        }
-    }
-
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let mut items = if target.is_empty() { search_results(at.params) } else { Vec::new() };
-        items.extend(self.navigation.menu(at.params, target).unwrap_or_default());
-        if let CurrentView::Workbench(workbench) = current_view(at) {
-            items.extend(workbench.menu(Self::notation(at.params), target));
-        }
-        items
-    }
-
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
         let bounds = Rect::new(0.0, 0.0, frame.width, frame.height);
         scene.rect(bounds, 0.0, Style::fill(Token::Surface));
@@ -238,44 +190,64 @@ impl Diagram for Layers {
         }
     }
 
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        match current_view(at) {
-            CurrentView::Map(_) => map_verdicts(at.params),
-            CurrentView::Workbench(workbench) => workbench.verdicts(),
-        }
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    /// A selected node has a caption of its own, until an assumption changes.
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        if at.params.values.show != Subject::Map {
-            return None;
-        }
-        let of_limit = || at.params.texts.node().is_none().then(|| map_explanation(at.params));
-        change_explanation(&self.settings[0], at.params).or_else(of_limit)
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl figure::Outcome for Query<'_, Layers> {
+    fn headline(&self) -> Headline {
+        let metrics = &self.metrics();
+        let verdicts = &self.verdicts();
+        let at = self.at;
         match current_view(at) {
             CurrentView::Map(_) => Path::new(at.params).headline(at.params),
             CurrentView::Workbench(workbench) => workbench.headline(verdicts, metrics),
         }
     }
 
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        match current_view(at) {
-            CurrentView::Map(map) => route_cues(at.params, map.route),
-            CurrentView::Workbench(workbench) => workbench.narrate(),
-        }
-    }
-
-    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
+    fn reason(&self) -> Option<Reason> {
+        let at = self.at;
         match current_view(at) {
             CurrentView::Map(_) => Some(map_reason(at.params)),
             CurrentView::Workbench(workbench) => workbench.reason(),
         }
     }
 
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
+    /// A selected node has a caption of its own, until an assumption changes.
+    fn explanation(&self) -> Option<Explanation> {
+        let at = self.at;
+        if at.params.values.show != Subject::Map {
+            return None;
+        }
+        let of_limit = || at.params.texts.node().is_none().then(|| map_explanation(at.params));
+        change_explanation(&self.diagram.settings[0], at.params).or_else(of_limit)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        None
+    }
+}
+
+impl Account for Query<'_, Layers> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        let at = self.at;
+        match current_view(at) {
+            CurrentView::Map(_) => map_verdicts(at.params),
+            CurrentView::Workbench(workbench) => workbench.verdicts(),
+        }
+    }
+
+    fn metrics(&self) -> Vec<Metric> {
+        let at = self.at;
         let count = |id, label, layer: Layer| {
             let nodes = NODES.iter().filter(move |node| node.layer == layer);
             let applicable = nodes.clone().filter(|node| applies(at.params, node)).count();
@@ -287,26 +259,31 @@ impl Diagram for Layers {
                 count("truths", tr!("limits that apply"), Layer::Limit),
                 count("designs", tr!("usable design patterns"), Layer::Pattern),
                 count("running", tr!("usable implementations"), Layer::Implementation),
-                Metric::count("escapes", tr!("ways around FLP found"), self.navigation.escapes())
-                    .note(tr!("of {total}", total = 4)),
+                Metric::count(
+                    "escapes",
+                    tr!("ways around FLP found"),
+                    self.diagram.navigation.escapes(),
+                )
+                .note(tr!("of {total}", total = 4)),
             ],
             CurrentView::Workbench(workbench) => {
                 let mut metrics = workbench.metrics();
-                metrics.extend(self.attacks.as_ref().map(AttackTrials::metric));
+                metrics.extend(self.diagram.attacks.as_ref().map(AttackTrials::metric));
                 metrics
             }
         }
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        let verdicts = self.verdicts(at);
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        let at = self.at;
+        let verdicts = self.verdicts();
         let has_verdict = |id: &str, status| {
             verdicts.iter().any(|verdict| verdict.id == id && verdict.status == status)
         };
         let agree = has_verdict("agreement", VerdictStatus::Holds)
             && has_verdict(DECIDED.0, VerdictStatus::Holds);
-        let mut tasks = self.navigation.tasks(at.params);
+        let mut tasks = self.diagram.navigation.tasks(at.params);
         tasks.push((
             "among",
             agree && at.params.values.show.has_byzantine() && at.params.values.byzantine > 0,
@@ -315,7 +292,8 @@ impl Diagram for Layers {
         tasks
     }
 
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
+    fn text_alternative(&self) -> TextAlternative {
+        let at = self.at;
         let row = |node: &MapNode| {
             let applies_text = if applies(at.params, node) { tr!("yes") } else { tr!("no") };
             let [kind, statement, source] = [node.kind, node.statement, node.source].map(translate);
@@ -334,12 +312,74 @@ impl Diagram for Layers {
         }
     }
 
+    fn narrate(&self) -> Vec<Cue> {
+        let at = self.at;
+        match current_view(at) {
+            CurrentView::Map(map) => route_cues(at.params, map.route),
+            CurrentView::Workbench(workbench) => workbench.narrate(),
+        }
+    }
+
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        match current_view(self.at) {
+            CurrentView::Map(map) => map.route.log_lines(between),
+            CurrentView::Workbench(workbench) => workbench.narrator().log_lines(between),
+        }
+    }
+
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        match current_view(self.at) {
+            CurrentView::Map(_) => Vec::new(),
+            CurrentView::Workbench(workbench) => workbench.narrator().detail_log_lines(between),
+        }
+    }
+
     #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let at = self.at;
         if let CurrentView::Workbench(workbench) = current_view(at) {
-            let (narrator, names) = (workbench.narrator(), Self::notation(at.params));
+            let (narrator, names) = (workbench.narrator(), Layers::notation(at.params));
             workbench.run.replay(&mut crate::kit::agreement::Tracer { narrator, names, each });
         }
+    }
+}
+
+impl Objects for Query<'_, Layers> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        let at = self.at;
+        match current_view(at) {
+            CurrentView::Map(_) => target_node(target).map(|node| describe_node(at.params, node)),
+            CurrentView::Workbench(workbench) => match target_node(target) {
+                Some(node) => Some(describe_node(at.params, node)),
+                None => workbench.narrator().describe(target),
+            },
+        }
+    }
+
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        match current_view(self.at) {
+            CurrentView::Map(_) => target_node(target).map_or_else(Vec::new, |node| {
+                node.edges().map(|edge| LayersTarget::Node(edge.to().id).into()).collect()
+            }),
+            CurrentView::Workbench(workbench) => workbench.narrator().related_targets(target),
+        }
+    }
+
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        match current_view(self.at) {
+            CurrentView::Map(_) => Vec::new(),
+            CurrentView::Workbench(workbench) => workbench.narrator().time_jumps(target),
+        }
+    }
+
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let at = self.at;
+        let mut items = if target.is_empty() { search_results(at.params) } else { Vec::new() };
+        items.extend(self.diagram.navigation.menu(at.params, target).unwrap_or_default());
+        if let CurrentView::Workbench(workbench) = current_view(at) {
+            items.extend(workbench.menu(Layers::notation(at.params), target));
+        }
+        items
     }
 }
 

@@ -12,7 +12,7 @@ use super::route::{Requirement, Route, applies, assumptions, listed, missing, st
 use super::summary::{summary, title};
 use super::target::LayersTarget;
 use crate::kit::parts::text::series;
-use figure::{Cause, Cue, Explanation, Fact, Reason, sentences};
+use figure::{Cause, Cue, CueKind, Explanation, Fact, FactKind, Reason, sentences};
 use i18n::{tr, translate};
 use machine::Time;
 use scene::Target;
@@ -29,16 +29,18 @@ pub fn route_cues(params: &Settings, route: &Route) -> Vec<Cue> {
         let cue = match (node.layer, route.parent(step)) {
             (Layer::Limit, _) => limit_cue(params, node, at),
             (Layer::Pattern, _) if step > 1 => {
-                Cue::new("pattern", at, tr!("Another way: {name}. {summary}."))
+                Cue::new(CueKind::Pattern, at, tr!("Another way: {name}. {summary}."))
             }
             (Layer::Pattern, _) => {
-                Cue::new("pattern", at, tr!("One way to cope: {name}. {summary}."))
+                Cue::new(CueKind::Pattern, at, tr!("One way to cope: {name}. {summary}."))
             }
             (Layer::Implementation, Some(pattern)) => {
                 let pattern = pattern.label();
-                Cue::new("protocol", at, tr!("{title} uses “{pattern}”. {summary}."))
+                Cue::new(CueKind::Protocol, at, tr!("{title} uses “{pattern}”. {summary}."))
             }
-            (Layer::Implementation, None) => Cue::new("protocol", at, tr!("{title}. {summary}.")),
+            (Layer::Implementation, None) => {
+                Cue::new(CueKind::Protocol, at, tr!("{title}. {summary}."))
+            }
         };
         let is_first_of_layer = before.iter().all(|other| other.layer != node.layer);
         let name = if is_first_of_layer {
@@ -56,12 +58,13 @@ fn limit_cue(params: &Settings, limit: &MapNode, at: Time) -> Cue {
     let needs = assumptions(params, limit);
     let premise = match needs.iter().find(|need| !need.is_met) {
         Some(need) => {
-            return Cue::new("limit-lifted", at, lifted(need)).stating(lack(limit, need));
+            return Cue::new(CueKind::LimitLifted, at, lifted(need)).stating(lack(limit, need));
         }
         None if needs.is_empty() => tr!("This limit always applies.").to_owned(),
         None => tr!("You assume {assumptions}.", assumptions = listed(&needs)),
     };
-    Cue::new("limit-applies", at, sentences(&premise, summary(limit))).stating(fulfilment(limit))
+    Cue::new(CueKind::LimitApplies, at, sentences(&premise, summary(limit)))
+        .stating(fulfilment(limit))
 }
 
 /// States that a limit does not apply without an assumption.
@@ -72,12 +75,12 @@ fn lifted(need: &Requirement) -> String {
 
 /// Returns the fact that the user makes all assumptions of a limit.
 fn fulfilment(limit: &MapNode) -> Fact {
-    Fact::new("assumptions-met").with("item", limit.id)
+    Fact::new(FactKind::AssumptionsMet).with("item", limit.id)
 }
 
 /// Returns the fact that a node lacks an assumption, with the setting that it needs.
 fn lack(node: &MapNode, need: &Requirement) -> Fact {
-    let fact = Fact::new("assumption-missing").with("item", node.id);
+    let fact = Fact::new(FactKind::AssumptionMissing).with("item", node.id);
     let (key, is_on) = match need.condition {
         None => return fact.with("key", "at").with("needs", "consensus"),
         Some((Assumption::FaultyBelow(parts), _)) => {

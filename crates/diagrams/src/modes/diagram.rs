@@ -9,7 +9,7 @@ use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use super::{ENTRY, draw, narration, reason};
 use crate::kit::cluster::{
-    CONVERGED, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
 };
 use figure::{Claim, Cue, Entry, Frame, Headline, Metric, Reason, Verdict, VerdictStatus};
 use i18n::{tr, translate};
@@ -103,13 +103,8 @@ impl ClusterDiagram for OperatingModes {
         draw::draw(&mut context, frame, scene);
     }
 
-    fn narrate(
-        &self,
-        params: &Params,
-        run: &Run<Self::Store>,
-        report: &ClusterReport<'_>,
-    ) -> Vec<Cue> {
-        narration::narrate(params, run, report)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        narration::narrate(at.params, at.run, &at.report)
     }
 
     fn reason(
@@ -121,15 +116,17 @@ impl ClusterDiagram for OperatingModes {
         reason::reason(params, report)
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
-        let mut verdicts = vec![promise_verdict(params, report)];
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let report = &at.report;
+        let mut verdicts = vec![promise_verdict(at.params, report)];
         verdicts.extend(report.verdicts());
         let (converged_id, _) = CONVERGED;
         verdicts.retain(|verdict| verdict.id != converged_id);
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let report = &at.report;
         let periods = periods::of_replicas(report);
         let sum = |include: &dyn Fn(&ModePeriod) -> bool| {
             let lengths = periods.iter().filter(|period| include(period)).map(ModePeriod::length);
@@ -147,7 +144,7 @@ impl ClusterDiagram for OperatingModes {
             )
             .decimals(2),
             Metric::s("longest", tr!("longest time in the wrong mode"), longest).decimals(2),
-            Metric::s("bound", tr!("timeout + message delay"), params.bound()).decimals(2),
+            Metric::s("bound", tr!("timeout + message delay"), at.params.bound()).decimals(2),
             Metric::count("fallen", tr!("changes to degraded mode"), degradations as u64),
         ];
         metrics.extend(report.metrics());
@@ -173,7 +170,8 @@ impl ClusterDiagram for OperatingModes {
     }
 
     /// Returns the id of each task in the lesson, and true if this run completes the task.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let report = &at.report;
         let periods = periods::of_replicas(report);
         let was_long_unaware = periods
             .iter()
@@ -190,9 +188,9 @@ impl ClusterDiagram for OperatingModes {
             let modes: Vec<Mode> = [Mode::Target].into_iter().chain(entered).collect();
             modes.windows(2).filter(|pair| *pair == [Mode::Target, Mode::Minority]).count()
         };
-        let most_degradations = (0..params.replicas as u8).map(degradations).max().unwrap_or(0);
+        let most_degradations = (0..at.params.replicas as u8).map(degradations).max().unwrap_or(0);
         let recovery_counts =
-            periods::count_responses(report, &periods, params)[Mode::Recovery as usize];
+            periods::count_responses(report, &periods, at.params)[Mode::Recovery as usize];
         vec![
             ("both", was_long_unaware),
             ("time", degraded_wrongly && never_partitioned),

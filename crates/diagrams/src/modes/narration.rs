@@ -12,7 +12,7 @@ use super::reason::{describe_heard, heard_fact, one_way_cause};
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, ids};
 use crate::kit::parts::text::list;
 use crate::kit::{remarks, request_cues};
-use figure::{Cue, Fact, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::modes::Mode;
@@ -31,7 +31,8 @@ pub fn narrate(
     let narrator = Narrator::new(run, report);
     let periods = periods::of_replicas(report);
     let text = tr!("Replicas in normal mode exchange heartbeats.");
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, text).until(params.detection / 2)];
+    let mut cues =
+        vec![Cue::new(CueKind::Introduction, Time::ZERO, text).until(params.detection / 2)];
     let changes = mode_changes(params, report, &periods);
     // A fault's cue lasts until the first change of mode that follows within two timeouts.
     for fault in narrator.faults().into_iter().filter(|cue| !cue.is_outcome) {
@@ -69,17 +70,17 @@ fn breaker_cues(report: &ClusterReport<'_>) -> Vec<Cue> {
                     "Circuit breaker {number} in front of {name} closes, because enough trial \
                      calls have succeeded."
                 );
-                Cue::new("breaker-closes", at, text).stating(fact("trials-succeeded"))
+                Cue::new(CueKind::BreakerCloses, at, text).stating(fact(FactKind::TrialsSucceeded))
             }
             Mode::Minority => {
                 let text = tr!(
                     "Circuit breaker {number} in front of {name} opens, because calls have failed."
                 );
-                Cue::new("breaker-opens", at, text).stating(fact("calls-failed"))
+                Cue::new(CueKind::BreakerOpens, at, text).stating(fact(FactKind::CallsFailed))
             }
             Mode::Recovery => {
                 let text = tr!("Circuit breaker {number} in front of {name} allows a trial call.");
-                Cue::new("breaker-trial", at, text)
+                Cue::new(CueKind::BreakerTrial, at, text)
             }
         };
         cues.push(cue.optional());
@@ -119,7 +120,8 @@ fn with_fault_remark(
         return cue;
     }
     let peers = ids(report.reachable_servers(server, time));
-    let fact = Fact::new("no-majority").with("node", server).with("peers", peers).with("at", time);
+    let fact =
+        Fact::new(FactKind::NoMajority).with("node", server).with("peers", peers).with("at", time);
     cue.stating(fact).rests_on(time)
 }
 
@@ -149,7 +151,7 @@ fn one_way_cues(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeri
             && !fault::is_paused(report, period)
         {
             let text = tr!("{name} does not notice the fault.", name = report.name(period.server));
-            let cue = Cue::new("unnoticed-one-way", at, text);
+            let cue = Cue::new(CueKind::UnnoticedOneWay, at, text);
             cues.push(cue.because(Some(one_way_cause(period, at))).outcome());
         }
     }
@@ -171,7 +173,7 @@ fn unaware_cue(report: &ClusterReport<'_>, from: Time, until: Time) -> Option<Cu
     });
     let name = report.name(server.filter(|_| at > from)?);
     let text = tr!("{name} has not noticed yet.");
-    Some(Cue::new("unaware", at, text).until(until))
+    Some(Cue::new(CueKind::Unaware, at, text).until(until))
 }
 
 /// The kinds of change that have their own sentence.
@@ -247,37 +249,39 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
     };
     let (kind, text, name) = match transition {
         Transition::Restart => (
-            "degraded-start",
+            CueKind::DegradedStart,
             tr!("{names} has heard from no peer yet, and starts in degraded mode."
                 | "{names} have heard from no peer yet, and start in degraded mode." % count),
             tr!("mode" => "degraded"),
         ),
         Transition::FalseAlarm => (
-            "false-alarm",
+            CueKind::FalseAlarm,
             sentences(&degradation(), tr!("This is a false alarm.")),
             tr!("false alarm"),
         ),
-        Transition::To(Mode::Minority) => ("degraded", degradation(), tr!("mode" => "degraded")),
+        Transition::To(Mode::Minority) => {
+            (CueKind::Degraded, degradation(), tr!("mode" => "degraded"))
+        }
         Transition::To(Mode::Recovery) => (
-            "recovery",
+            CueKind::Recovery,
             tr!("{names} hears a majority again, and enters recovery mode."
                 | "{names} hear a majority again, and enter recovery mode." % count),
             "",
         ),
         Transition::To(Mode::Target) if params.catches_up => (
-            "normal",
+            CueKind::Normal,
             tr!("{names} has caught up, and leaves recovery."
                 | "{names} have caught up, and leave recovery." % count),
             tr!("mode" => "normal"),
         ),
         Transition::To(Mode::Target) if params.hold == Time::ZERO => (
-            "normal",
+            CueKind::Normal,
             tr!("{names} hears a majority again, and returns to normal mode."
                 | "{names} hear a majority again, and return to normal mode." % count),
             tr!("mode" => "normal"),
         ),
         Transition::To(Mode::Target) => (
-            "normal",
+            CueKind::Normal,
             tr!(
                 "After {hold}, {names} returns to normal mode."
                     | "After {hold}, {names} return to normal mode." % count,

@@ -19,6 +19,7 @@ pub mod draw;
 mod event;
 pub mod narration;
 pub mod params;
+pub mod queries;
 pub mod report;
 pub mod run;
 mod sample;

@@ -10,14 +10,14 @@ use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use super::target::ModesTarget;
 use crate::kit::cluster::{ClientOperation, ClusterReport, ids};
-use figure::{Cause, Fact, Reason, Server, sentences};
+use figure::{Cause, Fact, FactKind, Reason, Server, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 
 /// Returns the fact that `server` had heard these replicas when it changed its mode.
 pub fn heard_fact(server: NodeId, heard: NodeSet, at: Time) -> Fact {
-    Fact::new("heard").with("node", server).with("peers", ids(heard)).with("at", at)
+    Fact::new(FactKind::Heard).with("node", server).with("peers", ids(heard)).with("at", at)
 }
 
 /// Words the replicas that `server` had heard when it entered degraded mode at the time `at`.
@@ -48,7 +48,7 @@ pub fn one_way_cause(period: &ModePeriod, until: Time) -> Cause {
         "During this fault, its messages reach no majority. It still hears from one, so it stays \
          in normal mode."
     );
-    let fact = Fact::new("one-way").with("node", period.server);
+    let fact = Fact::new(FactKind::OneWay).with("node", period.server);
     Cause::new(fact.with("since", period.start).with("at", until), sentence).rests_on(period.start)
 }
 
@@ -106,7 +106,7 @@ fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -
             "{name} was paused while it could not reach a majority. A paused replica cannot change \
              its mode."
         );
-        let fact = Fact::new("paused").with("node", server).with("since", period.start);
+        let fact = Fact::new(FactKind::Paused).with("node", server).with("since", period.start);
         return Some(Reason::new("paused", text, targets).stating(fact.with("at", period.end)));
     }
     if Fault::of(report, &period) == Fault::OneWay && degradation(period.end).is_none() {
@@ -126,7 +126,7 @@ fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -
         ),
         None => (
             "undetected",
-            Fact::new("heard-majority").with("node", server).with("at", period.end),
+            Fact::new(FactKind::HeardMajority).with("node", server).with("at", period.end),
             tr!(
                 "{name} stayed in normal mode, because it had still heard from a majority within \
                  its timeout of {timeout}.",

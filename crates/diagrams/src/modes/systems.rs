@@ -5,23 +5,22 @@
 
 use super::diagram::OperatingModes;
 use super::overload::change::{self, Change};
+use super::overload::queries::ServerAt;
 use super::overload::run::LoadRun;
 use super::overload::{draw, narration, report};
 use super::params::{Params, Policy, System};
 use super::periods::{self, ModePeriod};
 use super::{ENTRY, measure};
 use crate::kit::cluster::{ClusterAdapter, ClusterMonitor};
-use figure::curves::{Measure, Sample};
-use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
+use crate::kit::query::Query;
+use figure::curves::Sample;
+use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling};
 use figure::run::Run;
-use figure::{
-    Action, Cue, Entry, Explanation, Fingerprint, Frame, Headline, LogLine, Mark, MenuItem, Metric,
-    Reason, TextAlternative, Verdict,
-};
+use figure::{Account, Entry, Explanation, Fingerprint, Frame, Headline, Objects, Reason};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Point, Scene, Target};
+use scene::Scene;
 use sim::{Input, Intervention, NodeNames};
 
 type Replicas = ClusterAdapter<OperatingModes>;
@@ -140,31 +139,9 @@ impl Diagram for Systems {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = SystemRun;
-    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
+    const SAMPLING: Option<Sampling<Self>> =
+        Some(Sampling { measure: measure::measure, make_steady, sample, prepare: |_, _, _| () });
     const CONDITIONS: &'static [&'static str] = Replicas::CONDITIONS;
-
-    /// Heartbeats are steady traffic already. Interventions on single messages are removed, because
-    /// a message's id differs from run to run.
-    fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
-        inputs.retain(|input| {
-            !matches!(
-                input.intervention,
-                Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
-            )
-        });
-    }
-
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        let params = plan.params;
-        let mut run = Self::build_run(plan);
-        while run.work(u32::MAX) {}
-        let now = run.computed_until();
-        match by_system(RunAt { params, run: &run, now }) {
-            _ if run.hit_limit() => Sample::new(),
-            SystemAt::Replicas(at) => measure::wrong_times(&mode_periods(at)),
-            SystemAt::Server(run) => vec![Some(report::goodput(run, now))],
-        }
-    }
 
     fn is_scripted(params: &Params) -> bool {
         params.system != System::Server && Replicas::is_scripted(params)
@@ -172,33 +149,6 @@ impl Diagram for Systems {
 
     fn milestones(at: RunAt<'_, Self>) -> Vec<figure::Milestone> {
         as_replicas(at).map_or_else(Vec::new, Replicas::milestones)
-    }
-
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        let at = as_replicas(at)?;
-        // Only an AP store breaks its promise by failing requests.
-        let failures =
-            (at.params.policy == Policy::Ap).then(|| self.replicas.explanation(at)).flatten();
-        failures.or_else(|| {
-            let monitor = ClusterMonitor::new(at.params.replicas);
-            let [report, whole_run] =
-                [at.now, at.run.computed_until()].map(|now| monitor.report(at.run, now));
-            measure::explanation(at.params, &report, &whole_run)
-        })
-    }
-
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.narrate(at),
-            SystemAt::Server(run) => narration::narrate(run, at.now),
-        }
-    }
-
-    fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.reason(at, headline),
-            SystemAt::Server(run) => Some(narration::reason(run, at.now)),
-        }
     }
 
     fn depends_on_inputs(params: &Params) -> bool {
@@ -271,51 +221,11 @@ impl Diagram for Systems {
         self.replicas.on_intervention();
     }
 
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.time_jumps(at, target))
-    }
-
     fn intervention_label(params: &Params, input: &Input) -> String {
         match (params.system, Change::of(&input.intervention)) {
             (System::Server, Ok(change)) => change.label(),
             _ => Replicas::intervention_label(params, input),
         }
-    }
-
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.log_lines(at, between),
-            SystemAt::Server(run) => {
-                let (after, until) = between;
-                let events = run.log().iter().filter(|(at, _)| after < *at && *at <= until);
-                events.map(|(at, event)| LogLine::new(*at, event.describe())).collect()
-            }
-        }
-    }
-
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.detail_log_lines(at, between))
-    }
-
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        self.replicas.describe(as_replicas(at)?, target)
-    }
-
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.related_targets(at, target))
-    }
-
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.menu(at, target),
-            SystemAt::Server(run) => {
-                change::menu(run.params(), run.sample(at.now).conditions, target)
-            }
-        }
-    }
-
-    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        self.replicas.gesture_action(as_replicas(at)?, trail)
     }
 
     fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
@@ -328,61 +238,81 @@ impl Diagram for Systems {
         }
     }
 
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
         match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.verdicts(at),
-            SystemAt::Server(run) => vec![report::verdict(run, at.now)],
+            SystemAt::Replicas(at) => self.replicas.account(at),
+            SystemAt::Server(run) => Box::new(ServerAt { run, now: at.now }),
         }
     }
 
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.metrics(at),
-            SystemAt::Server(run) => report::metrics(run, at.now),
+            SystemAt::Replicas(at) => self.replicas.objects(at),
+            SystemAt::Server(run) => Box::new(ServerAt { run, now: at.now }),
         }
     }
+}
 
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
+impl figure::Outcome for Query<'_, Systems> {
+    fn headline(&self) -> Headline {
+        let at = self.at;
         match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.headline(at, verdicts, metrics),
+            SystemAt::Replicas(at) => self.diagram.replicas.outcome(at).headline(),
             SystemAt::Server(run) => report::headline(run, at.now),
         }
     }
 
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        // All tasks are about the replicas.
-        let unsolved = || ["both", "time", "calm", "recover"].map(|id| (id, false)).to_vec();
-        as_replicas(at).map_or_else(unsolved, |at| self.replicas.tasks(at))
-    }
-
-    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<figure::ColoredValue> {
-        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.colored_values(at))
-    }
-
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
+    fn reason(&self) -> Option<Reason> {
+        let at = self.at;
         match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.marks(at),
-            SystemAt::Server(run) => report::marks(run, at.now),
+            SystemAt::Replicas(at) => self.diagram.replicas.outcome(at).reason(),
+            SystemAt::Server(run) => Some(narration::reason(run, at.now)),
         }
     }
 
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.text_alternative(at),
-            SystemAt::Server(run) => report::text_alternative(run, at.now),
-        }
+    fn explanation(&self) -> Option<Explanation> {
+        let at = self.at;
+        let at = as_replicas(at)?;
+        // Only an AP store breaks its promise by failing requests.
+        let failures = (at.params.policy == Policy::Ap)
+            .then(|| self.diagram.replicas.outcome(at).explanation())
+            .flatten();
+        failures.or_else(|| {
+            let monitor = ClusterMonitor::new(at.params.replicas);
+            let [report, whole_run] =
+                [at.now, at.run.computed_until()].map(|now| monitor.report(at.run, now));
+            measure::explanation(at.params, &report, &whole_run)
+        })
     }
 
-    #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.replicas.trace(at, emit),
-            SystemAt::Server(run) => super::overload::trace::trace(run, emit),
-        }
+    fn moment(&self) -> Option<Time> {
+        None
     }
+}
 
-    #[cfg(feature = "files")]
-    fn history(&self, at: RunAt<'_, Self>) -> Vec<figure::HistoryEvent> {
-        as_replicas(at).map_or_else(Vec::new, |at| self.replicas.history(at))
+/// Heartbeats are steady traffic already. Interventions on single messages are removed, because
+/// a message's id differs from run to run.
+fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
+    inputs.retain(|input| {
+        !matches!(
+            input.intervention,
+            Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
+        )
+    });
+}
+
+fn sample(plan: RunPlan<'_, Systems>) -> Sample {
+    let params = plan.params;
+    let mut run = Systems::build_run(plan);
+    while run.work(u32::MAX) {}
+    let now = run.computed_until();
+    match by_system(RunAt { params, run: &run, now }) {
+        _ if run.hit_limit() => Sample::new(),
+        SystemAt::Replicas(at) => measure::wrong_times(&mode_periods(at)),
+        SystemAt::Server(run) => vec![Some(report::goodput(run, now))],
     }
 }

@@ -6,7 +6,7 @@
 use crate::kit::cluster::{ClientOperation, ClusterReport, ids, text};
 use crate::kit::setups::Setup;
 use figure::names::node::marked;
-use figure::{Cause, Fact};
+use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::reason::Source;
@@ -58,21 +58,21 @@ impl Causes<'_> {
         let only = |server| NodeSet::from_iter([server]);
         let (kind, peers, sentence) = match self.path(read)? {
             ReadPath::Local => {
-                ("local-read", only(home), tr!("{name} answered from its own copy."))
+                (FactKind::LocalRead, only(home), tr!("{name} answered from its own copy."))
             }
             ReadPath::Forwarded(server) => {
                 let sentence =
                     tr!("{name} forwarded it to {server}.", server = report.name(server));
-                ("forwarded-read", only(server), sentence)
+                (FactKind::ForwardedRead, only(server), sentence)
             }
             ReadPath::Replies(peers) => {
                 let sentence = tr!("{name} waited for {peers}.", peers = report.group(peers));
-                ("quorum-read", peers, sentence)
+                (FactKind::QuorumRead, peers, sentence)
             }
             ReadPath::Confirmed(leader) => {
                 let name = report.name(leader);
                 let sentence = tr!("Leader {name} first confirmed its leadership with a majority.");
-                ("confirmed-read", only(leader), sentence)
+                (FactKind::ConfirmedRead, only(leader), sentence)
             }
         };
         let fact = Fact::new(kind).with("client", report.names.name(read.id.client));
@@ -89,17 +89,17 @@ impl Causes<'_> {
         let [fact] = &mut cause.basis.causes[..] else { return Some(cause) };
         let name = marked(fact.field("node")?);
         match fact.kind {
-            "missed-write" if serves_commits => {
+            FactKind::MissedWrite if serves_commits => {
                 let (_, new) = self.report.newer_value(request)?;
-                fact.kind = "not-committed";
+                fact.kind = FactKind::NotCommitted;
                 cause.sentence = tr!(
                     "{name} serves only writes that it knows to be committed, and {new} was not \
                      among them.",
                     new = text::assignment(request.op.key(), new)
                 );
             }
-            "behind" if self.store == Setup::Kafka => {
-                fact.kind = "inherited-entries";
+            FactKind::Behind if self.store == Setup::Kafka => {
+                fact.kind = FactKind::InheritedEntries;
                 cause.sentence =
                     tr!("Leader {name} had not yet committed the entries that it had inherited.");
             }

@@ -20,8 +20,8 @@ use super::{
 };
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
-    ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, ObservableStore, Run,
-    sample,
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
+    ObservableStore, Run, sample,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
@@ -175,13 +175,9 @@ impl ClusterDiagram for Pacelc {
             .or_else(|| explain_failures(params, run, report))
     }
 
-    fn narrate(
-        &self,
-        params: &Params,
-        run: &Run<AnyStore>,
-        report: &ClusterReport<'_>,
-    ) -> Vec<Cue> {
-        narration::narrate(params, &Narrator::new(run, report), report)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        let report = &at.report;
+        narration::narrate(at.params, &Narrator::new(at.run, report), report)
     }
 
     fn reason(
@@ -247,7 +243,8 @@ impl ClusterDiagram for Pacelc {
         headline::headline(&requests, report, self.choice_in_partition(params), is_over)
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let (params, report) = (at.params, &at.report);
         let shown = ShownRun {
             report,
             discards: discards_writes(params),
@@ -263,8 +260,9 @@ impl ClusterDiagram for Pacelc {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
-        let mut metrics = report.metrics();
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let params = at.params;
+        let mut metrics = at.report.metrics();
         let leading_ids = ["p50", "availability-smaller", "stale"];
         // `false` sorts first, so these metrics move to the front.
         machine::sort_by_key(&mut metrics, |metric| !leading_ids.contains(&metric.id));
@@ -281,10 +279,11 @@ impl ClusterDiagram for Pacelc {
     }
 
     /// Returns the id of each task in the lesson, and true if this run completes the task.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let params = at.params;
         let store = params.values.store;
         let class = self.auxiliary.of(store).and_then(Measurement::class);
-        let lost = report.durability().status == VerdictStatus::Violated;
+        let lost = at.report.durability().status == VerdictStatus::Violated;
         let cheapest_class = |settings: &Settings| {
             let costs = self
                 .auxiliary

@@ -9,7 +9,7 @@ use super::params::Params;
 use super::requests::{Phase, Phases};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, ids, text};
 use crate::kit::setups::Setup;
-use figure::{Cue, Fact, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
@@ -22,17 +22,17 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
             Ratio::ZERO => tr!("At first, the network is healthy."),
             _ => tr!("At first, the network has no partition."),
         };
-        cues.push(Cue::new("introduction", Time::ZERO, text));
+        cues.push(Cue::new(CueKind::Introduction, Time::ZERO, text));
     }
     // Under steady traffic, the replicas are never all equal for long enough to see them converge.
     cues.extend(narrator.faults().into_iter().filter_map(|cue| match cue.kind {
-        "converged" => None,
-        "heal" => Some(cue.outcome()),
+        CueKind::Converged => None,
+        CueKind::Heal => Some(cue.outcome()),
         _ => Some(cue),
     }));
     // The first election is part of the configuration.
     let elections = narrator.elections().into_iter().skip(1);
-    cues.extend(elections.filter(|cue| cue.kind != "candidacy").map(Cue::optional));
+    cues.extend(elections.filter(|cue| cue.kind != CueKind::Candidacy).map(Cue::optional));
     let causes = Causes { store: params.values.store, report };
     for request in followed::select(narrator, report, &phases) {
         let region = params.texts.sites().region_name_of(request.id.client);
@@ -43,7 +43,7 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     {
         let value = text::assignment(write.op.key(), value);
         let text = tr!("The store loses the acknowledged write {value}.");
-        cues.push(Cue::new("write-lost", at, text).named(tr!("write lost")));
+        cues.push(Cue::new(CueKind::WriteLost, at, text).named(tr!("write lost")));
     }
     cues
 }
@@ -73,24 +73,32 @@ fn narrate_request(causes: Causes<'_>, request: &ClientOperation, region: &str) 
     }
     let took = scene::number::duration(latency(request).as_us());
     let (kind, text, name) = match (request.op, request.outcome) {
-        (Op::Read(_), Some(Outcome::Refused)) => {
-            ("request-refused", tr!("The read from {region} is refused."), tr!("read refused"))
-        }
-        (Op::Write(..), Some(Outcome::Refused)) => {
-            ("request-refused", tr!("The write from {region} is refused."), tr!("write refused"))
-        }
-        (Op::Read(_), Some(Outcome::Unknown)) => {
-            ("request-timed-out", tr!("The read from {region} times out."), tr!("read timed out"))
-        }
-        (Op::Write(..), Some(Outcome::Unknown)) => {
-            ("request-timed-out", tr!("The write from {region} times out."), tr!("write timed out"))
-        }
+        (Op::Read(_), Some(Outcome::Refused)) => (
+            CueKind::RequestRefused,
+            tr!("The read from {region} is refused."),
+            tr!("read refused"),
+        ),
+        (Op::Write(..), Some(Outcome::Refused)) => (
+            CueKind::RequestRefused,
+            tr!("The write from {region} is refused."),
+            tr!("write refused"),
+        ),
+        (Op::Read(_), Some(Outcome::Unknown)) => (
+            CueKind::RequestTimedOut,
+            tr!("The read from {region} times out."),
+            tr!("read timed out"),
+        ),
+        (Op::Write(..), Some(Outcome::Unknown)) => (
+            CueKind::RequestTimedOut,
+            tr!("The write from {region} times out."),
+            tr!("write timed out"),
+        ),
         (Op::Write(..), _) => {
             let text = tr!("The write from {region} is acknowledged after {took}.");
-            ("write-result", text, tr!("request" => "write"))
+            (CueKind::WriteResult, text, tr!("request" => "write"))
         }
         _ if request.stale.is_some() => {
-            ("stale-read", tr!("The read from {region} is stale."), tr!("stale read"))
+            (CueKind::StaleRead, tr!("The read from {region} is stale."), tr!("stale read"))
         }
         (_, outcome) => {
             let text = match outcome {
@@ -100,7 +108,7 @@ fn narrate_request(causes: Causes<'_>, request: &ClientOperation, region: &str) 
                 }
                 _ => tr!("The read from {region} returns the latest value after {took}."),
             };
-            ("read-result", text, tr!("request" => "read"))
+            (CueKind::ReadResult, text, tr!("request" => "read"))
         }
     };
     let result = Cue::new(kind, ended, text).because(causes.of_outcome(request));
@@ -117,7 +125,8 @@ fn opening(
     let (report, is_read) = (causes.report, is_read(request));
     let node = report.home(request.id.client);
     let (home, path) = (report.name(node), causes.path(request));
-    let mut cue = Cue::new(if is_read { "read" } else { "write" }, request.invoked, "");
+    let mut cue =
+        Cue::new(if is_read { CueKind::Read } else { CueKind::Write }, request.invoked, "");
     if let Some(reachable) = confinement.filter(|_| path != Some(ReadPath::Local)) {
         let (part, total, names) = (reachable.len(), report.servers(), report.group(reachable));
         // Kafka's controller is no replica, so a count of servers would mislead.
@@ -135,7 +144,9 @@ fn opening(
                         % total)
             }
         };
-        return cue.stating(Fact::new("confined").with("node", node).with("peers", ids(reachable)));
+        return cue.stating(
+            Fact::new(FactKind::Confined).with("node", node).with("peers", ids(reachable)),
+        );
     }
     cue.text = match path {
         Some(ReadPath::Local) => {

@@ -7,7 +7,7 @@ use super::heartbeats::{Loss, Silence};
 use super::params::{HeartbeatChoice, Params};
 use super::record::{ProcessEventKind, Record, SuspicionChange};
 use super::text;
-use figure::{Cause, Fact, sentences};
+use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;
@@ -52,7 +52,7 @@ pub fn has_heartbeats(params: &Params, (by, of): (NodeId, NodeId)) -> bool {
 }
 
 /// Creates a fact about a monitoring and a monitored node.
-pub fn pair_fact(kind: &'static str, (by, of): (NodeId, NodeId)) -> Fact {
+pub fn pair_fact(kind: FactKind, (by, of): (NodeId, NodeId)) -> Fact {
     Fact::new(kind).with("node", by).with("peer", of)
 }
 
@@ -127,39 +127,43 @@ impl Diagnosis {
         let (by, of) = text::ids(self.change.pair());
         let (fact, sentence) = match origin {
             Origin::Adopted(informant) => (
-                fact("suspicion-adopted").with("from", informant),
+                fact(FactKind::SuspicionAdopted).with("from", informant),
                 tr!("The suspicion came in a message from {node}.", node = text::id(informant)),
             ),
             Origin::MonitorPaused => (
-                fact("monitor-paused"),
+                fact(FactKind::MonitorPaused),
                 tr!(
                     "Node {by} had been paused, and had not yet read a heartbeat that was waiting."
                 ),
             ),
             Origin::SenderCrashed => {
-                (fact("sender-crashed"), tr!("The crash of {of} stopped its heartbeats."))
+                (fact(FactKind::SenderCrashed), tr!("The crash of {of} stopped its heartbeats."))
             }
             Origin::SenderPaused => {
-                (fact("sender-paused"), tr!("The pause of {of} stopped its heartbeats."))
+                (fact(FactKind::SenderPaused), tr!("The pause of {of} stopped its heartbeats."))
             }
             Origin::Lost(loss, count) => {
                 let (reason, sentence) = describe_loss(loss, count);
-                (fact("heartbeats-lost").with("reason", reason).with("count", count), sentence)
+                (
+                    fact(FactKind::HeartbeatsLost).with("reason", reason).with("count", count),
+                    sentence,
+                )
             }
             Origin::Late(count) => (
-                fact("heartbeats-late").with("count", count),
+                fact(FactKind::HeartbeatsLate).with("count", count),
                 tr!("One heartbeat was late." | "{count} heartbeats were late." % count),
             ),
             Origin::Early => (
-                fact("heartbeat-not-due"),
+                fact(FactKind::HeartbeatNotDue),
                 tr!(
                     "Heartbeats are sent only every {interval}.",
                     interval = duration(self.interval.as_us())
                 ),
             ),
-            Origin::MonitorRestarted => {
-                (fact("monitor-restarted"), tr!("Since its restart, {by} had not heard {of}."))
-            }
+            Origin::MonitorRestarted => (
+                fact(FactKind::MonitorRestarted),
+                tr!("Since its restart, {by} had not heard {of}."),
+            ),
         };
         Cause::new(fact, sentence)
     }

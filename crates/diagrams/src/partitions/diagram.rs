@@ -13,13 +13,13 @@ use super::table::Table;
 use super::target::DetectorTarget;
 use super::{measure, preset, target, text, text_alternative};
 use crate::kit::parts::{menu, text as common};
-use figure::curves::{Measure, Sample};
-use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump, message_jumps};
+use crate::kit::query::Query;
+use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::run::Run as _;
 use figure::{
-    Action, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric, Reason,
-    RunTarget, ServerPair, TextAlternative, Verdict,
+    Account, Action, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric,
+    Objects, Reason, RunTarget, ServerPair, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -53,19 +53,12 @@ impl Diagram for Partitions {
     const ENTRY: &'static Entry = &ENTRY;
     type Params = Params;
     type Run = Run;
-    const MEASURE: Option<fn(&Params) -> Measure> = Some(measure::measure);
-
-    fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-        measure::make_steady(params, inputs);
-    }
-
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        measure::sample(plan.params, plan.inputs, plan.events)
-    }
-
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        measure::explanation(at.params, ground_truth(at.run), at.now)
-    }
+    const SAMPLING: Option<Sampling<Self>> = Some(Sampling {
+        measure: measure::measure,
+        make_steady: measure::make_steady,
+        sample: |plan| measure::sample(plan.params, plan.inputs, plan.events),
+        prepare: |_, _, _| (),
+    });
 
     fn notation(params: &Params) -> NodeNames {
         params.names()
@@ -139,7 +132,71 @@ impl Diagram for Partitions {
         common::intervention(params.names(), &input.intervention)
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
+        self.picture(at).draw(frame, into);
+    }
+
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl figure::Outcome for Query<'_, Partitions> {
+    fn headline(&self) -> Headline {
+        let verdicts = &self.verdicts();
+        report_input(self.at).headline(verdicts)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        report_input(self.at).reason()
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let at = self.at;
+        measure::explanation(at.params, ground_truth(at.run), at.now)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        None
+    }
+}
+
+impl Account for Query<'_, Partitions> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        report_input(self.at).verdicts()
+    }
+
+    fn metrics(&self) -> Vec<Metric> {
+        report_input(self.at).metrics()
+    }
+
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        report_input(self.at).tasks()
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        text_alternative::text_alternative(&self.diagram.picture(self.at))
+    }
+
+    fn narrate(&self) -> Vec<Cue> {
+        let at = self.at;
+        report_input(at).narration(at.run.inputs())
+    }
+
+    fn marks(&self) -> Vec<Mark> {
+        report_input(self.at).marks()
+    }
+
+    fn log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let at = self.at;
         let (record, method) = (&at.run.record().record, at.params.method());
         // The log's interval excludes `from`, but `changes_between` includes it.
         let changes = record.changes_between(from + Time::us(1), to).iter();
@@ -164,7 +221,8 @@ impl Diagram for Partitions {
     }
 
     /// Returns a line for each message that was sent, received or lost.
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, (from, to): (Time, Time)) -> Vec<LogLine> {
+    fn detail_log_lines(&self, (from, to): (Time, Time)) -> Vec<LogLine> {
+        let at = self.at;
         let ended =
             at.run.trail().messages().filter(|message| message.ended > from && message.ended <= to);
         let line = |message: &sim::MessageRecord<Msg>| {
@@ -191,22 +249,35 @@ impl Diagram for Partitions {
         lines
     }
 
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        target::describe(&self.picture(at), target)
+    #[cfg(feature = "files")]
+    fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
+        let at = self.at;
+        at.run.replay(&mut super::trace::Tracer {
+            names: at.params.names(),
+            method: at.params.method(),
+            each,
+        });
+    }
+}
+
+impl Objects for Query<'_, Partitions> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        target::describe(&self.diagram.picture(self.at), target)
     }
 
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        target::related(&self.picture(at), target)
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        target::related(&self.diagram.picture(self.at), target)
     }
 
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
-        let mut flights = at.run.playhead().in_flight_messages();
+        let mut flights = self.at.run.playhead().in_flight_messages();
         let found = flights.find(|flight| flight.id.0 == id);
         found.map_or_else(Vec::new, |flight| message_jumps((flight.sent, flight.due)))
     }
 
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let at = self.at;
         let (names, world) = (at.params.names(), at.run.playhead());
         // The target is decoded twice: as the shared type, and as this diagram's type.
         let interventions: Vec<Intervention> = match (target.decode(), target.decode()) {
@@ -249,51 +320,6 @@ impl Diagram for Partitions {
             .iter()
             .map(|intervention| menu::intervention_item(names, intervention))
             .collect()
-    }
-
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, into: &mut Scene) {
-        self.picture(at).draw(frame, into);
-    }
-
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        report_input(at).verdicts()
-    }
-
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        report_input(at).metrics()
-    }
-
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], _: &[Metric]) -> Headline {
-        report_input(at).headline(verdicts)
-    }
-
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        report_input(at).narration(at.run.inputs())
-    }
-
-    fn reason(&self, at: RunAt<'_, Self>, _: &Headline) -> Option<Reason> {
-        report_input(at).reason()
-    }
-
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        report_input(at).tasks()
-    }
-
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        report_input(at).marks()
-    }
-
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        text_alternative::text_alternative(&self.picture(at))
-    }
-
-    #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, each: &mut dyn FnMut(&figure::TraceEvent)) {
-        at.run.replay(&mut super::trace::Tracer {
-            names: at.params.names(),
-            method: at.params.method(),
-            each,
-        });
     }
 }
 

@@ -11,7 +11,7 @@ use super::record::{ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use super::text;
 use crate::kit::parts::text::list;
-use figure::{Cue, Fact, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use protocols::detector::estimate::Method;
@@ -70,7 +70,7 @@ impl ReportInput<'_> {
             }
             _ => tr!("An unusually long silence counts as a crash.").to_owned(),
         };
-        Cue::new("introduction", Time::ZERO, sentences(&sending, &rule))
+        Cue::new(CueKind::Introduction, Time::ZERO, sentences(&sending, &rule))
     }
 
     /// Returns the cues for the scheduled fault and for the links that the reader changes.
@@ -95,8 +95,8 @@ impl ReportInput<'_> {
                 None => tr!("The fault begins: {fault}.", fault = FaultKind::describe(params)),
             };
             let name = if fails { tr!("link fails") } else { tr!("link degrades") };
-            cues.push(Cue::new("fault-begins", fault.start, text).named(name));
-            let end = Cue::new("fault-ends", fault.end, tr!("The network fault ends."));
+            cues.push(Cue::new(CueKind::FaultBegins, fault.start, text).named(name));
+            let end = Cue::new(CueKind::FaultEnds, fault.end, tr!("The network fault ends."));
             cues.push(end.named(tr!("fault ends")));
         }
         for (at, blocked) in &self.record.blocked_links {
@@ -104,7 +104,7 @@ impl ReportInput<'_> {
             let action = simultaneous.find_map(|input| self.link_action(&input.intervention));
             let name = if blocked.any() { tr!("links change") } else { tr!("healed") };
             let text = self.link_change(*at).or(action);
-            cues.extend(text.map(|text| Cue::new("links-change", *at, text).named(name)));
+            cues.extend(text.map(|text| Cue::new(CueKind::LinksChange, *at, text).named(name)));
         }
         cues
     }
@@ -166,14 +166,16 @@ impl ReportInput<'_> {
             let node = text::id(event.node);
             let (kind, text) = match event.kind {
                 ProcessEventKind::Crashed => {
-                    ("crash", tr!("Node {node} crashes and falls silent."))
+                    (CueKind::Crash, tr!("Node {node} crashes and falls silent."))
                 }
-                ProcessEventKind::Paused => ("pause", tr!("Node {node} pauses and falls silent.")),
+                ProcessEventKind::Paused => {
+                    (CueKind::Pause, tr!("Node {node} pauses and falls silent."))
+                }
                 ProcessEventKind::Restarted => {
-                    ("restart", tr!("Node {node} restarts and sends messages again."))
+                    (CueKind::Restart, tr!("Node {node} restarts and sends messages again."))
                 }
                 ProcessEventKind::Resumed => {
-                    ("resume", tr!("Node {node} resumes and sends messages again."))
+                    (CueKind::Resume, tr!("Node {node} resumes and sends messages again."))
                 }
                 _ => return None,
             };
@@ -204,7 +206,7 @@ impl ReportInput<'_> {
             [_, _, third, ..] => {
                 let ((by, of), last) = (text::ids(pair(first)), changes[changes.len() - 1].at);
                 let text = tr!("This repeats: {by} keeps changing its mind about {of}.");
-                cues.push(Cue::new("suspicions-repeat", third.at, text).until(last));
+                cues.push(Cue::new(CueKind::SuspicionsRepeat, third.at, text).until(last));
             }
             _ => {}
         }
@@ -221,10 +223,10 @@ impl ReportInput<'_> {
         let (by, of) = text::ids(pair);
         if has_heartbeats(self.params, pair) && change.informant == Some(change.note.node) {
             let text = tr!("Node {by} hears of {of} again, and stops suspecting it.");
-            let arrival = pair_fact("heartbeat-arrived", pair).with("at", at);
-            return Cue::new("trust", at, text).stating(arrival);
+            let arrival = pair_fact(FactKind::HeartbeatArrived, pair).with("at", at);
+            return Cue::new(CueKind::Trust, at, text).stating(arrival);
         }
-        Cue::new("trust", at, tr!("Node {by} stops suspecting {of}."))
+        Cue::new(CueKind::Trust, at, tr!("Node {by} stops suspecting {of}."))
     }
 
     fn suspicion(&self, change: &SuspicionChange) -> Cue {
@@ -243,11 +245,11 @@ impl ReportInput<'_> {
             None => tr!("Node {by} suspects that {of} has crashed."),
         };
         let (kind, truth) = if self.truth.down(at).contains(suspect) {
-            ("correct-suspicion", tr!("Node {of} is really down."))
+            (CueKind::CorrectSuspicion, tr!("Node {of} is really down."))
         } else if self.record.is_paused(suspect, at) {
-            ("false-suspicion", tr!("But {of} is only paused."))
+            (CueKind::FalseSuspicion, tr!("But {of} is only paused."))
         } else {
-            ("false-suspicion", tr!("But {of} is up."))
+            (CueKind::FalseSuspicion, tr!("But {of} is up."))
         };
         let cue = Cue::new(kind, at, sentences(&belief, &truth)).named(tr!("{by} suspects {of}"));
         let causes = diagnosis.causes().into_iter().take(CAUSES_MAX);
@@ -268,10 +270,10 @@ impl ReportInput<'_> {
         let (_, arrived) = record.heartbeats.last_arrival((of, by), change.at, at)?;
         let applies = change.note.suspects && is_one_way && is_trusted;
         (applies && has_heartbeats(params, (of, by))).then(|| {
-            let arrival = pair_fact("heartbeat-arrived", (of, by)).with("at", arrived);
+            let arrival = pair_fact(FactKind::HeartbeatArrived, (of, by)).with("at", arrived);
             let (by, of) = text::ids((by, of));
             let text = tr!("The heartbeats from {by} still arrive, so {of} trusts {by}.");
-            let cue = Cue::new("one-way-trust", at, text).stating(arrival).rests_on(arrived);
+            let cue = Cue::new(CueKind::OneWayTrust, at, text).stating(arrival).rests_on(arrived);
             cue.until(at + params.heartbeat * BEATS_SHOWN)
         })
     }
@@ -289,7 +291,7 @@ impl ReportInput<'_> {
                 }
                 ProcessEventKind::BecameLeader(_) if cues.len() == LEADERS_MAX => {
                     let text = tr!("The elections continue, and Raft elects yet another leader.");
-                    cues.push(Cue::new("elections-continue", at, text).until(self.now));
+                    cues.push(Cue::new(CueKind::ElectionsContinue, at, text).until(self.now));
                     break;
                 }
                 ProcessEventKind::BecameLeader(term) => {
@@ -310,7 +312,7 @@ impl ReportInput<'_> {
         election: Option<(NodeId, Time)>,
     ) -> Cue {
         let node = text::id(node);
-        let cue = |text| Cue::new("leader-elected", at, text).named(tr!("{node} leads"));
+        let cue = |text| Cue::new(CueKind::LeaderElected, at, text).named(tr!("{node} leads"));
         let outcome = tr!("Now {node} leads term {term}.");
         let Some((candidate, started)) = election else { return cue(outcome) };
         let (first, waiting_since) =
@@ -320,7 +322,8 @@ impl ReportInput<'_> {
             return cue(sentences(&start, &outcome)).rests_on(started);
         }
         let start = tr!("Node {first} heard no Raft leader and started an election.");
-        let silence = Fact::new("leader-not-heard").with("node", candidate).with("at", started);
+        let silence =
+            Fact::new(FactKind::LeaderNotHeard).with("node", candidate).with("at", started);
         cue(sentences(&start, &outcome)).stating(silence).rests_on(started)
     }
 }

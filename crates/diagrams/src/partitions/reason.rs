@@ -5,7 +5,7 @@ use super::record::ProcessEventKind;
 use super::report::ReportInput;
 use super::target::DetectorTarget;
 use super::text;
-use figure::{Fact, Reason, RunTarget, ServerPair};
+use figure::{Fact, FactKind, Reason, RunTarget, ServerPair};
 use i18n::tr;
 use machine::NodeId;
 use scene::Target;
@@ -48,7 +48,7 @@ impl ReportInput<'_> {
         );
         let crash = self.record.last_event(crashed, &ProcessEventKind::Crashed, self.now)?;
         let reason = Reason::new("crash", text, vec![process(crashed), detector]);
-        Some(reason.stating(Fact::new("node-down").with("node", crashed)).rests_on(crash))
+        Some(reason.stating(Fact::new(FactKind::NodeDown).with("node", crashed)).rests_on(crash))
     }
 
     fn false_suspicion_reason(&self, pair @ (by, of): (NodeId, NodeId)) -> Option<Reason> {

@@ -10,7 +10,8 @@ use super::system::{self, QuorumAnalysis};
 use super::{ENTRY, ViewId, draw, narration, overlap};
 use crate::kit::cluster::text::server;
 use crate::kit::cluster::{
-    ClientOperation, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, shared_view,
+    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
+    shared_view,
 };
 use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
@@ -149,8 +150,8 @@ impl ClusterDiagram for Register {
         })
     }
 
-    fn narrate(&self, params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> Vec<Cue> {
-        narration::narrate(params, run, report)
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        narration::narrate(at.params, at.run, &at.report)
     }
 
     fn reason(
@@ -162,9 +163,10 @@ impl ClusterDiagram for Register {
         narration::reason(params, report, headline)
     }
 
-    fn verdicts(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        let report = &at.report;
         let mut verdicts = vec![
-            overlap_verdict(params.texts.analysis()),
+            overlap_verdict(at.params.texts.analysis()),
             report.linearizability(),
             report.availability(),
         ];
@@ -182,7 +184,8 @@ impl ClusterDiagram for Register {
         verdicts
     }
 
-    fn metrics(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<Metric> {
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        let (params, report) = (at.params, &at.report);
         let count_reads = |only_stale: bool| {
             let answered =
                 report.operations().iter().filter(|operation| operation.answered_by(report.now));
@@ -203,7 +206,8 @@ impl ClusterDiagram for Register {
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
-    fn tasks(&self, params: &Params, report: &ClusterReport<'_>) -> Vec<(&'static str, bool)> {
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let (params, report) = (at.params, &at.report);
         let (settings, analysis) = (&params.values, params.texts.analysis());
         let all = NodeSet::first(settings.replicas as usize);
         let reads_need = |node: NodeId| !analysis.reads.is_quorum(all.without(node));

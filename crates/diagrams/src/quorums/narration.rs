@@ -7,7 +7,7 @@ use super::target::QuorumTarget;
 use crate::kit::cluster::text::{self, assignment, list};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
 use crate::kit::{remarks, request_cues};
-use figure::{Cause, Cue, Fact, Headline, Reason, Tone, sentences};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Headline, Reason, Tone, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
@@ -21,7 +21,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
         QuorumKind::Counts => tr!("Writes need {w} of the {n} replicas, and reads need {r}."),
         _ => tr!("Each request needs a quorum of the {n} replicas."),
     };
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, introduction)];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction)];
     // These replicas never catch up on their own, so a heal has no outcome.
     cues.extend(narrator.faults().into_iter().filter(|cue| !cue.is_outcome));
     let requested = request_cues::requested(&narrator, report);
@@ -92,7 +92,7 @@ fn gathering(
     // Reachable replicas may still be paused, so only their replies show that they are enough.
     let have_replied =
         replies::quorum(report, operation).is_some_and(|(_, it)| it.minus(reachable).is_empty());
-    let cue = |text: &str| Cue::new("gathering", at, text);
+    let cue = |text: &str| Cue::new(CueKind::Gathering, at, text);
     if reachable == NodeSet::first(report.servers()) || (is_enough && !have_replied) {
         // The request may have been lost on its way, so these sentences state only what it needs.
         return Some(cue(if is_read {
@@ -113,7 +113,7 @@ fn gathering(
         (false, false) => tr!("Only {names} can answer: too few for a write quorum."
             | "Only {names} can answer: too few for a write quorum." % count),
     };
-    let fact = Fact::new("reachable").with("node", home).with("peers", ids(reachable));
+    let fact = Fact::new(FactKind::Reachable).with("node", home).with("peers", ids(reachable));
     Some(cue(&text).stating(fact))
 }
 
@@ -126,7 +126,7 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
     let (kind, text, name) = if let Some((_, newer)) = report.newer_value(read) {
         // A newer value can also lose to the old one, wherever it is stored.
         let causes = report.cause(read)?.basis.causes;
-        if count > 0 || causes.iter().all(|cause| cause.kind != "missed-write") {
+        if count > 0 || causes.iter().all(|cause| cause.kind != FactKind::MissedWrite) {
             return None;
         }
         let text = tr!(
@@ -136,20 +136,20 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
             newer = assignment(read.op.key(), newer),
             write = report.group(used.write),
         );
-        ("stale-read", text, tr!("stale read"))
+        (CueKind::StaleRead, text, tr!("stale read"))
     } else if count == 0 {
         let text = tr!(
             "{client} gets {value} by luck: the quorums share no replica, but the value has spread."
         );
-        ("lucky-read", text, "")
+        (CueKind::LuckyRead, text, "")
     } else if must_overlap(params) {
         let text = tr!("{client} gets {value}, because {shared} is in both quorums."
             | "{client} gets {value}, because {shared} are in both quorums." % count);
-        ("read-result", text, tr!("request" => "read"))
+        (CueKind::ReadResult, text, tr!("request" => "read"))
     } else {
         let text = tr!("{client} gets {value} by luck: {shared} happens to be in both quorums."
             | "{client} gets {value} by luck: {shared} happen to be in both quorums." % count);
-        ("lucky-read", text, "")
+        (CueKind::LuckyRead, text, "")
     };
     let [written, answered] = used.times;
     let cue = Cue::new(kind, read.ended?, text).stating(used.fact);

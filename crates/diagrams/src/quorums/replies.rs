@@ -1,7 +1,7 @@
 //! The quorums that requests really used, as their coordinators have recorded them.
 
 use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
-use figure::Fact;
+use figure::{Fact, FactKind};
 use machine::{NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{Reason, Source};
@@ -44,14 +44,18 @@ impl UsedQuorums {
         let earlier = earlier.filter(|write| write.answered_by(request.invoked))?;
         let ((written, write), (at, read)) = (quorum(report, earlier)?, quorum(report, request)?);
         let is_disjoint = read.intersection(write).is_empty();
-        let fact = Fact::new(if is_disjoint { "quorums-disjoint" } else { "quorums-overlap" })
-            .with("client", report.names.name(request.id.client))
-            .with("operation", request.id.number)
-            .with("node", report.home(request.id.client))
-            .with("peers", ids(read))
-            .with("value", value)
-            .with("write-quorum", ids(write))
-            .with("at", at);
+        let fact = Fact::new(if is_disjoint {
+            FactKind::QuorumsDisjoint
+        } else {
+            FactKind::QuorumsOverlap
+        })
+        .with("client", report.names.name(request.id.client))
+        .with("operation", request.id.number)
+        .with("node", report.home(request.id.client))
+        .with("peers", ids(read))
+        .with("value", value)
+        .with("write-quorum", ids(write))
+        .with("at", at);
         // An overlap explains nothing if the replica has lost its disk since the write.
         let shared = read.intersection(write);
         let has_lost_disk = report.record.events.iter().any(|event| {

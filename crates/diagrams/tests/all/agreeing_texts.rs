@@ -7,7 +7,7 @@ use machine::Time;
 use scene::metrics::text_width;
 use scene::{Anchor, Item, Rect, Scene, Target};
 
-fn scene(figure: &mut dyn Figure, view: &str, width: f32) -> Scene {
+fn scene(figure: &mut Figure, view: &str, width: f32) -> Scene {
     let view = figure.entry().view_index(Some(view)).expect("a view");
     let mut scene = Scene::default();
     let height = if width < 400.0 { 330.0 } else { 460.0 };
@@ -16,7 +16,7 @@ fn scene(figure: &mut dyn Figure, view: &str, width: f32) -> Scene {
 }
 
 /// Returns the texts of a view, one in each line.
-pub fn picture(figure: &mut dyn Figure, view: &str) -> String {
+pub fn picture(figure: &mut Figure, view: &str) -> String {
     let texts = scene(figure, view, 902.0).items.into_iter().filter_map(|item| match item {
         Item::Text { text, .. } => Some(text.replace('\u{a0}', " ")),
         _ => None,
@@ -24,16 +24,16 @@ pub fn picture(figure: &mut dyn Figure, view: &str) -> String {
     texts.collect::<Vec<_>>().join("\n")
 }
 
-pub fn caption(figure: &dyn Figure) -> String {
+pub fn caption(figure: &Figure) -> String {
     figure.narration().cue_at(figure.now()).expect("a cue").text.replace('\u{a0}', " ")
 }
 
-pub fn explanation(figure: &dyn Figure) -> String {
+pub fn explanation(figure: &Figure) -> String {
     figure.report().explanation.expect("an explanation").cause.replace('\u{a0}', " ")
 }
 
 /// Opens a diagram's page, and changes one setting as its control does.
-pub fn after_change(diagram: &str, id: &str, value: &str) -> Box<dyn Figure> {
+pub fn after_change(diagram: &str, id: &str, value: &str) -> Figure {
     let mut figure = opening(diagram);
     let now = figure.now();
     let moment = figure.adjust(id, value).moment;
@@ -43,7 +43,7 @@ pub fn after_change(diagram: &str, id: &str, value: &str) -> Box<dyn Figure> {
 }
 
 /// Presses a button, and plays to its consequence.
-fn press(figure: &mut dyn Figure, id: ActionId) {
+fn press(figure: &mut Figure, id: ActionId) {
     let mut buttons = figure.menu(&Target::default()).into_iter();
     let button = buttons.find(|item| item.id == Some(id)).expect("the button");
     assert_eq!(figure.apply_action(&button.action), Ok(()));
@@ -66,18 +66,18 @@ fn menus_start_with_plain_actions() {
 #[test]
 fn a_partition_on_the_latency_map_replays_the_read() {
     let mut figure = opening("latency");
-    press(figure.as_mut(), ActionId::Partition);
+    press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
     let failure =
         "The linearizable read fails after 2 s. The partition blocked the request from C to A.";
-    assert_eq!(caption(figure.as_ref()), failure);
+    assert_eq!(caption(&figure), failure);
     for view in ["curve", "map"] {
-        assert!(!picture(figure.as_mut(), view).contains("295 ms"), "{view}");
+        assert!(!picture(&mut figure, view).contains("295 ms"), "{view}");
     }
-    assert!(picture(figure.as_mut(), "curve").contains("faults in the bold row only"));
-    press(figure.as_mut(), ActionId::Heal);
+    assert!(picture(&mut figure, "curve").contains("faults in the bold row only"));
+    press(&mut figure, ActionId::Heal);
     assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
-    assert_eq!(caption(figure.as_ref()), "The linearizable read returns x = 2 after 295 ms.");
+    assert_eq!(caption(&figure), "The linearizable read returns x = 2 after 295 ms.");
 }
 
 #[test]
@@ -90,7 +90,7 @@ fn a_partition_before_the_read_happens_at_the_playhead() {
 #[test]
 fn no_route_crosses_a_region_name_on_a_phone() {
     let mut figure = opening("latency");
-    let scene = scene(figure.as_mut(), "curve", 368.0);
+    let scene = scene(&mut figure, "curve", 368.0);
     let centre = |name: &str| {
         let hit = scene.hits.iter().find(|hit| hit.target.as_str() == name);
         hit.expect(name).rect.center()
@@ -123,10 +123,10 @@ fn a_gap_of_zero_is_called_just_before() {
     figure.seek(figure.narration().consequence(Time::ms(950)));
     let read = Action::Intervene("ic2-0".to_owned());
     assert_eq!(figure.apply_action(&read), Ok(()));
-    finish(figure.as_mut());
+    finish(&mut figure);
     let sentence = figure.report().headline.sentence;
     assert!(sentence.ends_with("had finished just before."), "{sentence}");
-    assert!(!picture(figure.as_mut(), "cluster").contains("finished 0"));
+    assert!(!picture(&mut figure, "cluster").contains("finished 0"));
 }
 
 #[test]
@@ -145,40 +145,40 @@ fn the_result_counts_every_failed_request_of_the_picture() {
 #[test]
 fn frontier_has_only_the_averaged_latencies() {
     let mut figure = opening("frontier");
-    assert_eq!(caption(figure.as_ref()), "The slowest read of this run starts in Singapore.");
-    let map = picture(figure.as_mut(), "map");
+    assert_eq!(caption(&figure), "The slowest read of this run starts in Singapore.");
+    let map = picture(&mut figure, "map");
     assert!(map.contains("Singapore waited for Virginia") && !map.contains(" took "), "{map}");
 }
 
 #[test]
 fn modes_states_each_number_once() {
     let mut figure = after_change("modes", "wait", "5s");
-    assert!(picture(figure.as_mut(), "promises").contains("Normal\nnever returns stale data"));
-    assert!(!explanation(figure.as_ref()).contains("1.5 s"));
+    assert!(picture(&mut figure, "promises").contains("Normal\nnever returns stale data"));
+    assert!(!explanation(&figure).contains("1.5 s"));
     let figure = after_change("modes", "wait", "20ms");
-    assert!(!explanation(figure.as_ref()).contains("false alarms"));
+    assert!(!explanation(&figure).contains("false alarms"));
 }
 
 #[test]
 fn partitions_draws_the_other_nodes_that_its_result_counts() {
     let mut figure = opening("partitions");
     assert!(figure.report().headline.sentence.contains("also suspects 3 other"));
-    assert!(picture(figure.as_mut(), "faults").contains("A also suspects C, D and E"));
+    assert!(picture(&mut figure, "faults").contains("A also suspects C, D and E"));
 }
 
 #[test]
 fn a_lease_that_its_holder_cannot_use_is_marked() {
     let mut figure = run("evidence?buffer=200ms&jitter=0%&pace=manual&len=4s&lat=500ms");
-    assert!(picture(figure.as_mut(), "lifecycle").contains("cannot rely on it"));
-    assert!(!picture(opening("evidence").as_mut(), "lifecycle").contains("cannot rely on it"));
+    assert!(picture(&mut figure, "lifecycle").contains("cannot rely on it"));
+    assert!(!picture(&mut opening("evidence"), "lifecycle").contains("cannot rely on it"));
 }
 
 #[test]
 fn a_caption_names_its_subject() {
     let figure = after_change("pacelc", "p", "available");
-    assert!(caption(figure.as_ref()).starts_with("The read from Seattle is stale"));
+    assert!(caption(&figure).starts_with("The read from Seattle is stale"));
     assert_eq!(
-        explanation(after_change("layers", "loss", "off").as_ref()),
+        explanation(&after_change("layers", "loss", "off")),
         "You now assume reliable links. The limits “slow or crashed” and “CAP” no longer apply."
     );
 }
@@ -186,9 +186,9 @@ fn a_caption_names_its_subject() {
 #[test]
 fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
     let mut figure = after_change("guardian", "loss", "50%");
-    let cause = explanation(figure.as_ref());
+    let cause = explanation(&figure);
     assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
-    let texts = picture(figure.as_mut(), "comparison");
+    let texts = picture(&mut figure, "comparison");
     for expected in ["a leader lacked a committed entry", "lacked an entry", "wins term"] {
         assert!(texts.contains(expected), "{expected}: {texts}");
     }
@@ -199,8 +199,8 @@ fn a_phone_draws_the_lost_packet_that_stalls_a_stream() {
     let mut figure = run("hol?loss=30%&ev=d20@0");
     for ms in (300..1500).step_by(25) {
         figure.seek(Time::ms(ms));
-        let stalled = picture(figure.as_mut(), "streams").matches("by its own loss").count();
-        let hits = scene(figure.as_mut(), "streams", 368.0).hits;
+        let stalled = picture(&mut figure, "streams").matches("by its own loss").count();
+        let hits = scene(&mut figure, "streams", 368.0).hits;
         let lost = hits.iter().filter(|hit| hit.symbol == "lost");
         let mut rows: Vec<f32> = lost.map(|hit| hit.rect.y).collect();
         rows.dedup();
@@ -211,14 +211,14 @@ fn a_phone_draws_the_lost_packet_that_stalls_a_stream() {
 #[test]
 fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
     let mut figure = after_change("evidence", "crash", "60");
-    assert!(explanation(figure.as_ref()).ends_with("skips the pause."));
-    assert!(picture(figure.as_mut(), "lifecycle").contains("crashed"));
+    assert!(explanation(&figure).ends_with("skips the pause."));
+    assert!(picture(&mut figure, "lifecycle").contains("crashed"));
     let figure = after_change("evidence", "crash", "24");
-    assert!(explanation(figure.as_ref()).contains("The crash ended the pause"));
+    assert!(explanation(&figure).contains("The crash ended the pause"));
 }
 
 #[test]
 fn a_caption_before_the_first_crash_names_that_crash() {
-    let text = caption(after_change("quorums", "crash", "33").as_ref());
+    let text = caption(&after_change("quorums", "crash", "33"));
     assert!(text.ends_with("The first crash comes after this answer: D is still up."), "{text}");
 }

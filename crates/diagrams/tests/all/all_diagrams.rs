@@ -11,7 +11,7 @@ use scene::{Scene, Target};
 
 const FRAME: Frame = Frame { width: 915.0, height: 480.0, view: None, zoom: 1.0 };
 
-fn finished(entry: &Entry, query: &str) -> Box<dyn Figure> {
+fn finished(entry: &Entry, query: &str) -> Figure {
     let (link, warnings) = Link::parse(&format!("{}?{query}", entry.id));
     assert_eq!(warnings, [], "{query}");
     let mut figure = entry.open(&link);
@@ -20,7 +20,7 @@ fn finished(entry: &Entry, query: &str) -> Box<dyn Figure> {
 }
 
 /// Like `finished`, but opens the workbench of `layers`, because its map runs no protocol.
-fn with_protocol(entry: &Entry, query: &str) -> Box<dyn Figure> {
+fn with_protocol(entry: &Entry, query: &str) -> Figure {
     let bench = if entry.id == "layers" { "show=pbft&" } else { "" };
     finished(entry, &format!("{bench}{query}"))
 }
@@ -36,7 +36,7 @@ fn queries(entry: &Entry) -> Vec<String> {
     [String::new()].into_iter().chain(examples).collect()
 }
 
-fn warning_texts(figure: &dyn Figure) -> Vec<String> {
+fn warning_texts(figure: &Figure) -> Vec<String> {
     figure
         .warnings()
         .iter()
@@ -45,7 +45,7 @@ fn warning_texts(figure: &dyn Figure) -> Vec<String> {
 }
 
 /// Returns the targets of the whole picture and of each view, and the figure's own target.
-fn targets(figure: &mut dyn Figure) -> Vec<Target> {
+fn targets(figure: &mut Figure) -> Vec<Target> {
     let views = figure.entry().views.len();
     let mut targets = vec![Target::default()];
     for view in [None].into_iter().chain((0..views).map(Some)) {
@@ -59,7 +59,7 @@ fn targets(figure: &mut dyn Figure) -> Vec<Target> {
 }
 
 /// Returns the code and the menu label of each intervention that is offered at the playhead.
-fn offered(figure: &mut dyn Figure) -> Vec<(String, String)> {
+fn offered(figure: &mut Figure) -> Vec<(String, String)> {
     let targets = targets(figure);
     let menu = targets.iter().flat_map(|target| figure.menu(target)).collect::<Vec<_>>();
     let code = |action: &Action| match action {
@@ -70,7 +70,7 @@ fn offered(figure: &mut dyn Figure) -> Vec<(String, String)> {
 }
 
 /// Returns the middle of the run, rounded down to a whole step if the diagram counts steps.
-fn middle(figure: &dyn Figure) -> Time {
+fn middle(figure: &Figure) -> Time {
     let second = Time::s(1).as_us();
     let half = figure.end().as_us() / 2;
     Time::us(if figure.entry().clock == Clock::Time { half } else { half / second * second })
@@ -81,7 +81,7 @@ fn a_playhead_after_the_end_is_clamped_with_a_warning() {
     for entry in selected() {
         let figure = finished(entry, "t=99999");
         assert_eq!(figure.now(), figure.end(), "{}", entry.id);
-        let warnings = warning_texts(figure.as_ref());
+        let warnings = warning_texts(&figure);
         assert!(warnings.iter().any(|text| text.starts_with("t: ")), "{}: {warnings:?}", entry.id);
     }
 }
@@ -90,16 +90,16 @@ fn a_playhead_after_the_end_is_clamped_with_a_warning() {
 fn late_and_invalid_interventions_cause_warnings() {
     for entry in selected() {
         let mut figure = with_protocol(entry, "");
-        figure.seek(middle(figure.as_ref()));
-        let Some((code, _)) = offered(figure.as_mut()).into_iter().next() else {
+        figure.seek(middle(&figure));
+        let Some((code, _)) = offered(&mut figure).into_iter().next() else {
             panic!("{} offers no intervention", entry.id)
         };
         let late = with_protocol(entry, &format!("ev={code}@9000"));
-        let warnings = warning_texts(late.as_ref());
+        let warnings = warning_texts(&late);
         assert!(warnings.iter().any(|text| text.contains(&format!("{code}@9000"))), "{warnings:?}");
 
         let invalid = with_protocol(entry, "ev=?!@0");
-        let warnings = warning_texts(invalid.as_ref());
+        let warnings = warning_texts(&invalid);
         assert!(
             warnings.iter().any(|text| text.contains("left out")),
             "{}: {warnings:?}",
@@ -117,7 +117,7 @@ fn a_run_stops_at_the_event_limit_with_a_warning() {
         while figure.work(10_000) {}
         // A state graph or an inherently short run does not reach this limit.
         if figure.computed_until() < figure.end() {
-            let warnings = warning_texts(figure.as_ref());
+            let warnings = warning_texts(&figure);
             assert!(
                 warnings.iter().any(|text| text.contains("too large")),
                 "{}: {warnings:?}",
@@ -190,7 +190,7 @@ fn a_linearizable_run_has_no_stale_reads() {
 fn a_request_to_a_process_that_accepts_none_causes_a_warning() {
     for entry in ENTRIES.iter().filter(|entry| entry.clock == Clock::Time) {
         let figure = finished(entry, "ev=iA-0@0.1");
-        assert!(!warning_texts(figure.as_ref()).is_empty(), "{}", entry.id);
+        assert!(!warning_texts(&figure).is_empty(), "{}", entry.id);
     }
 }
 
@@ -199,10 +199,10 @@ fn a_request_to_a_process_that_accepts_none_causes_a_warning() {
 fn an_intervention_has_a_consistent_label_and_can_be_undone() {
     for entry in selected() {
         let mut figure = with_protocol(entry, "");
-        let moment = middle(figure.as_ref());
+        let moment = middle(&figure);
         figure.seek(moment);
         let (before, hash) = (figure.link(false).to_string(), figure.hash());
-        for (code, label) in offered(figure.as_mut()).into_iter().take(12) {
+        for (code, label) in offered(&mut figure).into_iter().take(12) {
             let mut figure = with_protocol(entry, "");
             figure.seek(moment);
             figure
@@ -225,8 +225,8 @@ fn an_intervention_has_a_consistent_label_and_can_be_undone() {
 fn a_redundant_intervention_is_rejected_and_changes_nothing() {
     for entry in selected() {
         let mut figure = with_protocol(entry, "");
-        figure.seek(middle(figure.as_ref()));
-        let cut = offered(figure.as_mut()).into_iter().find(|(code, _)| code.starts_with('k'));
+        figure.seek(middle(&figure));
+        let cut = offered(&mut figure).into_iter().find(|(code, _)| code.starts_with('k'));
         let Some((code, _)) = cut else { continue };
         figure.apply_action(&Action::Intervene(code.clone())).expect("a cut");
         let (link, now) = (figure.link(true).to_string(), figure.now());
@@ -251,9 +251,9 @@ fn menus_are_short_and_labelled_and_view_actions_can_be_applied() {
     for entry in selected() {
         for query in queries(entry) {
             let mut figure = finished(entry, &query);
-            let moment = middle(figure.as_ref());
+            let moment = middle(&figure);
             figure.seek(moment);
-            for target in targets(figure.as_mut()) {
+            for target in targets(&mut figure) {
                 let menu = figure.menu(&target);
                 let first = menu.iter().filter(|item| item.level == MenuLevel::First).count();
                 assert!(menu.is_empty() || (1..=3).contains(&first), "{}: {menu:?}", entry.id);
@@ -283,7 +283,7 @@ fn a_link_reproduces_its_run() {
             let mut reopened = entry.open(&parsed);
             assert_eq!(reopened.hash(), figure.hash(), "{link}");
             assert_eq!(reopened.link(true).to_string(), link);
-            assert_eq!(warning_texts(reopened.as_ref()), [""; 0], "{link}");
+            assert_eq!(warning_texts(&reopened), [""; 0], "{link}");
         }
     }
 }
@@ -354,11 +354,7 @@ fn a_bivalence_game_that_is_too_large_disables_timeouts_with_a_warning() {
     let entry = ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram");
     let mut figure = entry.open(&Link::parse("bivalence?coin=early&clocks=on").0);
     while figure.work(10_000) {}
-    assert!(
-        warning_texts(figure.as_ref())
-            .iter()
-            .any(|text| text.contains("Timeouts are switched off"))
-    );
+    assert!(warning_texts(&figure).iter().any(|text| text.contains("Timeouts are switched off")));
     assert_eq!(figure.param_value("clocks").as_deref(), Some("off"));
 }
 
@@ -396,7 +392,7 @@ fn dragging_the_point_in_evidence_cost_sets_the_lifetime() {
 }
 
 /// Finishes all work, and returns one line for each metric, verdict and text alternative row.
-fn final_results(figure: &mut dyn Figure) -> Vec<String> {
+fn final_results(figure: &mut Figure) -> Vec<String> {
     figure::image::run_to_end(figure);
     figure.seek(figure.end());
     let report = figure.report();
@@ -423,7 +419,7 @@ fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
             _ => "",
         };
         let mut figure = finished(entry, query);
-        final_results(figure.as_mut());
+        final_results(&mut figure);
         for spec in seeds::cases(entry.specs, entry.number.into()) {
             let current = spec.parse(&figure.param_value(spec.id).unwrap_or_default(), 0).0;
             let other = if current > spec.min {
@@ -433,13 +429,9 @@ fn after_any_control_change_a_figure_has_the_same_results_as_its_link() {
             };
             drop(figure.set_param(spec.id, &spec.text(other)));
             let link = figure.link(false);
-            assert_eq!(
-                final_results(figure.as_mut()),
-                final_results(entry.open(&link).as_mut()),
-                "{link}"
-            );
+            assert_eq!(final_results(&mut figure), final_results(&mut entry.open(&link)), "{link}");
             drop(figure.set_param(spec.id, &spec.text(current)));
-            final_results(figure.as_mut());
+            final_results(&mut figure);
         }
     }
 }

@@ -9,7 +9,7 @@ use params::Link;
 use scene::{Glide, Item, Scene, Target};
 
 /// Returns the log lines of the deliveries since the last call, without those of verdict changes.
-fn deliveries(figure: &mut dyn Figure) -> Vec<String> {
+fn deliveries(figure: &mut Figure) -> Vec<String> {
     let lines = figure.take_log_lines().into_iter().map(|line| line.text);
     lines.filter(|line| !line.starts_with("decided")).collect()
 }
@@ -18,7 +18,7 @@ fn entry() -> &'static Entry {
     diagrams::ENTRIES.iter().find(|entry| entry.id == "bivalence").expect("the diagram")
 }
 
-fn computed(link: &str) -> Box<dyn Figure> {
+fn computed(link: &str) -> Figure {
     let mut figure = entry().open(&Link::parse(link).0);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
@@ -36,7 +36,7 @@ fn is_completed(report: &Report, task: &str) -> bool {
 }
 
 /// Returns the intervention code and the label of each event that is deliverable at the playhead.
-fn pending_events(figure: &mut dyn Figure) -> Vec<(String, String)> {
+fn pending_events(figure: &mut Figure) -> Vec<(String, String)> {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
@@ -70,7 +70,7 @@ fn staying_bivalent_for_twelve_deliveries_completes_the_task() {
     assert_eq!(figure.end(), Time::ZERO, "it is the reader's turn");
     for step in 1..=12 {
         assert!(!is_completed(&figure.report(), "twelve"));
-        let events = pending_events(figure.as_mut());
+        let events = pending_events(&mut figure);
         let bivalent =
             events.iter().find(|(_, label)| label.ends_with("both decisions stay possible"));
         let (code, label) = bivalent.expect("an event that preserves bivalence");
@@ -126,11 +126,11 @@ fn the_shortest_path_to_a_decision_completes_the_task_only_if_played_manually() 
     assert!(!is_completed(&report, "shortest"), "the path was played automatically");
     assert!(figure.apply_action(&intervene("d0")).is_err(), "the run has ended");
 
-    let path = deliveries(figure.as_mut());
+    let path = deliveries(&mut figure);
     let mut manual = computed("bivalence?player=hand");
     for delivery in &path {
         assert!(!is_completed(&manual.report(), "shortest"));
-        let events = pending_events(manual.as_mut());
+        let events = pending_events(&mut manual);
         let matches_delivery =
             |label: &str| label.split(": ").next().is_some_and(|name| delivery.contains(name));
         let (code, _) = events.iter().find(|(_, label)| matches_delivery(label)).expect(delivery);
@@ -146,7 +146,7 @@ fn a_reader_can_find_a_fair_infinite_run() {
     let mut last_step_of = [0; 3];
     let mut step = 0;
     while !is_completed(&figure.report(), "endless") {
-        let mut bivalent = pending_events(figure.as_mut());
+        let mut bivalent = pending_events(&mut figure);
         bivalent.retain(|(_, label)| label.ends_with("both decisions stay possible"));
         let receiver = |label: &str| usize::from(label.as_bytes()[1] - b'1');
         bivalent.sort_by_key(|(_, label)| last_step_of[receiver(label)]);
@@ -164,7 +164,7 @@ fn delaying_a_deciding_message_completes_the_task() {
     let mut figure = computed("bivalence?player=hand");
     while !is_completed(&figure.report(), "wait") {
         assert!(figure.now() < Time::s(30));
-        let events = pending_events(figure.as_mut());
+        let events = pending_events(&mut figure);
         let stays_bivalent = |label: &str| label.ends_with("both decisions stay possible");
         let deciding_receiver =
             events.iter().find(|(_, label)| !stays_bivalent(label)).map(|(_, label)| &label[..2]);
@@ -190,7 +190,7 @@ fn a_run_stops_with_a_warning_at_an_impossible_delivery() {
     assert_eq!(warnings.len(), 1, "{warnings:?}");
     assert!(warnings[0].contains("delivery 1"), "{warnings:?}");
     assert!(computed("bivalence?ev=zz@1,12@x").warnings().len() == 2);
-    assert!(!pending_events(figure.as_mut()).is_empty());
+    assert!(!pending_events(&mut figure).is_empty());
 }
 
 #[test]
@@ -231,7 +231,7 @@ fn the_main_picture_shows_both_univalent_successors_of_each_bivalent_configurati
     let mut figure = computed("bivalence");
     figure.seek(Time::s(12));
     for (size, expected) in SIZES.into_iter().zip([5, 4, 2]) {
-        let hits = draw(figure.as_mut(), 0, size).hits;
+        let hits = draw(&mut figure, 0, size).hits;
         let count = |symbol: &str, suffix: &str| {
             hits.iter().filter(|hit| hit.symbol == symbol && hit.label.ends_with(suffix)).count()
         };
@@ -249,7 +249,7 @@ fn the_bands_keep_their_size_while_the_run_leaves_the_bivalent_one() {
     let mut bands = Vec::new();
     for step in 0..=15 {
         figure.seek(Time::s(step));
-        let mut items = draw(figure.as_mut(), 0, SIZES[2]).items;
+        let mut items = draw(&mut figure, 0, SIZES[2]).items;
         items.retain(|item| matches!(item, Item::Rect { rect, .. } if rect.w > 200.0));
         bands.push(items);
     }
@@ -277,14 +277,14 @@ fn a_glide_starts_at_the_previous_step_and_only_the_player_sets_it() {
 fn the_picture_names_the_scheduler_that_has_taken_over() {
     let mut figure = computed("bivalence?t=12");
     figure.apply_action(&intervene("c")).expect("a random order");
-    let texts = main_texts(figure.as_mut()).join(" ");
+    let texts = main_texts(&mut figure).join(" ");
     assert!(texts.contains("random order") && !texts.contains("adversary"), "{texts}");
 }
 
 #[test]
 fn the_state_graph_calls_a_loop_endless_only_once_the_adversary_has_closed_it() {
     for (link, is_endless) in [("t=11", false), ("t=12", true), ("coin=common&t=24", false)] {
-        let items = draw(computed(&format!("bivalence?{link}")).as_mut(), 4, SIZES[0]).items;
+        let items = draw(&mut computed(&format!("bivalence?{link}")), 4, SIZES[0]).items;
         let is_note = |item| matches!(item, Item::Text { text, .. } if text.contains("forever"));
         assert_eq!(items.into_iter().any(is_note), is_endless, "{link}");
     }
@@ -441,7 +441,7 @@ fn an_eventually_accurate_detector_beats_the_adversary() {
     let (mut previous_step, mut suspicions) = (Time::ZERO, 0);
     for lessons::Step { at, caption: text, .. } in &example.steps() {
         figure.seek(*at);
-        let log = deliveries(figure.as_mut());
+        let log = deliveries(&mut figure);
         assert_eq!(log.len() as u64, (at.as_us() - previous_step.as_us()) / 1_000_000);
         previous_step = *at;
         let words: Vec<&str> = text.split([' ', ',', ';', '.', ':']).collect();
@@ -475,7 +475,7 @@ fn an_eventually_accurate_detector_beats_the_adversary() {
 #[test]
 fn a_suspicion_names_the_suspected_process() {
     let mut figure = computed("bivalence?protocol=chandra-toueg&player=hand&crashed=p1");
-    let codes: Vec<(String, String)> = pending_events(figure.as_mut());
+    let codes: Vec<(String, String)> = pending_events(&mut figure);
     assert!(
         codes.iter().any(|(code, label)| code == "25" && label.starts_with("p2 suspects p1: "))
     );
@@ -495,7 +495,7 @@ fn a_suspicion_names_the_suspected_process() {
 fn inputs_that_fix_the_outcome_are_named_and_bivalent_inputs_are_offered() {
     let mut figure = crate::slider_helpers::adjusted("bivalence?len=30", "coin=parity");
     assert!(figure.report().headline.sentence.ends_with("1 1 0 allowed no other value."));
-    crate::slider_helpers::apply_cure(figure.as_mut(), "one bivalent start");
+    crate::slider_helpers::apply_cure(&mut figure, "one bivalent start");
     assert_eq!(figure.report().headline.title, "Still bivalent");
 }
 

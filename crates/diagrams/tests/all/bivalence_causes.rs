@@ -14,7 +14,7 @@ fn step(claim: &Claim<'_>, field: &str) -> Time {
 /// Returns the decisions in a trace, each as its time, its process and its value.
 fn decisions(trace: &[TraceEvent]) -> Vec<(Time, &str, &str)> {
     let facts = trace.iter().flat_map(|event| event.details.iter().map(|fact| (event.at, fact)));
-    let decisions = facts.filter(|(_, fact)| fact.kind == "decide");
+    let decisions = facts.filter(|(_, fact)| fact.kind.id() == "decide");
     decisions.filter_map(|(at, it)| Some((at, it.field("node")?, it.field("value")?))).collect()
 }
 
@@ -24,7 +24,7 @@ fn payload(event: &TraceEvent) -> &str {
 }
 
 /// Returns the values that the state machines can be made to decide after the time `at`.
-fn decidable(figure: &mut dyn Figure, at: Time) -> Vec<&'static str> {
+fn decidable(figure: &mut Figure, at: Time) -> Vec<&'static str> {
     let decides = |value: &&str| {
         figure.seek(at);
         let mut trace = Vec::new();
@@ -56,7 +56,7 @@ fn threat_was_avoided(claim: &Claim<'_>) -> bool {
         return false;
     }
     let (after, value) = (at + Time::s(1), claim.field("value"));
-    let values = decidable(figure.as_mut(), after);
+    let values = decidable(&mut figure, after);
     if !values.is_empty() {
         return values == [value];
     }
@@ -95,8 +95,8 @@ fn delivery_settled(claim: &Claim<'_>) -> bool {
     let mut figure = open(&claim.figure.link(false).to_string());
     while figure.work(10_000) {}
     let at = step(claim, "step");
-    decidable(figure.as_mut(), at) == [claim.field("value")]
-        && decidable(figure.as_mut(), at - Time::s(1)) == ["0", "1"]
+    decidable(&mut figure, at) == [claim.field("value")]
+        && decidable(&mut figure, at - Time::s(1)) == ["0", "1"]
 }
 
 /// The process decided 1, another decided 0, and no input 0 reached the first before its decision.
@@ -116,7 +116,7 @@ fn input_was_missed(claim: &Claim<'_>) -> bool {
 }
 
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "threat-avoided" => threat_was_avoided(claim),
         "state-repeats" => state_repeats(claim),
         "settling-delivery" => delivery_settled(claim),

@@ -15,17 +15,17 @@ fn entry() -> &'static Entry {
 }
 
 /// Opens a link, and computes and checks its whole run.
-fn computed(link: &str) -> Box<dyn Figure> {
+fn computed(link: &str) -> Figure {
     let mut figure = entry().open(&Link::parse(link).0);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure
 }
 
-fn finish(figure: &mut dyn Figure) {
+fn finish(figure: &mut Figure) {
     while figure.work(10_000) {}
 }
 
-fn report_at(figure: &mut dyn Figure, seconds: f64) -> Report {
+fn report_at(figure: &mut Figure, seconds: f64) -> Report {
     figure.seek(Time::us((seconds * 1e6) as u64));
     figure.report()
 }
@@ -37,9 +37,9 @@ fn is_completed(report: &Report, task: &str) -> bool {
 #[test]
 fn an_available_store_answers_on_both_sides_and_violates_linearizability() {
     let mut cap = computed("cap");
-    let before = report_at(cap.as_mut(), 0.99);
+    let before = report_at(&mut cap, 0.99);
     assert_eq!(status(&before, "linearizable"), VerdictStatus::Holds);
-    let during = report_at(cap.as_mut(), 2.4);
+    let during = report_at(&mut cap, 2.4);
     assert_eq!(status(&during, "linearizable"), VerdictStatus::Violated);
     assert_eq!(status(&during, "available"), VerdictStatus::Holds);
     assert_eq!(metric_text(&during, "availability-smaller"), "100");
@@ -53,7 +53,7 @@ fn an_available_store_answers_on_both_sides_and_violates_linearizability() {
     assert!(
         during.marks.iter().any(|mark| mark.kind == MarkKind::Verdict && mark.at == violated_at)
     );
-    let healed = report_at(cap.as_mut(), 4.0);
+    let healed = report_at(&mut cap, 4.0);
     assert_eq!(status(&healed, "converged"), VerdictStatus::Holds);
     let converged =
         healed.verdicts.iter().find(|verdict| verdict.id == "converged").expect("the verdict");
@@ -67,7 +67,7 @@ fn an_available_store_answers_on_both_sides_and_violates_linearizability() {
 #[test]
 fn a_consistent_store_refuses_on_the_smaller_side() {
     let mut cap = computed("cap?mode=cp");
-    let during = report_at(cap.as_mut(), 2.4);
+    let during = report_at(&mut cap, 2.4);
     assert_eq!(status(&during, "linearizable"), VerdictStatus::Holds);
     assert_eq!(status(&during, "available"), VerdictStatus::Violated);
     assert_eq!(metric_text(&during, "availability-larger"), "100");
@@ -79,7 +79,7 @@ fn a_consistent_store_refuses_on_the_smaller_side() {
 #[test]
 fn without_a_majority_no_side_makes_progress() {
     let mut cap = computed("cap?mode=cp&part=middle&at=1s&for=2s");
-    let during = report_at(cap.as_mut(), 2.9);
+    let during = report_at(&mut cap, 2.9);
     assert_eq!(metric_text(&during, "availability-smaller"), "0");
     assert_eq!(status(&during, "linearizable"), VerdictStatus::Holds);
 }
@@ -99,11 +99,11 @@ fn each_task_can_be_completed() {
         ("strict", &inversion),
     ];
     for (task, link) in links {
-        let report = report_at(computed(link).as_mut(), 10.0);
+        let report = report_at(&mut computed(link), 10.0);
         assert!(is_completed(&report, task), "{task} by {link}");
     }
     for link in ["cap?part=none", "cap?mode=cp&part=none"] {
-        let healthy = report_at(computed(link).as_mut(), 4.0);
+        let healthy = report_at(&mut computed(link), 4.0);
         assert!(healthy.tasks.iter().all(|(_, done)| !done), "every task needs a fault: {link}");
     }
 }
@@ -114,7 +114,7 @@ fn disk_loss_breaks_raft_and_the_verdict_names_the_cause() {
     let ev = "pDE@1,xA@1.6,xB@1.6,xC@1.6,wA@1.65,wB@1.65,wC@1.65,h@1.7";
     let report = |seed: u32, ev: &str| {
         let link = format!("cap?mode=cp&part=none&len=5s&rate=20&seed={seed}&ev={ev}");
-        report_at(computed(&link).as_mut(), 5.0)
+        report_at(&mut computed(&link), 5.0)
     };
     let (mut lost, mut explanations) = (0, Vec::new());
     for seed in 0..20 {
@@ -143,7 +143,7 @@ fn each_proof_example_violates_either_linearizability_or_availability() {
         let mut cap = computed(&format!("cap?{}", example.query()));
         let end = cap.end();
         assert!(example.steps().iter().all(|step| step.at <= end));
-        let report = report_at(cap.as_mut(), 60.0);
+        let report = report_at(&mut cap, 60.0);
         (status(&report, "linearizable"), status(&report, "available"))
     });
     assert_eq!(verdicts[0], (VerdictStatus::Violated, VerdictStatus::Holds));
@@ -155,17 +155,17 @@ fn interventions_are_stored_in_the_link_and_replay_identically() {
     let mut cap = computed("cap?mode=cp&part=none&seed=3");
     cap.seek(Time::ms(1_000));
     cap.apply_action(&intervene("pDE")).expect("a partition");
-    finish(cap.as_mut());
+    finish(&mut cap);
     cap.seek(Time::ms(2_000));
     cap.apply_action(&intervene("h")).expect("a heal");
     cap.apply_action(&intervene("xA")).expect("a crash");
-    finish(cap.as_mut());
+    finish(&mut cap);
     let link = cap.link(true).to_string();
     assert_eq!(link, "cap?v=1&mode=cp&part=none&seed=3&ev=pDE@1,h@2,xA@2&t=2");
     let mut reopened = computed(&link);
     assert_eq!((reopened.hash(), reopened.now()), (cap.hash(), cap.now()));
     cap.remove_intervention(0);
-    finish(cap.as_mut());
+    finish(&mut cap);
     assert_eq!(cap.now(), Time::s(2), "the playhead stays where it was");
     assert_eq!(cap.hash(), computed("cap?mode=cp&part=none&seed=3&ev=h@2,xA@2").hash());
 }
@@ -179,7 +179,7 @@ fn a_link_with_eleven_interventions_is_short() {
         // During playback, interventions happen at arbitrary whole milliseconds.
         cap.seek(Time::ms(1_013 + 217 * index as u64));
         cap.apply_action(&intervene(code)).expect(code);
-        finish(cap.as_mut());
+        finish(&mut cap);
     }
     let link = cap.link(false).to_string();
     assert_eq!(link.matches('@').count(), 11);
@@ -232,7 +232,7 @@ fn consistent_runs_are_linearizable_and_lose_no_acknowledged_write() {
         let link = format!(
             "cap?mode=cp&part={part}&loss=3%&dup=2%&jitter=100%&crash=20&keys=2&len=6s&seed={seed}"
         );
-        let report = report_at(computed(&link).as_mut(), 6.0);
+        let report = report_at(&mut computed(&link), 6.0);
         for id in ["linearizable", "election-safety", "log-safety", "no-lost-write"] {
             assert_eq!(status(&report, id), VerdictStatus::Holds, "{id}, {link}");
         }
@@ -243,7 +243,7 @@ fn consistent_runs_are_linearizable_and_lose_no_acknowledged_write() {
 fn small_quorums_are_not_linearizable_even_without_a_partition() {
     let violated = (0..20).filter(|seed| {
         let link = format!("cap?r=1&w=1&part=none&rate=30&seed={seed}");
-        status(&report_at(computed(&link).as_mut(), 4.0), "linearizable") == VerdictStatus::Violated
+        status(&report_at(&mut computed(&link), 4.0), "linearizable") == VerdictStatus::Violated
     });
     assert!(violated.count() > 10);
 }
@@ -318,7 +318,7 @@ fn network_links_are_hit_along_their_length_and_focusable_from_a_selected_replic
 fn one_replica_without_faults_is_linearizable() {
     for seed in 0..12 {
         let link = format!("cap?copies=1&r=1&w=1&part=none&len=10s&seed={seed}");
-        let report = report_at(computed(&link).as_mut(), 10.0);
+        let report = report_at(&mut computed(&link), 10.0);
         assert_eq!(status(&report, "linearizable"), VerdictStatus::Holds, "{link}");
         assert_eq!(metric_text(&report, "stale"), "0", "{link}");
     }
@@ -327,7 +327,7 @@ fn one_replica_without_faults_is_linearizable() {
 #[test]
 fn last_writer_wins_loses_concurrent_writes_and_siblings_do_not() {
     let report =
-        |merge| report_at(computed(&format!("cap?merge={merge}&rate=40&reads=20%")).as_mut(), 4.0);
+        |merge| report_at(&mut computed(&format!("cap?merge={merge}&rate=40&reads=20%")), 4.0);
     assert_eq!(status(&report("lww"), "no-lost-write"), VerdictStatus::Violated);
     assert_eq!(status(&report("siblings"), "no-lost-write"), VerdictStatus::Holds);
 }
@@ -349,11 +349,11 @@ fn all_acknowledged_writes_that_are_discarded_are_counted() {
     };
     let mut cap = computed(&link("lww"));
     assert_eq!(
-        metric_text(&report_at(cap.as_mut(), 1.5), "lost"),
+        metric_text(&report_at(&mut cap, 1.5), "lost"),
         "0",
         "each side still has its own writes"
     );
-    let healed = report_at(cap.as_mut(), 3.0);
+    let healed = report_at(&mut cap, 3.0);
     assert_eq!(
         (metric_text(&healed, "writes"), metric_text(&healed, "lost")),
         ("9".into(), "3".into())
@@ -361,14 +361,14 @@ fn all_acknowledged_writes_that_are_discarded_are_counted() {
     let durability =
         healed.verdicts.iter().find(|verdict| verdict.id == "no-lost-write").expect("the verdict");
     assert_eq!(durability.label, "3 acknowledged writes discarded");
-    assert_eq!(metric_text(&report_at(computed(&link("siblings")).as_mut(), 3.0), "lost"), "0");
+    assert_eq!(metric_text(&report_at(&mut computed(&link("siblings")), 3.0), "lost"), "0");
 }
 
 /// Availability is about requests that a replica received. (Gilbert & Lynch 2002)
 #[test]
 fn requests_that_the_network_loses_do_not_count_against_availability() {
     let one_replica = "mode=ap&copies=1&r=1&w=1&clients=1&part=none&len=20s";
-    let report = report_at(computed(&format!("cap?{one_replica}&loss=40%")).as_mut(), 20.0);
+    let report = report_at(&mut computed(&format!("cap?{one_replica}&loss=40%")), 20.0);
     let lost: u32 = metric_text(&report, "astray").parse().expect("a count");
     assert!(lost > 5, "{lost} requests were lost");
     assert_eq!(metric_text(&report, "refused"), "0");
@@ -382,7 +382,7 @@ fn requests_that_the_network_loses_do_not_count_against_availability() {
     assert!(why.contains(&format!("{lost} more were lost on the way")), "{why}");
     // A replica that has the request and cannot reach the others owes an answer.
     let isolated = report_at(
-        computed("cap?mode=ap&part=none&clients=1&sloppy=off&len=4s&ev=pA@0.5").as_mut(),
+        &mut computed("cap?mode=ap&part=none&clients=1&sloppy=off&len=4s&ev=pA@0.5"),
         4.0,
     );
     assert_eq!(status(&isolated, "available"), VerdictStatus::Violated);
@@ -406,7 +406,7 @@ fn a_paused_replica_violates_availability_but_a_crashed_replica_does_not() {
     let availability = |ev: &str| {
         let link = format!("cap?mode=ap&part=none&clients=5&len=4s&ev={ev}@0.5");
         let mut cap = computed(&link);
-        status(&report_at(cap.as_mut(), 4.0), "available")
+        status(&report_at(&mut cap, 4.0), "available")
     };
     assert_eq!(
         [availability("zA"), availability("xA")],
@@ -475,14 +475,14 @@ proptest! {
 fn an_operation_highlights_its_messages_and_they_describe_their_payload() {
     let mut cap =
         computed("cap?mode=ap&pace=manual&clients=1&part=none&sync=0&ev=ic1-1@0.05&t=0.051");
-    let scene = |cap: &mut dyn Figure| {
+    let scene = |cap: &mut Figure| {
         let mut scene = Scene::default();
         cap.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
         scene
     };
-    let plain_items = scene(cap.as_mut()).items.len();
+    let plain_items = scene(&mut cap).items.len();
     cap.set_highlights(vec![Target::parse("o:0")]);
-    let highlighted = scene(cap.as_mut());
+    let highlighted = scene(&mut cap);
     let request = highlighted.hits.iter().find(|hit| hit.symbol == "write").expect("the request");
     assert!(
         highlighted.items.len() >= plain_items + 6,

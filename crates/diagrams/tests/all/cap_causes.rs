@@ -17,7 +17,7 @@ fn cues(link: &str) -> Vec<Cue> {
 }
 
 fn kinds(causes: &[figure::Fact]) -> Vec<&'static str> {
-    causes.iter().map(|cause| cause.kind).collect()
+    causes.iter().map(|cause| cause.kind.id()).collect()
 }
 
 #[test]
@@ -65,20 +65,20 @@ fn replicas_that_replaced_a_write_with_a_sibling_are_not_said_to_have_missed_it(
 #[test]
 fn the_cause_of_a_failed_retry_names_the_retry() {
     let cues = cues("cap?part=none&pace=manual&len=2s&homes=ends&ev=xA@0.03,ic1-1@0.05");
-    let failure = cues.iter().find(|cue| cue.kind == "request-timed-out").expect("a timeout");
+    let failure = cues.iter().find(|cue| cue.kind.id() == "request-timed-out").expect("a timeout");
     assert!(failure.text.contains("After a retry: A was down"), "{}", failure.text);
 }
 
 #[test]
 fn a_one_way_fault_is_narrated_as_one() {
-    let kinds: Vec<_> = cues(ONE_WAY).iter().map(|cue| cue.kind).collect();
+    let kinds: Vec<_> = cues(ONE_WAY).iter().map(|cue| cue.kind.id()).collect();
     assert!(kinds.contains(&"one-way-partition") && !kinds.contains(&"partition"), "{kinds:?}");
 }
 
 #[test]
 fn a_heal_before_any_write_has_no_cue_about_catching_up() {
     let cues = cues("cap?mode=cp&part=none&pace=manual&len=2s&ev=pB@0.8,h@1.2");
-    assert!(cues.iter().all(|cue| cue.kind != "converged"));
+    assert!(cues.iter().all(|cue| cue.kind.id() != "converged"));
 }
 
 #[test]
@@ -107,7 +107,7 @@ fn only_the_owners_of_a_key_are_said_to_have_its_writes() {
         "cap?r=1&part=none&pace=manual&len=2s&ev=pDE@0.1,ic3-0@0.2,ic1-1@0.5,h@1,ic3-0@1.001";
     for (copies, has_fallbacks) in [(3, true), (5, false)] {
         let cues = cues(&format!("{link}&copies={copies}"));
-        let cue = cues.iter().find(|cue| cue.kind == "converged").expect("a cue");
+        let cue = cues.iter().find(|cue| cue.kind.id() == "converged").expect("a cue");
         assert_eq!(cue.text.contains("Other replicas may lack them"), has_fallbacks, "{cue:?}");
     }
 }

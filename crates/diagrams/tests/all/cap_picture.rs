@@ -5,19 +5,19 @@ use figure::{Action, Figure, Frame};
 use machine::Time;
 use scene::{Item, Point, Rect, Scene, Style, Token};
 
-fn open_at(link: &str, at: Time) -> Box<dyn Figure> {
+fn open_at(link: &str, at: Time) -> Figure {
     let mut figure = open(link);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure.seek(at);
     figure
 }
 
-fn opening() -> Box<dyn Figure> {
+fn opening() -> Figure {
     let example = lessons::of("cap").first_example();
     open_at(&example.link, example.at)
 }
 
-fn draw(figure: &mut dyn Figure, view: &str, (width, height): (f32, f32)) -> Scene {
+fn draw(figure: &mut Figure, view: &str, (width, height): (f32, f32)) -> Scene {
     let view = figure.entry().view_index(Some(view)).expect("the view");
     let mut scene = Scene::default();
     figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
@@ -34,7 +34,7 @@ fn shows(scene: &Scene, fragment: &str) -> bool {
 #[test]
 fn the_opening_is_labelled_at_every_size() {
     for size in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
-        let scene = draw(opening().as_mut(), "cluster", size);
+        let scene = draw(&mut opening(), "cluster", size);
         for fragment in
             ["Majority", "Minority", "partition", "x = 2", "stale read", "210 ms later", "lost"]
         {
@@ -45,7 +45,7 @@ fn the_opening_is_labelled_at_every_size() {
 
 #[test]
 fn the_violation_stays_in_view() {
-    let scene = draw(open_at("cap", Time::s(4)).as_mut(), "cluster", (902.0, 460.0));
+    let scene = draw(&mut open_at("cap", Time::s(4)), "cluster", (902.0, 460.0));
     let bars = scene.hits.iter().filter(|hit| hit.target.as_str().starts_with("o:"));
     assert!(bars.filter(|hit| hit.symbol == "witness").count() >= 2);
     assert!(shows(&scene, "ms later"));
@@ -54,15 +54,15 @@ fn the_violation_stays_in_view() {
 #[test]
 fn the_comparison_follows_interventions() {
     let mut cap = opening();
-    let scene = draw(cap.as_mut(), "compare", (902.0, 460.0));
+    let scene = draw(&mut cap, "compare", (902.0, 460.0));
     assert!(shows(&scene, "The minority may have missed a write, so it refuses"));
     assert!(shows(&scene, "The minority missed a write, but it still answers"));
     assert!(shows(&scene, "expected x = 2"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
-    finish(cap.as_mut());
+    finish(&mut cap);
     cap.seek(Time::s(1));
-    assert!(!shows(&draw(cap.as_mut(), "compare", (902.0, 460.0)), "Minority"));
+    assert!(!shows(&draw(&mut cap, "compare", (902.0, 460.0)), "Minority"));
 }
 
 #[test]
@@ -75,14 +75,14 @@ fn the_finding_follows_the_run() {
         (2_900, "No request fails, but a read gets an old value"),
     ] {
         cap.seek(Time::ms(ms));
-        assert!(shows(&draw(cap.as_mut(), "cluster", PAGE), finding), "{ms} ms");
+        assert!(shows(&draw(&mut cap, "cluster", PAGE), finding), "{ms} ms");
     }
 }
 
 #[test]
 fn a_loop_in_the_main_picture_isolates_a_replica() {
     let mut cap = open_at("cap", Time::ms(500));
-    let scene = draw(cap.as_mut(), "cluster", (902.0, 460.0));
+    let scene = draw(&mut cap, "cluster", (902.0, 460.0));
     let rect = scene.hits.iter().find(|hit| hit.target.as_str() == "n:E").expect("E").rect;
     let (left, top, right, bottom) = (rect.x, rect.y, rect.right(), rect.bottom());
     let trail = [(left, top), (right, top), (right, bottom), (left, bottom)];
@@ -96,7 +96,7 @@ fn extreme_settings_are_legible() {
         let mut cap = open_at(&format!("cap?{query}&at=200ms&len=1s"), Time::ms(600));
         for size in [(902.0, 460.0), (368.0, 330.0), (200.0, 150.0)] {
             for view in ["cluster", "logs", "compare"] {
-                let scene = draw(cap.as_mut(), view, size);
+                let scene = draw(&mut cap, view, size);
                 assert_eq!(scene.validate(), Ok(()), "{query}, {view} at {size:?}");
                 assert_eq!(scene.illegible_texts(13.0), [""; 0], "{query}, {view} at {size:?}");
             }
@@ -106,7 +106,7 @@ fn extreme_settings_are_legible() {
 
 const PAGE: (f32, f32) = (902.0, 460.0);
 
-fn consistent_example(at: Time) -> Box<dyn Figure> {
+fn consistent_example(at: Time) -> Figure {
     let examples = &lessons::of("cap").examples;
     open_at(
         &examples.iter().find(|example| example.id == "proof-cp").expect("the example").link,
@@ -120,7 +120,7 @@ fn processes_and_the_axis_keep_their_positions_through_a_partition() {
         let mut cap = opening();
         let [before, during, after] = [700, 1_400, 2_900].map(|ms| {
             cap.seek(Time::ms(ms));
-            let scene = draw(cap.as_mut(), "cluster", size);
+            let scene = draw(&mut cap, "cluster", size);
             let processes = scene
                 .hits
                 .iter()
@@ -134,13 +134,13 @@ fn processes_and_the_axis_keep_their_positions_through_a_partition() {
 
 #[test]
 fn replication_is_labelled_and_lost_messages_end_at_the_partition() {
-    let scene = draw(consistent_example(Time::ms(1_010)).as_mut(), "cluster", PAGE);
+    let scene = draw(&mut consistent_example(Time::ms(1_010)), "cluster", PAGE);
     for fragment in ["append x = 2", "x = 2 needs 3 copies", "1 confirmed"] {
         assert!(shows(&scene, fragment), "{fragment}");
     }
     assert!(!shows(&scene, "stored"), "the replies to heartbeats have no label");
     for mut cap in [opening(), consistent_example(Time::ms(1_420))] {
-        let scene = draw(cap.as_mut(), "cluster", PAGE);
+        let scene = draw(&mut cap, "cluster", PAGE);
         let boundary = hits(&scene, "cut").into_iter().find(|rect| rect.h > 200.0).expect("a line");
         let [lost] = hits(&scene, "lost")[..] else { panic!("one mark stands for all losses") };
         assert!(lost.overlaps(boundary) && lost.right() < boundary.center().x);
@@ -155,7 +155,7 @@ fn hits(scene: &Scene, symbol: &str) -> Vec<Rect> {
 
 #[test]
 fn protocol_state_appears_only_when_it_matters() {
-    let scene = draw(consistent_example(Time::ms(1_420)).as_mut(), "cluster", PAGE);
+    let scene = draw(&mut consistent_example(Time::ms(1_420)), "cluster", PAGE);
     assert!(shows(&scene, "read refused") && shows(&scene, "leader"));
     assert!(!shows(&scene, "term") && !shows(&scene, "vote"));
     assert_eq!([hits(&scene, "log"), hits(&scene, "timer")], [[], []]);
@@ -163,7 +163,7 @@ fn protocol_state_appears_only_when_it_matters() {
     let mut cap = open_at("cap?mode=cp&pace=manual&part=none&lat=40ms&ev=xB@1", Time::ZERO);
     let scenes = (1_050..1_500).step_by(25).map(|ms| {
         cap.seek(Time::ms(ms));
-        draw(cap.as_mut(), "cluster", PAGE)
+        draw(&mut cap, "cluster", PAGE)
     });
     let scenes: Vec<Scene> = scenes.collect();
     for fragment in ["timer", "candidate, term 2", "needs 3 votes"] {
@@ -175,12 +175,9 @@ fn protocol_state_appears_only_when_it_matters() {
 fn a_client_is_marked_with_its_lost_writes() {
     let mut cap = open_at("cap?merge=lww&clients=2&copies=5&homes=ends", Time::ms(3_500));
     let lost = crate::helpers::metric_text(&cap.report(), "lost");
-    assert!(shows(
-        &draw(cap.as_mut(), "cluster", PAGE),
-        &format!("{lost} acknowledged writes lost")
-    ));
+    assert!(shows(&draw(&mut cap, "cluster", PAGE), &format!("{lost} acknowledged writes lost")));
     cap.seek(Time::ms(900));
-    assert_eq!(hits(&draw(cap.as_mut(), "cluster", PAGE), "lost-writes"), []);
+    assert_eq!(hits(&draw(&mut cap, "cluster", PAGE), "lost-writes"), []);
 }
 
 #[test]
@@ -199,26 +196,26 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
         // One box is in the key.
         boxes.count() - 1
     };
-    let cluster = draw(open_at(link, Time::ms(1_900)).as_mut(), "cluster", (902.0, 700.0));
+    let cluster = draw(&mut open_at(link, Time::ms(1_900)), "cluster", (902.0, 700.0));
     assert!(!hits(&cluster, "log").is_empty(), "logs that diverge are in the main picture too");
-    let during = draw(open_at(link, Time::ms(1_900)).as_mut(), "logs", PAGE);
+    let during = draw(&mut open_at(link, Time::ms(1_900)), "logs", PAGE);
     assert!(
         shows(&during, "x = 2") && shows(&during, "cut off") && !shows(&during, "truncated at")
     );
     let mut cap = open_at(link, Time::ZERO);
     let marked = (900..2_400).step_by(20).any(|ms| {
         cap.seek(Time::ms(ms));
-        red_entries(&draw(cap.as_mut(), "logs", PAGE)) == 1
+        red_entries(&draw(&mut cap, "logs", PAGE)) == 1
     });
     assert!(marked);
-    let after = draw(open_at(link, Time::s(4)).as_mut(), "logs", PAGE);
+    let after = draw(&mut open_at(link, Time::s(4)), "logs", PAGE);
     assert!(!shows(&after, "x = 2") && shows(&after, "truncated at"));
     assert_eq!(red_entries(&after), 0);
 }
 
 #[test]
 fn without_logs_each_replica_shows_the_write_that_it_stores() {
-    let scene = draw(opening().as_mut(), "logs", PAGE);
+    let scene = draw(&mut opening(), "logs", PAGE);
     let count = |label: &str| scene.hits.iter().filter(|hit| hit.label == label).count();
     assert_eq!((count("x = 1: stored"), count("x = 2: stored")), (2, 3));
 }

@@ -15,7 +15,7 @@ const CAUSAL_WORDS: [&str; 4] = ["because", "Because", ", so ", ", since "];
 /// One stated cause.
 pub struct Claim<'a> {
     /// The computed run. Its playhead is at `at`.
-    pub figure: &'a dyn Figure,
+    pub figure: &'a Figure,
     /// The whole trace of the run.
     pub trace: &'a [TraceEvent],
     /// The time of the cue, or the playhead's time for an answer to "Why?".
@@ -49,7 +49,7 @@ pub fn check_causes(id: &str, extra: &[&str], kinds: &[&str], checkers: &[Checke
         let mut figure = bounded_run(entry, &link);
         let mut trace = Vec::new();
         figure.trace(&mut |event| trace.push(event.clone()));
-        for (at, kind, text, basis) in statements(figure.as_mut()) {
+        for (at, kind, text, basis) in statements(&mut figure) {
             figure.seek(at);
             let mut report = |problem: &str| {
                 problems.push(format!("{problem}: {link} at {at} s: {kind}: {text}"));
@@ -61,12 +61,12 @@ pub fn check_causes(id: &str, extra: &[&str], kinds: &[&str], checkers: &[Checke
                 report("undeclared cause");
             }
             for cause in &basis.causes {
-                *counts.entry(cause.kind).or_default() += 1;
-                let claim = Claim { figure: figure.as_ref(), trace: &trace, at, cause };
+                *counts.entry(cause.kind.id()).or_default() += 1;
+                let claim = Claim { figure: &figure, trace: &trace, at, cause };
                 match checkers.iter().find_map(|checker| checker(&claim)) {
                     Some(true) => {}
                     Some(false) => report(&format!("false cause ({cause})")),
-                    None => report(&format!("no checker for {}", cause.kind)),
+                    None => report(&format!("no checker for {}", cause.kind.id())),
                 }
             }
         }
@@ -78,9 +78,9 @@ pub fn check_causes(id: &str, extra: &[&str], kinds: &[&str], checkers: &[Checke
 }
 
 /// Returns the cues, and the distinct answers to "Why?" at each quarter of the run.
-fn statements(figure: &mut dyn Figure) -> Vec<(Time, &'static str, String, Basis)> {
+fn statements(figure: &mut Figure) -> Vec<(Time, &'static str, String, Basis)> {
     let cues = figure.narration().cues.into_iter();
-    let mut all: Vec<_> = cues.map(|cue| (cue.at, cue.kind, cue.text, cue.basis)).collect();
+    let mut all: Vec<_> = cues.map(|cue| (cue.at, cue.kind.id(), cue.text, cue.basis)).collect();
     for quarter in 1..=4 {
         figure.seek(Time::us(figure.end().as_us() * quarter / 4));
         let is_new = |it: &figure::Reason| all.iter().all(|(_, _, text, _)| *text != it.text);

@@ -23,7 +23,7 @@ const PANEL: (f32, f32) = (276.0, 96.0);
 const NOTE_MAX: usize = 86;
 
 /// Computes the curve of a slider.
-fn curve_of<'a>(figure: &'a mut dyn Figure, slider: &str) -> &'a Curves {
+fn curve_of<'a>(figure: &'a mut Figure, slider: &str) -> &'a Curves {
     let entry = figure.entry();
     figure.enlarge_curve(slider);
     let curves = figure.curves().expect("a diagram with curves");
@@ -39,7 +39,7 @@ fn means(curves: &Curves, id: &str) -> Vec<Option<f64>> {
     points.iter().map(|point| Some(curves.estimate(&point.link, series)?.mean)).collect()
 }
 
-fn sliders(figure: &dyn Figure) -> Vec<&'static Spec> {
+fn sliders(figure: &Figure) -> Vec<&'static Spec> {
     visible_controls(figure).into_iter().filter(|spec| grid::is_slider(spec)).collect()
 }
 
@@ -48,7 +48,7 @@ fn with_measure() -> Vec<&'static Entry> {
 }
 
 /// Opens a diagram, and sets its first control as the page does.
-fn with_choice(entry: &Entry, control: &Spec, value: u64) -> Box<dyn Figure> {
+fn with_choice(entry: &Entry, control: &Spec, value: u64) -> Figure {
     let value = control.text(value);
     if entry.subject == Some(control.id) {
         return subject_example(entry, &value).expect("each subject has an example");
@@ -75,18 +75,18 @@ fn more_loss_and_more_crashes_never_raise_the_share_of_good_outcomes() {
     // Only a run of all cases can show that an exception is not needed.
     unneeded.retain(|(id, ..)| all_seeds() && selected().iter().any(|entry| entry.id == *id));
     for entry in with_measure() {
-        let first = visible_controls(opening(entry.id).as_ref())[0];
+        let first = visible_controls(&opening(entry.id))[0];
         let choices = match grid::is_slider(first) {
             true => vec![first.min, first.default, first.max],
             false => (first.min..=first.max).collect(),
         };
         for choice in cases(choices, entry.number.into()) {
             let mut figure = with_choice(entry, first, choice);
-            let mut faults = sliders(figure.as_ref());
+            let mut faults = sliders(&figure);
             faults.retain(|spec| ["message loss", "node crashes"].contains(&spec.label));
             for slider in faults.into_iter().map(|spec| spec.id) {
                 let case = format!("{} with {}, {slider}", entry.id, first.text(choice));
-                let curves = curve_of(figure.as_mut(), slider);
+                let curves = curve_of(&mut figure, slider);
                 let measure = &curves.plan().measure;
                 let has_violation = || means(curves, "violating").iter().any(|it| *it > Some(0.0));
                 if entry.id == "guardian" && has_violation() {
@@ -109,14 +109,14 @@ fn more_loss_and_more_crashes_never_raise_the_share_of_good_outcomes() {
 fn a_fault_that_breaks_the_adversarys_tie_is_explained() {
     for (slider, values) in [("loss", &["4%", "8%", "13%", "17%"][..]), ("crashes", &["1"])] {
         let mut figure = opening("flp-triangle");
-        let curves = curve_of(figure.as_mut(), slider);
+        let curves = curve_of(&mut figure, slider);
         assert!(improvement(curves).is_some(), "{slider}");
         let note = curves.view(PANEL.0, PANEL.1).expect("a chart").note;
         assert!(note.contains("break the adversary's tie"), "{note}");
         let mut decided_runs = 0;
         for value in values {
             figure.adjust(slider, value);
-            finish(figure.as_mut());
+            finish(&mut figure);
             let report = figure.report();
             if report.verdicts.iter().all(|verdict| verdict.status == VerdictStatus::Holds) {
                 let cause = report.explanation.expect("a cause").cause;
@@ -141,7 +141,7 @@ fn a_run_in_which_the_threat_never_arose_is_not_counted_as_safe() {
         (guardian("read-index"), "with", 0.0),
     ] {
         let link = figure.link(false).to_string();
-        let curves = curve_of(figure.as_mut(), "loss");
+        let curves = curve_of(&mut figure, "loss");
         let [untested, safe] = ["untested", "safe"].map(|id| means(curves, id));
         assert!(untested[0] <= Some(50.0) && untested[12] > Some(90.0), "{link}: {untested:?}");
         assert!(safe[12] < Some(10.0), "{link}: {safe:?}");
@@ -154,7 +154,7 @@ fn a_run_in_which_the_threat_never_arose_is_not_counted_as_safe() {
 #[test]
 fn the_violations_without_a_mechanism_are_a_share_of_all_runs() {
     let mut figure = open("guardian?guard=dedup");
-    let curves = curve_of(figure.as_mut(), "loss");
+    let curves = curve_of(&mut figure, "loss");
     assert_eq!(means(curves, "without")[0], Some(50.0));
     assert_eq!(means(curves, "without"), means(curves, "safe"));
 }
@@ -168,7 +168,7 @@ fn reads_are_stale_exactly_if_the_quorums_need_not_overlap() {
         ("n", &[false, false, false, true, true, true, true]),
     ] {
         let mut figure = opening("quorums");
-        let stale = means(curve_of(figure.as_mut(), slider), "stale");
+        let stale = means(curve_of(&mut figure, slider), "stale");
         assert_eq!(stale.len(), expected.len());
         for (share, is_possible) in stale.iter().zip(expected) {
             let is_right = if *is_possible { *share > Some(25.0) } else { *share == Some(0.0) };
@@ -181,7 +181,7 @@ fn reads_are_stale_exactly_if_the_quorums_need_not_overlap() {
 #[ignore = "slow: cargo xtask test"]
 fn the_latency_slider_of_pacelc_charts_the_read_latency() {
     let mut figure = opening("pacelc");
-    let curves = curve_of(figure.as_mut(), "scale");
+    let curves = curve_of(&mut figure, "scale");
     let reads: Vec<f64> = means(curves, "read").into_iter().flatten().collect();
     assert!(reads.is_sorted() && reads[reads.len() - 1] > 10.0 * reads[0], "{reads:?}");
     let view = curves.view(PANEL.0, PANEL.1).expect("a chart");
@@ -197,7 +197,7 @@ fn stale_reads_that_fall_with_latency_are_explained() {
         if let Some(mode) = choice {
             figure.adjust("mode", mode);
         }
-        let note = curve_of(figure.as_mut(), "lat").view(PANEL.0, PANEL.1).expect("a chart").note;
+        let note = curve_of(&mut figure, "lat").view(PANEL.0, PANEL.1).expect("a chart").note;
         assert_eq!(note.contains("slow writes finish later"), is_explained, "{id}: {note}");
     }
 }
@@ -242,13 +242,13 @@ fn every_chart_of_an_opening_is_legible_in_both_sizes() {
     let mut problems = Vec::new();
     for entry in cases(with_measure(), 1) {
         let mut figure = opening(entry.id);
-        let ids: Vec<_> = sliders(figure.as_ref()).into_iter().map(|spec| spec.id).collect();
+        let ids: Vec<_> = sliders(&figure).into_iter().map(|spec| spec.id).collect();
         assert!(entry.charted.is_none_or(|id| ids.contains(&id)), "{}", entry.id);
         for id in ids {
-            let curves = curve_of(figure.as_mut(), id);
+            let curves = curve_of(&mut figure, id);
             let mut found = entry.charted.map_or(Vec::new(), |_| small_chart_problems(curves));
-            found.extend(picture_problems(figure.as_mut(), entry.views.len()));
-            if draw(figure.as_mut(), entry.views.len(), SIZES[0]).hits.len() < 16 {
+            found.extend(picture_problems(&mut figure, entry.views.len()));
+            if draw(&mut figure, entry.views.len(), SIZES[0]).hits.len() < 16 {
                 found.push("it has too few dots".to_owned());
             }
             problems.extend(found.into_iter().map(|it| format!("{}, {id}: {it}", entry.id)));

@@ -42,7 +42,7 @@ pub fn confirms(claim: &Claim<'_>) -> Option<bool> {
     let peers = field("peers").map_or_else(BTreeSet::new, |peers| peers.split(',').collect());
     let case = Case { claim, at, node: field("node")?, peers, past, during: past.since(start) };
     let checkers = [Case::election, Case::network, Case::refusal, Case::gate, Case::read];
-    checkers.into_iter().find_map(|check| check(&case, claim.cause.kind))
+    checkers.into_iter().find_map(|check| check(&case, claim.cause.kind.id()))
 }
 
 impl<'a> Case<'a> {
@@ -277,7 +277,7 @@ impl<'a> Case<'a> {
                 let has_restarted = |at| past.since(at).of_kind(Restart).any(|it| is_at(it, node));
                 self.was_asked()
                     && lock.is_none_or(|(at, it)| {
-                        it.kind == "lock-release" || at == self.at || has_restarted(at)
+                        it.kind.id() == "lock-release" || at == self.at || has_restarted(at)
                     })
             }
             "fenced" => past.since(self.at).last_fact(node, &["lock-fence"]).is_some(),

@@ -10,7 +10,7 @@ pub struct Past<'a>(pub &'a [TraceEvent]);
 
 /// Returns an event's fact of this kind.
 pub fn fact<'a>(event: &'a TraceEvent, kind: &str) -> Option<&'a Fact> {
-    event.details.iter().find(|fact| fact.kind == kind)
+    event.details.iter().find(|fact| fact.kind.id() == kind)
 }
 
 /// Returns true if an event happened at the process `node`.
@@ -75,7 +75,7 @@ impl<'a> Past<'a> {
     /// Returns true if `node` has won an election, and has neither stepped down nor crashed since.
     pub fn leads(self, node: &str) -> bool {
         self.last_fact(node, &["leader", "step-down"]).is_some_and(|(at, fact)| {
-            fact.kind == "leader"
+            fact.kind.id() == "leader"
                 && !self.since(at).of_kind(TraceKind::Crash).any(|it| is_at(it, node))
         })
     }

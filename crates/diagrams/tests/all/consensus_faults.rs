@@ -8,7 +8,7 @@ use figure::{Tone, VerdictStatus};
 fn traces_include_partitions_and_pauses() {
     let mut kinds = Vec::new();
     let figure = run("layers?show=pbft&ev=pAB@1,zC@2,aC@5,h@6");
-    figure.trace(&mut |event| kinds.extend(event.facts().iter().map(|fact| fact.kind)));
+    figure.trace(&mut |event| kinds.extend(event.facts().iter().map(|fact| fact.kind.id())));
     kinds.retain(|kind| ["partition", "pause", "resume", "heal"].contains(kind));
     assert_eq!(kinds, ["partition", "pause", "resume", "heal"]);
 }

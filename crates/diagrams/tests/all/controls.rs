@@ -13,13 +13,13 @@ use sim::Rng;
 const PAIRS: u32 = 6;
 
 /// The longest cause that fits its box, in characters.
-const CAUSE_MAX: usize = 145;
+pub const CAUSE_MAX: usize = 145;
 
 /// A control and the value to which a reader moves it.
-type Move = (&'static str, String);
+pub type Move = (&'static str, String);
 
 /// Returns both ends and the middle of a slider, or each entry of a menu.
-fn moves_of(spec: &'static Spec) -> Vec<Move> {
+pub fn moves_of(spec: &'static Spec) -> Vec<Move> {
     let values = if grid::is_slider(spec) {
         let grid = grid::values(spec);
         vec![spec.min, grid[grid.len() / 2], spec.max]
@@ -29,12 +29,12 @@ fn moves_of(spec: &'static Spec) -> Vec<Move> {
     values.into_iter().map(|value| (spec.id, spec.text(value))).collect()
 }
 
-fn moves(figure: &dyn Figure) -> Vec<Move> {
+pub fn moves(figure: &Figure) -> Vec<Move> {
     visible_controls(figure).into_iter().flat_map(moves_of).collect()
 }
 
 /// Moves a control as the page does, and returns the warning that the reader sees.
-fn apply(figure: &mut Box<dyn Figure>, (id, value): &Move) -> Option<String> {
+pub fn apply(figure: &mut Figure, (id, value): &Move) -> Option<String> {
     let entry = figure.entry();
     if entry.subject == Some(id) {
         *figure = subject_example(entry, value).expect("each subject has an example");
@@ -47,13 +47,12 @@ fn apply(figure: &mut Box<dyn Figure>, (id, value): &Move) -> Option<String> {
 
 /// Returns each single move, and seeded pairs whose second control is visible after the first move.
 fn walks(entry: &Entry) -> Vec<Vec<Move>> {
-    let (single_moves, mut rng) =
-        (moves(opening(entry.id).as_ref()), Rng::new(entry.number.into()));
+    let (single_moves, mut rng) = (moves(&opening(entry.id)), Rng::new(entry.number.into()));
     let mut pick = |moves: &[Move]| moves[rng.below(moves.len() as u32) as usize].clone();
     let pair = |_| {
         let (first_move, mut figure) = (pick(&single_moves), opening(entry.id));
         apply(&mut figure, &first_move);
-        let mut others = moves(figure.as_ref());
+        let mut others = moves(&figure);
         others.retain(|(id, _)| *id != first_move.0 && entry.subject != Some(*id));
         if others.is_empty() { vec![first_move] } else { vec![first_move, pick(&others)] }
     };
@@ -88,7 +87,7 @@ fn report_problems(report: &Report) -> Vec<String> {
 }
 
 /// Checks that no write is acknowledged before it could have reached another replica and returned.
-fn latency_problem(figure: &dyn Figure) -> Option<String> {
+fn latency_problem(figure: &Figure) -> Option<String> {
     let needs_another_replica = match figure.entry().id {
         "cap" | "evidence" => true,
         "quorums" => figure.param_value("w")? != "1",
@@ -107,7 +106,7 @@ fn latency_problem(figure: &dyn Figure) -> Option<String> {
 }
 
 /// Checks the median read in `latency` against the round trips that its level needs.
-fn median_problem(figure: &dyn Figure, report: &Report) -> Option<String> {
+fn median_problem(figure: &Figure, report: &Report) -> Option<String> {
     let amount = |id| Some(report.metrics.iter().find(|metric| metric.id == id)?.amount?.get());
     let (median, needed) = (amount("read")?, amount("read-form")?);
     // A fault can move the leader, and the formula assumes its first region.
@@ -117,7 +116,7 @@ fn median_problem(figure: &dyn Figure, report: &Report) -> Option<String> {
 }
 
 /// Computes the sample at the present settings, and returns the mean of its first quantity.
-fn present_mean(figure: &mut dyn Figure) -> Option<f64> {
+fn present_mean(figure: &mut Figure) -> Option<f64> {
     let entry = figure.entry();
     figure.choose_curves(Vec::new());
     let curves = figure.curves()?;
@@ -134,7 +133,7 @@ struct Cast {
     settings: Vec<(&'static str, Option<String>)>,
 }
 
-fn cast(figure: &dyn Figure, moved: &str) -> Cast {
+fn cast(figure: &Figure, moved: &str) -> Cast {
     let ids = ["n", "clients", "pace", "rate", "part", "seed", "chain", "store"].into_iter();
     Cast {
         steps: figure.interventions().into_iter().map(|step| step.code).collect(),
@@ -144,15 +143,15 @@ fn cast(figure: &dyn Figure, moved: &str) -> Cast {
 
 /// Moves a control, and checks that a slider keeps the scene and shows an outcome that its link
 /// replays. Returns the problems, and the warning that the reader sees.
-fn checked_move(figure: &mut Box<dyn Figure>, change: &Move) -> (Vec<String>, Option<String>) {
+fn checked_move(figure: &mut Figure, change: &Move) -> (Vec<String>, Option<String>) {
     let (entry, id) = (figure.entry(), change.0);
-    let before = cast(figure.as_ref(), id);
+    let before = cast(figure, id);
     let warning = apply(figure, change);
     let mut problems = Vec::new();
     if !entry.specs.iter().any(|spec| spec.id == id && grid::is_slider(spec)) {
         return (problems, warning);
     }
-    let after = cast(figure.as_ref(), id);
+    let after = cast(figure, id);
     if after != before {
         problems.push(format!("the scene {before:?} becomes {after:?}"));
     }
@@ -181,12 +180,15 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
         let with_syntax = warning.filter(|warning| warning.contains(['=', '@']));
         problems.extend(with_syntax.map(|warning| format!("link syntax in {warning:?}")));
     }
-    present_mean(figure.as_mut());
+    present_mean(&mut figure);
     if figure.curves().is_some_and(|curves| curves.is_too_long()) {
         problems.push("the runs are too long to sample".to_owned());
     }
     while figure.work(10_000) || figure.work_auxiliary(100_000) {}
-    problems.extend(picture_problems(figure.as_mut(), 0));
+    problems.extend(picture_problems(&mut figure, 0));
+    if walk.len() == 1 {
+        problems.extend(crate::resting::label_problems(&mut figure));
+    }
     problems.extend(report_problems(&figure.report()));
     figure.seek(figure.end());
     let report = figure.report();
@@ -196,8 +198,8 @@ fn walk_problems(entry: &Entry, walk: &[Move]) -> Vec<String> {
     if report.headline.tone == Tone::Waiting && !awaits_reader {
         problems.push(format!("the result still waits at the end: {:?}", report.headline));
     }
-    problems.extend(latency_problem(figure.as_ref()));
-    problems.extend(median_problem(figure.as_ref(), &report));
+    problems.extend(latency_problem(&figure));
+    problems.extend(median_problem(&figure, &report));
     problems.dedup();
     problems
 }
@@ -219,16 +221,16 @@ fn every_move_keeps_the_scene_and_gives_a_true_and_legible_result() {
 
 /// Applies the offered cure, which must lower the sample's mean or leave no problem to explain. One
 /// run of a script can be unlucky, so there the next offered cure may do it instead.
-fn cure_problem(figure: &mut Box<dyn Figure>) -> Option<String> {
+fn cure_problem(figure: &mut Figure) -> Option<String> {
     figure.report().explanation?.cure?;
-    let before = (present_mean(figure.as_mut()), figure.report().explanation);
+    let before = (present_mean(figure), figure.report().explanation);
     let is_scripted = figure.param_value("pace").is_some_and(|pace| pace == "manual");
     for _ in 0..=u8::from(is_scripted) {
         let Some(cure) = figure.report().explanation.and_then(|it| it.cure) else { break };
         if let Some(warning) = cure.settings.iter().filter_map(|it| apply(figure, it)).last() {
             return Some(warning);
         }
-        let mean = present_mean(figure.as_mut());
+        let mean = present_mean(figure);
         let is_better = mean.is_some() && (before.0.is_none() || mean < before.0);
         if is_better || figure.report().explanation.is_none() {
             return None;
@@ -242,7 +244,7 @@ fn cure_problem(figure: &mut Box<dyn Figure>) -> Option<String> {
 fn every_offered_cure_helps() {
     let mut problems = Vec::new();
     for entry in selected().into_iter().filter(|entry| entry.sampler.is_some()) {
-        for change in moves(opening(entry.id).as_ref()) {
+        for change in moves(&opening(entry.id)) {
             let mut figure = opening(entry.id);
             apply(&mut figure, &change);
             problems.extend(

@@ -6,7 +6,7 @@ use figure::{Action, Figure, Frame, Tone};
 use scene::{Scene, Target};
 
 /// Computes the curves of the given sliders.
-fn curves<'a>(figure: &'a mut dyn Figure, ids: &[&str]) -> &'a Curves {
+fn curves<'a>(figure: &'a mut Figure, ids: &[&str]) -> &'a Curves {
     let entry = figure.entry();
     figure.choose_curves(ids.iter().map(|id| (*id).to_owned()).collect());
     let curves = figure.curves().expect("a diagram with curves");
@@ -15,7 +15,7 @@ fn curves<'a>(figure: &'a mut dyn Figure, ids: &[&str]) -> &'a Curves {
 }
 
 /// Returns the mean of each quantity at the present settings.
-fn means(figure: &mut dyn Figure) -> Vec<f64> {
+fn means(figure: &mut Figure) -> Vec<f64> {
     let curves = curves(figure, &[]);
     let series = 0..curves.plan().measure.series.len();
     series
@@ -23,7 +23,7 @@ fn means(figure: &mut dyn Figure) -> Vec<f64> {
         .collect()
 }
 
-fn adjusted(id: &str, changes: &[(&str, &str)]) -> Box<dyn Figure> {
+fn adjusted(id: &str, changes: &[(&str, &str)]) -> Figure {
     let mut figure = opening(id);
     for (key, value) in changes {
         assert_eq!(figure.adjust(key, value).warning, None);
@@ -43,8 +43,8 @@ fn every_diagram_with_a_network_slider_has_curves() {
 
 #[test]
 fn choosing_availability_turns_failed_requests_into_stale_reads() {
-    let available = means(opening("cap").as_mut());
-    let consistent = means(adjusted("cap", &[("mode", "cp")]).as_mut());
+    let available = means(&mut opening("cap"));
+    let consistent = means(&mut adjusted("cap", &[("mode", "cp")]));
     assert!(available[0] == 0.0 && available[1] > 5.0, "{available:?}");
     assert!(consistent[0] > 20.0 && consistent[1] == 0.0, "{consistent:?}");
 }
@@ -61,7 +61,7 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
                 outcomes.filter(|kind| *kind != figure::HistoryEventKind::Invoke).collect();
             let failed =
                 outcomes.iter().filter(|kind| **kind != figure::HistoryEventKind::Ok).count();
-            let counts = [failed as f64, amount(shown.as_ref(), "stale")];
+            let counts = [failed as f64, amount(&shown, "stale")];
             for (share, count) in sampled.values.iter().zip(counts) {
                 let expected = 100.0 * count / outcomes.len() as f64;
                 let is_equal = share.is_some_and(|share| (share - expected).abs() < 0.001);
@@ -73,14 +73,14 @@ fn a_sampled_run_has_the_numbers_of_the_run_that_its_link_shows() {
 
 #[test]
 fn the_coarse_curve_comes_first_and_a_slider_keeps_its_own_curve() {
-    let progress = |figure: &mut dyn Figure| {
+    let progress = |figure: &mut Figure| {
         let curves = figure.curves().expect("curves");
         curves.progress(curves.plan().curve.as_ref().expect("a curve"))
     };
     let mut figure = opening("cap");
     let entry = figure.entry();
     figure.enlarge_curve("loss");
-    assert_eq!(progress(figure.as_mut()), Progress::Pending);
+    assert_eq!(progress(&mut figure), Progress::Pending);
     // The present value is one of the seven points of the coarse curve.
     for (count, expected) in [(7 * 4, Progress::Coarse), (usize::MAX, Progress::Final)] {
         let curves = figure.curves().expect("curves");
@@ -88,19 +88,19 @@ fn the_coarse_curve_comes_first_and_a_slider_keeps_its_own_curve() {
         assert!(runs.len() <= 13 * RUNS, "only one curve is computed");
         runs.iter_mut().for_each(|run| entry.sample(run));
         curves.add_results(runs);
-        assert_eq!(progress(figure.as_mut()), expected);
+        assert_eq!(progress(&mut figure), expected);
     }
 
     figure.adjust("loss", "25%");
-    assert_eq!(progress(figure.as_mut()), Progress::Final);
+    assert_eq!(progress(&mut figure), Progress::Final);
     figure.enlarge_curve("lat");
-    assert_eq!(progress(figure.as_mut()), Progress::Pending);
+    assert_eq!(progress(&mut figure), Progress::Pending);
 }
 
 #[test]
 fn runs_that_are_too_long_are_not_sampled() {
     let mut figure = open("cap?len=3600s&rate=100");
-    let computed = curves(figure.as_mut(), &["loss"]);
+    let computed = curves(&mut figure, &["loss"]);
     assert_eq!(computed.runs(&computed.plan().present).count(), 1);
     let note = computed.view(280.0, 120.0).expect("a chart").note;
     assert!(note.contains("too long to sample"), "{note}");
@@ -111,11 +111,11 @@ fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
     let mut figure = adjusted("cap", &[("mode", "cp"), ("lat", "200ms")]);
     let explanation = figure.report().explanation.expect("a cause");
     assert!(explanation.cause.starts_with("A vote takes 400 ms to come back"), "{explanation:?}");
-    assert!(means(figure.as_mut())[0] > 99.0);
+    assert!(means(&mut figure)[0] > 99.0);
     for (id, value) in explanation.cure.expect("a cure").settings {
         assert_eq!(figure.adjust(id, &value).warning, None);
     }
-    assert!(means(figure.as_mut())[0] < 10.0);
+    assert!(means(&mut figure)[0] < 10.0);
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn an_available_store_that_fails_at_high_latency_explains_the_cause() {
 #[test]
 fn a_dot_opens_its_own_run() {
     let mut figure = opening("cap");
-    curves(figure.as_mut(), &["loss"]);
+    curves(&mut figure, &["loss"]);
     let view = figure.entry().view_index(Some("runs")).expect("a view");
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view, zoom: 1.0 }, &mut scene);
@@ -150,9 +150,9 @@ fn each_mechanism_has_an_example_that_fails_without_it() {
     for value in (spec.min..=spec.max).map(|value| spec.text(value)) {
         let mut figure = crate::helpers::subject_example(entry, &value).expect(&value);
         assert_eq!(figure.report().headline.tone, Tone::Violated, "{value}");
-        let [without, with, ..] = means(figure.as_mut())[..] else { panic!("two quantities") };
+        let [without, with, ..] = means(&mut figure)[..] else { panic!("two quantities") };
         assert!(without > with, "{value}: {without} % without and {with} % with the mechanism");
-        finish(figure.as_mut());
-        assert_ne!(violated(figure.as_ref()), [""; 0], "{value}");
+        finish(&mut figure);
+        assert_ne!(violated(&figure), [""; 0], "{value}");
     }
 }

@@ -55,7 +55,7 @@ const RAFT: &str = "cap?mode=cp&n=3&clients=2&pace=manual&part=none&len=3s&jitte
 const PHONE: (f32, f32) = (368.0, 330.0);
 const DESKTOP: (f32, f32) = (902.0, 460.0);
 
-fn picture(figure: &mut dyn Figure, view: usize, (width, height): (f32, f32)) -> Scene {
+fn picture(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
     scene
@@ -70,7 +70,7 @@ fn texts_in(scene: &Scene) -> Vec<String> {
 }
 
 /// Returns every text that a reader can find up to a moment.
-fn all_texts(figure: &mut dyn Figure, at: Time) -> Vec<String> {
+fn all_texts(figure: &mut Figure, at: Time) -> Vec<String> {
     figure.seek(Time::ZERO);
     figure.seek(at);
     let mut texts: Vec<_> = figure.take_log_lines().into_iter().map(|line| line.text).collect();
@@ -96,7 +96,7 @@ fn a_value_is_named_but_the_same_number_elsewhere_is_not() {
     let (mut plain, mut named) =
         (run(RAFT), run(&format!("{RAFT}&names=x:balance,0:$100,1:Plan A,A:Oslo")));
     assert_eq!((plain.hash(), plain.fingerprint()), (named.hash(), named.fingerprint()));
-    let texts = all_texts(named.as_mut(), Time::s(1));
+    let texts = all_texts(&mut named, Time::s(1));
     for text in ["c2 reads $100", "c2 reads Plan A", "B leads term 1", "Client 1"] {
         assert!(texts.iter().any(|shown| shown == text), "{text}: {texts:?}");
     }
@@ -132,7 +132,7 @@ fn every_written_value_in_the_examples_can_be_named_and_no_mark_is_left() {
         for example in &lessons::of(entry.id).examples {
             for names in ["", &names] {
                 let link = Link { names: names.to_owned(), ..Link::parse(&example.link).0 };
-                let texts = all_texts(run(&link.to_string()).as_mut(), example.at);
+                let texts = all_texts(&mut run(&link.to_string()), example.at);
                 let is_wrong = |text: &&String| {
                     text.contains(['\u{2062}', '\u{2063}', '\u{2064}'])
                         || (!names.is_empty() && has_bare_value(text))
@@ -154,7 +154,7 @@ fn shortened_names_stay_distinct() {
         ("A:广州数据中心,B:北京东部机房,C:北京西部机房", PHONE, ["广州…", "北…东", "北…西"]),
     ] {
         let mut figure = run(&format!("{RAFT}&names={names}"));
-        let texts = texts_in(&picture(figure.as_mut(), 0, size));
+        let texts = texts_in(&picture(&mut figure, 0, size));
         assert!(expected.iter().all(|name| texts.iter().any(|shown| shown == name)), "{texts:?}");
     }
 }
@@ -162,14 +162,14 @@ fn shortened_names_stay_distinct() {
 #[test]
 fn a_narrow_picture_omits_a_key_and_marks_a_shortened_value() {
     let mut figure = run(&format!("{RAFT}&names=x:balance,1:$150"));
-    let texts = texts_in(&picture(figure.as_mut(), 0, PHONE));
+    let texts = texts_in(&picture(&mut figure, 0, PHONE));
     assert!(texts.iter().any(|text| text == "$150"), "{texts:?}");
     assert!(texts.iter().all(|text| !text.contains('=') || text.contains("balance")), "{texts:?}");
     figure.seek(Time::ms(900));
-    let texts = texts_in(&picture(figure.as_mut(), 0, DESKTOP));
+    let texts = texts_in(&picture(&mut figure, 0, DESKTOP));
     assert!(texts.iter().all(|text| !text.contains('…')), "{texts:?}");
     let mut figure = run(&format!("{RAFT}&names=1:$150000000000000"));
-    let texts = texts_in(&picture(figure.as_mut(), 0, PHONE));
+    let texts = texts_in(&picture(&mut figure, 0, PHONE));
     let amounts: Vec<_> = texts.iter().filter(|text| text.contains('$')).collect();
     let is_whole_or_marked =
         |text: &&String| text.ends_with('…') || text.contains("$150000000000000");

@@ -10,10 +10,10 @@ fn a_suspicion_from_before_the_crash_is_no_detection() {
     let figure = run(
         "partitions?kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&to=750ms&crash=7s&len=9s",
     );
-    assert!(amount(figure.as_ref(), "mistakes") >= 4.0);
+    assert!(amount(&figure, "mistakes") >= 4.0);
     // The last heartbeat leaves up to 250 ms before the crash, and takes about 200 ms.
     for metric in ["detect", "detects"] {
-        let time = amount(figure.as_ref(), metric);
+        let time = amount(&figure, metric);
         assert!((680.0..980.0).contains(&time), "{metric} is {time} ms");
     }
 }
@@ -26,7 +26,7 @@ fn a_suspicion_that_outlasts_a_restart_is_no_false_suspicion() {
 
     figure.seek(Time::ms(2_001));
     let report = figure.report();
-    assert_eq!(amount(figure.as_ref(), "mistakes") as u64, 0);
+    assert_eq!(amount(&figure, "mistakes") as u64, 0);
     assert_eq!(report.headline.tone, Tone::Waiting, "{:?}", report.headline);
     assert!(figure.reason().expect("a reason").text.contains("restart"));
     let accuracy = report.verdicts.iter().find(|verdict| verdict.id == "accurate");
@@ -39,5 +39,5 @@ fn a_false_suspicion_is_counted_from_its_first_moment() {
     let verdicts = figure.report().verdicts;
     figure.seek(verdicts.iter().find_map(|verdict| verdict.since).expect("a suspicion"));
     assert_eq!(figure.report().headline.tone, Tone::Violated);
-    assert!(amount(figure.as_ref(), "mistakes") >= 1.0);
+    assert!(amount(&figure, "mistakes") >= 1.0);
 }

@@ -20,17 +20,17 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     let link = example_link("late-write");
     assert!(link.contains("clock=monotonic"));
     let mut figure = run(&link);
-    assert_eq!(violated(figure.as_ref()), ["in-time", "linearizable", "one-holder", "ascending"]);
-    let late = labels(figure.as_mut(), "late");
+    assert_eq!(violated(&figure), ["in-time", "linearizable", "one-holder", "ascending"]);
+    let late = labels(&mut figure, "late");
     assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
 
     assert_eq!(example_link("fenced-write"), link.replace('?', "?check=storage&"));
     let figure = run(&example_link("fenced-write"));
-    assert_eq!(violated(figure.as_ref()), ["one-holder", "available"]);
-    assert_eq!(amount(figure.as_ref(), "fenced") as u32, 1);
+    assert_eq!(violated(&figure), ["one-holder", "available"]);
+    assert_eq!(amount(&figure, "fenced") as u32, 1);
 
     let unpaused = run(&link.replace("pause=2s&", ""));
-    assert_eq!(violated(unpaused.as_ref()), [""; 0]);
+    assert_eq!(violated(&unpaused), [""; 0]);
 }
 
 #[test]
@@ -40,15 +40,14 @@ fn the_scheduled_pause_equals_a_manual_pause_and_is_harmful_only_if_it_outlasts_
     assert_eq!(run(&link).report().headline, run(&manual).report().headline);
     for (settings, late) in [("pause=2s", 1), ("pause=500ms", 0), ("pause=2s&lease=3s", 0)] {
         let figure = run(&link.replace("pause=2s", settings));
-        assert_eq!(amount(figure.as_ref(), "late") as u32, late, "{settings}");
+        assert_eq!(amount(&figure, "late") as u32, late, "{settings}");
     }
 }
 
 #[test]
 fn a_running_clock_prevents_the_stale_read_that_a_stopped_clock_allows() {
     assert_eq!(example_link("monotonic"), example_link("paused").replace('?', "?clock=monotonic&"));
-    let [stopped, running] =
-        ["paused", "monotonic"].map(|id| violated(run(&example_link(id)).as_ref()));
+    let [stopped, running] = ["paused", "monotonic"].map(|id| violated(&run(&example_link(id))));
     assert_eq!(stopped, ["in-time", "linearizable", "one-holder"]);
     assert_eq!(running, ["one-holder", "available"]);
 }
@@ -63,7 +62,7 @@ fn under_random_pauses_a_running_clock_protects_reads_and_only_fencing_protects_
             let link = format!(
                 "evidence?{settings}&drift=1%&timeout=3s&len=4s&seed={seed}&ev=zA@{pause},aA@{resume}"
             );
-            violated(run(&link).as_ref()).contains(&verdict)
+            violated(&run(&link)).contains(&verdict)
         };
         (0..40).filter(fails).count()
     };
@@ -90,10 +89,10 @@ fn verdicts_wait_until_the_run_has_tested_them() {
 #[test]
 fn a_paused_leader_reads_on_an_expired_lease_unless_a_majority_checks() {
     let figure = run(&format!("evidence?check=leader&{PAUSE}"));
-    assert_eq!(violated(figure.as_ref()), ["in-time", "linearizable", "one-holder"]);
+    assert_eq!(violated(&figure), ["in-time", "linearizable", "one-holder"]);
     let mut figure = run(&format!("evidence?check=majority&{PAUSE}"));
-    assert!(violated(figure.as_ref()).iter().all(|id| *id == "available"));
-    assert_eq!(labels(figure.as_mut(), "superseded"), ["Votes for A, term 1, superseded"]);
+    assert!(violated(&figure).iter().all(|id| *id == "available"));
+    assert_eq!(labels(&mut figure, "superseded"), ["Votes for A, term 1, superseded"]);
 }
 
 #[test]
@@ -105,7 +104,7 @@ fn a_leader_lease_is_never_used_late_within_the_drift_that_is_assumed() {
                 "evidence?check=leader&rho={rho}%&n={}&{faults}&seed={seed}",
                 3 + seed % 3
             ));
-            violated(figure.as_ref()).iter().any(|id| *id != "available")
+            violated(&figure).iter().any(|id| *id != "available")
         };
         (0..100).filter(is_late).count()
     };
@@ -117,14 +116,14 @@ fn a_leader_lease_is_never_used_late_within_the_drift_that_is_assumed() {
 fn drift_gives_two_holders_just_beyond_the_bound_and_not_at_it() {
     let with_drift =
         |drift| run(&format!("evidence?drift={drift}%&lat=1ms&lease=5s&len=12s&ev=kAD@1"));
-    assert!(achieved(with_drift("1.1").as_ref(), "drift"));
-    assert!(!violated(with_drift("1").as_ref()).contains(&"one-holder"));
+    assert!(achieved(&with_drift("1.1"), "drift"));
+    assert!(!violated(&with_drift("1")).contains(&"one-holder"));
 }
 
 #[test]
 fn a_lease_can_be_revoked_manually_and_a_late_read_reports_missed_writes() {
     let mut figure = run("evidence?len=2s&ev=iD-0@0.8");
-    assert_eq!(labels(figure.as_mut(), "revoked"), ["Lease of A, token 1, revoked"]);
+    assert_eq!(labels(&mut figure, "revoked"), ["Lease of A, token 1, revoked"]);
     let description = figure.describe(&Target::parse("lease:0")).expect("the lease");
     assert!(
         description.contains("granted by D") && description.contains("is transferable"),
@@ -149,9 +148,9 @@ fn an_impossible_lease_and_an_out_of_range_drift_cause_warnings() {
 #[test]
 fn each_check_says_what_it_does_to_a_late_write() {
     let checked_by = |check| after_change("evidence", "check", check);
-    assert!(caption(&*checked_by("storage")).contains("The storage rejects"));
-    assert!(explanation(&*checked_by("majority")).contains("rejects a leader from an old term"));
-    assert!(explanation(&*checked_by("leader")).contains("answers reads alone"));
+    assert!(caption(&checked_by("storage")).contains("The storage rejects"));
+    assert!(explanation(&checked_by("majority")).contains("rejects a leader from an old term"));
+    assert!(explanation(&checked_by("leader")).contains("answers reads alone"));
 }
 
 #[test]
@@ -170,7 +169,7 @@ fn each_lease_is_in_the_box_of_its_state_and_the_text_alternative_agrees() {
         figure.seek(Time::ms(ms));
         let view = figure.entry().view_index(Some("states")).expect("a view").expect("an index");
         for size in SIZES {
-            let hits = draw(figure.as_mut(), view, size).hits;
+            let hits = draw(&mut figure, view, size).hits;
             let [state, card] = [format!("stage:{stage}"), format!("lease:{lease}")]
                 .map(|id| hits.iter().find(|hit| hit.target.as_str() == id).expect(&id).rect);
             assert!(state.covers(card), "{example} at {ms} ms: {stage}");
@@ -184,10 +183,10 @@ fn the_timeline_shows_the_schedule_in_advance_but_no_outcome() {
     for example in ["late-write", "fenced-write"] {
         let mut figure = run(&example_link(example));
         figure.seek(Time::ms(100));
-        let start = picture(figure.as_mut(), "lifecycle");
+        let start = picture(&mut figure, "lifecycle");
         assert!(start.contains("A will be paused") && start.contains("will request"), "{start}");
         figure.seek(Time::ms(2_700));
-        let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+        let hits = draw(&mut figure, 0, SIZES[0]).hits;
         assert!(hits.iter().all(|hit| !["late", "fenced"].contains(&hit.symbol)), "{example}");
     }
 }
@@ -198,7 +197,7 @@ fn no_lease_is_drawn_as_active_while_no_holder_relies_on_it() {
     for ms in (600..4_000).step_by(400) {
         figure.seek(Time::ms(ms));
         let symbols: Vec<_> =
-            draw(figure.as_mut(), 0, SIZES[0]).hits.iter().map(|hit| hit.symbol).collect();
+            draw(&mut figure, 0, SIZES[0]).hits.iter().map(|hit| hit.symbol).collect();
         assert!(symbols.contains(&"made") && !symbols.contains(&"active"), "{ms} ms: {symbols:?}");
     }
 }
@@ -207,6 +206,6 @@ fn no_lease_is_drawn_as_active_while_no_holder_relies_on_it() {
 fn a_short_pause_or_crash_is_named() {
     for (events, name) in [("zA@1,aA@1.05", "paused for 50"), ("xA@1,rA@1.05", "crashed for 50")] {
         let mut figure = run(&format!("evidence?pace=manual&len=3s&ev={events}"));
-        assert!(picture(figure.as_mut(), "lifecycle").contains(name), "{name}");
+        assert!(picture(&mut figure, "lifecycle").contains(name), "{name}");
     }
 }

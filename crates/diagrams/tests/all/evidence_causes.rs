@@ -17,7 +17,7 @@ const LATE_WRITE: &str = "evidence?clock=monotonic&buffer=200ms&pause=2s&pace=ma
 const ONLY_ONE_TOKEN: &str = "evidence?check=storage&pace=manual&jitter=0%&len=3500ms&\
                               ev=kAD@0.7,kBE@0.7,kCE@0.7,zA@0.8,ic1-0@2.5,aA@2.8";
 
-fn run(link: &str) -> Box<dyn Figure> {
+fn run(link: &str) -> Figure {
     bounded_run(&diagrams::evidence::ENTRY, link)
 }
 
@@ -26,11 +26,11 @@ fn cues(link: &str) -> Vec<Cue> {
 }
 
 fn kinds(causes: &[figure::Fact]) -> Vec<&'static str> {
-    causes.iter().map(|cause| cause.kind).collect()
+    causes.iter().map(|cause| cause.kind.id()).collect()
 }
 
 /// Returns a setting that is a duration in microseconds, or a share in parts per million.
-pub fn setting(figure: &dyn Figure, id: &str) -> f64 {
+pub fn setting(figure: &Figure, id: &str) -> f64 {
     let text = figure.param_value(id).expect(id);
     let (number, unit) = text.split_at(text.find(['u', 'm', 's', '%']).unwrap_or(text.len()));
     let units = [("ms", 1e3), ("s", 1e6), ("%", 1e4)];
@@ -72,7 +72,7 @@ impl Case<'_> {
             let past = Past(&self.past.0[..end]);
             let kinds = ["lock-acquire", "lock-release", "leader", "step-down"];
             past.last_fact(node, &kinds).is_some_and(|(at, it)| {
-                ["lock-acquire", "leader"].contains(&it.kind)
+                ["lock-acquire", "leader"].contains(&it.kind.id())
                     && it.field("token").or(it.field("term")) == Some(&token)
                     && !past.since(at).of_kind(Crash).any(|it| is_at(it, node))
             })
@@ -115,7 +115,7 @@ impl Case<'_> {
                 && request_token(it) == Some(self.token)
                 && (it.at == self.at || is_in_backlog(it))
         };
-        let index = match self.claim.cause.kind {
+        let index = match self.claim.cause.kind.id() {
             "higher-token" => self.past.0.iter().rposition(is_request)?,
             _ => self.past.0.iter().position(is_request)?,
         };
@@ -145,7 +145,7 @@ fn confirms_lease(claim: &Claim<'_>) -> Option<bool> {
     });
     let token = claim.cause.field("token")?.parse().ok()?;
     let case = Case { claim, past: Past(claim.trace).until(at), at, token };
-    let is_true = match claim.cause.kind {
+    let is_true = match claim.cause.kind.id() {
         "holder-paused" => {
             let before = Case { past: case.past.until(at.saturating_sub(Time::us(1))), ..case };
             case.past.since(at).of_kind(Pause).any(|it| is_at(it, claim.field("node")))
@@ -196,7 +196,7 @@ fn a_storage_with_fencing_accepts_a_late_request_only_for_lack_of_a_higher_token
 #[test]
 fn of_two_simultaneous_pauses_only_the_holder_s_prevents_a_renewal() {
     let cues = cues("evidence?pace=manual&jitter=0%&len=1s&ev=zB@0.8,zA@0.8");
-    let pause = cues.iter().find(|cue| cue.kind == "pause").expect("a pause");
+    let pause = cues.iter().find(|cue| cue.kind.id() == "pause").expect("a pause");
     assert_eq!(
         pause.text,
         "B pauses, and its messages wait. A pauses, so it cannot renew its lease."
@@ -206,7 +206,9 @@ fn of_two_simultaneous_pauses_only_the_holder_s_prevents_a_renewal() {
 #[test]
 fn a_replica_that_has_not_received_its_grant_checks_no_lease() {
     let has_check = |latency: &str| {
-        cues(&format!("{LATE_WRITE}&lat={latency}")).iter().any(|cue| cue.kind == "lease-check")
+        cues(&format!("{LATE_WRITE}&lat={latency}"))
+            .iter()
+            .any(|cue| cue.kind.id() == "lease-check")
     };
     assert_eq!(["20ms", "500ms"].map(has_check), [true, false]);
 }

@@ -14,12 +14,12 @@ fn by_kind(query: &str) -> impl FnMut(&str, &str) -> f64 + use<> {
     let mut figure = measured(&format!("evidence-cost?{query}"));
     move |kind, metric| {
         assert_eq!(figure.apply_action(&figure::Action::Set(format!("kind={kind}"))), Ok(()));
-        finish(figure.as_mut());
-        amount(figure.as_ref(), metric)
+        finish(&mut figure);
+        amount(&figure, metric)
     }
 }
 
-fn drawn(figure: &mut dyn Figure, view: &str) -> Scene {
+fn drawn(figure: &mut Figure, view: &str) -> Scene {
     let view = figure.entry().view_index(Some(view)).expect("a view");
     let mut scene = Scene::default();
     figure.draw(Frame { width: 915.0, height: 472.0, view, zoom: 1.0 }, &mut scene);
@@ -42,7 +42,7 @@ fn the_rate_of_a_lease_is_the_traffic_of_the_lock_service_in_the_trace() {
             }
         });
         assert_eq!(by_holder, 3 * renewals);
-        assert_near(amount(figure.as_ref(), "rate"), f64::from(messages) / 2.94, 0.005, "rate");
+        assert_near(amount(&figure, "rate"), f64::from(messages) / 2.94, 0.005, "rate");
     }
 }
 
@@ -78,7 +78,7 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
     let mut short = measured("evidence-cost?kind=swim&renewals=3&life=100ms");
     let cost = short.report().metrics.remove(0);
     assert!(cost.amount.is_none() && cost.note.starts_with("unusable"), "{cost:?}");
-    let hits = drawn(short.as_mut(), "cost").hits;
+    let hits = drawn(&mut short, "cost").hits;
     let marked = |start: &str| {
         let hit = hits.iter().find(|hit| hit.label.starts_with(start));
         hit.expect(start).label.contains("unusable")
@@ -89,11 +89,11 @@ fn a_timeout_below_a_round_trip_is_marked_and_does_not_affect_the_cheapest_lifet
         [true, true, false]
     );
     let long = measured("evidence-cost?kind=swim&renewals=3&life=3s");
-    assert_near(amount(short.as_ref(), "best"), amount(long.as_ref(), "best"), 0.0, "best");
+    assert_near(amount(&short, "best"), amount(&long, "best"), 0.0, "best");
 
     // Costly crashes favour a short lifetime. The probe timeout is a sixth of it, and needs 50 ms.
     let urgent = measured("evidence-cost?kind=swim&harm=100000&crashes=10000");
-    assert_near(amount(urgent.as_ref(), "best"), 0.31, 0.001, "best");
+    assert_near(amount(&urgent, "best"), 0.31, 0.001, "best");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
     let figure = measured("evidence-cost");
     let texts: Vec<_> = figure.report().metrics[..4].iter().map(figure::Metric::text).collect();
     assert_eq!(texts[..3], ["650", "10", "20"]);
-    let cost = |life| amount(measured(&format!("evidence-cost?life={life}s")).as_ref(), "cost");
+    let cost = |life| amount(&measured(&format!("evidence-cost?life={life}s")), "cost");
     let least = cost(10);
     assert!(least < cost(5) && least < cost(20));
 }
@@ -109,11 +109,10 @@ fn the_cheapest_lifetime_costs_less_than_half_or_twice_that_lifetime() {
 #[test]
 fn the_main_picture_is_complete_before_any_background_work() {
     let mut figure = run("evidence-cost?kind=reads&life=2s");
-    let shown =
-        |figure: &mut dyn Figure| (drawn(figure, "trade-off").items, figure.report().headline);
-    let before = shown(figure.as_mut());
-    finish(figure.as_mut());
-    assert_eq!(shown(figure.as_mut()), before);
+    let shown = |figure: &mut Figure| (drawn(figure, "trade-off").items, figure.report().headline);
+    let before = shown(&mut figure);
+    finish(&mut figure);
+    assert_eq!(shown(&mut figure), before);
 }
 
 #[test]
@@ -121,7 +120,7 @@ fn the_main_picture_is_legible_with_extreme_settings() {
     for query in
         ["loss=100%", "lat=10s", "life=600s", "harm=100000&crashes=10000", "harm=1&price=1000"]
     {
-        let scene = drawn(run(&format!("evidence-cost?rate=0.1&{query}")).as_mut(), "trade-off");
+        let scene = drawn(&mut run(&format!("evidence-cost?rate=0.1&{query}")), "trade-off");
         assert_eq!((scene.validate(), scene.illegible_texts(13.0)), (Ok(()), vec![]), "{query}");
     }
 }
@@ -132,14 +131,14 @@ fn the_hints_solve_the_tasks_and_the_first_example_does_not() {
     for (task, query) in
         [("least", "harm=5000&life=450ms"), ("quick", "life=300ms"), ("long", "harm=10&crashes=1")]
     {
-        assert!(achieved(run(&format!("evidence-cost?{query}")).as_ref(), task), "{task}");
-        assert!(!achieved(first.as_ref(), task), "{task}");
+        assert!(achieved(&run(&format!("evidence-cost?{query}")), task), "{task}");
+        assert!(!achieved(&first, task), "{task}");
     }
 }
 
 #[test]
 fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
-    let positions = |figure: &mut dyn Figure| {
+    let positions = |figure: &mut Figure| {
         let scene = drawn(figure, "systems");
         ["etcd", "Kubernetes", "Spanner"].map(|name| -> Point {
             let position = scene.items.iter().find_map(|item| match item {
@@ -150,17 +149,16 @@ fn the_labels_of_real_systems_stay_in_place_while_the_curves_are_measured() {
         })
     };
     let mut figure = run("evidence-cost");
-    let before = positions(figure.as_mut());
-    finish(figure.as_mut());
-    assert_eq!(positions(figure.as_mut()), before);
+    let before = positions(&mut figure);
+    finish(&mut figure);
+    assert_eq!(positions(&mut figure), before);
 }
 
 #[test]
 fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
     for kind in ["all", "ring", "swim", "lease", "reads", "certificate"] {
-        let cost = |query| {
-            amount(run(&format!("evidence-cost?kind={kind}&life=3s&{query}")).as_ref(), "cost")
-        };
+        let cost =
+            |query| amount(&run(&format!("evidence-cost?kind={kind}&life=3s&{query}")), "cost");
         let costs = ["loss=0%", "loss=1%", "loss=10%", "loss=50%"].map(cost);
         assert!(costs.is_sorted_by(|a, b| a < b), "{kind}: {costs:?}");
         assert_near(cost("seed=99"), costs[0], 0.0, kind);
@@ -171,7 +169,7 @@ fn every_increase_in_loss_raises_the_cost_and_the_seed_changes_nothing() {
 fn the_cheapest_lifetime_has_one_price() {
     for (harm, life) in [(200, "2.3"), (100_000, "0.11")] {
         let mut figure = run(&format!("evidence-cost?harm={harm}"));
-        let hits = ["trade-off", "methods"].map(|view| drawn(figure.as_mut(), view).hits).concat();
+        let hits = ["trade-off", "methods"].map(|view| drawn(&mut figure, view).hits).concat();
         let selected = run(&format!("evidence-cost?harm={harm}&life={life}s")).report().headline;
         let price =
             selected.sentence.split("about ").nth(1).and_then(|rest| rest.split(" a year").next());
@@ -199,7 +197,7 @@ fn late_replies_do_not_change_the_message_rate_of_a_lease() {
     // Five replicas each send a request and get a reply every 49 ms.
     for latency in 20..=24 {
         let figure = adjusted("evidence-cost?life=100ms", &format!("lat={latency}ms"));
-        let rate = amount(figure.as_ref(), "rate");
+        let rate = amount(&figure, "rate");
         assert!((rate / 204.0 - 1.0).abs() < 0.005, "{rate} messages a second at {latency} ms");
     }
 }
@@ -207,11 +205,11 @@ fn late_replies_do_not_change_the_message_rate_of_a_lease() {
 #[test]
 fn loss_and_latency_have_an_explanation_and_a_cure() {
     let mut lossy = adjusted("evidence-cost?life=10s&harm=200", "loss=10%");
-    let before = amount(lossy.as_ref(), "cost");
-    apply_cure(lossy.as_mut(), "false suspicions cost");
-    assert!(amount(lossy.as_ref(), "cost") < before / 10.0);
+    let before = amount(&lossy, "cost");
+    apply_cure(&mut lossy, "false suspicions cost");
+    assert!(amount(&lossy, "cost") < before / 10.0);
     let mut slow = adjusted("evidence-cost?life=300ms&harm=200", "lat=200ms");
-    apply_cure(slow.as_mut(), "round trip takes 400 ms");
+    apply_cure(&mut slow, "round trip takes 400 ms");
     assert_eq!(slow.report().headline.title, "Near the lowest cost");
 }
 
@@ -231,7 +229,7 @@ fn the_examples_keep_their_crash_at_every_lifetime_and_offer_no_unseen_nodes() {
 fn the_chart_explains_missing_curves_and_a_minimum_at_its_end() {
     let shows = |query: &str, fragment: &str| {
         let mut figure = run(&format!("evidence-cost?life=10s&{query}"));
-        let texts = crate::first_screen::main_texts(figure.as_mut());
+        let texts = crate::first_screen::main_texts(&mut figure);
         texts.iter().any(|text| text.contains(fragment))
     };
     assert!(shows("harm=200&lat=500ms", "1 s and less"));

@@ -10,7 +10,7 @@ use libm::pow;
 
 const SECONDS_PER_YEAR: f64 = 365.25 * 86_400.0;
 
-fn run(query: &str) -> Box<dyn Figure> {
+fn run(query: &str) -> Figure {
     bounded_run(&diagrams::evidence_cost::ENTRY, &format!("evidence-cost?{query}"))
 }
 
@@ -43,7 +43,7 @@ fn round(method: &str, nodes: f64, arrives: f64) -> (f64, f64) {
 /// Returns the probability that a suspicion begins in a round, which takes a success followed by
 /// enough failures. It has this closed form only if every round ends within its interval.
 /// `evidence_cost_lapses` checks slower networks.
-fn suspicion_probability(figure: &dyn Figure, interval: f64, succeeds: f64) -> Option<f64> {
+fn suspicion_probability(figure: &Figure, interval: f64, succeeds: f64) -> Option<f64> {
     let value = |id| setting(figure, id);
     let (latency, loss, method) =
         (value("lat") / 1e6, value("loss") / 1e6, figure.param_value("kind")?);
@@ -84,7 +84,7 @@ fn suspicion_probability(figure: &dyn Figure, interval: f64, succeeds: f64) -> O
 }
 
 fn confirms_costs(claim: &Claim<'_>) -> Option<bool> {
-    let must_balance = match claim.cause.kind {
+    let must_balance = match claim.cause.kind.id() {
         "yearly-costs" => false,
         "balanced-costs" => true,
         _ => return None,
@@ -138,7 +138,7 @@ fn the_trace_or_an_independent_computation_confirms_every_cause() {
 fn the_costs_are_called_equal_only_where_the_cheapest_lifetime_balances_them() {
     let is_balanced = |query| {
         let causes = run(query).reason().expect("a reason").basis.causes;
-        causes.iter().any(|cause| cause.kind == "balanced-costs")
+        causes.iter().any(|cause| cause.kind.id() == "balanced-costs")
     };
     // In the last two, the shortest lifetime of the range and the latency set the minimum.
     let queries = ["harm=200", "harm=100000&crashes=10000", "life=10s&harm=20000&lat=500ms"];

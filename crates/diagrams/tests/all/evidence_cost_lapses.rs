@@ -13,8 +13,7 @@ const SECONDS_PER_YEAR: f64 = 365.25 * 86_400.0;
 
 /// Returns the number of false suspicions that the diagram predicts for a period.
 fn predicted(query: &str, seconds: f64) -> f64 {
-    amount(run(&format!("evidence-cost?{query}")).as_ref(), "suspicions") * seconds
-        / SECONDS_PER_YEAR
+    amount(&run(&format!("evidence-cost?{query}")), "suspicions") * seconds / SECONDS_PER_YEAR
 }
 
 /// Asserts that a count is within three standard deviations and 5 % of the link's prediction.
@@ -120,11 +119,11 @@ fn a_lease_that_keeps_lapsing_is_not_recommended() {
     for life in ["1s", "1.1s"] {
         let mut figure = adjusted(&format!("evidence-cost?life={life}&harm=1000"), "lat=230ms");
         assert_eq!(figure.report().headline.title, "Lifetime too short");
-        assert!(amount(figure.as_ref(), "cost") > 1e6);
-        apply_cure(figure.as_mut(), "arrive too late");
+        assert!(amount(&figure, "cost") > 1e6);
+        apply_cure(&mut figure, "arrive too late");
         assert_eq!(figure.report().metrics[1].text(), "1.2");
         assert_eq!(figure.report().headline.title, "Near the lowest cost");
-        assert!(amount(figure.as_ref(), "cost") < 2_000.0);
+        assert!(amount(&figure, "cost") < 2_000.0);
     }
 }
 
@@ -134,9 +133,9 @@ fn no_lifetime_costs_clearly_less_than_the_cheapest() {
         let at = |seconds: f64| {
             run(&format!("evidence-cost?harm=1000&pace=manual&{query}&life={seconds:.3}s"))
         };
-        let best = amount(at(1.0).as_ref(), "best");
+        let best = amount(&at(1.0), "best");
         let [lowest, others @ ..] =
-            [1.0, 0.5, 0.8, 1.25, 2.0].map(|factor| amount(at(best * factor).as_ref(), "cost"));
+            [1.0, 0.5, 0.8, 1.25, 2.0].map(|factor| amount(&at(best * factor), "cost"));
         assert!(others.iter().all(|cost| *cost > 0.98 * lowest), "{query}: {lowest}, {others:?}");
     }
 }

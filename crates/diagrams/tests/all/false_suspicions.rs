@@ -10,7 +10,7 @@ fn a_suspicion_counts_once_however_long_it_lasts() {
     // A renewal every 4.9 s succeeds with probability 1/4. A lapse is a success and a failure,
     // because the next renewal starts only as the lease ends.
     let expected = SECONDS_PER_YEAR / 4.9 * 0.25 * 0.75;
-    let found = amount(run("evidence-cost?life=10s&harm=200&loss=50%").as_ref(), "suspicions");
+    let found = amount(&run("evidence-cost?life=10s&harm=200&loss=50%"), "suspicions");
     assert!((found / expected - 1.0).abs() < 1e-3, "{found}, not {expected}");
 }
 
@@ -19,9 +19,9 @@ fn the_calculated_rate_matches_simulated_heartbeats() {
     // Of two heartbeats per lifetime, both must be lost. The simulated timeout lies halfway between
     // two arrivals, so that jitter causes no suspicion.
     let simulated = run("partitions?kind=healthy&det=fixed&hb=250ms&to=625ms&base=50%&len=30s");
-    let per_minute = amount(simulated.as_ref(), "rate");
+    let per_minute = amount(&simulated, "rate");
     let per_year =
-        amount(run("evidence-cost?kind=all&life=500ms&loss=50%&jitter=0%").as_ref(), "suspicions");
+        amount(&run("evidence-cost?kind=all&life=500ms&loss=50%&jitter=0%"), "suspicions");
     let calculated = per_year / SECONDS_PER_YEAR * 60.0;
     assert!((calculated / per_minute - 1.0).abs() < 0.15, "{calculated}, not {per_minute}");
 }

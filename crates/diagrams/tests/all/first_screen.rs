@@ -16,14 +16,14 @@ const OTHER_TEXT: f32 = 11.0;
 const TITLE_MAX: usize = 28;
 const SENTENCE_MAX: usize = 105;
 
-pub fn draw(figure: &mut dyn Figure, view: usize, (width, height): (f32, f32)) -> Scene {
+pub fn draw(figure: &mut Figure, view: usize, (width, height): (f32, f32)) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width, height, view: Some(view), zoom: 1.0 }, &mut scene);
     scene
 }
 
 /// Returns the problems of one view at the playhead, at every size.
-pub fn picture_problems(figure: &mut dyn Figure, view: usize) -> Vec<String> {
+pub fn picture_problems(figure: &mut Figure, view: usize) -> Vec<String> {
     let entry = figure.entry();
     let is_main = view == 0 || entry.is_many_runs(Some(view));
     let id = entry.view_ids().nth(view).expect("a view");
@@ -48,7 +48,7 @@ pub fn result_problem(result: &Headline) -> Option<String> {
 fn at_most_six_controls_are_visible() {
     for entry in selected() {
         for example in &lessons::of(entry.id).examples {
-            let count = visible_controls(open(&example.link).as_ref()).len();
+            let count = visible_controls(&open(&example.link)).len();
             assert!((1..=6).contains(&count), "{} shows {count} controls", example.link);
         }
     }
@@ -65,8 +65,7 @@ fn timed_networks_show_latency_loss_and_crashes() {
             _ => &["latency", "message loss", "node crashes"],
         };
         let figure = open(&lessons::of(entry.id).first_example().link);
-        let labels: Vec<_> =
-            visible_controls(figure.as_ref()).iter().map(|spec| spec.label).collect();
+        let labels: Vec<_> = visible_controls(&figure).iter().map(|spec| spec.label).collect();
         assert!(labels.ends_with(expected), "{}: {labels:?}", entry.id);
     }
 }
@@ -93,17 +92,17 @@ fn an_untouched_page_has_a_result_that_each_visible_control_affects() {
             }
             while figure.work(10_000) {}
             figure.seek(example.at);
-            (draw(figure.as_mut(), 0, SIZES[0]).items, figure.report().headline)
+            (draw(&mut figure, 0, SIZES[0]).items, figure.report().headline)
         };
         let untouched = shown(None);
         let mut figure = open(&example.link);
-        for spec in visible_controls(figure.as_ref()) {
+        for spec in visible_controls(&figure) {
             let has_effect = |value| shown(Some((spec.id, spec.text(value)))) != untouched;
             if !likely_values(spec).into_iter().any(has_effect) {
                 problems.push(format!("{}: {} changes nothing visible", entry.id, spec.id));
             }
         }
-        finish(figure.as_mut());
+        finish(&mut figure);
         figure.seek(example.at);
         let result = figure.report().headline;
         if result.tone == Tone::Waiting
@@ -143,7 +142,7 @@ fn a_diagram_has_at_most_three_tabs() {
 }
 
 /// Returns the texts of the main picture on a wide page.
-pub fn main_texts(figure: &mut dyn Figure) -> Vec<String> {
+pub fn main_texts(figure: &mut Figure) -> Vec<String> {
     let text = |item| match item {
         scene::Item::Text { text, .. } => Some(text),
         _ => None,

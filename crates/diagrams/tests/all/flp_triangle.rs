@@ -20,7 +20,7 @@ fn entry() -> &'static Entry {
 }
 
 /// Opens a link, computes its run and moves the playhead to the end.
-fn run(link: &str) -> Box<dyn Figure> {
+fn run(link: &str) -> Figure {
     let mut figure = entry().open(&Link::parse(link).0);
     while figure.work(10_000) {}
     figure.seek(figure.end());
@@ -153,8 +153,8 @@ fn each_task_can_be_done_and_none_is_done_at_the_start() {
         PROPERTIES.into_iter().zip(["way-time", "way-all", "way-coin", "disagree", "way-wait"])
     {
         assert!(!done(&figure.report(), task));
-        apply_first_action(figure.as_mut(), "");
-        apply_first_action(figure.as_mut(), &format!("a:{dropped}"));
+        apply_first_action(&mut figure, "");
+        apply_first_action(&mut figure, &format!("a:{dropped}"));
         while figure.work(10_000) {}
         figure.seek(figure.end());
         let report = figure.report();
@@ -168,7 +168,7 @@ fn a_run_ends_soon_after_the_last_decision_and_shows_it() {
     for (query, end) in [("async=off&time=always", 90_002), ("safe=off", 60_000), ("", 1_000_000)] {
         let mut figure = run(&format!("flp-triangle?{query}"));
         assert_eq!(figure.end(), Time::us(end), "{query}");
-        let decided = scene_of(figure.as_mut()).hits.iter().any(|hit| hit.symbol == "decided");
+        let decided = scene_of(&mut figure).hits.iter().any(|hit| hit.symbol == "decided");
         assert_eq!(decided, !query.is_empty(), "{query}: the end shows the decisions");
         assert!(figure.warnings().is_empty());
     }
@@ -196,9 +196,9 @@ fn a_message_describes_its_payload_and_highlights_its_effects() {
     assert!(describe("n:A").contains("round 2, it reported 1"), "{}", describe("n:A"));
     assert!(describe("a:async").starts_with("Assumed: "), "{}", describe("a:async"));
     assert!(describe("s:3").contains("Possible with timeouts: Paxos"));
-    let plain = scene_of(figure.as_mut()).items.len();
+    let plain = scene_of(&mut figure).items.len();
     figure.set_highlights(vec![Target::parse("m:1")]);
-    assert!(scene_of(figure.as_mut()).items.len() > plain);
+    assert!(scene_of(&mut figure).items.len() > plain);
     figure.seek(Time::ms(20));
     figure.step(true);
     let log = figure.take_log_lines();
@@ -206,14 +206,14 @@ fn a_message_describes_its_payload_and_highlights_its_effects() {
 }
 
 /// Draws both views.
-fn scene_of(figure: &mut dyn Figure) -> Scene {
+fn scene_of(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     scene
 }
 
 /// Applies the first action in a target's menu, if there is one.
-fn apply_first_action(figure: &mut dyn Figure, target: &str) {
+fn apply_first_action(figure: &mut Figure, target: &str) {
     if let Some(item) = figure.menu(&Target::parse(target)).first() {
         figure.apply_action(&item.action).expect(&item.label);
     }
@@ -260,7 +260,7 @@ fn the_handle_is_dragged_and_the_corners_follow() {
     assert_eq!(figure.link(false).to_string(), "flp-triangle?v=1&async=off&give=async&crashes=1");
     assert_eq!(figure.menu(&Target::parse("s:7"))[0].label, "Keep all three corners");
     assert_eq!(figure.menu(&Target::default())[0].label, "Restore all properties");
-    apply_first_action(figure.as_mut(), "s:0");
+    apply_first_action(&mut figure, "s:0");
     assert_eq!(
         figure.link(false).to_string(),
         "flp-triangle?v=1&async=off&safe=off&live=off&give=async&crashes=1"
@@ -273,20 +273,20 @@ fn the_handle_is_dragged_and_the_corners_follow() {
 
 #[test]
 fn the_choice_of_a_property_mirrors_the_switches() {
-    let assert_param = |figure: &dyn Figure, id: &str, value: &str| {
+    let assert_param = |figure: &Figure, id: &str, value: &str| {
         assert_eq!(figure.param_value(id).as_deref(), Some(value), "{id}");
     };
     let mut figure = run("flp-triangle?safe=off&live=off");
     for id in PROPERTIES {
         figure.set_param("give", id).expect("a property");
         for other in PROPERTIES {
-            assert_param(figure.as_ref(), other, if other == id { "off" } else { "on" });
+            assert_param(&figure, other, if other == id { "off" } else { "on" });
         }
-        assert_param(run(&format!("flp-triangle?{id}=off")).as_ref(), "give", id);
-        assert_param(run(&format!("flp-triangle?give={id}")).as_ref(), id, "off");
+        assert_param(&run(&format!("flp-triangle?{id}=off")), "give", id);
+        assert_param(&run(&format!("flp-triangle?give={id}")), id, "off");
     }
     figure.set_param("live", "on").expect("a switch");
-    assert_param(figure.as_ref(), "give", "none");
+    assert_param(&figure, "give", "none");
 }
 
 #[test]
@@ -350,7 +350,7 @@ fn the_main_picture_shows_the_held_vote_and_the_process_that_heard_a_majority() 
         assert!(sent < stopped && (stopped - waiting).abs() < 0.01 && waiting < released);
     }
     figure.seek(Time::ms(25));
-    let texts = main_texts(figure.as_mut()).join("\n");
+    let texts = main_texts(&mut figure).join("\n");
     let drawn = ["A", "B", "C"].map(|name| texts.contains(&format!("{name} heard a majority")));
     // A process proposes a value only if it has heard a majority. Ids 7 to 12 are the proposals of
     // A, C and B in the first round.
@@ -374,7 +374,7 @@ fn the_corners_give_the_verdicts_of_the_run() {
         ("crash=off", ["no two decisions differ", "every process decided", "no process crashes"]),
         ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
     ] {
-        let texts = main_texts(run(&format!("flp-triangle?{query}")).as_mut());
+        let texts = main_texts(&mut run(&format!("flp-triangle?{query}")));
         assert!(findings.iter().all(|it| texts.contains(&(*it).to_owned())), "{query}: {texts:?}");
     }
 }
@@ -384,7 +384,7 @@ fn the_repeating_round_is_drawn_once_with_its_four_messages() {
     let mut figure = run("flp-triangle");
     for (ms, size) in [50, 617].into_iter().flat_map(|ms| SIZES.map(|it| (ms, it))) {
         figure.seek(Time::ms(ms));
-        let hits = draw(figure.as_mut(), 1, size).hits;
+        let hits = draw(&mut figure, 1, size).hits;
         let count = |symbol| hits.iter().filter(|hit| hit.symbol == symbol).count();
         assert_eq!(["late", "message", "value"].map(count), [2, 2, 6], "{ms} ms, {size:?}");
     }
@@ -399,7 +399,7 @@ fn the_triangle_is_legible_for_every_protocol_and_number_of_processes() {
         let mut figure = run(&format!("flp-triangle?n={n}&len=200ms&give={give}"));
         for (ms, size) in [3, 15, 33, 58, 200].into_iter().flat_map(|ms| SIZES.map(|it| (ms, it))) {
             figure.seek(Time::ms(ms));
-            let scene = draw(figure.as_mut(), 0, size);
+            let scene = draw(&mut figure, 0, size);
             let problems = (scene.illegible_texts(13.0), scene.unfitted);
             assert_eq!(problems, (vec![], vec![]), "{give}, {n} processes, {ms} ms, {size:?}");
         }
@@ -438,7 +438,7 @@ fn the_slider_counts_every_crash_of_the_run() {
 fn one_crash_blocks_the_protocol_that_tolerates_none() {
     let mut figure = adjusted("flp-triangle?give=crash", "crashes=1");
     assert_eq!(figure.report().headline.title, "Stalled");
-    apply_cure(figure.as_mut(), "blocks all the others");
+    apply_cure(&mut figure, "blocks all the others");
     assert_eq!(consensus_statuses(&figure.report()), [VerdictStatus::Holds; 3]);
     let late_crash = run("flp-triangle?give=crash&down=1").report();
     assert_eq!(late_crash.headline.title, "Consensus only by luck");
@@ -455,21 +455,21 @@ fn the_curves_show_which_property_is_given_up() {
 fn a_run_that_is_too_short_has_an_explanation_and_a_cure() {
     let mut figure = adjusted("flp-triangle?give=async&len=800ms", "lat=200ms");
     assert_eq!(figure.report().headline.tone, figure::Tone::Measured);
-    apply_cure(figure.as_mut(), "ends before the outcome");
+    apply_cure(&mut figure, "ends before the outcome");
     assert_eq!(consensus_statuses(&figure.report()), [VerdictStatus::Holds; 3]);
 }
 
 #[test]
 fn decisions_that_message_loss_allows_are_explained() {
     let figure = after_change("flp-triangle", "loss", "50%");
-    assert!(explanation(figure.as_ref()).contains("some processes decided"));
+    assert!(explanation(&figure).contains("some processes decided"));
 }
 
 #[test]
 fn the_narration_names_a_process_that_really_falls_back() {
     for (n, minority) in [(3, &["C"][..]), (5, &["D", "E"])] {
         let cues = run(&format!("flp-triangle?n={n}&len=200ms")).narration().cues;
-        let cue = cues.iter().find(|cue| cue.kind == "round-repeats").expect("a cue");
+        let cue = cues.iter().find(|cue| cue.kind.id() == "round-repeats").expect("a cue");
         assert!(minority.contains(&cue.basis.causes[0].field("node").expect("a node")), "{cue:?}");
     }
 }

@@ -81,7 +81,7 @@ fn is_vote_delayed(claim: &Claim<'_>) -> bool {
 fn confirms_ben_or(claim: &Claim<'_>) -> Option<bool> {
     let votes = || counted_votes(claim, claim.field("node"), number(claim, "round"));
     let has_value = |it: &Payload<'_>| it.numbers.len() == 2 && it.numbers[0] == 1;
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "crash-allowed" => claim.figure.param_value("crash").as_deref() == Some("on"),
         "vote-delayed" => is_vote_delayed(claim),
         "votes-equal" => has_majority(claim, &votes()),
@@ -139,7 +139,7 @@ fn confirms_paxos(claim: &Claim<'_>) -> Option<bool> {
         let all = arrived(claim, "1a").into_iter().chain(arrived(claim, "2a"));
         all.filter(|it| it.to == node() && it.at == claim.at).map(|it| it.numbers[0])
     };
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "majority-promised" => promises(claim).is_some(),
         "no-higher-promise" => promised(claim, node(), claim.at) == number(claim, "ballot"),
         "higher-promise" => {

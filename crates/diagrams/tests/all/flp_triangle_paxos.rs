@@ -6,7 +6,7 @@ use crate::helpers::{run, status};
 use figure::{Figure, TraceEvent, TraceKind, VerdictStatus};
 use machine::Time;
 
-fn trace(figure: &dyn Figure) -> Vec<TraceEvent> {
+fn trace(figure: &Figure) -> Vec<TraceEvent> {
     let mut events = Vec::new();
     figure.trace(&mut |event| events.push(event.clone()));
     events
@@ -17,7 +17,7 @@ fn the_duel_loses_no_message_and_chooses_no_value_at_any_latency() {
     for query in ["lat=2ms&len=200ms", "lat=7.001ms", "lat=200ms&len=10s"] {
         let figure = run(&format!("flp-triangle?paxos=duel&{query}"));
         assert_eq!(status(&figure.report(), "termination"), VerdictStatus::Violated, "{query}");
-        let events = trace(figure.as_ref());
+        let events = trace(&figure);
         assert!(events.iter().all(|it| ![TraceKind::Lost, TraceKind::Crash].contains(&it.kind)));
         assert!(messages(&events, TraceKind::Sent, "2b").is_empty(), "{query}");
         assert!(messages(&events, TraceKind::Arrived, "2a").len() > 20, "{query}");
@@ -36,7 +36,7 @@ fn a_crash_of_any_process_ends_the_duel() {
 #[test]
 fn the_later_proposer_replaces_its_own_vote_with_the_chosen_value() {
     let figure = run("flp-triangle?paxos=adopt");
-    let events = trace(figure.as_ref());
+    let events = trace(&figure);
     let requests = messages(&events, TraceKind::Sent, "2a").into_iter().filter(|it| it.to == "B");
     let requests: Vec<_> = requests.map(|it| (it.from, it.numbers)).collect();
     assert_eq!(requests, [("A", vec![1, 1]), ("C", vec![3, 0]), ("A", vec![4, 0])]);
@@ -55,7 +55,7 @@ fn the_later_proposer_replaces_its_own_vote_with_the_chosen_value() {
 fn the_picture_shows_both_votes_and_the_overlap() {
     let mut figure = run("flp-triangle?paxos=adopt");
     figure.seek(Time::ms(192));
-    let texts = main_texts(figure.as_mut());
+    let texts = main_texts(&mut figure);
     for text in ["1 in ballot 1", "0 in ballot 3", "promise 4", "The two majorities overlap in B"] {
         assert!(texts.iter().any(|it| it == text), "{text}: {texts:?}");
     }
@@ -67,7 +67,7 @@ fn the_picture_is_legible_throughout_a_run() {
         let mut figure = run(&format!("flp-triangle?len=300ms&paxos={query}"));
         for (ms, size) in (3..280).step_by(7).flat_map(|ms| SIZES.map(|it| (ms, it))) {
             figure.seek(Time::ms(ms));
-            let scene = draw(figure.as_mut(), 0, size);
+            let scene = draw(&mut figure, 0, size);
             let problems = (scene.illegible_texts(13.0), scene.unfitted);
             assert_eq!(problems, (vec![], vec![]), "{query}, {ms} ms, {size:?}");
         }
@@ -79,9 +79,9 @@ fn the_competition_gives_up_liveness_and_ends_with_another_choice() {
     let mut figure = run("flp-triangle?async=off&n=5");
     figure.set_param("paxos", "duel").expect("a schedule");
     let values =
-        |figure: &dyn Figure| ["give", "n", "paxos"].map(|id| figure.param_value(id).expect(id));
-    assert_eq!(values(figure.as_ref()), ["live", "3", "duel"]);
+        |figure: &Figure| ["give", "n", "paxos"].map(|id| figure.param_value(id).expect(id));
+    assert_eq!(values(&figure), ["live", "3", "duel"]);
     figure.set_param("give", "none").expect("a property");
-    assert_eq!(values(figure.as_ref()), ["none", "3", "off"]);
+    assert_eq!(values(&figure), ["none", "3", "off"]);
     assert_eq!(run("flp-triangle?paxos=duel&n=5").warnings().len(), 1);
 }

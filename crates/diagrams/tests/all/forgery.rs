@@ -6,7 +6,7 @@ use crate::slider_helpers::{adjusted, apply_cure};
 use figure::{Figure, Tone, Verdict};
 use seeds::seeds;
 
-fn nothing_forged(figure: &dyn Figure) -> Verdict {
+fn nothing_forged(figure: &Figure) -> Verdict {
     let mut verdicts = figure.report().verdicts.into_iter();
     verdicts.find(|verdict| verdict.id == "nothing-forged").expect("the verdict")
 }
@@ -25,9 +25,9 @@ fn an_outranked_forgery_is_not_tested_until_it_is_adaptive() {
             (Tone::Measured, Some("nothing-forged")),
             "{link}"
         );
-        assert!(nothing_forged(figure.as_ref()).waiting, "{link}");
-        apply_cure(figure.as_mut(), "forged version is fixed");
-        assert!(violated(figure.as_ref()).contains(&"nothing-forged"), "{link}");
+        assert!(nothing_forged(&figure).waiting, "{link}");
+        apply_cure(&mut figure, "forged version is fixed");
+        assert!(violated(&figure).contains(&"nothing-forged"), "{link}");
     }
 }
 
@@ -35,7 +35,7 @@ fn an_outranked_forgery_is_not_tested_until_it_is_adaptive() {
 fn a_forgery_that_no_read_hears_is_not_tested() {
     // Without jitter, the Byzantine replica E always answers last.
     let figure = run("quorums?liars=1&adaptive=on&jitter=0%&len=1s");
-    assert!(nothing_forged(figure.as_ref()).waiting);
+    assert!(nothing_forged(&figure).waiting);
     assert_eq!(figure.report().headline.tone, Tone::Measured);
 }
 
@@ -44,10 +44,10 @@ fn only_masking_quorums_outvote_an_adaptive_forgery() {
     for seed in seeds(100) {
         let with =
             |system| run(&format!("quorums?system={system}&liars=1&adaptive=on&seed={seed}"));
-        assert!(violated(with("counts").as_ref()).contains(&"nothing-forged"), "seed {seed}");
+        assert!(violated(&with("counts")).contains(&"nothing-forged"), "seed {seed}");
         let masking = with("masking");
-        assert!(!violated(masking.as_ref()).contains(&"nothing-forged"), "seed {seed}");
-        assert!(!nothing_forged(masking.as_ref()).waiting, "seed {seed}");
+        assert!(!violated(&masking).contains(&"nothing-forged"), "seed {seed}");
+        assert!(!nothing_forged(&masking).waiting, "seed {seed}");
     }
 }
 
@@ -55,6 +55,6 @@ fn only_masking_quorums_outvote_an_adaptive_forgery() {
 fn the_runs_that_the_map_offers_test_their_forgery() {
     let nodes = diagrams::layers::map::NODES.iter();
     for link in nodes.map(|node| node.run).filter(|link| link.contains("=masking")) {
-        assert!(!nothing_forged(run(link).as_ref()).waiting, "{link}");
+        assert!(!nothing_forged(&run(link)).waiting, "{link}");
     }
 }

@@ -11,17 +11,17 @@ fn entry() -> &'static Entry {
     ENTRIES.iter().find(|entry| entry.id == "frontier").expect("the diagram")
 }
 
-fn opened(link: &str) -> Box<dyn Figure> {
+fn opened(link: &str) -> Figure {
     entry().open(&Link::parse(link).0)
 }
 
-fn finish(figure: &mut dyn Figure) -> Report {
+fn finish(figure: &mut Figure) -> Report {
     while figure.work(100_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
     figure.report()
 }
 
-fn set(figure: &mut dyn Figure, query: &str) -> Report {
+fn set(figure: &mut Figure, query: &str) -> Report {
     figure.apply_action(&Action::Set(query.to_owned())).expect("valid settings");
     finish(figure)
 }
@@ -44,7 +44,7 @@ fn own_design(link: &str) -> Report {
     figure.report()
 }
 
-fn drawn(figure: &mut dyn Figure) -> Scene {
+fn drawn(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     scene
@@ -94,7 +94,7 @@ fn assert_lower_bound(report: &Report, digits: &str) {
 fn jitter_does_not_put_a_design_on_the_frontier() {
     let link = "frontier?store=follower&in=iad.sea.dub.sin.tyo&lead=iad&users=iad.dub.sin";
     let mut figure = opened(link);
-    assert_eq!(status(&finish(figure.as_mut()), "frontier"), VerdictStatus::Violated);
+    assert_eq!(status(&finish(&mut figure), "frontier"), VerdictStatus::Violated);
     let rows = figure.text_alternative().rows;
     let unbeaten = rows.iter().filter(|row| row[0].starts_with("on the frontier"));
     let designs: Vec<&str> = unbeaten.map(|row| row[1].as_str()).collect();
@@ -121,12 +121,12 @@ fn epaxos_takes_one_round_trip_unless_requests_conflict() {
 fn epaxos_competes_as_a_linearizable_design() {
     // On these axes, majorities of three are on the frontier of the linearizable designs.
     let mut figure = opened("frontier?store=epaxos&net=continent&runs=1&x=stored&y=asked");
-    let report = finish(figure.as_mut());
+    let report = finish(&mut figure);
     for verdict in ["frontier", "linearizable", "available", "no-lost-write"] {
         assert_eq!(status(&report, verdict), VerdictStatus::Holds, "{verdict}");
     }
-    set(figure.as_mut(), "store=lease");
-    let scene = drawn(figure.as_mut());
+    set(&mut figure, "store=lease");
+    let scene = drawn(&mut figure);
     assert!(
         scene.hits.iter().any(|hit| hit.label.contains("EPaxos; ")),
         "EPaxos is always measured"
@@ -168,8 +168,8 @@ fn the_quorum_bound_is_stated_for_threshold_quorums_because_a_grid_escapes_it() 
     assert!((metric(&report, "load") - 100.0 / 3.0).abs() < 0.1, "quorums of three in nine");
 
     let mut figure = opened("frontier?net=continents&runs=1&x=stored&y=asked");
-    finish(figure.as_mut());
-    let scene = drawn(figure.as_mut());
+    finish(&mut figure);
+    let scene = drawn(&mut figure);
     let bound = scene.hits.iter().find(|hit| hit.label.starts_with("No linearizable store"));
     assert!(bound.expect("a red region").label.contains("with threshold quorums"));
 }
@@ -183,7 +183,7 @@ fn designs_of_earlier_settings_are_never_reported() {
     assert!(metric(&figure.report(), "tried") > 10.0);
     figure.set_param("net", "continents").expect("a valid value");
     // No background work happens between the change and the next frame.
-    drawn(figure.as_mut());
+    drawn(&mut figure);
     let fresh = opened(&figure.link(false).to_string());
     assert_eq!(figure.text_alternative(), fresh.text_alternative());
     assert_eq!(status(&figure.report(), "frontier"), VerdictStatus::Unknown);
@@ -218,7 +218,7 @@ fn late_results_count_only_if_their_design_and_conditions_are_unchanged() {
 fn results_do_not_depend_on_which_worker_runs_an_item() {
     let link = "frontier?net=continents&runs=2&store=log";
     let mut alone = opened(link);
-    let report = finish(alone.as_mut());
+    let report = finish(&mut alone);
 
     let (mut page, mut workers) = (opened(link), [opened(link), opened(link)]);
     while page.work(100_000) {}
@@ -235,7 +235,7 @@ fn results_do_not_depend_on_which_worker_runs_an_item() {
         page.work_auxiliary(100_000);
     }
     assert!(!page.work_auxiliary(1), "no work is left");
-    assert_eq!(finish(page.as_mut()), report);
+    assert_eq!(finish(&mut page), report);
     assert_eq!(page.text_alternative(), alone.text_alternative());
 }
 
@@ -256,14 +256,14 @@ fn workers_can_help_with_pasted_regions() {
 fn each_task_can_be_completed() {
     const NEAR: &str = "frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon";
     let mut figure = opened(&lessons::of("frontier").first_example().link);
-    let report = finish(figure.as_mut());
+    let report = finish(&mut figure);
     assert_eq!(completed_tasks(&report), [""; 0], "no task is completed at first");
     assert_eq!(status(&report, "frontier"), VerdictStatus::Violated);
 
-    let report = finish(opened(&format!("{NEAR}&lead=dub")).as_mut());
+    let report = finish(&mut opened(&format!("{NEAR}&lead=dub")));
     assert_eq!(completed_tasks(&report), ["near"], "{:#?}", report.verdicts);
 
-    let report = set(figure.as_mut(), "store=one");
+    let report = set(&mut figure, "store=one");
     assert!(completed_tasks(&report).ends_with(&["move", "pass"]), "{:#?}", report.metrics);
     assert_eq!(status(&report, "linearizable"), VerdictStatus::Violated);
 }
@@ -272,7 +272,7 @@ fn each_task_can_be_completed() {
 #[ignore = "slow: cargo xtask test"]
 fn no_design_is_ranked_by_requests_that_happened_to_finish() {
     for query in ["runs=1&loss=1%", "runs=1&loss=50%", "runs=1&crash=30"] {
-        let report = finish(opened(&format!("frontier?{query}")).as_mut());
+        let report = finish(&mut opened(&format!("frontier?{query}")));
         assert_eq!(report.headline.title, "Too noisy to rank", "{query}");
         assert_eq!(status(&report, "frontier"), VerdictStatus::Unknown, "{query}");
     }
@@ -283,7 +283,7 @@ fn no_design_is_ranked_by_requests_that_happened_to_finish() {
 fn a_better_design_is_never_faster_than_its_round_trip() {
     // No region is within a round trip of 120 ms of all three users.
     for (scale, factor) in [(25, 0.25), (100, 1.0), (400, 4.0)] {
-        let report = finish(opened(&format!("frontier?runs=1&scale={scale}")).as_mut());
+        let report = finish(&mut opened(&format!("frontier?runs=1&scale={scale}")));
         let sentence = report.headline.sentence;
         let better = sentence.rsplit(' ').nth(1).and_then(|word| word.parse::<f64>().ok());
         assert!(better.is_some_and(|latency| latency > 120.0 * factor), "{sentence}");
@@ -295,19 +295,19 @@ fn a_better_design_is_never_faster_than_its_round_trip() {
 fn a_timeout_has_an_explanation_and_a_cure() {
     let mut figure = crate::slider_helpers::adjusted("frontier?runs=1", "scale=400");
     assert_lower_bound(&figure.report(), "1");
-    crate::slider_helpers::apply_cure(figure.as_mut(), "Clients wait only 1");
+    crate::slider_helpers::apply_cure(&mut figure, "Clients wait only 1");
     assert!(metric(&figure.report(), "own-write") > 1_100.0);
 }
 
 #[test]
 fn the_impossible_region_names_its_condition_beside_designs_that_escape_it() {
     let mut figure = opened("frontier?store=sloppy&runs=1");
-    let texts = crate::first_screen::main_texts(figure.as_mut());
+    let texts = crate::first_screen::main_texts(&mut figure);
     assert!(texts.iter().any(|text| text == "Impossible without stale reads"), "{texts:?}");
 }
 
 /// Returns the main picture on a wide page.
-fn main_picture(figure: &mut dyn Figure) -> Scene {
+fn main_picture(figure: &mut Figure) -> Scene {
     crate::first_screen::draw(figure, 0, (902.0, 460.0))
 }
 
@@ -318,14 +318,14 @@ fn region(scene: &Scene, symbol: &str) -> Option<scene::Rect> {
 #[test]
 fn a_new_design_keeps_the_axes_and_leaves_a_mark() {
     let mut figure = opened("frontier?net=continents&runs=1&in=iad.dub.lon&users=iad.dub.lon");
-    finish(figure.as_mut());
-    let before = main_picture(figure.as_mut());
+    finish(&mut figure);
+    let before = main_picture(&mut figure);
     assert_eq!(region(&before, "previous"), None);
     let better = before.hits.iter().find(|hit| hit.symbol == "better").expect("a better design");
     let choice = figure.menu(&better.target).remove(0).action;
     figure.apply_action(&choice).expect("valid settings");
-    finish(figure.as_mut());
-    let after = main_picture(figure.as_mut());
+    finish(&mut figure);
+    let after = main_picture(&mut figure);
     assert_eq!(region(&after, "proved"), region(&before, "proved"));
     assert_eq!(region(&after, "yours"), Some(better.rect));
     assert_eq!(region(&after, "previous"), region(&before, "yours"));
@@ -334,7 +334,7 @@ fn a_new_design_keeps_the_axes_and_leaves_a_mark() {
 #[test]
 fn new_conditions_keep_the_axes_and_the_old_dots_until_the_designs_are_measured() {
     let mut figure = opened("frontier?net=continents&runs=1");
-    finish(figure.as_mut());
+    finish(&mut figure);
     let dots = |scene: Scene| -> Vec<_> {
         let dot = |item| match item {
             scene::Item::Circle { center, radius, .. } if radius < 3.0 => Some(center),
@@ -342,19 +342,19 @@ fn new_conditions_keep_the_axes_and_the_old_dots_until_the_designs_are_measured(
         };
         scene.items.into_iter().filter_map(dot).collect()
     };
-    let before = dots(main_picture(figure.as_mut()));
+    let before = dots(main_picture(&mut figure));
     assert!(before.len() > 10, "{}", before.len());
     for scale in ["90", "80"] {
         figure.set_param("scale", scale).expect("a factor");
-        assert_eq!(dots(main_picture(figure.as_mut())), before, "{scale}");
+        assert_eq!(dots(main_picture(&mut figure)), before, "{scale}");
     }
 }
 
 #[test]
 fn the_main_picture_names_the_real_systems_with_their_sources() {
     let mut figure = opened("frontier?net=continents&runs=1");
-    finish(figure.as_mut());
-    let texts = crate::first_screen::main_texts(figure.as_mut()).join(" ");
+    finish(&mut figure);
+    let texts = crate::first_screen::main_texts(&mut figure).join(" ");
     for system in
         ["Spanner (Corbett", "CockroachDB (Taft", "Flexible Paxos (Howard", "FoundationDB (Zhou"]
     {
@@ -366,7 +366,7 @@ fn the_main_picture_names_the_real_systems_with_their_sources() {
 #[ignore = "slow: cargo xtask test"]
 fn the_label_of_a_model_has_its_number_of_replicas() {
     let mut figure = crate::helpers::measured("frontier?net=continents&runs=1&x=stored&y=asked");
-    let texts = crate::first_screen::main_texts(figure.as_mut()).join(" ");
+    let texts = crate::first_screen::main_texts(&mut figure).join(" ");
     for label in ["Spanner model 5 replicas", "CockroachDB model 3 replicas"] {
         assert!(texts.contains(label), "{texts}");
     }

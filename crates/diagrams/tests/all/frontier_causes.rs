@@ -14,17 +14,17 @@ fn the_trace_confirms_every_cause() {
 }
 
 /// Returns the slowest read and the slowest write of the figure's own design.
-fn latencies(figure: &dyn Figure) -> [f64; 2] {
+fn latencies(figure: &Figure) -> [f64; 2] {
     let metrics = figure.report().metrics;
     [0, 1].map(|index| metrics[index].amount.expect("a latency").get())
 }
 
 /// Returns the longest round trip from a user to the leader, which is the time of a lease read.
-fn farthest_user(figure: &dyn Figure) -> f64 {
+fn farthest_user(figure: &Figure) -> f64 {
     let mut lease = open(&figure.link(false).to_string());
     lease.apply_action(&Action::Set("store=lease&jitter=0%".to_owned())).expect("valid settings");
     while lease.report().metrics[0].amount.is_none() && lease.work_auxiliary(100_000) {}
-    latencies(lease.as_ref())[0]
+    latencies(&lease)[0]
 }
 
 /// The rank rests on auxiliary runs, which have no trace. The test runs the named design instead.
@@ -36,18 +36,18 @@ fn the_design_that_the_answer_to_why_names_is_better() {
     for settings in ["", "&store=log", "&store=follower", "&in=sea.dub.lon&lead=sea"] {
         let mut figure = open(NEAR);
         figure.apply_action(&Action::Set(settings.to_owned())).expect("valid settings");
-        finish(figure.as_mut());
+        finish(&mut figure);
         let cause = figure.reason().expect(settings).basis.causes.remove(0);
-        let (before, old_trip) = (latencies(figure.as_ref()), farthest_user(figure.as_ref()));
+        let (before, old_trip) = (latencies(&figure), farthest_user(&figure));
         let design = cause.field("design").expect("a design").to_owned();
         figure.apply_action(&Action::Set(design)).expect("valid settings");
-        finish(figure.as_mut());
-        let after = latencies(figure.as_ref());
+        finish(&mut figure);
+        let after = latencies(&figure);
         let ratios = [0, 1].map(|axis| after[axis] / before[axis]);
         assert!(ratios.iter().all(|it| *it <= 1.1) && ratios.iter().any(|it| *it < 0.9), "{cause}");
-        let is_nearer = farthest_user(figure.as_ref()) < old_trip;
-        assert!(cause.kind == "better-design" || is_nearer, "{cause}");
-        kinds.push(cause.kind);
+        let is_nearer = farthest_user(&figure) < old_trip;
+        assert!(cause.kind.id() == "better-design" || is_nearer, "{cause}");
+        kinds.push(cause.kind.id());
     }
     assert!(kinds.contains(&"nearer-leader") && kinds.contains(&"better-design"), "{kinds:?}");
 }

@@ -11,14 +11,14 @@ use scene::{Item, Scene, Target};
 use seeds::{all_seeds, seeds};
 use sim::Rng;
 
-fn finish(figure: &mut dyn Figure) {
+fn finish(figure: &mut Figure) {
     while figure.work(100_000) {}
     figure.seek(figure.end());
 }
 
-fn run(query: &str) -> Box<dyn Figure> {
+fn run(query: &str) -> Figure {
     let mut figure = ENTRY.open(&Link::parse(&format!("guarantees?{query}")).0);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure
 }
 
@@ -31,7 +31,7 @@ fn example_query(id: &str) -> &'static str {
         .query()
 }
 
-fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
+fn verdict(figure: &Figure, id: &str) -> Verdict {
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id).expect("a verdict")
 }
 
@@ -112,17 +112,17 @@ fn checkers_find_each_counterexample() {
         ("dual", Axis::Order, "gateway,store"),
     ] {
         let mut figure = run(example_query(id));
-        let found = verdict(&*figure, "ceiling");
+        let found = verdict(&figure, "ceiling");
         assert!(
             found.explanation.starts_with(&format!("Violation of {}", axis.label())),
             "{id}: {found:?}"
         );
-        assert_eq!(verdict(&*figure, "composed").status, VerdictStatus::Holds, "{id}");
+        assert_eq!(verdict(&figure, "composed").status, VerdictStatus::Holds, "{id}");
         let badge = format!("badge:{}", axis as u8);
         assert_eq!(figure.menu(&Target::parse(&badge))[0].action, Action::Example(id.to_owned()));
         figure.set_param("chain", repaired).expect("a chain");
-        finish(figure.as_mut());
-        assert_eq!(verdict(&*figure, "ceiling").status, VerdictStatus::Holds, "{repaired}");
+        finish(&mut figure);
+        assert_eq!(verdict(&figure, "ceiling").status, VerdictStatus::Holds, "{repaired}");
         assert_eq!(figure.menu(&Target::parse(&badge)), []);
     }
     for (chain, status) in [
@@ -131,7 +131,7 @@ fn checkers_find_each_counterexample() {
         ("cache:token,causal", VerdictStatus::Holds),
     ] {
         let figure = run(&format!("chain={chain}&{}", example_query("cache")));
-        assert_eq!(verdict(&*figure, "own-writes").status, status, "{chain}");
+        assert_eq!(verdict(&figure, "own-writes").status, status, "{chain}");
     }
 }
 
@@ -231,7 +231,7 @@ fn an_invalid_chain_is_replaced_by_the_nearest_valid_chain_with_a_warning() {
     }
 }
 
-fn drawn(figure: &mut dyn Figure) -> Scene {
+fn drawn(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 915.0, height: 472.0, view: None, zoom: 1.0 }, &mut scene);
     assert_eq!(scene.validate(), Ok(()));
@@ -239,7 +239,7 @@ fn drawn(figure: &mut dyn Figure) -> Scene {
 }
 
 /// Draws the main picture, checks that it is legible, and returns the labels of its lanes.
-fn main_picture(figure: &mut dyn Figure, (width, height): (f32, f32)) -> Vec<String> {
+fn main_picture(figure: &mut Figure, (width, height): (f32, f32)) -> Vec<String> {
     let mut scene = Scene::default();
     figure.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
     assert_eq!((scene.validate(), scene.illegible_texts(13.0)), (Ok(()), Vec::new()));
@@ -263,7 +263,7 @@ fn a_lane_names_each_change_of_its_guarantee() {
         ),
         ("local", "Order", &[LINEARIZABLE]),
     ] {
-        let mut labels = main_picture(run(example_query(example)).as_mut(), (902.0, 460.0));
+        let mut labels = main_picture(&mut run(example_query(example)), (902.0, 460.0));
         labels.retain(|label| label.starts_with(axis));
         let expected: Vec<_> = expected.iter().map(|text| format!("{axis}. {text}.")).collect();
         assert_eq!(labels, expected, "{example}");
@@ -271,7 +271,7 @@ fn a_lane_names_each_change_of_its_guarantee() {
 }
 
 /// Returns the texts of a view from top to bottom.
-fn texts(figure: &mut dyn Figure, view: usize, size: (f32, f32)) -> Vec<String> {
+fn texts(figure: &mut Figure, view: usize, size: (f32, f32)) -> Vec<String> {
     let items = crate::first_screen::draw(figure, view, size).items;
     let text =
         |item| if let Item::Text { at, text, .. } = item { Some((at.y, text)) } else { None };
@@ -292,7 +292,7 @@ fn a_phone_shows_every_guarantee_and_first_those_that_change() {
             Axis::ALL.map(Axis::label).into_iter().find(|it| text.to_lowercase().starts_with(it))
         };
         let shown: Vec<_> =
-            texts(figure.as_mut(), 0, (360.0, 330.0)).iter().filter_map(axis_of).collect();
+            texts(&mut figure, 0, (360.0, 330.0)).iter().filter_map(axis_of).collect();
         assert!(shown.len() == 7 && shown.starts_with(first), "{example}: {shown:?}");
         assert_eq!(figure.report().headline.title, format!("{result} guarantees survive"));
     }
@@ -303,7 +303,7 @@ fn the_table_reports_the_same_violation_and_marks_the_untested_guarantees() {
     // `chain` has one key, and `local` has two. Neither store has transactions.
     for (example, untested, violations) in [("chain", 2, 1), ("local", 1, 0)] {
         let mut figure = run(example_query(example));
-        let [lanes, table] = [0, 2].map(|view| texts(figure.as_mut(), view, (902.0, 460.0)));
+        let [lanes, table] = [0, 2].map(|view| texts(&mut figure, view, (902.0, 460.0)));
         let count = |texts: &[String], wanted: &str| {
             texts.iter().filter(|text| text.ends_with(wanted)).count()
         };
@@ -321,7 +321,7 @@ fn buttons_in_the_main_picture_insert_and_remove_services() {
         ("insert:2", "Insert a gateway", "cache,gateway:99.9%,gateway,store"),
     ] {
         for view in [0, 1] {
-            let hits = crate::first_screen::draw(figure.as_mut(), view, (902.0, 460.0)).hits;
+            let hits = crate::first_screen::draw(&mut figure, view, (902.0, 460.0)).hits;
             let hit = |target: &str| hits.iter().find(|hit| hit.target.as_str() == target);
             // The editor has the same direction as the main picture.
             let [first, second] = ["part:0", "part:1"].map(|it| hit(it).expect(it).rect.x);
@@ -367,9 +367,9 @@ proptest! {
     #[test]
     fn any_chain_runs_and_its_link_round_trips(chain in "((cache|router|gateway|causal|x)(:[0-7]){0,3},){0,7}store") {
         let mut figure = run(&format!("chain={chain}&len=1s"));
-        drawn(figure.as_mut());
+        drawn(&mut figure);
         for size in [(902.0, 460.0), (368.0, 330.0), (160.0, 120.0)] {
-            main_picture(figure.as_mut(), size);
+            main_picture(&mut figure, size);
         }
         let reopened = ENTRY.open(&figure.link(false));
         prop_assert_eq!((reopened.warnings(), reopened.link(false)), (&[][..], figure.link(false)));
@@ -391,7 +391,7 @@ fn services_are_added_connected_and_removed_by_drag() {
         ("part:0", "tool:4", "router:2:3,store,store", true),
         ("part:0", "tool:4", "router:2:3,store,store", true),
     ] {
-        let scene = drawn(figure.as_mut());
+        let scene = drawn(&mut figure);
         let center_of = |target| {
             scene
                 .hits
@@ -423,13 +423,13 @@ fn tasks_are_solved_through_menus() {
         let mut figure = run(start);
         for label in labels {
             assert!(figure.report().tasks.contains(&(task, false)), "{task} before {label}");
-            let hits = drawn(figure.as_mut()).hits;
+            let hits = drawn(&mut figure).hits;
             let item = hits
                 .iter()
                 .flat_map(|hit| figure.menu(&hit.target))
                 .find(|item| item.label == *label);
             figure.apply_action(&item.expect(label).action).expect(label);
-            finish(figure.as_mut());
+            finish(&mut figure);
         }
         assert!(figure.report().tasks.contains(&(task, true)), "{task}");
     }
@@ -460,7 +460,7 @@ fn a_weaker_store_never_seems_to_keep_more_guarantees() {
     let survivors = |store: &str| {
         let mut figure = crate::helpers::opening(ENTRY.id);
         assert_eq!(figure.adjust("store", store).warning, None);
-        finish(figure.as_mut());
+        finish(&mut figure);
         let title = figure.report().headline.title;
         let counts: Vec<u32> = title.split(' ').filter_map(|word| word.parse().ok()).collect();
         <[u32; 2]>::try_from(counts).expect(&title)

@@ -39,7 +39,7 @@ fn confirms_reply(claim: &Claim<'_>) -> Option<bool> {
     let has_logged =
         |line: String| step.iter().any(|it| it.text == format!("server {node} {line}"));
     let is_hit = has_logged(format!("answers from cache {service}"));
-    let holds = match claim.cause.kind {
+    let holds = match claim.cause.kind.id() {
         "cache-hit" => is_hit && says(reply, &["read "]),
         "cache-fallback" => {
             has_logged(format!("answers from cache {service}: degraded, may be stale"))
@@ -92,7 +92,7 @@ fn request<'a>(trace: &'a [TraceEvent], name: &'a str) -> Option<Request<'a>> {
 
 /// Checks that no request of a witness can come first, because each has to follow another.
 fn confirms_order(claim: &Claim<'_>) -> Option<bool> {
-    if claim.cause.kind != "no-single-order" {
+    if claim.cause.kind.id() != "no-single-order" {
         return None;
     }
     let names = claim.field("operations").split(',');
@@ -138,7 +138,7 @@ const KINDS: [&str; 5] =
     ["cache-hit", "cache-miss", "cache-fallback", "service-error", "other-replica"];
 
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
-    KINDS.contains(&claim.cause.kind).then(|| confirms_reply(claim) == Some(true))
+    KINDS.contains(&claim.cause.kind.id()).then(|| confirms_reply(claim) == Some(true))
 }
 
 #[test]
@@ -170,14 +170,14 @@ fn the_caches_of_two_replicas_are_told_apart() {
     assert_eq!(texts, expected);
     let causes = bounded_run(&ENTRY, TWO_REPLICAS).reason().expect("a reason").basis.causes;
     let causes: Vec<_> =
-        causes.iter().map(|it| (it.kind, it.field("node"), it.field("peers"))).collect();
+        causes.iter().map(|it| (it.kind.id(), it.field("node"), it.field("peers"))).collect();
     assert_eq!(causes, [("cache-hit", Some("B"), None), ("other-replica", Some("B"), Some("A"))]);
 }
 
 #[test]
 fn a_write_does_not_update_a_cache_that_checks_tokens() {
     let cues = cues(&format!("{TWO_REPLICAS}&chain=cache:token,store"));
-    let has = |kind| cues.iter().any(|cue| cue.kind == kind);
+    let has = |kind| cues.iter().any(|cue| cue.kind.id() == kind);
     assert!(has("write-around") && !has("write-through"), "{cues:?}");
 }
 
@@ -186,5 +186,5 @@ fn a_write_that_a_service_fails_is_not_said_to_time_out() {
     let cue = cues("guarantees?chain=gateway:0%,store&pace=manual&tries=1&ev=ic1-1@0.6")
         .pop()
         .expect("a cue");
-    assert_eq!((cue.kind, cue.basis.causes[0].kind), ("request-failed", "service-error"));
+    assert_eq!((cue.kind.id(), cue.basis.causes[0].kind.id()), ("request-failed", "service-error"));
 }

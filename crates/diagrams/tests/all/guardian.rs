@@ -15,7 +15,7 @@ fn mechanisms() -> impl Iterator<Item = &'static str> {
 }
 
 /// Ignores availability and durability, because a refused request is not a wrong answer.
-fn violates_safety(figure: &dyn Figure) -> bool {
+fn violates_safety(figure: &Figure) -> bool {
     violated(figure).iter().any(|id| !["available", "no-lost-write"].contains(id))
 }
 
@@ -26,7 +26,7 @@ fn example_link(id: &str) -> String {
     )
 }
 
-fn open_smallest(figure: &mut dyn Figure) {
+fn open_smallest(figure: &mut Figure) {
     let offered = figure.menu(&Target::default());
     let found = offered.iter().find(|item| item.label == "Open the smallest counterexample");
     let found = found.unwrap_or_else(|| panic!("nothing found: {}", figure.link(false)));
@@ -39,8 +39,8 @@ fn open_smallest(figure: &mut dyn Figure) {
 fn the_smallest_counterexample_violates_safety_from_any_starting_link() {
     for example in &lessons::of(ENTRY.id).examples {
         let mut figure = measured(&example_link(&example.id));
-        open_smallest(figure.as_mut());
-        assert!(violates_safety(figure.as_ref()), "{}", example.id);
+        open_smallest(&mut figure);
+        assert!(violates_safety(&figure), "{}", example.id);
     }
 }
 
@@ -50,8 +50,8 @@ fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
     for mechanism in mechanisms() {
         let runs: u32 = scaled(2_000);
         let figure = measured(&format!("guardian?guard={mechanism}&seeds={runs}"));
-        assert!(amount(figure.as_ref(), "without") > 0.0, "{mechanism}");
-        assert!(amount(figure.as_ref(), "with") <= 0.0, "{mechanism}");
+        assert!(amount(&figure, "without") > 0.0, "{mechanism}");
+        assert!(amount(&figure, "with") <= 0.0, "{mechanism}");
         assert_eq!(figure.report().metrics[1].note, format!("of {runs} runs"));
     }
 }
@@ -61,18 +61,18 @@ fn each_mechanism_is_needed_and_holds_in_thousands_of_seeds() {
 fn the_smallest_violation_replays_by_link_and_needs_each_intervention() {
     for mechanism in mechanisms() {
         let mut figure = measured(&format!("guardian?guard={mechanism}"));
-        open_smallest(figure.as_mut());
+        open_smallest(&mut figure);
         let link = figure.link(false).to_string();
-        let stopped = labels(figure.as_mut(), "stopped");
+        let stopped = labels(&mut figure, "stopped");
         assert_eq!(stopped.len(), 1, "{link}");
-        assert!(!achieved(figure.as_ref(), "shorter"), "{link}");
-        assert!(violates_safety(run(&link).as_ref()), "{link}");
-        assert!(!violates_safety(run(&format!("{link}&on=on")).as_ref()), "{link}");
+        assert!(!achieved(&figure, "shorter"), "{link}");
+        assert!(violates_safety(&run(&link)), "{link}");
+        assert!(!violates_safety(&run(&format!("{link}&on=on"))), "{link}");
         for index in 0..figure.interventions().len() {
             let mut reduced = run(&link);
             reduced.remove_intervention(index);
             while reduced.work(10_000) {}
-            assert!(!violates_safety(reduced.as_ref()), "{link} without number {index}");
+            assert!(!violates_safety(&reduced), "{link} without number {index}");
         }
     }
 }
@@ -85,11 +85,11 @@ fn the_step_that_is_named_is_the_cause_and_not_the_symptom() {
         ("own-term", "B handles \"log matches up to entry 2\" from A"),
         ("commit-wait", "0.102 s: A handles \"w x=1\" from c1"),
     ] {
-        let stopped = labels(measured(&example_link(id)).as_mut(), "stopped");
+        let stopped = labels(&mut measured(&example_link(id)), "stopped");
         assert!(stopped[0].contains(step), "{id}: {stopped:?}");
     }
     for link in ["guardian?guard=vote", "guardian?guard=pbft&n=4&f=2"] {
-        assert_eq!(labels(measured(link).as_mut(), "stopped"), [""; 0], "{link}");
+        assert_eq!(labels(&mut measured(link), "stopped"), [""; 0], "{link}");
     }
 }
 
@@ -100,10 +100,9 @@ fn a_smaller_manual_counterexample_completes_the_task_and_minimality_is_reported
             "guardian?guard=causes&n=3&keys=2&pace=manual&jitter=100%&len=1s&seed={seed}&ev=ic1-1@0.1,ic2-3@0.11"
         )
     };
-    let link =
-        (0..100).map(manual_link).find(|link| violates_safety(run(link).as_ref())).expect("a seed");
+    let link = (0..100).map(manual_link).find(|link| violates_safety(&run(link))).expect("a seed");
     let figure = measured(&link);
-    assert!(achieved(figure.as_ref(), "shorter"), "{link}");
+    assert!(achieved(&figure, "shorter"), "{link}");
     assert_eq!(figure.report().metrics[3].note, "");
     assert_eq!(
         measured("guardian?guard=masking").report().metrics[3].note,
@@ -119,20 +118,20 @@ fn pbft_changes_view_with_f_byzantine_nodes_and_violates_agreement_with_more() {
     for expected in ["B changes to view 1", "B decides", "C decides", "D decides"] {
         assert!(log.iter().any(|line| line.text.starts_with(expected)), "{expected}: {log:?}");
     }
-    assert!(!violates_safety(figure.as_ref()));
-    assert_eq!(violated(run(&(link + "&f=2")).as_ref()), ["agreement"]);
+    assert!(!violates_safety(&figure));
+    assert_eq!(violated(&run(&(link + "&f=2"))), ["agreement"]);
 }
 
 #[test]
 fn the_card_names_the_invariant_that_the_run_has_violated() {
     let mut figure = run(&example_link("majority"));
-    assert!(picture(figure.as_mut(), "comparison").contains("Reads see every"));
+    assert!(picture(&mut figure, "comparison").contains("Reads see every"));
     let mut figure = measured("guardian?guard=majority");
-    open_smallest(figure.as_mut());
+    open_smallest(&mut figure);
     let report = figure.report();
     let election = report.verdicts.iter().find(|verdict| verdict.id == "election-safety");
     figure.seek(election.and_then(|verdict| verdict.since).expect("two leaders in a term"));
-    let texts = picture(figure.as_mut(), "comparison");
+    let texts = picture(&mut figure, "comparison");
     assert!(texts.contains("One leader per") && !texts.contains("Reads see every"), "{texts}");
 }
 
@@ -149,7 +148,7 @@ fn only_the_main_run_has_marks_on_the_playback_bar() {
 fn a_rejected_token_tests_fencing() {
     let mut figure = run(&(example_link("fencing") + "&on=on"));
     assert_eq!(figure.report().headline.tone, figure::Tone::Holds);
-    assert!(picture(figure.as_mut(), "comparison").contains("holds, but a request failed"));
+    assert!(picture(&mut figure, "comparison").contains("holds, but a request failed"));
 }
 
 #[test]
@@ -159,14 +158,14 @@ fn a_value_has_the_same_look_in_both_runs() {
     // All ten replicas have x = 1. Later, only two have x = 2, and x = 1 is old in both runs.
     for (ms, expected) in [(790, 10), (2050, 2)] {
         figure.seek(Time::ms(ms));
-        let items = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).items;
+        let items = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).items;
         let is_solid = |it: &&Item| matches!(it, Item::Circle { style, .. } if *style == solid);
         assert_eq!(items.iter().filter(is_solid).count(), expected, "{ms} ms");
     }
 }
 
 /// Returns the evidence and the action of the run without the mechanism, then of the run with it.
-fn attempts(figure: &mut dyn Figure) -> String {
+fn attempts(figure: &mut Figure) -> String {
     let hits = crate::first_screen::draw(figure, 0, (902.0, 460.0)).hits;
     let label = |target: &str| {
         let hit = hits.iter().rfind(|hit| hit.target.as_str() == target).expect(target);
@@ -202,7 +201,7 @@ fn too_little_evidence_blocks_the_action_only_with_the_mechanism() {
         let example = lessons::of(ENTRY.id).examples.iter().find(|it| it.id == id).expect(id);
         let mut figure = run(&example.link);
         figure.seek(example.at);
-        let shown = attempts(figure.as_mut());
+        let shown = attempts(&mut figure);
         let (_, with) = shown.split_once(unfounded).unwrap_or_else(|| panic!("{id}: {shown}"));
         assert!(with.contains(guarded), "{id}: {shown}");
     }
@@ -213,7 +212,7 @@ fn no_number_of_a_remark_is_alone_on_its_line() {
     let mut figure = run(&example_link("majority"));
     figure.seek(Time::ms(2050));
     for width in (640..1400).step_by(40) {
-        let items = crate::first_screen::draw(figure.as_mut(), 0, (width as f32, 460.0)).items;
+        let items = crate::first_screen::draw(&mut figure, 0, (width as f32, 460.0)).items;
         let is_cut =
             |it: &Item| matches!(it, Item::Text { text, .. } if text.ends_with("a majority is"));
         assert!(!items.iter().any(is_cut), "{width}");
@@ -227,7 +226,7 @@ fn evidence_arrives_during_the_run() {
         [(630, "1 of 5 agrees, but a majority is 3 | waiting"), (700, "3 replies | auth")]
     {
         figure.seek(Time::ms(ms));
-        let shown = attempts(figure.as_mut());
+        let shown = attempts(&mut figure);
         assert!(shown.contains(expected), "{ms} ms: {shown}");
     }
 }
@@ -238,7 +237,7 @@ fn a_run_with_the_mechanism_never_acts_on_too_little_evidence() {
         let mut figure = run(&format!("guardian?guard={mechanism}&keys=2&loss=5%&crash=30&len=2s"));
         for ms in (0..2_000).step_by(50) {
             figure.seek(Time::ms(ms));
-            let shown = attempts(figure.as_mut());
+            let shown = attempts(&mut figure);
             let action = shown.rsplit(" | ").next().expect("an action");
             assert!(!action.contains("anyway"), "{mechanism} at {ms} ms: {shown}");
         }

@@ -27,7 +27,7 @@ struct Action<'a> {
     past: Past<'a>,
 }
 
-fn number(figure: &dyn Figure, key: &str) -> usize {
+fn number(figure: &Figure, key: &str) -> usize {
     figure.param_value(key).and_then(|it| it.parse().ok()).expect(key)
 }
 
@@ -46,7 +46,7 @@ fn index_after(message: &TraceEvent, prefix: &str) -> Option<u32> {
 }
 
 fn own(claim: &Claim<'_>) -> Option<bool> {
-    if claim.cause.kind == "too-many-byzantine" {
+    if claim.cause.kind.id() == "too-many-byzantine" {
         let (faulty, replicas) = (number(claim.figure, "f"), number(claim.figure, "n"));
         return Some(claim.field("peers").split(',').count() == faulty && 3 * faulty >= replicas);
     }
@@ -56,7 +56,7 @@ fn own(claim: &Claim<'_>) -> Option<bool> {
     let action = Action { claim, node: claim.cause.field("node")?, at, past };
     [Action::election, Action::log, Action::read, Action::update]
         .into_iter()
-        .find_map(|check| check(&action, claim.cause.kind))
+        .find_map(|check| check(&action, claim.cause.kind.id()))
 }
 
 impl<'a> Action<'a> {
@@ -267,14 +267,14 @@ fn example(id: &str, on: bool) -> String {
 }
 
 /// Computes the main run and the control run, which drawing the picture computes.
-fn both_runs(link: &str) -> Box<dyn Figure> {
+fn both_runs(link: &str) -> Figure {
     let mut figure = bounded_run(&ENTRY, link);
-    crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0));
+    crate::first_screen::draw(&mut figure, 0, (902.0, 460.0));
     figure
 }
 
 fn kinds(causes: &[Fact]) -> String {
-    causes.iter().map(|cause| cause.kind).collect::<Vec<_>>().join(" ")
+    causes.iter().map(|cause| cause.kind.id()).collect::<Vec<_>>().join(" ")
 }
 
 #[test]
@@ -325,9 +325,8 @@ fn the_control_runs_trace_confirms_its_causes() {
                 for cause in &basis.causes {
                     let is_control = cause.field("run") == Some("control");
                     let run = if is_control { 1 - main } else { main };
-                    let claim =
-                        Claim { figure: figures[run].as_ref(), trace: &traces[run], at, cause };
-                    checked.extend(is_control.then_some(cause.kind));
+                    let claim = Claim { figure: &figures[run], trace: &traces[run], at, cause };
+                    checked.extend(is_control.then_some(cause.kind.id()));
                     if confirms(&claim).or_else(|| own(&claim)) != Some(true) {
                         problems.push(format!("{} at {at} s: {cause}: {text}", links[main]));
                     }
@@ -360,11 +359,12 @@ fn each_example_names_the_action_that_its_mechanism_prevents() {
         ("membership", "early-change"),
     ] {
         let reason = bounded_run(&ENTRY, &example(id, false)).reason().expect(id);
-        assert_eq!(reason.basis.causes.last().map(|it| it.kind), Some(expected), "{id}");
+        assert_eq!(reason.basis.causes.last().map(|it| it.kind.id()), Some(expected), "{id}");
         // The narration gives the same cause, whichever run is the main one.
         for on in [false, true] {
             let cues = both_runs(&example(id, on)).narration().cues;
-            let cause = cues.iter().flat_map(|it| &it.basis.causes).find(|it| it.kind == expected);
+            let cause =
+                cues.iter().flat_map(|it| &it.basis.causes).find(|it| it.kind.id() == expected);
             assert_eq!(cause.map(|it| it.field("run").is_some()), Some(on), "{id}: {cues:?}");
         }
     }
@@ -381,9 +381,10 @@ fn the_last_response_of_an_example_has_its_recorded_cause() {
         ("read-index", true, "request-refused", "lost-leadership"),
     ] {
         let cues = bounded_run(&ENTRY, &example(id, on)).narration().cues;
-        let is_response = |it: &&Cue| it.kind.contains("read") || it.kind.contains("request");
+        let is_response =
+            |it: &&Cue| it.kind.id().contains("read") || it.kind.id().contains("request");
         let cue = cues.iter().rfind(is_response).expect(id);
-        assert_eq!((cue.kind, &*kinds(&cue.basis.causes)), (kind, causes), "{id}");
+        assert_eq!((cue.kind.id(), &*kinds(&cue.basis.causes)), (kind, causes), "{id}");
     }
 }
 

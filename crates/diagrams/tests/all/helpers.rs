@@ -21,13 +21,13 @@ pub fn assert_none(problems: &[String]) {
 }
 
 /// Opens a link without computing its run.
-pub fn open(text: &str) -> Box<dyn Figure> {
+pub fn open(text: &str) -> Figure {
     let link = Link::parse(text).0;
     entry(&link.diagram).open(&link)
 }
 
 /// Returns the parameters whose controls are visible with the figure's current settings.
-pub fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
+pub fn visible_controls(figure: &Figure) -> Vec<&'static Spec> {
     let Entry { id: diagram, controls, specs, .. } = figure.entry();
     let spec = |id: &&str| {
         specs.iter().find(|spec| spec.id == *id).unwrap_or_else(|| panic!("{diagram} has no {id}"))
@@ -37,19 +37,19 @@ pub fn visible_controls(figure: &dyn Figure) -> Vec<&'static Spec> {
 }
 
 /// Opens an example as a page does, without its auxiliary runs.
-fn open_example(example: &lessons::Example) -> Box<dyn Figure> {
+fn open_example(example: &lessons::Example) -> Figure {
     let mut figure = run(&example.link);
     figure.seek(example.at);
     figure
 }
 
 /// Opens the first example of a diagram.
-pub fn opening(id: &str) -> Box<dyn Figure> {
+pub fn opening(id: &str) -> Figure {
     open_example(lessons::of(id).first_example())
 }
 
 /// Opens the first example in which the diagram's subject menu has this entry.
-pub fn subject_example(entry: &Entry, value: &str) -> Option<Box<dyn Figure>> {
+pub fn subject_example(entry: &Entry, value: &str) -> Option<Figure> {
     let subject = entry.subject?;
     let has_value = |example: &&lessons::Example| {
         open(&example.link).param_value(subject).as_deref() == Some(value)
@@ -58,7 +58,7 @@ pub fn subject_example(entry: &Entry, value: &str) -> Option<Box<dyn Figure>> {
 }
 
 /// Opens a link, computes its main run and moves the playhead to the end.
-pub fn run(text: &str) -> Box<dyn Figure> {
+pub fn run(text: &str) -> Figure {
     let mut figure = open(text);
     while figure.work(10_000) {}
     figure.seek(figure.end());
@@ -66,14 +66,14 @@ pub fn run(text: &str) -> Box<dyn Figure> {
 }
 
 /// Like `run`, but also computes the auxiliary runs.
-pub fn measured(link: &str) -> Box<dyn Figure> {
+pub fn measured(link: &str) -> Figure {
     let mut figure = run(link);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure
 }
 
 /// Computes the main and auxiliary runs, and moves the playhead to the end.
-pub fn finish(figure: &mut dyn Figure) {
+pub fn finish(figure: &mut Figure) {
     while figure.work(10_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
 }
@@ -94,7 +94,7 @@ pub fn metric_text(report: &Report, id: &str) -> String {
 }
 
 /// Returns the ids of the verdicts that are violated at the playhead.
-pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
+pub fn violated(figure: &Figure) -> Vec<&'static str> {
     let verdicts = figure.report().verdicts.into_iter();
     verdicts
         .filter(|verdict| verdict.status == VerdictStatus::Violated)
@@ -103,18 +103,18 @@ pub fn violated(figure: &dyn Figure) -> Vec<&'static str> {
 }
 
 /// Returns the numeric value of the metric `id` at the playhead.
-pub fn amount(figure: &dyn Figure, id: &str) -> f64 {
+pub fn amount(figure: &Figure, id: &str) -> f64 {
     let metric = figure.report().metrics.into_iter().find(|metric| metric.id == id);
     metric.and_then(|metric| metric.amount).expect(id).get()
 }
 
 /// Returns true if the run completes `task` at the playhead.
-pub fn achieved(figure: &dyn Figure, task: &str) -> bool {
+pub fn achieved(figure: &Figure, task: &str) -> bool {
     figure.report().tasks.contains(&(task, true))
 }
 
 /// Draws the figure, and returns the labels of the hit regions that have this legend symbol.
-pub fn labels(figure: &mut dyn Figure, symbol: &str) -> Vec<String> {
+pub fn labels(figure: &mut Figure, symbol: &str) -> Vec<String> {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 960.0, height: 520.0, view: None, zoom: 4.0 }, &mut scene);
     scene.hits.into_iter().filter(|hit| hit.symbol == symbol).map(|hit| hit.label).collect()

@@ -11,7 +11,7 @@ use scene::Scene;
 fn the_curves_show_the_mean_delays_of_the_figure() {
     let (values, shown) = sampled_run("hol?loss=10%");
     for (value, id) in values.into_iter().zip(["tcp-mean", "quic-mean"]) {
-        assert!((value - amount(shown.as_ref(), id)).abs() < 0.01, "{id}");
+        assert!((value - amount(&shown, id)).abs() < 0.01, "{id}");
     }
     let (low, high) = (means("hol?loss=2%"), means("hol?loss=20%"));
     assert!(low[1] < low[0] && low[0] < high[0], "{low:?} {high:?}");
@@ -58,7 +58,7 @@ fn every_preset_draws_in_every_view_at_every_moment() {
 #[test]
 fn the_narration_of_a_stall_has_no_count_that_could_become_outdated() {
     let cues = run("hol?loss=12%").narration().cues;
-    assert!(cues.iter().any(|cue| cue.kind == "quic-stall"));
+    assert!(cues.iter().any(|cue| cue.kind.id() == "quic-stall"));
     assert!(cues.iter().all(|cue| !cue.text.contains("of 4 streams")), "{cues:?}");
 }
 
@@ -81,7 +81,7 @@ fn the_packet_that_stalls_the_streams_is_named_even_in_a_low_picture() {
         let mut figure = run(&format!("hol?loss=0%&ev=d20@0&k={streams}"));
         figure.seek(Time::ms(750));
         for size in SIZES.into_iter().chain([(698.0, 280.0)]) {
-            let items = format!("{:?}", draw(figure.as_mut(), 0, size).items);
+            let items = format!("{:?}", draw(&mut figure, 0, size).items);
             assert!(items.contains("packet 21 is lost"), "{streams} streams at {size:?}");
         }
     }

@@ -125,7 +125,7 @@ fn checker(claim: &Claim<'_>) -> Option<bool> {
     let has_shared_order = claim.field("transport") == "TCP"
         || claim.figure.param_value("qpack").as_deref() == Some("on");
     let claims_only = claim.cause.field("only").is_some();
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "packet-lost" => {
             let reason = match claim.field("reason") {
                 "dropped" => LossReason::Dropped,
@@ -164,7 +164,7 @@ fn reordering_is_blamed_neither_on_loss_nor_on_a_stream_that_does_not_exist() {
         figure.seek(Time::ms(ms));
         assert!(!figure.report().headline.sentence.contains("Packet loss"), "at {ms} ms");
         let causes = figure.reason().expect("a reason").basis.causes;
-        assert!(causes.iter().all(|cause| cause.kind == "own-data-missing"), "{causes:?}");
+        assert!(causes.iter().all(|cause| cause.kind.id() == "own-data-missing"), "{causes:?}");
         stalls += causes.len();
     }
     assert!(stalls > 0);

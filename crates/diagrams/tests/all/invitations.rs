@@ -12,11 +12,11 @@ fn the_invitation_has_a_clickable_object_and_room_at_every_width() {
         let lessons::Invitation { target, text } = lesson.invitation.as_ref().expect(entry.id);
         let opening = lesson.first_example().opening();
         let mut figure = open(&opening.link);
-        finish(figure.as_mut());
+        finish(&mut figure);
         figure.seek(opening.at);
         for size in SIZES {
-            let scene = draw(figure.as_mut(), 0, size);
-            let place = |target| figure::guidance::invitation(&*figure, &scene, target, text);
+            let scene = draw(&mut figure, 0, size);
+            let place = |target| figure::guidance::invitation(&figure, &scene, target, text);
             if place(target).is_none() {
                 let targets = scene.hits.iter().map(|hit| hit.target.as_str());
                 let usable: Vec<_> = targets.filter(|other| place(other).is_some()).collect();

@@ -13,11 +13,11 @@ fn entry() -> &'static Entry {
 /// Returns the report at the end of a link's run, after its auxiliary runs.
 fn report(query: &str) -> Report {
     let mut figure = entry().open(&Link::parse(&format!("latency?{query}")).0);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure.report()
 }
 
-fn finish(figure: &mut dyn Figure) {
+fn finish(figure: &mut Figure) {
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(figure.end());
 }
@@ -52,19 +52,15 @@ fn each_task_needs_its_own_settings() {
 #[test]
 fn a_store_row_can_be_selected_but_a_transaction_row_cannot() {
     let mut figure = entry().open(&Link::parse("latency?level=abd").0);
-    let first_action = |figure: &dyn Figure, target: &str| {
+    let first_action = |figure: &Figure, target: &str| {
         figure.menu(&Target::parse(target)).into_iter().map(|item| item.action).next()
     };
-    assert_eq!(
-        first_action(figure.as_ref(), "way:txn-write"),
-        None,
-        "a transaction is not a store"
-    );
-    let leader = first_action(figure.as_ref(), "way:leader").expect("a store with a leader");
+    assert_eq!(first_action(&figure, "way:txn-write"), None, "a transaction is not a store");
+    let leader = first_action(&figure, "way:leader").expect("a store with a leader");
     figure.apply_action(&leader).expect("a choice");
     let values = ["level", "ack"].map(|id| figure.param_value(id).expect("a parameter"));
     assert_eq!(values, ["index", "leader"]);
-    let register = first_action(figure.as_ref(), "way:abd").expect("the register");
+    let register = first_action(&figure, "way:abd").expect("the register");
     figure.apply_action(&register).expect("a choice");
     assert_eq!(figure.param_value("level").as_deref(), Some("abd"));
 }
@@ -73,11 +69,11 @@ fn a_store_row_can_be_selected_but_a_transaction_row_cannot() {
 #[test]
 fn clock_uncertainty_does_not_change_the_main_run() {
     let mut figure = entry().open(&Link::parse("latency").0);
-    finish(figure.as_mut());
+    finish(&mut figure);
     let (before, hash) = (figure.text_alternative().rows, figure.hash());
     figure.set_param("eps", "200ms").expect("a duration");
     assert!(!figure.work(1), "the run is the same");
-    finish(figure.as_mut());
+    finish(&mut figure);
     let after = figure.text_alternative().rows;
     assert_eq!(figure.hash(), hash);
     let changed = before.iter().zip(&after).filter(|(before, after)| before != after);
@@ -86,7 +82,7 @@ fn clock_uncertainty_does_not_change_the_main_run() {
     let rows = ["read, strictly serializable read", "write, strictly serializable write"];
     assert_eq!(changed, rows);
     figure.set_param("lead", "sin").expect("a region");
-    finish(figure.as_mut());
+    finish(&mut figure);
     assert_ne!(figure.hash(), hash, "another leader, another run");
 }
 
@@ -100,7 +96,7 @@ fn simultaneous_transactions_start_in_their_published_order() {
 }
 
 /// Opens a link at the end of its main run, without the auxiliary runs.
-fn run(link: &str) -> Box<dyn Figure> {
+fn run(link: &str) -> Figure {
     let link = Link::parse(link).0;
     let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram");
     let mut figure = entry.open(&link);
@@ -119,7 +115,7 @@ fn verdict<'a>(report: &'a Report, id: &str) -> &'a Verdict {
 }
 
 /// Returns the number of commands that EPaxos committed on the fast path and on the slow path.
-fn paths(figure: &mut dyn Figure) -> [usize; 2] {
+fn paths(figure: &mut Figure) -> [usize; 2] {
     let lines = figure.take_log_lines();
     ["fast path", "slow path"]
         .map(|path| lines.iter().filter(|line| line.text.contains(path)).count())
@@ -138,7 +134,7 @@ fn epaxos_takes_one_round_trip_to_a_fast_quorum_without_conflicts() {
         let times = ["read", "write", "read-form", "write-form"];
         let times = times.map(|id| metric(&report, id).text());
         assert!(times.iter().all(|time| *time == times[0]), "{regions}: {times:?}");
-        assert_eq!(paths(figure.as_mut()), [2, 0], "{regions}");
+        assert_eq!(paths(&mut figure), [2, 0], "{regions}");
     }
     let write = |level: &str| {
         let link = format!("latency?level={level}&pace=manual&len=3s&ev=ic3-1@1");
@@ -157,7 +153,7 @@ fn only_conflicting_commands_take_the_slow_path_of_epaxos() {
     ] {
         let mut figure = run(&format!("latency?level=epaxos&pace=manual&len=3s&ev={requests}"));
         assert_eq!(metric(&figure.report(), id).text(), latency, "{requests}");
-        assert_eq!(paths(figure.as_mut()), expected, "{requests}");
+        assert_eq!(paths(&mut figure), expected, "{requests}");
     }
 }
 
@@ -279,7 +275,7 @@ fn the_latency_slider_scales_the_run_and_its_closed_form_but_not_light() {
 #[ignore = "slow: cargo xtask test"]
 fn work_items_give_the_same_results_and_late_results_are_ignored() {
     let mut live = run("latency?jitter=10%");
-    finish(live.as_mut());
+    finish(&mut live);
     let mut worker = run("latency?jitter=10%&level=causal&loss=20%&crash=30");
     let items = worker.work_items().expect("work items");
     let pending = items.next_pending(usize::MAX);
@@ -328,7 +324,7 @@ fn the_labels_of_a_race_agree_with_each_other() {
     let count = |query: &str, fragment: &str| {
         let script = "pace=manual&values=ordered&len=3s&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1";
         let mut figure = crate::helpers::run(&format!("latency?{query}&{script}"));
-        let texts = crate::first_screen::main_texts(figure.as_mut());
+        let texts = crate::first_screen::main_texts(&mut figure);
         texts.iter().filter(|text| text.contains(fragment)).count()
     };
     assert_eq!(count("level=index", "had x = 1 when read"), 1, "Singapore has caught up");
@@ -341,14 +337,14 @@ fn the_labels_of_a_race_agree_with_each_other() {
 #[test]
 fn the_target_sorts_the_levels_without_changing_the_run() {
     let mut figure = run("latency?len=3s");
-    finish(figure.as_mut());
+    finish(&mut figure);
     let (hash, report) = (figure.hash(), figure.report());
     assert_eq!(run("latency?len=3s&sla=200ms").hash(), hash);
     for (target, fast_levels) in [("0", 0), ("100ms", 2), ("200ms", 3), ("295ms", 5)] {
         figure.set_param("sla", target).expect("a duration");
         assert!(!figure.work(1) && !figure.work_auxiliary(1), "{target}: nothing runs again");
         assert_eq!((figure.hash(), &figure.report().metrics), (hash, &report.metrics));
-        let hits = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).hits;
+        let hits = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).hits;
         let meeting = hits.iter().filter(|hit| hit.label.contains("meets the target"));
         assert_eq!(meeting.count(), fast_levels, "{target}");
         assert_eq!(hits.iter().any(|hit| hit.target.as_str() == "floor"), target == "0");
@@ -358,7 +354,7 @@ fn the_target_sorts_the_levels_without_changing_the_run() {
 #[test]
 fn dragging_the_target_changes_it() {
     let mut figure = crate::helpers::opening("latency");
-    let hits = crate::first_screen::draw(figure.as_mut(), 0, (902.0, 460.0)).hits;
+    let hits = crate::first_screen::draw(&mut figure, 0, (902.0, 460.0)).hits;
     let grip = hits.iter().find(|hit| hit.symbol == "sla").expect("the target").rect.center();
     let dragged = |dx| figure.gesture_action(&[grip, grip.offset(dx, 0.0)]);
     let set = |query: &str| Some(figure::Action::Set(query.to_owned()));

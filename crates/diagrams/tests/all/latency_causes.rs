@@ -82,7 +82,7 @@ fn confirms_messages(claim: &Claim<'_>, trace: &[TraceEvent]) -> Option<bool> {
         };
         sends.iter().map(|it| ends(it)).eq(links.iter().copied())
             && (end.at - sent.at).to_string() == claim.field("span")
-            && match claim.cause.kind {
+            && match claim.cause.kind.id() {
                 "message-lost" => Past(trace).of_kind(Lost).any(|it| id(it) == id(sent)),
                 "asked-leader" => Past(trace).arrival(sent).is_some_and(|it| leads(to, it.at)),
                 "asked-replica" => !says(sent, &["log ", "has ", "stored", "refused"]),
@@ -111,7 +111,7 @@ fn confirms_majority(claim: &Claim<'_>) -> Option<bool> {
 }
 
 fn confirms_own(claim: &Claim<'_>) -> Option<bool> {
-    let is_confirmed = match claim.cause.kind {
+    let is_confirmed = match claim.cause.kind.id() {
         "majority-wait" => confirms_majority(claim),
         "waited-for" | "asked-replica" | "asked-leader" | "leader-check" | "read-logged"
         | "message-lost" => with_trace(claim, |trace| confirms_messages(claim, trace)),
@@ -156,7 +156,7 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn the_answer_to_why_follows_the_messages_of_the_read() {
-    let route = |figure: Box<dyn Figure>| {
+    let route = |figure: Figure| {
         let reason = figure.reason().expect("a reason");
         reason.basis.causes[0].field("route").expect("a route").to_owned()
     };

@@ -12,13 +12,13 @@ const SCRIPTED: &str = "latency?writes=local&pace=manual&values=ordered&len=6s";
 fn only_the_weak_levels_write_during_a_partition() {
     for level in WEAK {
         let figure = run(&format!("{SCRIPTED}&level={level}&ev=pC@1,ic3-1@3"));
-        assert_eq!(violated(figure.as_ref()), [""; 0], "{level}");
+        assert_eq!(violated(&figure), [""; 0], "{level}");
         for id in ["write", "write-form"] {
-            assert!((amount(figure.as_ref(), id) - 1.0).abs() < 1e-6, "{level}: {id}");
+            assert!((amount(&figure, id) - 1.0).abs() < 1e-6, "{level}: {id}");
         }
     }
     let figure = run(&format!("{SCRIPTED}&level=sequential&ev=pC@1,ic3-1@3"));
-    assert_eq!(violated(figure.as_ref()), ["available"]);
+    assert_eq!(violated(&figure), ["available"]);
 }
 
 #[test]
@@ -30,9 +30,9 @@ fn the_opening_answers_its_read_at_every_level() {
         figure.adjust("level", &level);
         while figure.work(10_000) {}
         let is_weak = WEAK.contains(&level.as_str());
-        assert!(amount(figure.as_ref(), "reads") > 0.0, "{level}");
-        assert_eq!(amount(figure.as_ref(), "write-form") < 2.0, is_weak, "{level}");
-        assert!(!is_weak || amount(figure.as_ref(), "stale") > 0.0, "{level}");
+        assert!(amount(&figure, "reads") > 0.0, "{level}");
+        assert_eq!(amount(&figure, "write-form") < 2.0, is_weak, "{level}");
+        assert!(!is_weak || amount(&figure, "stale") > 0.0, "{level}");
     }
 }
 
@@ -45,8 +45,8 @@ fn moving_clients_keep_their_guarantee_under_faults() {
                 let link =
                     format!("latency?writes=local&level={level}&{traffic}&{faults}&seed={seed}");
                 let figure = run(&link);
-                assert!(amount(figure.as_ref(), "reads") > 30.0, "{link}");
-                assert!(!violated(figure.as_ref()).contains(&"promise"), "{link}");
+                assert!(amount(&figure, "reads") > 30.0, "{link}");
+                assert!(!violated(&figure).contains(&"promise"), "{link}");
             }
         }
     }
@@ -58,7 +58,7 @@ fn a_client_that_moves_away_from_its_write_waits_only_if_its_level_requires_it()
         // Only A has the write, and the read goes to B.
         let events = "xB@1,xC@1,ic1-1@1.1,xA@1.2,rB@1.8,ic1-0@2";
         let figure = run(&format!("{SCRIPTED}&level={level}&move=on&ev={events}"));
-        assert_eq!(amount(figure.as_ref(), "reads") < 1.0, waits, "{level}");
+        assert_eq!(amount(&figure, "reads") < 1.0, waits, "{level}");
     }
 }
 
@@ -69,7 +69,7 @@ fn writes_that_depend_on_each_other_arrive_after_a_partition() {
     let figure = run(&format!("{SCRIPTED}&level=causal&keys=2&ev={events}"));
     let history = figure.history();
     let reads = history.iter().filter(|it| (it.kind, it.f) == (HistoryEventKind::Ok, Access::Read));
-    assert_eq!((reads.count(), violated(figure.as_ref())), (2, vec![]));
+    assert_eq!((reads.count(), violated(&figure)), (2, vec![]));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn a_local_write_is_lost_to_a_concurrent_write_or_with_its_only_disk() {
         ("pC@1,ic3-1@2,xC@3,wC@4", true),
     ] {
         let figure = run(&format!("{SCRIPTED}&level=causal&ev={events}"));
-        assert_eq!(violated(figure.as_ref()).contains(&"no-lost-write"), is_lost, "{events}");
+        assert_eq!(violated(&figure).contains(&"no-lost-write"), is_lost, "{events}");
     }
 }
 
@@ -92,7 +92,7 @@ fn selecting_a_way_of_writing_runs_it() {
         let action = figure.menu(&Target::parse(way)).remove(0).action;
         figure.apply_action(&action).expect("a choice");
         while figure.work(10_000) {}
-        assert!((amount(figure.as_ref(), "write-form") - latency).abs() < 1e-6, "{way}");
+        assert!((amount(&figure, "write-form") - latency).abs() < 1e-6, "{way}");
     }
 }
 
@@ -100,7 +100,7 @@ fn selecting_a_way_of_writing_runs_it() {
 fn the_rival_of_a_local_read_does_not_cross_a_partition() {
     let cues = run("latency?level=causal&writes=local&part=minority").narration().cues;
     let during = || cues.iter().filter(|cue| (3.0..6.0).contains(&cue.at.as_s_f64()));
-    assert!(during().any(|cue| cue.kind == "race"), "{cues:?}");
+    assert!(during().any(|cue| cue.kind.id() == "race"), "{cues:?}");
     let mut causes = during().flat_map(|cue| &cue.basis.causes);
-    assert!(causes.all(|cause| cause.kind != "leader-check"), "{cues:?}");
+    assert!(causes.all(|cause| cause.kind.id() != "leader-check"), "{cues:?}");
 }

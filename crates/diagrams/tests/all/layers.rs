@@ -8,7 +8,7 @@ use machine::Time;
 use params::Link;
 use scene::{Glide, Item, Scene, Target};
 
-struct Page(Box<dyn Figure>);
+struct Page(Figure);
 
 /// Opens the figure of a query at the end of its run.
 fn page(query: &str) -> Page {

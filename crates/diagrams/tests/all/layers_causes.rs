@@ -86,7 +86,7 @@ fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
     let control = bounded_run(control.entry(), &control.link(false).to_string());
     let key = claim.field("key");
     safe.iter().any(|(it, value)| *it == key && setting(claim, key) != *value)
-        && violated(claim.figure).first().is_some_and(|id| !violated(control.as_ref()).contains(id))
+        && violated(claim.figure).first().is_some_and(|id| !violated(&control).contains(id))
 }
 
 fn is_at(event: &TraceEvent, kind: TraceKind, process: &str) -> bool {
@@ -103,7 +103,7 @@ fn senders<'a>(events: &'a [TraceEvent], kind: TraceKind, payload: &str) -> BTre
 fn decision(events: &[TraceEvent], process: &str) -> Option<usize> {
     events.iter().position(|event| {
         event.process.as_deref() == Some(process)
-            && event.details.iter().any(|it| it.kind == "decide")
+            && event.details.iter().any(|it| it.kind.id() == "decide")
     })
 }
 
@@ -138,12 +138,12 @@ fn coordinator_is_unreachable(claim: &Claim<'_>) -> bool {
 }
 
 fn is_partition(event: &TraceEvent) -> bool {
-    event.details.iter().any(|fact| fact.kind == "partition")
+    event.details.iter().any(|fact| fact.kind.id() == "partition")
 }
 
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
     let past = claim.past();
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "assumptions-met" => limit_applies(claim, claim.field("item")) == Some(true),
         "assumption-missing" => assumption_is_missing(claim),
         "unsafe-setting" => setting_is_unsafe(claim),
@@ -213,7 +213,7 @@ fn a_no_vote_after_a_timeout_is_not_the_cause_of_the_abort() {
     // D is paused until after the coordinator's timeout, and only then votes no.
     let figure = run("layers?show=commit&veto=1&wait=3&ev=zD@0.5,aD@3.5");
     let causes = figure.reason().unwrap().basis.causes;
-    assert_eq!(causes.iter().map(|it| it.kind).collect::<Vec<_>>(), ["timed-out"]);
+    assert_eq!(causes.iter().map(|it| it.kind.id()).collect::<Vec<_>>(), ["timed-out"]);
     assert!(!figure.report().headline.sentence.contains("voted no"));
 }
 

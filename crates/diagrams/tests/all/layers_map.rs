@@ -19,7 +19,7 @@ const BOUNDS: [(&str, usize); 5] =
 const SEEDS: u64 = 6;
 
 /// Opens a link and moves to the end of its run.
-fn open(link: &str) -> Box<dyn Figure> {
+fn open(link: &str) -> Figure {
     let link = Link::parse(link).0;
     let entry = diagrams::ENTRIES.iter().find(|entry| entry.id == link.diagram);
     let mut figure = entry.expect("a diagram").open(&link);
@@ -28,7 +28,7 @@ fn open(link: &str) -> Box<dyn Figure> {
     figure
 }
 
-fn status(figure: &dyn Figure, id: &str) -> VerdictStatus {
+fn status(figure: &Figure, id: &str) -> VerdictStatus {
     figure.report().verdicts.iter().find(|it| it.id == id).expect(id).status
 }
 
@@ -51,7 +51,7 @@ fn combinations() -> Vec<(String, Model)> {
 }
 
 /// Returns the ids of the nodes that the map shows as applying.
-fn applicable_nodes(map: &dyn Figure) -> Vec<&'static str> {
+fn applicable_nodes(map: &Figure) -> Vec<&'static str> {
     let rows = NODES.iter().zip(map.text_alternative().rows);
     rows.filter(|(_, row)| row[2] == "yes").map(|(node, _)| node.id).collect()
 }
@@ -62,7 +62,7 @@ fn every_protocol_works_under_all_assumptions_for_which_the_map_offers_it() {
     // Of the combinations that differ only in the bound on faults, the loosest bound is the worst.
     let mut worst = BTreeMap::new();
     for (link, model) in combinations() {
-        for id in applicable_nodes(open(&link).as_ref()) {
+        for id in applicable_nodes(&open(&link)) {
             let loosest =
                 worst.entry((id, Model { k: 0, ..model })).or_insert((model, link.clone()));
             if model.k < loosest.0.k {
@@ -95,9 +95,9 @@ fn the_map_never_promises_agreement_against_a_theorem() {
         let flp = model.asynchrony && faults && link.contains("det=on");
         let split_brain = (model.asynchrony || model.losses) && faults && model.k < 2;
         if flp || split_brain {
-            assert_eq!(status(map.as_ref(), "possible"), Violated, "{link}");
+            assert_eq!(status(&map, "possible"), Violated, "{link}");
         }
-        assert_eq!(applicable_nodes(map.as_ref()).contains(&"generals"), model.losses, "{link}");
+        assert_eq!(applicable_nodes(&map).contains(&"generals"), model.losses, "{link}");
     }
 }
 
@@ -120,17 +120,17 @@ fn the_map_finds_agreement_where_a_protocol_reaches_it() {
 fn the_run_of_the_two_generals_disagrees_without_a_crash() {
     let link = diagrams::layers::map::map_node("generals").expect("a node").run;
     let mut run = open(link);
-    assert_eq!(status(run.as_ref(), "agreement"), Violated);
+    assert_eq!(status(&run, "agreement"), Violated);
     assert!(run.text_alternative().rows.iter().all(|row| row[3] != "crashed"));
     run.set_param("drop", "0%").expect("a share");
-    assert_eq!(status(open(&run.link(false).to_string()).as_ref(), "agreement"), Holds);
+    assert_eq!(status(&open(&run.link(false).to_string()), "agreement"), Holds);
 }
 
 #[test]
 fn lost_messages_keep_the_limits_of_partial_synchrony() {
     for (query, limit) in [("lie=on&sign=on", "liars"), ("crash=on", "silence")] {
         let applies = |loss| {
-            applicable_nodes(open(&format!("layers?async=off&{query}&loss={loss}")).as_ref())
+            applicable_nodes(&open(&format!("layers?async=off&{query}&loss={loss}")))
                 .contains(&limit)
         };
         assert!(applies("on") && !applies("off"), "{limit}");

@@ -13,14 +13,14 @@ use std::collections::BTreeSet;
 /// The largest distance between a mark and the hit region that labels it, in pixels.
 const HIT_DISTANCE_MAX: f32 = 8.0;
 
-fn computed(entry: &Entry, query: &str) -> Box<dyn Figure> {
+fn computed(entry: &Entry, query: &str) -> Figure {
     let mut figure = entry.open(&Link::parse(&format!("{}?{query}", entry.id)).0);
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure
 }
 
 /// Draws every view at the playhead, wide enough for all marks.
-fn draw_views(figure: &mut dyn Figure) -> Vec<Scene> {
+fn draw_views(figure: &mut Figure) -> Vec<Scene> {
     let count = figure.entry().views.len().max(1);
     let draw = |view| {
         let mut scene = Scene::default();
@@ -69,10 +69,10 @@ fn check_examples(entry: &Entry) {
     let mut drawn = BTreeSet::new();
     for example in &lessons::of(entry.id).examples {
         let mut figure = computed(entry, example.query());
-        check_definitions(figure.as_mut());
+        check_definitions(&mut figure);
         for at in moments(example, figure.end()) {
             figure.seek(at);
-            for scene in draw_views(figure.as_mut()) {
+            for scene in draw_views(&mut figure) {
                 drawn.extend(
                     scene.hits.iter().map(|hit| hit.symbol).filter(|symbol| !symbol.is_empty()),
                 );
@@ -94,7 +94,7 @@ fn check_examples(entry: &Entry) {
 }
 
 /// Checks that the lesson defines every metric and verdict at the end of a run.
-fn check_definitions(figure: &mut dyn Figure) {
+fn check_definitions(figure: &mut Figure) {
     let diagram = figure.entry().id;
     let defined = lessons::of(diagram).definitions();
     figure.seek(figure.end());

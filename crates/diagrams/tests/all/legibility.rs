@@ -31,7 +31,7 @@ fn tabs(entry: &Entry) -> impl Iterator<Item = usize> {
 }
 
 /// Returns a view at each size and in print, each with a name for messages.
-fn scenes(figure: &mut dyn Figure, view: usize) -> Vec<(String, Scene)> {
+fn scenes(figure: &mut Figure, view: usize) -> Vec<(String, Scene)> {
     let id = figure.entry().views[view].id;
     let drawn = |size| (format!("{id} at {size:?}"), draw(figure, view, size));
     let mut scenes: Vec<_> = SIZES.into_iter().chain([NARROW_EMBED]).map(drawn).collect();
@@ -41,15 +41,15 @@ fn scenes(figure: &mut dyn Figure, view: usize) -> Vec<(String, Scene)> {
 }
 
 /// Fails with the problems that `check` finds in the tabs, at the opening of each example.
-fn check_openings(extra_pairs: &str, check: impl Fn(&mut dyn Figure, usize) -> Vec<String>) {
+fn check_openings(extra_pairs: &str, check: impl Fn(&mut Figure, usize) -> Vec<String>) {
     let mut problems = Vec::new();
     for entry in selected() {
         for example in &lessons::of(entry.id).examples {
             let separator = if example.link.contains('?') { '&' } else { '?' };
             let mut figure = open(&format!("{}{separator}{extra_pairs}", example.link));
-            finish(figure.as_mut());
+            finish(&mut figure);
             figure.seek(example.at);
-            let found = tabs(entry).flat_map(|view| check(figure.as_mut(), view));
+            let found = tabs(entry).flat_map(|view| check(&mut figure, view));
             problems.extend(found.map(|it| format!("{}, example {}, {it}", entry.id, example.id)));
         }
     }
@@ -58,7 +58,7 @@ fn check_openings(extra_pairs: &str, check: impl Fn(&mut dyn Figure, usize) -> V
 
 /// Returns the problems that `find` reports for the scenes of a view.
 fn in_scenes(
-    figure: &mut dyn Figure,
+    figure: &mut Figure,
     view: usize,
     find: impl Fn(&Scene) -> Vec<String>,
 ) -> Vec<String> {
@@ -77,16 +77,16 @@ fn every_example_and_step_is_legible_and_has_all_its_labels() {
         for example in &lessons::of(entry.id).examples {
             for steps in example.opening_and_steps().chunk_by(|a, b| a.link == b.link) {
                 let mut figure = open(&steps[0].link);
-                finish(figure.as_mut());
+                finish(&mut figure);
                 for step in steps {
                     figure.seek(step.at);
                     let own = entry.views.iter().position(|it| Some(it.id) == step.view.as_deref());
                     let mut found = Vec::new();
                     for view in tabs(entry).chain(own).collect::<BTreeSet<_>>() {
-                        found.extend(picture_problems(figure.as_mut(), view));
+                        found.extend(picture_problems(&mut figure, view));
                     }
                     for view in tabs(entry) {
-                        found.extend(in_scenes(figure.as_mut(), view, unfitted));
+                        found.extend(in_scenes(&mut figure, view, unfitted));
                     }
                     found.extend(crate::first_screen::result_problem(&figure.report().headline));
                     let name = format!("{}, example {}, {} s", entry.id, example.id, step.at);

@@ -72,6 +72,7 @@ mod quorums;
 mod quorums_causes;
 mod random_runs;
 mod random_use;
+mod resting;
 mod scene_stays;
 mod slider_helpers;
 mod storm_recovery;

@@ -59,7 +59,7 @@ fn links() -> Vec<String> {
 }
 
 /// Returns every text that a reader can find at the playhead, each with its place.
-fn texts_now(figure: &mut dyn Figure) -> Vec<(&'static str, String)> {
+fn texts_now(figure: &mut Figure) -> Vec<(&'static str, String)> {
     let mut texts = Vec::new();
     let mut add = |place, text: &str| texts.push((place, text.to_owned()));
     figure.take_log_lines().iter().for_each(|line| add("log", &line.text));
@@ -137,7 +137,7 @@ fn every_text_is_a_message_and_the_trace_has_none() {
         i18n::with_translator(pseudo_language, || {
             let mut figure = bounded_run(open(&link).entry(), &named.to_string());
             if link == figure.entry().id {
-                finish(figure.as_mut());
+                finish(&mut figure);
             }
             let cues = figure.narration().cues.into_iter();
             let mut texts: Vec<_> =
@@ -146,7 +146,7 @@ fn every_text_is_a_message_and_the_trace_has_none() {
             for third in 0..=3 {
                 figure.seek(Time::us(figure.end().as_us() * third / 3));
                 figure.step(true);
-                texts.extend(texts_now(figure.as_mut()));
+                texts.extend(texts_now(&mut figure));
             }
             let id = figure.entry().id;
             for (place, text) in texts {
@@ -172,7 +172,7 @@ fn the_language_changes_nothing_but_texts() {
     let facts = |link: &str| {
         let figure = bounded_run(open(link).entry(), link);
         let (report, cues) = (figure.report(), figure.narration().cues);
-        let cues = cues.into_iter().map(|cue| (cue.at, cue.kind, cue.is_outcome, cue.basis));
+        let cues = cues.into_iter().map(|cue| (cue.at, cue.kind.id(), cue.is_outcome, cue.basis));
         let verdicts = report.verdicts.iter().map(|it| (it.id, it.status, it.waiting));
         let actions = figure.menu(&Target::default()).into_iter().map(|it| (it.id, it.action));
         let reason = figure.reason().map(|reason| (reason.kind, reason.basis, reason.targets));

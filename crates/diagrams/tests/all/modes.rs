@@ -23,7 +23,7 @@ fn the_floor_is_active_only_when_all_sides_lack_a_majority_and_have_noticed() {
     ] {
         let mut figure = run(&format!("modes?part={part}"));
         figure.seek(Time::ms(ms));
-        let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+        let hits = draw(&mut figure, 0, SIZES[0]).hits;
         let bar = hits.iter().find(|hit| hit.target.as_str() == "state:floor").expect("the floor");
         assert!(bar.label.starts_with(expected), "{part} at {ms} ms: {}", bar.label);
         let is_reported = figure.report().headline.title == "No side has a majority";
@@ -37,7 +37,7 @@ fn every_mode_is_named_at_every_size_and_the_unused_form_is_marked() {
         let mut figure = run(&format!("modes?mode={policy}"));
         for size in SIZES {
             let view = figure.entry().view_index(Some("promises")).expect("a view");
-            let scene = draw(figure.as_mut(), view.expect("an index"), size);
+            let scene = draw(&mut figure, view.expect("an index"), size);
             for name in ["Normal", "Degraded: CP", "Degraded: AP", "Recovery", "Floor"] {
                 let is_name =
                     |item: &Item| matches!(item, Item::Text { text, .. } if text.starts_with(name));
@@ -60,9 +60,9 @@ fn the_timeout_trades_late_reactions_against_false_alarms() {
 #[test]
 fn a_sampled_run_has_the_values_of_its_figure() {
     let (times, shown) = sampled_run("modes?loss=40%&crash=30");
-    assert!((times[0] + times[1] - 1e3 * amount(shown.as_ref(), "wrong")).abs() < 0.01);
+    assert!((times[0] + times[1] - 1e3 * amount(&shown, "wrong")).abs() < 0.01);
     let (goodput, shown) = sampled_run("modes?system=server&queue=100");
-    assert!((goodput[0] - amount(shown.as_ref(), "goodput")).abs() < 0.01 && goodput[0] > 200.0);
+    assert!((goodput[0] - amount(&shown, "goodput")).abs() < 0.01 && goodput[0] > 200.0);
 }
 
 #[test]
@@ -70,7 +70,7 @@ fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
     for (query, cause) in [("lat=500ms", "takes about 500 ms"), ("loss=50%", "loses 50 %")] {
         let mut figure = adjusted(opening(), query);
         assert!(figure.report().headline.sentence.contains("false alarm"), "{query}");
-        apply_cure(figure.as_mut(), cause);
+        apply_cure(&mut figure, cause);
         assert!(!figure.report().headline.sentence.contains("false alarm"), "{query}");
     }
 }
@@ -79,13 +79,13 @@ fn false_alarms_are_reported_with_an_explanation_and_a_cure() {
 fn a_partition_that_is_shorter_than_the_timeout_goes_unnoticed() {
     let mut figure = adjusted(opening(), "wait=5s");
     assert_eq!(figure.report().headline.title, "Partition went unnoticed");
-    apply_cure(figure.as_mut(), "longer than the partition lasts");
+    apply_cure(&mut figure, "longer than the partition lasts");
     assert_eq!(figure.report().headline.title, "Partition detected late");
 }
 
 #[test]
 fn later_dips_do_not_postpone_the_recovery() {
-    let recovery = amount(run("modes?system=server&load=320&queue=100").as_ref(), "recovery");
+    let recovery = amount(&run("modes?system=server&load=320&queue=100"), "recovery");
     assert!((1.5..2.5).contains(&recovery), "{recovery}");
 }
 
@@ -95,21 +95,21 @@ fn a_partition_is_detected_within_the_timeout_and_a_heal_within_a_heartbeat_plus
         let (part, wait) = (["minority", "leader", "middle"][seed % 3], 100 + 5 * seed);
         let link = format!("modes?part={part}&wait={wait}ms&seed={seed}");
         let mut figure = run(&link);
-        let longest = amount(figure.as_ref(), "longest");
-        assert!(longest <= amount(figure.as_ref(), "bound"), "{link}");
+        let longest = amount(&figure, "longest");
+        assert!(longest <= amount(&figure, "bound"), "{link}");
         assert!(longest >= wait as f64 * 0.000_5, "{link}: detection cannot be instant");
         // A minority answers nothing, and no term has two leaders.
-        assert!(violated(figure.as_ref()).iter().all(|id| *id == "available"), "{link}");
-        let wrong = amount(figure.as_ref(), "wrong");
+        assert!(violated(&figure).iter().all(|id| *id == "available"), "{link}");
+        let wrong = amount(&figure, "wrong");
         figure.seek(Time::ms(2_500 + wait as u64 / 4 + 26));
-        assert!(amount(figure.as_ref(), "wrong") >= wrong, "{link}: wrong long after healing");
+        assert!(amount(&figure, "wrong") >= wrong, "{link}: wrong long after healing");
     }
 }
 
 #[test]
 fn replicas_reach_the_floor_only_if_no_side_has_a_majority() {
     for (part, replicas) in [("middle", 5), ("minority", 0)] {
-        let bars = labels(run(&format!("modes?part={part}")).as_mut(), "floor");
+        let bars = labels(&mut run(&format!("modes?part={part}")), "floor");
         assert_eq!(bars.iter().filter(|bar| bar.contains("was in")).count(), replicas, "{part}");
     }
 }
@@ -121,11 +121,8 @@ fn a_link_that_flaps_faster_than_the_timeout_is_never_noticed() {
         .map(|tenths| format!("pDE@{0}.{1},h@{0}.{2}", tenths / 10, tenths % 10, tenths % 10 + 1))
         .collect();
     let figure = run(&format!("modes?wait=300ms&hold=0&part=none&ev={}", flaps.join(",")));
-    assert!(amount(figure.as_ref(), "fallen") <= 0.0);
-    assert!(
-        (amount(figure.as_ref(), "wrong") - 2.8).abs() < 1e-6,
-        "two replicas, in every partition"
-    );
+    assert!(amount(&figure, "fallen") <= 0.0);
+    assert!((amount(&figure, "wrong") - 2.8).abs() < 1e-6, "two replicas, in every partition");
 }
 
 #[test]
@@ -136,11 +133,11 @@ fn each_task_is_completed_by_following_its_hint() {
         ("time", "part=none", "lat=200ms"),
         ("recover", "seed=7", "mode=ap"),
     ] {
-        assert!(!achieved(run(&format!("modes?{before}")).as_ref(), task), "{task}");
-        assert!(achieved(run(&format!("modes?{before}&{change}")).as_ref(), task), "{task}");
+        assert!(!achieved(&run(&format!("modes?{before}")), task), "{task}");
+        assert!(achieved(&run(&format!("modes?{before}&{change}")), task), "{task}");
     }
     for (hold, calm) in [("0", false), ("600ms", true)] {
-        assert_eq!(achieved(run(&format!("modes?hold={hold}&{flapping}")).as_ref(), "calm"), calm);
+        assert_eq!(achieved(&run(&format!("modes?hold={hold}&{flapping}")), "calm"), calm);
     }
 }
 
@@ -170,16 +167,15 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
     let storm = |settings: &str| run(&format!("modes?part=none&timeout=30ms&tries=5&{settings}"));
     for (budget, shares) in [(100, 1.0..4.0), (10, 0.05..0.1)] {
         let figure = storm(&format!("budget={budget}%"));
-        let requests =
-            ["reads", "writes", "refused", "astray"].map(|id| amount(figure.as_ref(), id));
-        let share = amount(figure.as_ref(), "retried") / requests.iter().sum::<f64>();
+        let requests = ["reads", "writes", "refused", "astray"].map(|id| amount(&figure, id));
+        let share = amount(&figure, "retried") / requests.iter().sum::<f64>();
         assert!(shares.contains(&share), "{budget} %: {share}");
     }
-    assert!(amount(storm("n=3&clients=6&admit=2").as_ref(), "shed") <= 0.0);
+    assert!(amount(&storm("n=3&clients=6&admit=2"), "shed") <= 0.0);
     for seed in 0..20 {
         let figure = storm(&format!("n=3&clients=6&admit=1&budget=50%&dup=20%&len=2s&seed={seed}"));
-        assert!(amount(figure.as_ref(), "shed") > 0.0);
-        assert!(!violated(figure.as_ref()).contains(&"linearizable"), "seed {seed}");
+        assert!(amount(&figure, "shed") > 0.0);
+        assert!(!violated(&figure).contains(&"linearizable"), "seed {seed}");
     }
 }
 
@@ -187,8 +183,8 @@ fn budget_and_admission_bound_the_load_and_keep_histories_linearizable() {
 fn a_replica_is_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
     let mut figure = run(opening());
     let cues = figure.narration().cues;
-    figure.seek(cues.iter().find(|cue| cue.kind == "degraded").expect("a change").at);
-    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    figure.seek(cues.iter().find(|cue| cue.kind.id() == "degraded").expect("a change").at);
+    let hits = draw(&mut figure, 0, SIZES[0]).hits;
     assert!(hits.iter().any(|hit| hit.label.starts_with("Replica D, degraded mode")));
     let area = |target| hits.iter().find(|hit| hit.target.as_str() == target).expect(target).rect;
     assert!(area("state:minority").covers(area("n:D")));
@@ -198,7 +194,7 @@ fn a_replica_is_in_the_box_of_its_new_mode_at_the_instant_of_the_change() {
 fn the_strip_stays_with_the_partitioned_replica_when_a_crash_cuts_off_others() {
     let mut figure = run("modes?part=none&pace=manual&ev=pDE@1,xC@1.05");
     figure.seek(Time::s(2));
-    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    let hits = draw(&mut figure, 0, SIZES[0]).hits;
     assert!(hits.iter().any(|hit| hit.label.starts_with("D was in degraded")));
 }
 
@@ -212,7 +208,7 @@ fn a_response_reports_the_effect_of_random_faults() {
 
 #[test]
 fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
-    let shown = picture(after_change("modes", "wait", "5s").as_mut(), "states");
+    let shown = picture(&mut after_change("modes", "wait", "5s"), "states");
     for text in ["answers only if it reaches a majority", "cut off, but unaware", "read refused"] {
         assert!(shown.contains(text), "{text}: {shown}");
     }
@@ -222,7 +218,7 @@ fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
 fn the_timeline_shows_a_future_partition_but_no_future_mode() {
     let mut figure = run(opening());
     figure.seek(Time::ms(900));
-    let hits = draw(figure.as_mut(), 0, SIZES[0]).hits;
+    let hits = draw(&mut figure, 0, SIZES[0]).hits;
     assert!(hits.iter().any(|hit| hit.label == "a partition cuts off D and E"));
     assert_eq!(hits.iter().filter(|hit| hit.label.starts_with("D was in")).count(), 1);
 }

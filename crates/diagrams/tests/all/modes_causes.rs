@@ -63,13 +63,13 @@ fn a_replica_that_still_hears_a_majority_is_not_called_cut_off() {
     let reason = figure.reason().expect("a reason");
     assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("one-way-partition", vec!["one-way"]));
     let cues = figure.narration().cues;
-    assert!(cues.iter().any(|cue| cue.kind == "unnoticed-one-way"), "{cues:?}");
+    assert!(cues.iter().any(|cue| cue.kind.id() == "unnoticed-one-way"), "{cues:?}");
     for at in [Time::s(2), figure.end()] {
         figure.seek(at);
         let headline = figure.report().headline;
         assert!(headline.title.starts_with("One-way partition"), "{}", headline.title);
         let mut texts = vec![headline.sentence, figure.reason().expect("a reason").text];
-        for item in draw(figure.as_mut(), 0, SIZES[0]).items {
+        for item in draw(&mut figure, 0, SIZES[0]).items {
             if let scene::Item::Text { text, .. } = item {
                 texts.push(text.to_string());
             }
@@ -99,7 +99,7 @@ fn crashes_are_not_called_a_partition_and_a_restart_is_not_a_timeout() {
     let cues = figure.narration().cues;
     let restart = cues.iter().find(|cue| cue.at == Time::s(2)).expect("a cue");
     assert_eq!(
-        (restart.kind, restart.basis.causes[0].field("peers")),
+        (restart.kind.id(), restart.basis.causes[0].field("peers")),
         ("degraded-start", Some("A"))
     );
 }
@@ -112,7 +112,7 @@ fn blocked_links_and_paused_peers_are_not_a_false_alarm() {
         // B and C need the paused A for their majority.
         "modes?seed=505&ev=zA@0.36,oCA@1.54,zA@2.17,h@2.92",
     ] {
-        let kinds: Vec<_> = run(link).narration().cues.iter().map(|cue| cue.kind).collect();
+        let kinds: Vec<_> = run(link).narration().cues.iter().map(|cue| cue.kind.id()).collect();
         assert!(kinds.contains(&"degraded") && !kinds.contains(&"false-alarm"), "{kinds:?}");
     }
 }
@@ -120,7 +120,7 @@ fn blocked_links_and_paused_peers_are_not_a_false_alarm() {
 #[test]
 fn an_outage_shorter_than_the_timeout_is_not_blamed_for_timeouts() {
     let cues = run("modes?system=server&outage=500ms&duration=12s").narration().cues;
-    assert_eq!(cues.iter().find(|cue| cue.kind == "outage").expect("a cue").basis.causes, []);
+    assert_eq!(cues.iter().find(|cue| cue.kind.id() == "outage").expect("a cue").basis.causes, []);
 }
 
 #[test]
@@ -148,15 +148,18 @@ fn the_checker_rejects_causes_that_did_not_occur() {
         let (figure, mut trace) = (run(link), Vec::new());
         figure.trace(&mut |event| trace.push(event.clone()));
         let cause = cause.with("node", "D").with("since", 1).with("at", 2);
-        replicas(&Claim { figure: figure.as_ref(), trace: &trace, at: figure.end(), cause: &cause })
+        replicas(&Claim { figure: &figure, trace: &trace, at: figure.end(), cause: &cause })
     };
-    assert_eq!(confirmed(ONE_WAY, Fact::new("one-way")), Some(true));
-    assert_eq!(confirmed("modes", Fact::new("one-way")), Some(false));
-    assert_eq!(confirmed(ONE_WAY, Fact::new("heard").with("peers", "D,E")), Some(false));
+    assert_eq!(confirmed(ONE_WAY, Fact::new(figure::FactKind::OneWay)), Some(true));
+    assert_eq!(confirmed("modes", Fact::new(figure::FactKind::OneWay)), Some(false));
+    assert_eq!(
+        confirmed(ONE_WAY, Fact::new(figure::FactKind::Heard).with("peers", "D,E")),
+        Some(false)
+    );
 }
 
 fn kinds(causes: &[Fact]) -> Vec<&'static str> {
-    causes.iter().map(|cause| cause.kind).collect()
+    causes.iter().map(|cause| cause.kind.id()).collect()
 }
 
 fn seconds(text: &str) -> Time {
@@ -214,7 +217,7 @@ fn replicas(claim: &Claim<'_>) -> Option<bool> {
     let time = |name| seconds(claim.field(name));
     let is_majority = |count: usize| 2.0 * count as f64 > setting(claim, "n");
     let still_hears = || is_majority(heard(claim, node, time("at"))[1].len());
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "heard" => {
             let peers: BTreeSet<_> = claim.field("peers").split(',').collect();
             let [certain, possible] = heard(claim, node, time("at"));
@@ -260,7 +263,7 @@ fn breaker(claim: &Claim<'_>, node: &str) -> bool {
     let since = Past(claim.past()).since(previous);
     let mut responses =
         since.of_kind(Sent).filter(|it| is_at(it, node) && ends(it).1.starts_with('c'));
-    if claim.cause.kind == "trials-succeeded" {
+    if claim.cause.kind.id() == "trials-succeeded" {
         let has_restarted = since.since(claim.at).of_kind(Restart).any(|it| is_at(it, node));
         return !has_restarted && responses.any(|it| says(it, &["written", "read "]));
     }
@@ -301,7 +304,7 @@ fn busy_server(claim: &Claim<'_>) -> Option<bool> {
         (totals(claim, at.saturating_sub(Time::s(1))), totals(claim, at + Time::s(1)));
     let longest = [before[3], totals(claim, at)[3], queued].into_iter().fold(1.0, f64::max);
     let is_newest_first = claim.figure.param_value("queue-order")? == "lifo";
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "unreachable" => {
             last("the outage ") == Some("starts")
                 || last("the server ").is_some_and(|it| it.starts_with("crashes"))

@@ -24,7 +24,7 @@ fn recovered_at(link: &str, node: &str) -> Option<Time> {
 fn has_value_on_return(link: &str, node: &str, holder: &str) -> bool {
     let mut figure = run(link);
     figure.seek(recovered_at(link, node).expect(link));
-    let scene = draw(figure.as_mut(), 0, (1600.0, 900.0));
+    let scene = draw(&mut figure, 0, (1600.0, 900.0));
     let target = format!("n:{holder}");
     let rect = scene.hits.iter().find(|hit| hit.target.as_str() == target).expect(holder).rect;
     scene.items.iter().any(|item| {
@@ -76,11 +76,7 @@ fn a_recovered_ap_replica_reads_from_the_owners_again() {
         let events = "ic1-1@0.7,pDE@1,ic1-1@1.3,ic3-0@1.6,h@2.5";
         let link = format!("{SCRIPTED}&mode=ap&catch-up=on&hold=60ms&seed={seed}&ev={events}");
         let figure = run(&format!("{link},ic3-0@{}", recovered_at(&link, "D").expect(&link)));
-        assert_eq!(
-            ["reads", "stale"].map(|id| amount(figure.as_ref(), id) as u32),
-            [2, 1],
-            "{link}"
-        );
+        assert_eq!(["reads", "stale"].map(|id| amount(&figure, id) as u32), [2, 1], "{link}");
     }
 }
 
@@ -95,12 +91,11 @@ fn only_a_failure_at_a_live_replica_breaks_a_promise() {
         ("mode=ap&ev=xB@1,xC@1,xD@1,xE@1", true),
     ] {
         let figure = run(&format!("modes?part=none&{settings}"));
-        assert_eq!(violated(figure.as_ref()).contains(&"contract"), is_broken, "{settings}");
+        assert_eq!(violated(&figure).contains(&"contract"), is_broken, "{settings}");
     }
     for seed in seeds(60) {
         for faults in ["crash=60", "loss=10%"] {
-            let ids =
-                violated(run(&format!("modes?mode=ap&part=none&{faults}&seed={seed}")).as_ref());
+            let ids = violated(&run(&format!("modes?mode=ap&part=none&{faults}&seed={seed}")));
             assert_eq!(ids.contains(&"contract"), ids.contains(&"available"), "{faults}, {seed}");
         }
     }
@@ -109,7 +104,7 @@ fn only_a_failure_at_a_live_replica_breaks_a_promise() {
 #[test]
 fn the_opening_draws_the_floor_below_degraded_mode() {
     for size in SIZES {
-        let scene = draw(opening("modes").as_mut(), 0, size);
+        let scene = draw(&mut opening("modes"), 0, size);
         let area = |id| scene.hits.iter().find(|hit| hit.target.as_str() == id).expect(id).rect;
         assert!(area("state:floor").y > area("state:minority").bottom(), "{size:?}");
     }
@@ -119,6 +114,6 @@ fn the_opening_draws_the_floor_below_degraded_mode() {
 fn a_retry_that_is_answered_in_normal_mode_breaks_no_promise() {
     for seed in 0..20 {
         let figure = run(&format!("modes?loss=20%&seed={seed}"));
-        assert!(!violated(figure.as_ref()).contains(&"contract"), "seed {seed}");
+        assert!(!violated(&figure).contains(&"contract"), "seed {seed}");
     }
 }

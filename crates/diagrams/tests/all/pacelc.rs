@@ -13,21 +13,21 @@ const SWITCHES: [(&str, &str); 4] = [
     ("p=available&e=fast", "PA/EL"),
 ];
 
-fn class_verdict(figure: &dyn Figure) -> Verdict {
+fn class_verdict(figure: &Figure) -> Verdict {
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == "class").expect("a class")
 }
 
 /// Opens a link, and measures only the selected store.
-fn classified(query: &str) -> Box<dyn Figure> {
+fn classified(query: &str) -> Figure {
     let mut figure = run(&format!("pacelc?{query}"));
-    while class_verdict(figure.as_ref()).label == "class: being measured" {
+    while class_verdict(&figure).label == "class: being measured" {
         figure.work_auxiliary(100_000);
     }
     figure
 }
 
 fn assert_class(query: &str, class: &str) {
-    let found = class_verdict(classified(query).as_ref());
+    let found = class_verdict(&classified(query));
     assert_eq!(found.label, format!("behaved as {class}"), "{query}: {}", found.explanation);
     assert!(!found.waiting, "{query}");
 }
@@ -45,7 +45,7 @@ fn dollars(query: &str) -> f64 {
     cost(query).amount.expect(query).get() * 1e6
 }
 
-fn choices(figure: &dyn Figure) -> String {
+fn choices(figure: &Figure) -> String {
     ["p", "e", "store"].map(|id| figure.param_value(id).expect(id)).join(" ")
 }
 
@@ -85,7 +85,7 @@ fn a_leader_that_acknowledges_alone_is_never_partition_consistent() {
 fn a_partition_that_tests_nothing_gives_no_class_and_no_cost() {
     // One replica of three cannot form a sloppy quorum, and one replica alone has no minority.
     for query in ["store=sloppy&net=planet", "store=dynamo&net=planet", "in=dub", "reads=100%"] {
-        let found = class_verdict(classified(query).as_ref());
+        let found = class_verdict(&classified(query));
         assert_eq!((found.label.as_str(), found.waiting), ("class not tested", true), "{query}");
         assert_eq!(cost(query).amount, None, "{query}");
     }
@@ -103,12 +103,12 @@ fn the_switches_and_the_store_follow_each_other() {
         (("store", "log"), "consistent consistent log"),
     ];
     let mut figure = run("pacelc?store=one");
-    assert_eq!(choices(figure.as_ref()), "available fast one");
+    assert_eq!(choices(&figure), "available fast one");
     for ((id, value), expected) in steps {
         assert_eq!(figure.set_param(id, value), Ok(()));
         let link = figure.link(false).to_string();
         let reopened = run(&link);
-        assert_eq!([choices(figure.as_ref()), choices(reopened.as_ref())], [expected; 2], "{link}");
+        assert_eq!([choices(&figure), choices(&reopened)], [expected; 2], "{link}");
         assert!(reopened.warnings().is_empty() && figure.fits_in_link(), "{link}");
     }
 }
@@ -124,34 +124,34 @@ fn a_switch_that_contradicts_the_store_is_reported() {
         let warned: Vec<&str> =
             figure.warnings().iter().map(|warning| warning.key.as_str()).collect();
         assert_eq!(warned.join(" "), keys, "{query}");
-        assert_eq!(choices(figure.as_ref()), expected, "{query}");
+        assert_eq!(choices(&figure), expected, "{query}");
     }
 }
 
 #[test]
 fn cassandra_at_quorum_is_linearizable_with_exact_clocks() {
-    assert!(amount(run("pacelc?store=strict").as_ref(), "stale") > 0.0);
+    assert!(amount(&run("pacelc?store=strict"), "stale") > 0.0);
     for seed in 1..=6 {
         let figure = run(&format!("pacelc?store=cassandra-quorum&rate=20&keys=1&seed={seed}"));
-        assert!(amount(figure.as_ref(), "reads") > 100.0, "seed {seed}");
-        assert_eq!(violated(figure.as_ref()), ["available"], "seed {seed}");
+        assert!(amount(&figure, "reads") > 100.0, "seed {seed}");
+        assert_eq!(violated(&figure), ["available"], "seed {seed}");
     }
 }
 
 #[test]
 fn siblings_keep_the_writes_that_timestamps_discard() {
-    assert_eq!(violated(run("pacelc?store=dynamo").as_ref()), ["linearizable"]);
+    assert_eq!(violated(&run("pacelc?store=dynamo")), ["linearizable"]);
     for store in ["cassandra-one", "downgrade"] {
         let figure = run(&format!("pacelc?store={store}"));
-        assert_eq!(violated(figure.as_ref()), ["linearizable", "no-lost-write"], "{store}");
+        assert_eq!(violated(&figure), ["linearizable", "no-lost-write"], "{store}");
     }
 }
 
 #[test]
 fn a_downgrading_quorum_has_no_anomaly_without_a_partition() {
     let figure = run("pacelc?store=downgrade&rate=20&keys=1&at=30s");
-    assert!(amount(figure.as_ref(), "writes") > 100.0);
-    assert_eq!(violated(figure.as_ref()), [""; 0]);
+    assert!(amount(&figure, "writes") > 100.0);
+    assert_eq!(violated(&figure), [""; 0]);
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn the_class_of_the_in_sync_log_follows_its_settings() {
 fn an_in_sync_log_with_too_few_replicas_acknowledges_no_write() {
     for query in ["in=dub", "in=dub.lon", "min-isr=5"] {
         let figure = run(&format!("pacelc?store=kafka&{query}"));
-        assert!(amount(figure.as_ref(), "writes") < 1.0, "{query}");
+        assert!(amount(&figure, "writes") < 1.0, "{query}");
         assert!(figure.warnings().iter().any(|warning| warning.key == "min-isr"), "{query}");
     }
     assert!(run("pacelc?store=kafka&min-isr=4").warnings().is_empty());
@@ -174,8 +174,8 @@ fn an_in_sync_log_with_too_few_replicas_acknowledges_no_write() {
 
 #[test]
 fn the_switches_show_the_class_of_an_in_sync_log_that_acknowledges_alone() {
-    assert_eq!(choices(run("pacelc?store=kafka&acks=1").as_ref()), "available fast kafka");
-    assert_eq!(choices(run("pacelc?store=kafka").as_ref()), "consistent consistent kafka");
+    assert_eq!(choices(&run("pacelc?store=kafka&acks=1")), "available fast kafka");
+    assert_eq!(choices(&run("pacelc?store=kafka")), "consistent consistent kafka");
 }
 
 #[test]
@@ -193,7 +193,7 @@ fn the_cluster_view_marks_the_in_sync_set() {
 
 #[test]
 fn leases_and_local_commits_avoid_the_round_trip_to_a_majority() {
-    let median = |query: &str| amount(run(&format!("pacelc?users=dub&{query}")).as_ref(), "p50");
+    let median = |query: &str| amount(&run(&format!("pacelc?users=dub&{query}")), "p50");
     assert!(median("store=lease&reads=100%") < 2.0 && median("store=log&reads=100%") > 10.0);
     assert!(median("store=cosmos&reads=0%") < 2.0 && median("store=session&reads=0%") > 10.0);
 }
@@ -231,16 +231,16 @@ fn the_cost_has_no_more_digits_than_its_margin() {
 #[test]
 fn the_hint_for_the_cheapest_class_works() {
     let mut figure = measured("pacelc");
-    assert!(!achieved(figure.as_ref(), "cheapest"));
+    assert!(!achieved(&figure, "cheapest"));
     for id in ["wrong", "lost-write"] {
         figure.set_param(id, "0").expect(id);
     }
-    finish(figure.as_mut());
-    assert!(achieved(figure.as_ref(), "cheapest"));
+    finish(&mut figure);
+    assert!(achieved(&figure, "cheapest"));
 }
 
 /// Returns the tooltip of a leaf at the playhead, without the sentence about its source.
-fn leaf(figure: &mut dyn Figure, id: &str) -> String {
+fn leaf(figure: &mut Figure, id: &str) -> String {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
     let target = Target::parse(&format!("leaf:{id}"));
@@ -256,9 +256,9 @@ fn a_leaf_that_is_not_chosen_predicts_the_run_that_chooses_it() {
             let mut chosen = run(&format!("pacelc?{choice}&{faults}"));
             figure.seek(Time::s(7));
             chosen.seek(Time::s(7));
-            let expected = leaf(chosen.as_mut(), id);
+            let expected = leaf(&mut chosen, id);
             assert!(expected.contains(" % of reads are stale"), "{expected}");
-            assert_eq!(leaf(figure.as_mut(), id), expected, "{faults}");
+            assert_eq!(leaf(&mut figure, id), expected, "{faults}");
         }
     }
 }
@@ -279,9 +279,9 @@ fn work_items_give_the_same_results_and_late_results_are_ignored() {
         if remaining == 0 {
             let mut live = measured(link);
             assert_eq!(figure.text_alternative().rows, live.text_alternative().rows);
-            let costs = [&figure, &live].map(|figure| amount(figure.as_ref(), "cost").to_bits());
+            let costs = [&figure, &live].map(|figure| amount(figure, "cost").to_bits());
             assert_eq!(costs[0], costs[1]);
-            assert_eq!(leaf(figure.as_mut(), "pa"), leaf(live.as_mut(), "pa"));
+            assert_eq!(leaf(&mut figure, "pa"), leaf(&mut live, "pa"));
         }
     }
 }
@@ -304,7 +304,7 @@ fn a_write_is_lost_once_a_leader_without_it_is_elected() {
     let script = "pace=manual&at=60s&keys=1&ev=xB@0.5,xD@0.5,xE@0.5,ic1-1@3,xA@4,rB@4.5,ic2-0@8";
     for (settings, is_lost) in [("min-isr=1&unclean=on", true), ("min-isr=1", false)] {
         let figure = run(&format!("pacelc?store=kafka&{settings}&{script}"));
-        assert_eq!(violated(figure.as_ref()).contains(&"no-lost-write"), is_lost, "{settings}");
+        assert_eq!(violated(&figure).contains(&"no-lost-write"), is_lost, "{settings}");
     }
 }
 
@@ -313,5 +313,5 @@ fn the_result_names_an_anomaly_that_no_stale_read_shows() {
     let figure = run("pacelc?p=available&rate=8&keys=1&loss=40%");
     let headline = figure.report().headline;
     assert_eq!(headline.tone, figure::Tone::Violated, "{headline:?}");
-    assert!(violated(figure.as_ref()).contains(&headline.verdict.expect("a verdict")));
+    assert!(violated(&figure).contains(&headline.verdict.expect("a verdict")));
 }

@@ -35,7 +35,7 @@ fn number_after(message: &TraceEvent, prefix: &str) -> Option<u32> {
 }
 
 fn confinement(claim: &Claim<'_>) -> Option<bool> {
-    (claim.cause.kind == "confined").then(|| {
+    (claim.cause.kind.id() == "confined").then(|| {
         let (past, servers) = (Past(claim.past()), Past(claim.trace).servers());
         let mut side = past.side(claim.field("node")).unwrap_or_default();
         let is_split = side.len() < servers.len();
@@ -56,7 +56,7 @@ fn read_path(claim: &Claim<'_>) -> Option<bool> {
     };
     let is_forwarded = || has_arrived(home, peers, &["r ", "read "]) && answers(peers, home);
     let was_asked = has_arrived(claim.field("client"), home, &["r "]);
-    let holds = match claim.cause.kind {
+    let holds = match claim.cause.kind.id() {
         "local-read" => answers(home, claim.field("client")),
         "forwarded-read" => is_forwarded(),
         "quorum-read" => peers.split(',').all(|peer| has_arrived(peer, home, &["has "])),
@@ -80,7 +80,7 @@ fn commits(claim: &Claim<'_>) -> Option<bool> {
     let sent = |past: Past<'_>| -> Vec<TraceEvent> {
         past.of_kind(Sent).filter(|it| is_at(it, node)).cloned().collect()
     };
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "not-committed" => {
             let (newer, old) = (claim.field("newer"), claim.field("value"));
             // A home also relays the answers of a leader.
@@ -113,7 +113,7 @@ fn commits(claim: &Claim<'_>) -> Option<bool> {
 
 /// Checks the causes about Kafka's leader against the controller's messages to that server.
 fn controller(claim: &Claim<'_>) -> Option<bool> {
-    let kind = claim.cause.kind;
+    let kind = claim.cause.kind.id();
     if claim.figure.param_value("store")? != "kafka"
         || !["no-leader", "not-leader", "lost-leadership", "no-lease"].contains(&kind)
     {
@@ -181,8 +181,8 @@ fn the_trace_confirms_every_cause() {
 
 #[test]
 fn a_leader_that_stores_an_uncommitted_write_is_not_said_to_lack_it() {
-    let stale = cues(ACKS_1).into_iter().find(|cue| cue.kind == "stale-read").expect("a read");
-    let kinds: Vec<_> = stale.basis.causes.iter().map(|cause| cause.kind).collect();
+    let stale = cues(ACKS_1).into_iter().find(|cue| cue.kind.id() == "stale-read").expect("a read");
+    let kinds: Vec<_> = stale.basis.causes.iter().map(|cause| cause.kind.id()).collect();
     assert_eq!(kinds, ["not-committed"]);
 }
 
@@ -190,7 +190,7 @@ fn a_leader_that_stores_an_uncommitted_write_is_not_said_to_lack_it() {
 fn a_request_reaches_no_crashed_replica_and_a_one_way_fault_confines_none() {
     let reached = |link: &str| -> BTreeSet<String> {
         let causes = cues(link).into_iter().flat_map(|cue| cue.basis.causes);
-        let confined = causes.filter(|cause| cause.kind == "confined");
+        let confined = causes.filter(|cause| cause.kind.id() == "confined");
         confined.filter_map(|cause| cause.field("peers").map(str::to_owned)).collect()
     };
     let script = "pacelc?pace=manual&at=60s&ev=";

@@ -4,13 +4,13 @@ use crate::helpers::{amount, intervene, run, status};
 use figure::{Access, Figure, HistoryEvent, HistoryEventKind, VerdictStatus};
 use machine::Time;
 
-fn events(figure: &dyn Figure, access: Access, kind: HistoryEventKind) -> Vec<HistoryEvent> {
+fn events(figure: &Figure, access: Access, kind: HistoryEventKind) -> Vec<HistoryEvent> {
     figure.history().into_iter().filter(|event| event.f == access && event.kind == kind).collect()
 }
 
 /// Returns the shortest time from the start of a write until an operation of this kind returned
 /// its value.
-fn earliest_return(figure: &dyn Figure, access: Access) -> Time {
+fn earliest_return(figure: &Figure, access: Access) -> Time {
     let writes = events(figure, Access::Write, HistoryEventKind::Invoke);
     let delay = |returned: &HistoryEvent| {
         Some(returned.at - writes.iter().find(|write| write.value == returned.value)?.at)
@@ -24,7 +24,7 @@ fn steady_traffic_writes_increasing_values_also_after_a_rewind() {
     figure.seek(Time::s(9));
     figure.apply_action(&intervene("xB")).expect("a crash");
     while figure.work(10_000) {}
-    let writes = events(figure.as_ref(), Access::Write, HistoryEventKind::Invoke);
+    let writes = events(&figure, Access::Write, HistoryEventKind::Invoke);
     assert!(writes.len() > 300);
     assert!(writes.iter().zip(1..).all(|(write, rank)| write.value == Some(rank)));
 }
@@ -45,11 +45,11 @@ fn spanner_reveals_a_write_only_after_twice_the_clock_uncertainty() {
     let spanner = run("pacelc?store=spanner&eps=50ms&rate=20&keys=1");
     let without_wait = run("pacelc?store=lease&rate=20&keys=1");
     for access in [Access::Write, Access::Read] {
-        assert!(earliest_return(spanner.as_ref(), access) > Time::ms(100), "{access:?}");
-        assert!(earliest_return(without_wait.as_ref(), access) < Time::ms(50), "{access:?}");
+        assert!(earliest_return(&spanner, access) > Time::ms(100), "{access:?}");
+        assert!(earliest_return(&without_wait, access) < Time::ms(50), "{access:?}");
     }
     // The wait overlaps with replication, which takes more than 10 ms.
-    assert!(earliest_return(spanner.as_ref(), Access::Write) < Time::ms(102));
+    assert!(earliest_return(&spanner, Access::Write) < Time::ms(102));
 }
 
 #[test]
@@ -58,12 +58,12 @@ fn spanner_stays_linearizable_and_waits_when_its_leader_changes() {
         for faults in ["lead=iad", "crash=30&loss=5%&tries=3&timeout=300ms"] {
             let link = format!("pacelc?store=spanner&eps=100ms&rate=20&{faults}&seed={seed}");
             let figure = run(&link);
-            assert!(amount(figure.as_ref(), "writes") > 20.0, "{link}");
+            assert!(amount(&figure, "writes") > 20.0, "{link}");
             for verdict in ["linearizable", "no-lost-write"] {
                 assert_eq!(status(&figure.report(), verdict), VerdictStatus::Holds, "{link}");
             }
             for access in [Access::Write, Access::Read] {
-                assert!(earliest_return(figure.as_ref(), access) > Time::ms(200), "{link}");
+                assert!(earliest_return(&figure, access) > Time::ms(200), "{link}");
             }
         }
     }

@@ -4,7 +4,7 @@ use crate::agreeing_texts::{after_change, caption, explanation, picture};
 use crate::helpers::{finish, measured, run};
 use figure::Figure;
 
-fn reason(figure: &dyn Figure) -> String {
+fn reason(figure: &Figure) -> String {
     figure.reason().map(|reason| reason.text).unwrap_or_default()
 }
 
@@ -19,7 +19,7 @@ fn lost_writes_come_before_failed_requests() {
 fn a_failed_request_gets_its_recorded_cause_whatever_the_class() {
     for link in ["pacelc?store=kafka", "pacelc?store=kafka&min-isr=1&unclean=on"] {
         let reason = run(link).reason().expect("a reason");
-        let causes: Vec<_> = reason.basis.causes.iter().map(|cause| cause.kind).collect();
+        let causes: Vec<_> = reason.basis.causes.iter().map(|cause| cause.kind.id()).collect();
         assert_eq!((reason.kind, causes), ("request-timed-out", vec!["request-blocked"]), "{link}");
         assert!(!reason.text.contains("to stay consistent"), "{link}");
     }
@@ -28,7 +28,7 @@ fn a_failed_request_gets_its_recorded_cause_whatever_the_class() {
 #[test]
 fn only_a_pa_store_is_called_pa_when_its_requests_fail() {
     let pc = run("pacelc?store=kafka");
-    assert!(!reason(pc.as_ref()).contains("PA"));
+    assert!(!reason(&pc).contains("PA"));
     assert!(!pc.report().headline.sentence.contains("PA"));
 
     let unmeasured = run("pacelc?store=kafka&min-isr=1&unclean=on");
@@ -37,17 +37,17 @@ fn only_a_pa_store_is_called_pa_when_its_requests_fail() {
     let report = pa.report();
     assert_eq!(report.verdicts[0].label, "behaved as PA/EC");
     assert!(report.headline.sentence.contains("is PA"), "{:?}", report.headline);
-    assert!(reason(pa.as_ref()).contains("PA does not promise"));
+    assert!(reason(&pa).contains("PA does not promise"));
 }
 
 #[test]
 fn fewer_failures_on_a_slow_network_and_a_request_without_a_leader_are_explained() {
     let mut figure = after_change("pacelc", "scale", "400%");
-    assert!(explanation(figure.as_ref()).contains("lowers the share that fails"));
+    assert!(explanation(&figure).contains("lowers the share that fails"));
     for (ms, is_cut) in [(3_900, false), (7_000, true)] {
         figure.seek(machine::Time::ms(ms));
-        assert_eq!(picture(figure.as_mut(), "map").contains("cannot reach the leader"), is_cut);
-        assert_eq!(picture(figure.as_mut(), "map").contains(" took "), !is_cut);
+        assert_eq!(picture(&mut figure, "map").contains("cannot reach the leader"), is_cut);
+        assert_eq!(picture(&mut figure, "map").contains(" took "), !is_cut);
     }
 }
 
@@ -58,26 +58,26 @@ fn a_branch_names_the_price_of_consistency_only_once_it_is_measured() {
         [(100, false, false), (3_900, true, false), (7_500, true, true)]
     {
         figure.seek(machine::Time::ms(ms));
-        let tree = picture(figure.as_mut(), "tree");
+        let tree = picture(&mut figure, "tree");
         assert_eq!(tree.contains("Consistency costs time"), costs_time, "{tree}");
         assert_eq!(tree.contains("Consistency costs failed requests"), costs_requests, "{tree}");
     }
-    let tree = picture(measured("pacelc?in=dub").as_mut(), "tree");
+    let tree = picture(&mut measured("pacelc?in=dub"), "tree");
     assert!(!tree.contains("costs failed requests"), "one replica is never cut off: {tree}");
 }
 
 #[test]
 fn the_pictures_keep_their_numbers_until_new_ones_are_measured() {
     let mut figure = measured("pacelc");
-    let stores = picture(figure.as_mut(), "costs");
+    let stores = picture(&mut figure, "costs");
     figure.set_param("scale", "200%").expect("a latency");
     while figure.work(10_000) {}
     figure.seek(figure.end());
-    assert_eq!(picture(figure.as_mut(), "tree").matches("of reads are stale").count(), 4);
-    assert_eq!(picture(figure.as_mut(), "costs"), stores);
+    assert_eq!(picture(&mut figure, "tree").matches("of reads are stale").count(), 4);
+    assert_eq!(picture(&mut figure, "costs"), stores);
     assert!(figure.text_alternative().rows.is_empty(), "an outdated number is not a result");
-    finish(figure.as_mut());
-    assert_ne!(picture(figure.as_mut(), "costs"), stores);
+    finish(&mut figure);
+    assert_ne!(picture(&mut figure, "costs"), stores);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn every_caption_names_its_subject() {
         let mut figure = run(&format!("pacelc?{choice}&loss=5%&crash=10"));
         for tenths in 0..120 {
             figure.seek(machine::Time::ms(100 * tenths));
-            let text = caption(figure.as_ref());
+            let text = caption(&figure);
             assert!(!text.starts_with("It ") && !text.starts_with("They "), "{choice}: {text}");
         }
     }

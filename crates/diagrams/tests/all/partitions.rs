@@ -17,8 +17,8 @@ fn the_timeout_trades_false_suspicions_against_detection_time() {
 #[test]
 fn a_sampled_run_has_the_values_of_its_figure() {
     let (values, shown) = sampled_run(&format!("{HEALTHY}&base=20%"));
-    assert!((values[0] + amount(shown.as_ref(), "accuracy") - 100.0).abs() < 0.01);
-    assert!((values[1] - amount(shown.as_ref(), "detects")).abs() < 0.01);
+    assert!((values[0] + amount(&shown, "accuracy") - 100.0).abs() < 0.01);
+    assert!((values[1] - amount(&shown, "detects")).abs() < 0.01);
 }
 
 #[test]
@@ -27,7 +27,7 @@ fn each_cause_of_false_suspicions_has_a_cure() {
         [("to=100ms", "only 100 ms"), ("base=50%", "loses 50 %"), ("p50=500ms", "can take 2 s")]
     {
         let mut figure = adjusted(HEALTHY, query);
-        apply_cure(figure.as_mut(), cause);
+        apply_cure(&mut figure, cause);
         assert_eq!(figure.report().headline.title, "No false suspicions", "{query}");
     }
 }
@@ -36,7 +36,7 @@ fn each_cause_of_false_suspicions_has_a_cure() {
 fn a_long_timeout_misses_the_partition_and_the_crash() {
     let opening = &lessons::of("partitions").first_example().link;
     let mut figure = adjusted(opening, "to=30s");
-    apply_cure(figure.as_mut(), "no node notices");
+    apply_cure(&mut figure, "no node notices");
     assert_eq!(figure.report().headline.title, "A live node is suspected");
     assert_eq!(adjusted(opening, "to=30s&crash=5s").report().headline.tone, Tone::Measured);
 }
@@ -66,9 +66,9 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
     let opening = &lessons::of("partitions").first_example().link;
     for (query, has_crashed) in [("crashes=0", false), ("crashes=24", true)] {
         let mut figure = adjusted(opening, query);
-        let is_unaware = figure.narration().cues.iter().any(|cue| cue.kind == "one-way-trust");
+        let is_unaware = figure.narration().cues.iter().any(|cue| cue.kind.id() == "one-way-trust");
         assert_eq!(is_unaware, !has_crashed, "{query}");
-        let scene = draw(figure.as_mut(), 0, (880.0, 480.0));
+        let scene = draw(&mut figure, 0, (880.0, 480.0));
         assert_eq!(format!("{scene:?}").contains("A itself is down"), has_crashed, "{query}");
     }
 }
@@ -77,10 +77,10 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
 fn every_size_has_the_timeout_curve_and_all_nodes() {
     let mut figure = opening("partitions");
     for size in SIZES {
-        let mut scene = draw(figure.as_mut(), 0, size);
+        let mut scene = draw(&mut figure, 0, size);
         // A narrow picture leaves the other nodes to the tab "Suspicions".
         if scene.is_narrow() {
-            let tab = draw(figure.as_mut(), 2, size).hits;
+            let tab = draw(&mut figure, 2, size).hits;
             scene.hits.extend(tab.into_iter().filter(|hit| hit.symbol == "process"));
         }
         for target in ["d:0", "c:AB", "c:BA", "n:A", "n:B", "n:C", "n:D", "n:E"] {

@@ -26,7 +26,8 @@ const CASES: [(&str, &str); 11] = [
 /// Returns the link of a case. A pause at `PAUSE` starts just before A would suspect B.
 fn link(query: &str) -> String {
     let cues = run(&format!("{SHORT}&p99=5ms&ev=oBA@1")).narration().cues;
-    let suspicion = cues.iter().find(|cue| cue.kind == "false-suspicion").expect("a suspicion");
+    let suspicion =
+        cues.iter().find(|cue| cue.kind.id() == "false-suspicion").expect("a suspicion");
     format!("{SHORT}&{}", query.replace("PAUSE", &(suspicion.at - Time::ms(1)).to_string()))
 }
 
@@ -140,7 +141,7 @@ fn suspicion(claim: &Claim<'_>) -> Option<bool> {
     let Some(position) = position else { return Some(false) };
     let count = || claim.field("count").parse::<usize>().expect("a count");
     let expected = before.expected.iter();
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "heartbeats-lost" => {
             let lost = expected.filter(|(sent, end)| {
                 end.is_some_and(|end| end.at <= at && has_reason(claim, *sent, end.loss_reason))
@@ -180,7 +181,7 @@ fn suspicion(claim: &Claim<'_>) -> Option<bool> {
 
 fn other(claim: &Claim<'_>) -> Option<bool> {
     let node = claim.cause.field("node")?;
-    Some(match claim.cause.kind {
+    Some(match claim.cause.kind.id() {
         "node-down" => {
             let [crash, restart] = [TraceKind::Crash, TraceKind::Restart]
                 .map(|kind| last(claim, kind, node, claim.at));
@@ -199,7 +200,9 @@ fn other(claim: &Claim<'_>) -> Option<bool> {
                 .iter()
                 .filter(|it| period.contains(&it.at) && it.process.as_deref() == Some(node));
             !own.clone().any(|it| it.kind == TraceKind::Arrived && it.text.contains(" Append "))
-                && own.any(|it| it.at == at && it.details.iter().any(|it| it.kind == "candidate"))
+                && own.any(|it| {
+                    it.at == at && it.details.iter().any(|it| it.kind.id() == "candidate")
+                })
         }
         _ => return None,
     })
@@ -218,7 +221,7 @@ fn a_paused_node_is_not_blamed_on_the_link_or_on_the_loss_rate() {
     // The link fails only after B's pause has caused the suspicion.
     let figure = run(&format!("{SHORT}&base=0.1%&ev=zB@1,oBA@2"));
     let causes = figure.reason().expect("a reason").basis.causes;
-    assert_eq!(causes.iter().map(|cause| cause.kind).collect::<Vec<_>>(), ["sender-paused"]);
+    assert_eq!(causes.iter().map(|cause| cause.kind.id()).collect::<Vec<_>>(), ["sender-paused"]);
     assert_eq!(figure.report().explanation, None);
 }
 

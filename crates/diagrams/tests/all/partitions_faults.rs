@@ -6,7 +6,7 @@ use figure::{Figure, Report, VerdictStatus};
 use params::Link;
 use seeds::seeds;
 
-fn run(query: &str) -> Box<dyn Figure> {
+fn run(query: &str) -> Figure {
     let (link, warnings) = Link::parse(&format!("partitions?{query}"));
     assert_eq!(warnings, []);
     let mut figure = ENTRY.open(&link);
@@ -70,7 +70,7 @@ struct Rest {
     complete: bool,
 }
 
-fn rest(figure: &mut dyn Figure, detector: &str, from: machine::Time) -> Rest {
+fn rest(figure: &mut Figure, detector: &str, from: machine::Time) -> Rest {
     figure.set_param("det", detector).expect("a detector");
     figure.seek(from);
     let then = figure.report();
@@ -95,7 +95,7 @@ fn after_the_fault_every_detector_is_complete_and_accurate() {
         let fault = "on=all&way=both&loss=40%&slow=200ms&jit=300ms&at=0&for=8s&p99=8ms";
         let mut figure = run(&format!("{fault}&crash=10s&len=26s&to=500ms&seed={seed}"));
         for detector in DETECTORS {
-            let rest = rest(&mut *figure, detector, machine::Time::s(18));
+            let rest = rest(&mut figure, detector, machine::Time::s(18));
             assert!(rest.complete, "{detector}, seed {seed}");
             let right = rest.accurate && rest.mistakes == 0.0;
             // Four deviations do not cover long-tailed latencies.
@@ -140,10 +140,10 @@ fn only_additive_back_off_is_eventually_accurate_in_every_network() {
             let query = format!("loss=0%&len=60s&seed={seed}&{network}");
             let mut figure = run(&query);
             for from in [20, 40] {
-                let rest = rest(&mut *figure, detector, machine::Time::s(from));
+                let rest = rest(&mut figure, detector, machine::Time::s(from));
                 assert!(rest.mistakes > 20.0, "{detector}, {query}: {}", rest.mistakes);
             }
-            let rest = rest(&mut *figure, "add", machine::Time::s(40));
+            let rest = rest(&mut figure, "add", machine::Time::s(40));
             assert!(rest.accurate && rest.mistakes == 0.0, "{query}: {}", rest.mistakes);
         }
     }
@@ -165,7 +165,7 @@ fn with_one_pair_partitioned_heartbeats_are_at_most_eventually_strong() {
             assert_eq!(pairs, [["A", "B"], ["B", "A"]], "{detector}, seed {seed}");
         }
         // SWIM stays accurate, because it also probes indirectly.
-        assert!(rest(&mut *figure, "swim", machine::Time::s(2)).accurate, "seed {seed}");
+        assert!(rest(&mut figure, "swim", machine::Time::s(2)).accurate, "seed {seed}");
     }
 }
 
@@ -265,24 +265,24 @@ fn an_oversized_run_stops_and_reports_the_time() {
 fn each_step_changes_the_picture_and_can_be_reversed() {
     let mut figure = run("raft=on");
     figure.seek(machine::Time::ms(5_000));
-    let mut steps = vec![(figure.now(), picture(&mut *figure))];
+    let mut steps = vec![(figure.now(), picture(&mut figure))];
     for _ in 0..200 {
         figure.step(true);
-        steps.push((figure.now(), picture(&mut *figure)));
+        steps.push((figure.now(), picture(&mut figure)));
     }
     assert!(steps.windows(2).all(|pair| pair[0].1 != pair[1].1), "every step shows something");
     let span = steps[200].0 - steps[0].0;
     assert!(span > machine::Time::ms(200), "ticks are skipped: {span}");
     for (now, picture_then) in steps.iter().rev().skip(1).take(199) {
         figure.step(false);
-        assert_eq!((figure.now(), &picture(&mut *figure)), (*now, picture_then));
+        assert_eq!((figure.now(), &picture(&mut figure)), (*now, picture_then));
     }
     figure.seek(machine::Time::ZERO);
     figure.step(false);
     assert_eq!(figure.now(), machine::Time::ZERO);
 }
 
-fn picture(figure: &mut dyn Figure) -> Vec<scene::Item> {
+fn picture(figure: &mut Figure) -> Vec<scene::Item> {
     let mut scene = scene::Scene::default();
     figure.draw(figure::Frame { width: 1_000.0, height: 640.0, view: None, zoom: 1.0 }, &mut scene);
     scene.items
@@ -341,15 +341,15 @@ fn detection_time_is_that_of_the_selected_monitor() {
 
 #[test]
 fn a_kind_of_fault_sets_the_individual_settings_and_yields_to_them() {
-    let value = |figure: &dyn Figure, id| figure.param_value(id).expect("a parameter");
+    let value = |figure: &Figure, id| figure.param_value(id).expect("a parameter");
     let mut figure = run("len=1s&kind=flapping");
-    assert_eq!([value(&*figure, "flap"), value(&*figure, "way")], ["on", "both"]);
+    assert_eq!([value(&figure, "flap"), value(&figure, "way")], ["on", "both"]);
     figure.set_param("kind", "degraded").expect("a kind");
-    assert_eq!([value(&*figure, "flap"), value(&*figure, "loss")], ["off", "10%"]);
+    assert_eq!([value(&figure, "flap"), value(&figure, "loss")], ["off", "10%"]);
     figure.set_param("loss", "20%").expect("a share");
-    assert_eq!([value(&*figure, "kind"), value(&*figure, "loss")], ["custom", "20%"]);
+    assert_eq!([value(&figure, "kind"), value(&figure, "loss")], ["custom", "20%"]);
     let figure = run("len=1s&kind=full&loss=20%");
-    assert_eq!([value(&*figure, "kind"), value(&*figure, "loss")], ["custom", "20%"]);
+    assert_eq!([value(&figure, "kind"), value(&figure, "loss")], ["custom", "20%"]);
 }
 
 #[test]
@@ -359,7 +359,7 @@ fn a_leader_that_wins_again_is_not_called_a_new_leader() {
         let mut figure = run(&format!("raft=on&n=3&len=6s&seed={seed}"));
         let mut winners = Vec::new();
         figure.trace(&mut |event| {
-            if event.details.iter().any(|fact| fact.kind == "leader") {
+            if event.details.iter().any(|fact| fact.kind.id() == "leader") {
                 winners.push((event.at, event.process.clone()));
             }
         });

@@ -6,18 +6,18 @@ use figure::Figure;
 use machine::Time;
 use params::Link;
 
-fn finished(mut figure: Box<dyn Figure>) -> Box<dyn Figure> {
+fn finished(mut figure: Figure) -> Figure {
     while figure.work(10_000) {}
     figure
 }
 
-fn computed(link: &str) -> Box<dyn Figure> {
+fn computed(link: &str) -> Figure {
     let (link, warnings) = Link::parse(link);
     assert_eq!(warnings, []);
     finished(ENTRIES.iter().find(|entry| entry.id == link.diagram).expect("a diagram").open(&link))
 }
 
-fn assert_link_reproduces(figure: &dyn Figure) {
+fn assert_link_reproduces(figure: &Figure) {
     let link = figure.permalink(true).to_string();
     assert!(link.contains("&fp=") && figure.fits_in_link(), "{link}");
     let reopened = computed(&link);
@@ -32,7 +32,7 @@ fn assert_link_reproduces(figure: &dyn Figure) {
 fn the_link_of_every_example_reproduces_its_figure() {
     for entry in ENTRIES {
         for example in &lessons::of(entry.id).examples {
-            assert_link_reproduces(computed(&format!("{}?{}", entry.id, example.query())).as_ref());
+            assert_link_reproduces(&computed(&format!("{}?{}", entry.id, example.query())));
         }
     }
 }
@@ -53,7 +53,7 @@ fn a_link_holds_fifteen_pasted_regions() {
         figure.set_param("from", "zone-14-Ü").expect("the last region");
         let figure = finished(figure);
         assert_ne!(figure.fingerprint(), default_fingerprint, "{id}");
-        assert_link_reproduces(figure.as_ref());
+        assert_link_reproduces(&figure);
     }
 }
 
@@ -65,7 +65,7 @@ fn an_intervention_changes_the_fingerprint_and_undoing_it_restores_it() {
     figure.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
     let mut figure = finished(figure);
     assert_ne!(figure.fingerprint(), before);
-    assert_link_reproduces(figure.as_ref());
+    assert_link_reproduces(&figure);
     figure.remove_intervention(0);
     assert_eq!(finished(figure).fingerprint(), before);
 }

@@ -12,13 +12,13 @@ fn entry() -> &'static Entry {
 }
 
 /// Opens a link at the end of its run, after its auxiliary runs.
-fn measured(query: &str) -> Box<dyn Figure> {
+fn measured(query: &str) -> Figure {
     let mut figure = entry().open(&Link::parse(&format!("quorums?{query}")).0);
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure
 }
 
-fn finish(figure: &mut dyn Figure) {
+fn finish(figure: &mut Figure) {
     while figure.work(10_000) || figure.work_auxiliary(10_000) {}
     figure.seek(figure.end());
 }
@@ -79,11 +79,11 @@ fn intersecting_quorums_allow_read_inversions_unless_reads_write_back() {
         // Playback pauses at the read that goes back in time.
         figure.seek(figure.narration().consequence(figure.now()));
         assert_eq!(metric_text(&figure.report(), "inversions"), "1", "{system}");
-        finish(figure.as_mut());
+        finish(&mut figure);
         assert_eq!(status(&figure.report(), "linearizable"), VerdictStatus::Violated, "{system}");
         assert_eq!(metric_text(&figure.report(), "inversions"), "1", "{system}");
         figure.set_param("wb", "needed").expect("a value");
-        finish(figure.as_mut());
+        finish(&mut figure);
         assert_eq!(status(&figure.report(), "linearizable"), VerdictStatus::Holds, "{system}");
         assert_eq!(metric_text(&figure.report(), "inversions"), "0", "{system}");
     }
@@ -196,7 +196,7 @@ fn the_metrics_match_the_published_values() {
 #[test]
 fn a_correct_read_reports_luck_and_random_crashes() {
     let cues = |query| measured(&format!("{}&{query}", example_query("overlap"))).narration().cues;
-    assert!(cues("w=1").iter().any(|cue| cue.kind == "lucky-read"));
+    assert!(cues("w=1").iter().any(|cue| cue.kind.id() == "lucky-read"));
     assert!(cues("crash=1").iter().any(|cue| cue.text.contains("none has happened yet")));
 }
 
@@ -209,7 +209,7 @@ fn a_read_without_an_earlier_write_shows_its_own_quorum() {
     assert!(quorum.label.starts_with("Read quorum"), "{}", quorum.label);
 }
 
-fn main_picture(figure: &mut dyn Figure) -> Scene {
+fn main_picture(figure: &mut Figure) -> Scene {
     let mut scene = Scene::default();
     figure.draw(Frame { width: 902.0, height: 460.0, view: Some(0), zoom: 1.0 }, &mut scene);
     scene
@@ -220,7 +220,7 @@ fn each_quorum_of_the_opening_is_one_region_around_exactly_its_members() {
     let mut figure = measured(example_query("overlap"));
     for ms in (0..=1_600).step_by(50) {
         figure.seek(machine::Time::ms(ms));
-        let scene = main_picture(figure.as_mut());
+        let scene = main_picture(&mut figure);
         for quorum in scene.hits.iter().filter(|hit| hit.symbol.ends_with("-quorum")) {
             let replicas = scene.hits.iter().filter(|hit| hit.symbol == "replica");
             assert_eq!(replicas.filter(|hit| quorum.rect.covers(hit.rect)).count(), 3, "{ms} ms");
@@ -231,7 +231,7 @@ fn each_quorum_of_the_opening_is_one_region_around_exactly_its_members() {
 #[test]
 fn all_replicas_show_their_named_values_in_one_form() {
     let mut figure = measured(&format!("{}&names=x:P,1:9,2:1.200 Euro", example_query("miss")));
-    let scene = main_picture(figure.as_mut());
+    let scene = main_picture(&mut figure);
     let is_in_replica =
         |at| scene.hits.iter().any(|hit| hit.symbol == "replica" && hit.rect.contains(at));
     let texts = scene.items.iter().filter_map(|item| match item {

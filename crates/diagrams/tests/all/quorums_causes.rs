@@ -63,7 +63,7 @@ fn confirms_quorums(claim: &Claim<'_>) -> Option<bool> {
         let is_counted = claim.figure.param_value("system").as_deref() == Some("counts");
         !is_counted || claim.figure.param_value(key) == Some(members.len().to_string())
     };
-    let is_consistent = if claim.cause.kind == "quorums-overlap" {
+    let is_consistent = if claim.cause.kind.id() == "quorums-overlap" {
         let mut shared = readers.intersection(&writers).peekable();
         let reports =
             |peer: &&str| replies.clone().any(|it| ends(it).0 == *peer && has_word(it, value));
@@ -86,7 +86,7 @@ fn confirms_quorums(claim: &Claim<'_>) -> Option<bool> {
 }
 
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
-    match claim.cause.kind {
+    match claim.cause.kind.id() {
         "quorums-overlap" | "quorums-disjoint" => Some(confirms_quorums(claim) == Some(true)),
         "reachable" => {
             let past = Past(claim.past());
@@ -122,7 +122,10 @@ fn a_read_names_the_quorums_that_really_replied() {
         let cue = cues(&format!("{OPENING}&{settings}")).pop().expect("a cue");
         let fact = &cue.basis.causes[0];
         let quorums = ["peers", "write-quorum"].map(|name| fact.field(name));
-        assert_eq!((cue.kind, fact.kind, quorums), (kind, cause, [Some(read), Some(write)]));
+        assert_eq!(
+            (cue.kind.id(), fact.kind.id(), quorums),
+            (kind, cause, [Some(read), Some(write)])
+        );
     }
 }
 
@@ -130,8 +133,8 @@ fn a_read_names_the_quorums_that_really_replied() {
 fn a_stale_read_after_a_lost_disk_is_not_blamed_on_the_quorums() {
     let link = OPENING.replace("h@0.7", "h@0.7,xC@0.8,wC@0.9");
     let cue = cues(&link).pop().expect("a cue");
-    assert_eq!(cue.kind, "stale-read");
-    assert!(cue.basis.causes.iter().all(|it| !it.kind.starts_with("quorums-")), "{cue:?}");
+    assert_eq!(cue.kind.id(), "stale-read");
+    assert!(cue.basis.causes.iter().all(|it| !it.kind.id().starts_with("quorums-")), "{cue:?}");
 }
 
 #[test]

@@ -11,13 +11,13 @@ use std::collections::BTreeSet;
 const EVENTS: u64 = 30_000;
 
 /// Computes the run of a link up to the limit, and moves the playhead to its end.
-pub fn bounded_run(entry: &Entry, link: &str) -> Box<dyn Figure> {
+pub fn bounded_run(entry: &Entry, link: &str) -> Figure {
     let mut figure = entry.open_with_limit(EVENTS, &Link::parse(link).0);
-    complete(figure.as_mut());
+    complete(&mut figure);
     figure
 }
 
-fn complete(figure: &mut dyn Figure) {
+fn complete(figure: &mut Figure) {
     while figure.work(10_000) {}
     figure.seek(figure.end());
 }
@@ -39,7 +39,7 @@ pub fn random_link(entry: &Entry, seed: u64) -> String {
     // Not every diagram has a seed.
     drop(figure.set_param("seed", &below(1_000).to_string()));
     for _ in 0..below(3) {
-        let controls = visible_controls(figure.as_ref());
+        let controls = visible_controls(&figure);
         let Some(spec) = controls.get(below(controls.len() as u64) as usize) else { break };
         let largest = match spec.kind {
             Kind::Choice(_) | Kind::Switch => spec.max,
@@ -49,8 +49,8 @@ pub fn random_link(entry: &Entry, seed: u64) -> String {
         // A value may be adjusted, with a warning.
         drop(figure.set_param(spec.id, &spec.text(value)));
     }
-    complete(figure.as_mut());
-    let nodes = nodes(figure.as_ref());
+    complete(&mut figure);
+    let nodes = nodes(&figure);
     let unit = if matches!(entry.clock, Clock::Steps(_)) { Time::s(1) } else { Time::ms(1) };
     for _ in 0..if nodes.is_empty() { 0 } else { below(4) } {
         let [a, b] = [(); 2].map(|()| &nodes[below(nodes.len() as u64) as usize]);
@@ -70,7 +70,7 @@ pub fn random_link(entry: &Entry, seed: u64) -> String {
                 figure.seek(unit * at);
                 // Not every diagram allows every fault.
                 drop(figure.apply_action(&intervene(code)));
-                complete(figure.as_mut());
+                complete(&mut figure);
             }
         }
     }
@@ -78,7 +78,7 @@ pub fn random_link(entry: &Entry, seed: u64) -> String {
 }
 
 /// Returns the ids of the processes in the trace, except the clients.
-fn nodes(figure: &dyn Figure) -> Vec<String> {
+fn nodes(figure: &Figure) -> Vec<String> {
     let mut nodes = BTreeSet::new();
     figure.trace(&mut |event| nodes.extend(event.process.clone()));
     nodes.into_iter().filter(|id| !id.starts_with('c')).collect()

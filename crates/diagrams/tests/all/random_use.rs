@@ -19,7 +19,7 @@ const EVENTS: u64 = 30_000;
 
 /// A figure and the random reader who uses it.
 struct Session {
-    figure: Box<dyn Figure>,
+    figure: Figure,
     random: TestRng,
     scene: Scene,
     /// The actions so far, for the failure message.
@@ -147,12 +147,12 @@ impl Session {
         }
         let link = Link::parse(&self.figure.link(false).to_string()).0;
         let mut fresh = self.figure.entry().open_with_limit(EVENTS, &link);
-        assert_eq!(final_state(self.figure.as_mut()), final_state(fresh.as_mut()), "{link}");
+        assert_eq!(final_state(&mut self.figure), final_state(&mut fresh), "{link}");
     }
 }
 
 /// Finishes all work, and returns the link, the run's hash and every result.
-fn final_state(figure: &mut dyn Figure) -> Vec<String> {
+fn final_state(figure: &mut Figure) -> Vec<String> {
     while figure.work(10_000) || figure.work_auxiliary(100_000) {}
     figure.seek(figure.end());
     let report = figure.report();

@@ -4,7 +4,7 @@ use crate::helpers::{open, opening, subject_example};
 use figure::{Action, Figure, HistoryEventKind, Tone};
 use machine::Time;
 
-fn moved(mut figure: Box<dyn Figure>, moves: &[(&str, &str)]) -> Box<dyn Figure> {
+fn moved(mut figure: Figure, moves: &[(&str, &str)]) -> Figure {
     for (id, value) in moves {
         assert_eq!(figure.adjust(id, value).warning, None);
         while figure.work(10_000) {}
@@ -12,11 +12,11 @@ fn moved(mut figure: Box<dyn Figure>, moves: &[(&str, &str)]) -> Box<dyn Figure>
     figure
 }
 
-fn title(figure: &dyn Figure) -> String {
+fn title(figure: &Figure) -> String {
     figure.report().headline.title
 }
 
-fn reopened(figure: &dyn Figure) -> Box<dyn Figure> {
+fn reopened(figure: &Figure) -> Figure {
     let mut replayed = open(&figure.permalink(true).to_string());
     while replayed.work(10_000) {}
     replayed
@@ -26,7 +26,7 @@ fn reopened(figure: &dyn Figure) -> Box<dyn Figure> {
 fn a_slower_network_stretches_the_stale_read() {
     for latency in ["60ms", "100ms", "140ms"] {
         let figure = moved(opening("cap"), &[("lat", latency)]);
-        assert_eq!(title(&*figure), "Not linearizable", "{latency}");
+        assert_eq!(title(&figure), "Not linearizable", "{latency}");
         assert_eq!(figure.report().explanation, None, "{latency}");
         let steps = figure.interventions();
         let codes: Vec<_> = steps.iter().map(|step| step.code.as_str()).collect();
@@ -41,7 +41,7 @@ fn a_slower_network_stretches_the_stale_read() {
 #[test]
 fn a_much_slower_network_shows_timeouts_and_its_cure_returns_the_stale_read() {
     let mut figure = moved(opening("cap"), &[("lat", "300ms")]);
-    assert_eq!(title(&*figure), "Not available");
+    assert_eq!(title(&figure), "Not available");
     assert_eq!(figure.report().earlier_outcome, Some(opening("cap").now()));
     let explanation = figure.report().explanation.expect("a cause");
     let cause = explanation.cause.replace('\u{a0}', " ");
@@ -49,7 +49,7 @@ fn a_much_slower_network_shows_timeouts_and_its_cure_returns_the_stale_read() {
     for (id, value) in explanation.cure.expect("a cure").settings {
         figure = moved(figure, &[(id, &value)]);
     }
-    assert_eq!(title(&*figure), "Not linearizable");
+    assert_eq!(title(&figure), "Not linearizable");
 }
 
 #[test]
@@ -58,7 +58,7 @@ fn the_link_of_a_stretched_script_replays_it() {
         [("cap", "loss", "10%"), ("guardian", "lat", "300ms"), ("evidence", "crash", "60")]
     {
         let mut shown = moved(opening(id), &[(key, value)]);
-        let mut replayed = reopened(&*shown);
+        let mut replayed = reopened(&shown);
         assert_eq!(replayed.replay_warning(), None, "{id}");
         assert_eq!((replayed.now(), replayed.hash()), (shown.now(), shown.hash()), "{id}");
     }
@@ -97,7 +97,7 @@ fn a_readers_intervention_becomes_a_step_of_the_script() {
 fn the_outcome_is_shown_after_a_change_from_the_start_of_the_run() {
     let mut figure = opening("cap");
     figure.seek(Time::ms(100));
-    assert_eq!(title(&*moved(figure, &[("lat", "80ms")])), "Not linearizable");
+    assert_eq!(title(&moved(figure, &[("lat", "80ms")])), "Not linearizable");
 }
 
 #[test]
@@ -113,7 +113,7 @@ fn a_step_that_must_catch_a_message_in_flight_keeps_its_place() {
 #[test]
 fn a_request_waits_for_the_new_holder_of_a_lease() {
     let figure = moved(opening("evidence"), &[("lat", "140ms")]);
-    assert_eq!(title(&*figure), "Late write accepted");
+    assert_eq!(title(&figure), "Late write accepted");
     assert!(figure.end() < Time::s(6), "a request has timed out: {}", figure.link(false));
 }
 
@@ -125,11 +125,11 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
         assert_ne!(report.headline.tone, Tone::Holds, "{key}={value}");
         assert!(report.headline.tone == Tone::Violated || report.explanation.is_some());
         if key == "loss" {
-            assert_ne!(reopened(&*figure).report().headline.tone, Tone::Holds, "{value}");
+            assert_ne!(reopened(&figure).report().headline.tone, Tone::Holds, "{value}");
         }
     }
     let fenced = moved(opening("evidence"), &[("check", "storage"), ("loss", "13%")]);
-    assert_eq!(title(&*fenced), "Example not tested");
+    assert_eq!(title(&fenced), "Example not tested");
     // A pause that is shorter than the lease is a test, which the store passes.
     let harmless = moved(opening("evidence"), &[("pause", "200ms")]);
     assert_eq!(harmless.report().headline.tone, Tone::Holds);
@@ -149,14 +149,14 @@ fn the_readers_read_stays_on_every_network() {
     let mut figure = opening("latency");
     for network in ["zone", "continents", "region", "planet"] {
         figure = moved(figure, &[("net", network)]);
-        assert!(title(&*figure).starts_with("Your reads take"), "{network}");
+        assert!(title(&figure).starts_with("Your reads take"), "{network}");
     }
     assert_eq!(figure.link(true), opening("latency").link(true));
 }
 
 #[test]
 fn the_playhead_follows_the_stall_of_hol() {
-    let stalled = title(&*opening("hol"));
+    let stalled = title(&opening("hol"));
     let rtt = opening("hol").entry().specs.iter().find(|spec| spec.id == "rtt").expect("rtt");
-    assert_eq!(title(&*moved(opening("hol"), &[("rtt", &rtt.text(rtt.max))])), stalled);
+    assert_eq!(title(&moved(opening("hol"), &[("rtt", &rtt.text(rtt.max))])), stalled);
 }

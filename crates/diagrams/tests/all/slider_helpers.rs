@@ -17,7 +17,7 @@ pub fn means(link: &str) -> Vec<f64> {
 }
 
 /// Returns the values of one sampled run, and the figure that shows the same run.
-pub fn sampled_run(link: &str) -> (Vec<f64>, Box<dyn Figure>) {
+pub fn sampled_run(link: &str) -> (Vec<f64>, Figure) {
     let mut figure = open(link);
     let link = figure.curves().expect("a measure").plan().present.clone();
     let shown = run(&format!("{link}&seed=3"));
@@ -27,15 +27,15 @@ pub fn sampled_run(link: &str) -> (Vec<f64>, Box<dyn Figure>) {
 }
 
 /// Opens a link, changes settings as a reader does, and moves to the end of the run.
-pub fn adjusted(link: &str, query: &str) -> Box<dyn Figure> {
+pub fn adjusted(link: &str, query: &str) -> Figure {
     let mut figure = run(link);
     assert_eq!(figure.apply_action(&Action::Set(query.to_owned())), Ok(()));
-    finish(figure.as_mut());
+    finish(&mut figure);
     figure
 }
 
 /// Checks that the explanation contains `expected_cause`, and then applies its cure.
-pub fn apply_cure(figure: &mut dyn Figure, expected_cause: &str) {
+pub fn apply_cure(figure: &mut Figure, expected_cause: &str) {
     let explanation = figure.report().explanation.expect(expected_cause);
     let cause = explanation.cause.replace('\u{a0}', " ");
     assert!(cause.contains(expected_cause) && cause.chars().count() <= 140, "{cause}");

@@ -23,7 +23,7 @@ fn lesson(entry: &Entry) -> Lesson {
 /// A diagram's page during a task.
 struct Page<'a> {
     task: &'a Task,
-    figure: Box<dyn Figure>,
+    figure: Figure,
     view: usize,
 }
 
@@ -40,7 +40,7 @@ impl<'a> Page<'a> {
     }
 
     fn compute(&mut self, playhead: Time) {
-        finish(self.figure.as_mut());
+        finish(&mut self.figure);
         self.figure.seek(playhead);
     }
 
@@ -51,7 +51,7 @@ impl<'a> Page<'a> {
     }
 
     fn is_completed(&self) -> bool {
-        achieved(self.figure.as_ref(), &self.task.id)
+        achieved(&self.figure, &self.task.id)
     }
 
     fn apply_move(&mut self, step: &Move) -> Result<(), String> {
@@ -115,7 +115,7 @@ fn check_solution(task: &Task) -> Result<(), String> {
     }
     // After the last move, the page plays to the completion by itself.
     let now = page.figure.now();
-    let completion = figure::guidance::completion(page.figure.as_mut(), &task.id);
+    let completion = figure::guidance::completion(&mut page.figure, &task.id);
     assert_eq!(page.figure.now(), now, "the search moves the playhead");
     page.figure.seek(completion.unwrap_or(now));
     if page.is_completed() {

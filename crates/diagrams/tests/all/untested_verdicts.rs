@@ -28,13 +28,13 @@ fn example_link(diagram: &str, id: &str) -> String {
 }
 
 /// Runs a link, and moves the playhead to `ms` milliseconds.
-fn run_at(link: &str, ms: u64) -> Box<dyn Figure> {
+fn run_at(link: &str, ms: u64) -> Figure {
     let mut figure = run(link);
     figure.seek(Time::ms(ms));
     figure
 }
 
-fn verdict(figure: &dyn Figure, id: &str) -> Verdict {
+fn verdict(figure: &Figure, id: &str) -> Verdict {
     figure.report().verdicts.into_iter().find(|verdict| verdict.id == id).expect(id)
 }
 
@@ -44,20 +44,20 @@ fn has_tick(verdict: &Verdict) -> bool {
 
 /// Asserts that the verdict `id` holds but is waiting, and returns its explanation.
 #[track_caller]
-fn assert_waiting(figure: &dyn Figure, id: &str) -> String {
+fn assert_waiting(figure: &Figure, id: &str) -> String {
     let found = verdict(figure, id);
     assert!(found.waiting && found.status == VerdictStatus::Holds, "{found:?}");
     found.explanation
 }
 
 #[track_caller]
-fn assert_ticked(figure: &dyn Figure, id: &str) {
+fn assert_ticked(figure: &Figure, id: &str) {
     let found = verdict(figure, id);
     assert!(has_tick(&found), "{found:?}");
 }
 
 /// Counts the ticks that are drawn on hit regions for which `chosen` is true.
-fn drawn_ticks(figure: &mut dyn Figure, chosen: fn(&scene::Hit) -> bool) -> usize {
+fn drawn_ticks(figure: &mut Figure, chosen: fn(&scene::Hit) -> bool) -> usize {
     let mut count = 0;
     for view in 0..figure.entry().views.len() {
         let mut scene = Scene::default();
@@ -107,9 +107,9 @@ fn each_check_of_a_store_waits_for_the_event_that_tests_it() {
         ("linearizable", 2_000),
     ] {
         figure.seek(Time::ms(ms));
-        assert_waiting(figure.as_ref(), id);
+        assert_waiting(&figure, id);
         figure.seek(Time::ms(ms + 900));
-        assert_ticked(figure.as_ref(), id);
+        assert_ticked(&figure, id);
     }
 }
 
@@ -117,88 +117,85 @@ fn each_check_of_a_store_waits_for_the_event_that_tests_it() {
 fn availability_waits_while_all_requests_are_open() {
     let link = example_link("quorums", "inversion").replace("ev=", "lat=73ms&loss=9%&ev=pC@0.25,");
     assert_eq!(
-        assert_waiting(run_at(&link, 300).as_ref(), "available"),
+        assert_waiting(&run_at(&link, 300), "available"),
         "No request has been answered yet."
     );
     let figure = run_at(&link, 810);
-    assert_waiting(figure.as_ref(), "available");
-    assert_eq!(verdict(figure.as_ref(), "available").label, "no request failed at a live replica");
+    assert_waiting(&figure, "available");
+    assert_eq!(verdict(&figure, "available").label, "no request failed at a live replica");
 }
 
 #[test]
 fn availability_waits_while_a_request_is_overdue() {
     let link = "quorums?n=3&r=2&w=2&pace=manual&jitter=0%&len=2s&ev=ic1-1@0.05,pA@0.3,ic1-1@0.4";
-    assert_ticked(run_at(link, 450).as_ref(), "available");
-    let why = assert_waiting(run_at(link, 700).as_ref(), "available");
+    assert_ticked(&run_at(link, 450), "available");
+    let why = assert_waiting(&run_at(link, 700), "available");
     assert!(why.starts_with("c1's write x=4 has been open since 0.400 s"), "{why}");
-    assert_eq!(verdict(run(link).as_ref(), "available").status, VerdictStatus::Violated);
+    assert_eq!(verdict(&run(link), "available").status, VerdictStatus::Violated);
     // A crashed replica owes no answer.
-    assert_ticked(run_at(&link.replace("pA", "xA"), 700).as_ref(), "available");
+    assert_ticked(&run_at(&link.replace("pA", "xA"), 700), "available");
 }
 
 #[test]
 fn convergence_waits_if_nothing_was_written() {
-    assert_waiting(run("cap?mode=cp&reads=100%&len=4s").as_ref(), "converged");
-    assert_ticked(run("cap?mode=cp&len=4s").as_ref(), "converged");
+    assert_waiting(&run("cap?mode=cp&reads=100%&len=4s"), "converged");
+    assert_ticked(&run("cap?mode=cp&len=4s"), "converged");
 }
 
 #[test]
 fn a_stream_check_waits_until_a_frame_overtakes_another() {
     let link = example_link("hol", "one");
     for id in ["tcp-held", "quic-held"] {
-        assert_waiting(run_at(&link, 200).as_ref(), id);
-        assert_waiting(run("hol?loss=0%").as_ref(), id);
+        assert_waiting(&run_at(&link, 200), id);
+        assert_waiting(&run("hol?loss=0%"), id);
     }
     let mut figure = run(&link);
-    assert_ticked(figure.as_ref(), "quic-held");
-    assert_ticked(figure.as_ref(), "tcp-order");
+    assert_ticked(&figure, "quic-held");
+    assert_ticked(&figure, "tcp-order");
     for step in 0..=200 {
         figure.seek(Time::us(figure.end().as_us() * step / 200));
-        assert!(!has_tick(&verdict(figure.as_ref(), "tcp-held")), "at {} s", figure.now());
+        assert!(!has_tick(&verdict(&figure, "tcp-held")), "at {} s", figure.now());
     }
 }
 
 #[test]
 fn agreement_waits_for_a_decision() {
     for id in ["agreement", "validity"] {
-        assert_waiting(run("bivalence").as_ref(), id);
-        assert_waiting(run("flp-triangle").as_ref(), id);
-        assert_ticked(run("bivalence?player=chance").as_ref(), id);
-        assert_ticked(run("flp-triangle?async=off").as_ref(), id);
+        assert_waiting(&run("bivalence"), id);
+        assert_waiting(&run("flp-triangle"), id);
+        assert_ticked(&run("bivalence?player=chance"), id);
+        assert_ticked(&run("flp-triangle?async=off"), id);
     }
     let pbft = example_link("guardian", "pbft") + "&on=on";
-    assert_waiting(run_at(&pbft, 100).as_ref(), "agreement");
-    assert_ticked(run(&pbft).as_ref(), "agreement");
+    assert_waiting(&run_at(&pbft, 100), "agreement");
+    assert_ticked(&run(&pbft), "agreement");
 }
 
 #[test]
 fn two_leaders_are_named_and_get_no_tick() {
     let link = example_link("guardian", "majority");
-    assert_ticked(run_at(&link, 700).as_ref(), "election-safety");
+    assert_ticked(&run_at(&link, 700), "election-safety");
     let figure = run_at(&link, 1_890);
-    assert_eq!(
-        verdict(figure.as_ref(), "election-safety").label,
-        "two leaders, in different terms"
-    );
+    assert_eq!(verdict(&figure, "election-safety").label, "two leaders, in different terms");
     for id in ["election-safety", "log-safety"] {
-        let why = assert_waiting(figure.as_ref(), id);
+        let why = assert_waiting(&figure, id);
         assert!(why.starts_with("C still leads term 1, and A leads term 2."), "{why}");
     }
     // After the heal, C learns of the later term and becomes a follower.
     let healed = run(&(link + ",h@2"));
-    assert_eq!(verdict(healed.as_ref(), "election-safety").label, "one leader per term");
-    assert_ticked(healed.as_ref(), "election-safety");
+    assert_eq!(verdict(&healed, "election-safety").label, "one leader per term");
+    assert_ticked(&healed, "election-safety");
 }
 
 #[test]
 fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
     let link = example_link("guarantees", "cache");
     for id in ["ceiling", "composed", "own-writes"] {
-        assert_waiting(run_at(&link, 800).as_ref(), id);
-        assert_ticked(run_at(&link, 1_000).as_ref(), id);
+        assert_waiting(&run_at(&link, 800), id);
+        assert_ticked(&run_at(&link, 1_000), id);
     }
     assert_eq!(
-        verdict(run_at(&link, 1_400).as_ref(), "ceiling").label,
+        verdict(&run_at(&link, 1_400), "ceiling").label,
         "weakest service's guarantees kept"
     );
 }
@@ -206,15 +203,15 @@ fn guarantees_name_the_weakest_part_and_wait_for_a_read() {
 #[test]
 fn pictures_draw_no_tick_for_an_untested_check() {
     let promise = |hit: &scene::Hit| hit.symbol == "promise";
-    assert_eq!(drawn_ticks(run_at("modes?part=none", 0).as_mut(), promise), 0);
+    assert_eq!(drawn_ticks(&mut run_at("modes?part=none", 0), promise), 0);
     // Without a partition, only the target mode serves requests.
-    assert_eq!(drawn_ticks(run("modes?part=none").as_mut(), promise), 1);
+    assert_eq!(drawn_ticks(&mut run("modes?part=none"), promise), 1);
 
     let result = |hit: &scene::Hit| hit.target.to_string().starts_with("said:");
     let link = example_link("guardian", "vote") + "&on=on";
-    assert_eq!(drawn_ticks(run_at(&link, 0).as_mut(), result), 0);
+    assert_eq!(drawn_ticks(&mut run_at(&link, 0), result), 0);
     // The main picture and the client history each mark the run with the mechanism.
-    assert_eq!(drawn_ticks(run(&link).as_mut(), result), 2);
+    assert_eq!(drawn_ticks(&mut run(&link), result), 2);
 }
 
 #[test]

@@ -1,7 +1,6 @@
 //! Computes single runs outside a figure, for a sample or for a comparison.
 
 use super::measure::Sample;
-use crate::Metric;
 use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
 use crate::run::Run;
@@ -35,13 +34,6 @@ impl<'a, D: Diagram> CompletedRun<'a, D> {
         let now = self.run.known_end().unwrap_or_else(|| self.run.computed_until());
         RunAt { params: self.params, run: &self.run, now }
     }
-
-    /// Moves the playhead to the end of the run, and returns the metrics there.
-    pub fn metrics(&mut self) -> Vec<Metric> {
-        self.run.seek(self.at_end().now);
-        self.diagram.sync_to_playhead(self.params, &mut self.run);
-        self.diagram.metrics(self.at_end())
-    }
 }
 
 /// Computes the sampled run that has the settings of `link` and the given seed.
@@ -51,7 +43,8 @@ pub fn sample<D: Diagram>(link: &Link, seed: u64) -> Sample {
     set_seed(&mut params, seed);
     D::normalize(&mut params);
     let inputs = valid_inputs::<D>(&params, &link.ev, &mut Vec::new());
-    let values = D::sample(RunPlan { params: &params, inputs, events: EVENTS_MAX });
+    let plan = RunPlan { params: &params, inputs, events: EVENTS_MAX };
+    let values = D::SAMPLING.map_or_else(Sample::new, |sampling| (sampling.sample)(plan));
     // Three decimals keep the files of precomputed samples small.
     let rounded = |value: f64| (value * 1e3).round() / 1e3;
     values.into_iter().map(|value| value.filter(|it| it.is_finite()).map(rounded)).collect()

@@ -55,7 +55,7 @@ impl PrintOptions {
 
     /// Returns the [`replay_url`] of the run, with the view and the zoom of this picture.
     #[must_use]
-    pub fn replay_url(&self, figure: &dyn Figure, opened: &str) -> String {
+    pub fn replay_url(&self, figure: &Figure, opened: &str) -> String {
         let mut url = replay_url(figure, opened);
         let ids: Vec<&str> = figure.entry().view_ids().collect();
         let view = match self.view {
@@ -97,14 +97,14 @@ fn zoom_in_link(link: &str) -> f32 {
 }
 
 /// Renders the run at the playhead, with its highlights, as a standalone SVG file for print.
-pub fn render_print(figure: &mut dyn Figure, options: &PrintOptions) -> String {
+pub fn render_print(figure: &mut Figure, options: &PrintOptions) -> String {
     let scene = print_scene(figure, options);
     let address = options.link.as_deref().unwrap_or_default();
     scene_to_svg(figure, (&scene, options.view), options.theme, address)
 }
 
 /// Draws the scene that [`render_print`] writes.
-pub fn print_scene(figure: &mut dyn Figure, options: &PrintOptions) -> Scene {
+pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let (width, height) = options.size;
     let link =
         options.link.as_deref().map(|it| PrintedLink::new(it, options.size, options.is_size_exact));

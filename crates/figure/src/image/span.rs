@@ -24,11 +24,7 @@ pub struct Span {
 ///
 /// # Errors
 /// Fails if the view has no time axis, or if `from` is not before the playhead.
-pub fn span_from(
-    figure: &mut dyn Figure,
-    options: &PrintOptions,
-    from: Time,
-) -> Result<Span, String> {
+pub fn span_from(figure: &mut Figure, options: &PrintOptions, from: Time) -> Result<Span, String> {
     let (now, views) = (figure.now(), figure.entry().views);
     let mut axis = |view, zoom| {
         let options = PrintOptions { view, zoom, legend: false, ..options.clone() };

@@ -1,9 +1,11 @@
 //! Applies a reader's change of settings, so that the scene stays and its outcome is on screen.
 
-use super::LiveFigure;
 use super::any_params::Params;
+use super::experiment::resting_time;
+use super::pending_seek::EAGER_SLICES;
 use super::script::{Script, without_faults};
 use super::stretch::Stretched;
+use super::{Figure, SLICE};
 use crate::Adjustment;
 use crate::diagram::Preserved;
 use crate::link_inputs::removal_warning;
@@ -11,8 +13,14 @@ use i18n::tr;
 use machine::Time;
 use params::{Link, Warning};
 
-/// The position in an outcome's period to which the playhead moves from before it, in percent.
-const OUTCOME_PERCENT: u64 = 80;
+/// The scenario before the first of several consecutive moves of one control. Each move starts from
+/// it, so that the positions in between leave no trace in other settings.
+pub struct Origin {
+    /// The ids of the parameters that the control sets.
+    ids: Vec<String>,
+    params: Params,
+    ev: String,
+}
 
 /// The position of the playhead in a script.
 #[derive(Clone, Copy)]
@@ -23,31 +31,38 @@ pub struct Playhead {
     shown: Time,
 }
 
-impl LiveFigure {
-    /// Applies a reader's change of settings. See [`crate::Figure::adjust`].
+impl Figure {
+    /// Applies a reader's change of settings. See [`Figure::adjust`].
     pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
-        let warning = self.adjust_script(pairs).unwrap_or_else(|| {
-            self.forget_script();
-            self.adjust_unscripted(pairs)
+        let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();
+        let origin = self.origin.take().filter(|origin| origin.ids == ids).unwrap_or_else(|| {
+            let (params, ev) = self.reader_scenario();
+            Origin { ids, params: params.clone(), ev }
         });
+        let (params, warning) = Self::params_after(&origin.params, pairs);
+        let count = self.instance.input_count();
+        if self.adjust_script(&params).is_none() {
+            self.forget_script();
+            self.adjust_unscripted(params, &origin);
+        }
+        self.origin = Some(origin);
+        let removal = removal_warning(count.saturating_sub(self.instance.input_count()));
         let after = self.requested_time();
-        Adjustment { warning, moment: (after != before).then_some(after) }
+        Adjustment { warning: warning.or(removal), moment: (after != before).then_some(after) }
     }
 
-    /// Shows the run's script under the new settings, and returns the change's warning. Returns
-    /// `None`, and leaves the run as it is, unless the run has a script that can stay.
-    #[expect(clippy::option_option, reason = "a successful change may have a warning")]
-    fn adjust_script(&mut self, pairs: &[(String, String)]) -> Option<Option<Warning>> {
+    /// Shows the run's script under new settings. Returns `None`, and leaves the run as it is,
+    /// unless the run has a script that can stay.
+    fn adjust_script(&mut self, params: &Params) -> Option<()> {
         let specs = self.entry.specs;
         let script = self.script.take();
         let mut script = script.or_else(|| Script::of(&self.params, self.instance.ev(), specs))?;
-        let (params, warning) = Self::params_after(&script.params, pairs);
         if !params.is_scripted() || params.preserved_since(&*script.params) == Preserved::Nothing {
             return None;
         }
-        script.params = params;
+        script.params = params.clone();
         let now = self.requested_time();
         // The earlier choice holds, unless the reader has since moved the playhead.
         let chosen = match (self.playhead, &self.plan) {
@@ -56,31 +71,29 @@ impl LiveFigure {
             (_, None) => now,
         };
         let plan = script.plan(chosen)?;
-        let count = self.instance.input_count();
         self.rerun(plan.params.clone(), Some(plan.script.ev.clone()));
-        self.request_seek(plan.outcome_at);
+        self.request_seek(if script.is_as_opened() { chosen } else { plan.outcome_at });
         self.playhead = Some(Playhead { chosen, shown: self.requested_time() });
         (self.script, self.plan) = (Some(script), Some(plan));
-        Some(warning.or(removal_warning(count.saturating_sub(self.instance.input_count()))))
+        Some(())
     }
 
-    /// Changes the settings of a run that keeps its interventions as they are. If the diagram names
-    /// the period of its outcome, the playhead keeps its position in that period or after it.
-    fn adjust_unscripted(&mut self, pairs: &[(String, String)]) -> Option<Warning> {
-        let (now, before) = (self.requested_time(), self.instance.outcome_period());
-        let warning = self.change(pairs, None).err();
-        if let Some((from, to)) = self.instance.outcome_period().filter(|it| Some(*it) != before) {
-            let share = |part: u64, whole: u64| Time::us((to - from).as_us() * part / whole);
-            let at = match before {
-                Some((_, end)) if now >= end => to + (now - end),
-                Some((start, end)) if now >= start => {
-                    from + share((now - start).as_us(), (end - start).as_us())
-                }
-                _ => from + share(OUTCOME_PERCENT, 100),
-            };
-            self.request_seek(at);
+    /// Changes the settings of a run whose interventions keep their times. The playhead moves to the
+    /// finding, unless the run is too long to be computed at once.
+    fn adjust_unscripted(&mut self, params: Params, origin: &Origin) {
+        if *params == *self.params {
+            return;
         }
-        warning
+        // An earlier position of the control may have removed interventions that this one allows.
+        let restores_inputs = self.instance.ev() != origin.ev
+            && params.preserved_since(&*origin.params) != Preserved::Nothing;
+        let now = self.requested_time();
+        self.rerun(params, restores_inputs.then(|| origin.ev.clone()));
+        let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));
+        let moment = is_computed.then(|| resting_time(&*self.instance, self.computed_until()));
+        if let Some(time) = moment.flatten().or(restores_inputs.then_some(now)) {
+            self.request_seek(time);
+        }
     }
 
     /// Compares a checked run that has a script and random faults with its run without those
@@ -115,6 +128,7 @@ impl LiveFigure {
     /// Makes the shown run the reader's own, so that its times are the original ones from now on.
     pub(super) fn forget_script(&mut self) {
         (self.script, self.plan, self.playhead, self.is_sampled) = (None, None, None, false);
+        self.origin = None;
         self.sliders.invalidate();
     }
 }

@@ -1,4 +1,4 @@
-//! A diagram's parameters behind a trait object, so that [`LiveFigure`](super::LiveFigure) is
+//! A diagram's parameters behind a trait object, so that [`Figure`](super::Figure) is
 //! compiled once for all diagrams.
 //!
 //! The methods forward to the methods of the same name in [`Parameters`] and [`Diagram`]. `ev` is a
@@ -68,7 +68,9 @@ impl<D: Diagram> TypedParams<D> {
     fn steady_scenario(&self, ev: &str) -> (D::Params, Vec<InputOf<D::Run>>) {
         let mut inputs = valid_inputs::<D>(&self.0, ev, &mut Vec::new());
         let mut params = self.0.clone();
-        D::make_steady(&mut params, &mut inputs);
+        if let Some(sampling) = D::SAMPLING {
+            (sampling.make_steady)(&mut params, &mut inputs);
+        }
         D::normalize(&mut params);
         (params, inputs)
     }
@@ -138,7 +140,7 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
     }
 
     fn measure(&self) -> Option<Measure> {
-        Some(D::MEASURE?(&self.0))
+        Some((D::SAMPLING?.measure)(&self.0))
     }
 
     fn steady(&self, ev: &str) -> (Params, String) {
@@ -149,7 +151,9 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
     fn sampled(&self, ev: &str, seed: u32, shown: &dyn AnyParams) -> (Params, String) {
         let (mut params, mut inputs) = self.steady_scenario(ev);
         set_seed(&mut params, seed.into());
-        D::prepare_sampled_run(Self::of(shown), &mut params, &mut inputs);
+        if let Some(sampling) = D::SAMPLING {
+            (sampling.prepare)(Self::of(shown), &mut params, &mut inputs);
+        }
         Self::scenario(params, &inputs)
     }
 

@@ -7,7 +7,7 @@
 use super::instance::Instance;
 use super::stretch::{Stretched, end_of};
 use crate::milestone::{Milestone, MilestoneId, MilestoneResult, find};
-use crate::{Headline, Tone, VerdictStatus};
+use crate::{Tone, VerdictStatus};
 use machine::Time;
 
 /// The time by which the playhead passes an event, so that the picture shows its effect.
@@ -19,14 +19,10 @@ pub struct Experiment {
     at: Time,
     /// The responses and the ends of pauses up to the outcome.
     milestones: Vec<Milestone>,
-    /// The id of the property that the main result reports as violated.
-    violation: Option<&'static str>,
-    /// The time from the deciding event to the outcome, unless the narration moves on in between.
-    delay: Option<Time>,
 }
 
 /// The results of a run at its outcome.
-pub struct Outcome {
+pub struct TestResult {
     /// The time of the outcome.
     pub at: Time,
     /// The experiment's milestones in this run, as far as the run has reached them.
@@ -35,20 +31,15 @@ pub struct Outcome {
     pub violation: Option<&'static str>,
 }
 
-/// Returns the main result of a checked run at the time `at`.
-pub fn headline(run: &dyn Instance, at: Time) -> Headline {
-    run.headline(at, &run.verdicts(at), &run.metrics(at))
-}
-
 /// Returns the id of the property that the main result at `at` reports as violated.
 fn violation(run: &dyn Instance, at: Time) -> Option<&'static str> {
-    let headline = headline(run, at);
+    let headline = run.outcome(at).headline();
     headline.verdict.filter(|_| headline.tone == Tone::Violated)
 }
 
 /// Returns the time at which the property `id` is first violated in the whole run.
 fn violation_time(run: &dyn Instance, id: &str) -> Option<Time> {
-    let mut verdicts = run.verdicts(end_of(run)).into_iter();
+    let mut verdicts = run.account(end_of(run)).verdicts().into_iter();
     verdicts.find(|it| it.id == id && it.status == VerdictStatus::Violated)?.since
 }
 
@@ -56,16 +47,22 @@ fn violation_time(run: &dyn Instance, id: &str) -> Option<Time> {
 /// its final result reports, or else after its last response.
 fn earliest_outcome(run: &dyn Instance) -> Time {
     let end = end_of(run);
-    let violated_at = headline(run, end).verdict.and_then(|id| violation_time(run, id));
+    let violated_at = run.outcome(end).headline().verdict.and_then(|id| violation_time(run, id));
     let responses = run.milestones(end).into_iter().filter(is_response);
     let decided = violated_at.or_else(|| responses.map(|it| it.at).max());
     decided.map_or(Time::ZERO, |at| end.min(at + MARGIN))
 }
 
-/// Returns the time of the first sentence of the narration that follows the event at `decided`.
-fn next_sentence(run: &dyn Instance, decided: Time) -> Time {
-    let times = run.narrate(end_of(run)).into_iter().map(|cue| cue.at);
-    times.filter(|at| *at > decided + MARGIN).min().unwrap_or(Time::MAX)
+/// Returns the moment of the finding up to the time `at`, or else that of the whole run's finding.
+pub fn resting_time(run: &dyn Instance, at: Time) -> Option<Time> {
+    let end = end_of(run);
+    let moment = |at| run.outcome(at).moment().map(|moment| moment.min(end));
+    let mut time = moment(at).or_else(|| moment(end))?;
+    // Another finding may take over while the picture completes this one.
+    while let Some(later) = moment(time).filter(|later| *later > time) {
+        time = later;
+    }
+    Some(time)
 }
 
 fn is_response(milestone: &Milestone) -> bool {
@@ -80,17 +77,11 @@ impl Experiment {
         let at = if has_result { chosen } else { chosen.max(earliest_outcome(opened)) };
         let mut milestones = opened.milestones(at);
         milestones.retain(|it| is_response(it) || matches!(it.id, MilestoneId::Resume(_)));
-        let violation = violation(opened, at);
-        let outcome =
-            Outcome { at, milestones: milestones.iter().copied().map(Some).collect(), violation };
-        let experiment = Self { at, milestones, violation, delay: None };
-        let decided = experiment.decided_at(opened, &outcome);
-        let narrated = decided.filter(|decided| next_sentence(opened, *decided) > at);
-        Self { delay: narrated.map(|decided| at.saturating_sub(decided)), ..experiment }
+        Self { at, milestones }
     }
 
     /// Returns the outcome in a completely computed run of the script `script`.
-    pub fn outcome_in(&self, run: &dyn Instance, script: &Stretched) -> Outcome {
+    pub fn outcome_in(&self, run: &dyn Instance, script: &Stretched) -> TestResult {
         let end = end_of(run);
         let reached = run.milestones(end);
         let milestones: Vec<_> =
@@ -104,7 +95,7 @@ impl Experiment {
             }
         }
         let at = at.min(end);
-        Outcome { at, milestones, violation: violation(run, at) }
+        TestResult { at, milestones, violation: violation(run, at) }
     }
 
     /// Returns the original time of each milestone, with its time in a run that ends at `end`. A
@@ -116,31 +107,9 @@ impl Experiment {
         };
         self.milestones.iter().zip(reached).filter_map(times).collect()
     }
-
-    /// Returns the time of the event that has decided an outcome: the violation that the opened run
-    /// has too, or else the last milestone.
-    fn decided_at(&self, run: &dyn Instance, outcome: &Outcome) -> Option<Time> {
-        let violation = outcome.violation.filter(|id| Some(*id) == self.violation);
-        let times = self.times(&outcome.milestones, end_of(run));
-        let last_milestone = times.into_iter().map(|(_, at)| at).max();
-        violation.and_then(|id| violation_time(run, id)).or(last_milestone)
-    }
-
-    /// Returns the time at which an outcome is shown. If the narration has moved on by the outcome,
-    /// it is an earlier time with the same result, at which the caption tells the deciding event.
-    pub fn shown_time(&self, run: &dyn Instance, outcome: &Outcome) -> Time {
-        let earlier = || {
-            let (delay, decided) = (self.delay?, self.decided_at(run, outcome)?);
-            let next = Some(next_sentence(run, decided)).filter(|next| *next <= outcome.at)?;
-            let at = (decided + delay).min(next - Time::us(1));
-            let [early, late] = [at, outcome.at].map(|at| headline(run, at));
-            ((early.tone, early.verdict) == (late.tone, late.verdict)).then_some(at)
-        };
-        earlier().unwrap_or(outcome.at)
-    }
 }
 
-impl Outcome {
+impl TestResult {
     /// Returns true if this outcome has the violation of the `intended` one, so that the narration
     /// still tells the point. Failed requests are no such point, because a fault can cause them too.
     pub fn keeps_point(&self, intended: &Self) -> bool {

@@ -1,21 +1,19 @@
-//! A diagram's state and its run behind a trait object, so that [`LiveFigure`](super::LiveFigure)
+//! A diagram's state and its run behind a trait object, so that [`Figure`](super::Figure)
 //! is compiled once for all diagrams.
 //!
 //! The methods forward to the methods of the same name in [`Run`] and [`Diagram`]. A query without
 //! the argument `now` refers to the playhead.
 
 use super::any_params::{AnyParams, TypedParams};
-use crate::diagram::{Diagram, RunAt, RunPlan, TimeJump};
-#[cfg(feature = "files")]
-use crate::export::{HistoryEvent, TraceEvent};
+use crate::diagram::{Diagram, RunAt, RunPlan};
 use crate::link_inputs::valid_inputs;
 use crate::run::{InputOf, Notation, Run};
-use crate::{Action, Cue, Explanation, Fingerprint, Frame, Headline, InterventionRecord, LogLine};
-use crate::{Mark, MenuItem, Metric, Milestone, Reason, TextAlternative, Verdict, WorkItems};
+use crate::{Account, Fingerprint, Frame, InterventionRecord, Objects, Outcome};
+use crate::{Mark, Milestone, WorkItems};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::{Point, Scene, Target};
+use scene::Scene;
 use sim::INPUTS_MAX;
 
 /// The state and the run of any diagram.
@@ -52,30 +50,12 @@ pub trait Instance {
     fn change_view(&mut self, code: &str) -> Result<(), String>;
     fn on_intervention(&mut self);
     fn draw(&mut self, frame: Frame, into: &mut Scene);
-    fn time_jumps(&self, target: &Target) -> Vec<TimeJump>;
-    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine>;
-    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine>;
-    fn describe(&self, target: &Target) -> Option<String>;
-    fn related_targets(&self, target: &Target) -> Vec<Target>;
-    fn menu(&self, target: &Target) -> Vec<MenuItem>;
-    fn gesture_action(&self, trail: &[Point]) -> Option<Action>;
-    fn reason(&self, headline: &Headline) -> Option<Reason>;
-    fn tasks(&self) -> Vec<(&'static str, bool)>;
-    fn colored_values(&self) -> Vec<crate::ColoredValue>;
-    fn text_alternative(&self) -> TextAlternative;
-    #[cfg(feature = "files")]
-    fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
-    #[cfg(feature = "files")]
-    fn history(&self) -> Vec<HistoryEvent>;
     fn milestones(&self, now: Time) -> Vec<Milestone>;
-    fn outcome_period(&self) -> Option<(Time, Time)>;
-    fn verdicts(&self, now: Time) -> Vec<Verdict>;
-    fn metrics(&self, now: Time) -> Vec<Metric>;
-    fn headline(&self, now: Time, verdicts: &[Verdict], metrics: &[Metric]) -> Headline;
-    fn explanation(&self, now: Time) -> Option<Explanation>;
-    fn narrate(&self, now: Time) -> Vec<Cue>;
-    fn marks(&self, now: Time) -> Vec<Mark>;
     fn intervention_marks(&self, now: Time) -> Vec<Mark>;
+
+    fn outcome(&self, now: Time) -> Box<dyn Outcome + '_>;
+    fn account(&self, now: Time) -> Box<dyn Account + '_>;
+    fn objects(&self) -> Box<dyn Objects + '_>;
 }
 
 /// The state and the run of the diagram `D`.
@@ -237,93 +217,23 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         );
     }
 
-    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
-        self.diagram.time_jumps(self.at(self.run.now()), target)
-    }
-
-    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        self.diagram.log_lines(self.at(self.run.now()), between)
-    }
-
-    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
-        self.diagram.detail_log_lines(self.at(self.run.now()), between)
-    }
-
-    fn describe(&self, target: &Target) -> Option<String> {
-        self.diagram.describe(self.at(self.run.now()), target)
-    }
-
-    fn related_targets(&self, target: &Target) -> Vec<Target> {
-        self.diagram.related_targets(self.at(self.run.now()), target)
-    }
-
-    fn menu(&self, target: &Target) -> Vec<MenuItem> {
-        self.diagram.menu(self.at(self.run.now()), target)
-    }
-
-    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        self.diagram.gesture_action(self.at(self.run.now()), trail)
-    }
-
-    fn reason(&self, headline: &Headline) -> Option<Reason> {
-        self.diagram.reason(self.at(self.run.now()), headline)
-    }
-
-    fn tasks(&self) -> Vec<(&'static str, bool)> {
-        self.diagram.tasks(self.at(self.run.now()))
-    }
-
-    fn colored_values(&self) -> Vec<crate::ColoredValue> {
-        self.diagram.colored_values(self.at(self.run.now()))
-    }
-
-    fn text_alternative(&self) -> TextAlternative {
-        self.diagram.text_alternative(self.at(self.run.now()))
-    }
-
-    #[cfg(feature = "files")]
-    fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
-        self.diagram.trace(self.at(self.run.now()), each);
-    }
-
-    #[cfg(feature = "files")]
-    fn history(&self) -> Vec<HistoryEvent> {
-        self.diagram.history(self.at(self.run.now()))
-    }
-
     fn milestones(&self, now: Time) -> Vec<Milestone> {
         D::milestones(self.at(now))
     }
 
-    fn outcome_period(&self) -> Option<(Time, Time)> {
-        D::outcome_period(self.at(self.computed_until()))
-    }
-
-    fn verdicts(&self, now: Time) -> Vec<Verdict> {
-        self.diagram.verdicts(self.at(now))
-    }
-
-    fn metrics(&self, now: Time) -> Vec<Metric> {
-        self.diagram.metrics(self.at(now))
-    }
-
-    fn headline(&self, now: Time, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        self.diagram.headline(self.at(now), verdicts, metrics)
-    }
-
-    fn explanation(&self, now: Time) -> Option<Explanation> {
-        self.diagram.explanation(self.at(now))
-    }
-
-    fn narrate(&self, now: Time) -> Vec<Cue> {
-        self.diagram.narrate(self.at(now))
-    }
-
-    fn marks(&self, now: Time) -> Vec<Mark> {
-        self.diagram.marks(self.at(now))
-    }
-
     fn intervention_marks(&self, now: Time) -> Vec<Mark> {
         self.diagram.intervention_marks(self.at(now))
+    }
+
+    fn outcome(&self, now: Time) -> Box<dyn Outcome + '_> {
+        self.diagram.outcome(self.at(now))
+    }
+
+    fn account(&self, now: Time) -> Box<dyn Account + '_> {
+        self.diagram.account(self.at(now))
+    }
+
+    fn objects(&self) -> Box<dyn Objects + '_> {
+        self.diagram.objects(self.at(self.run.now()))
     }
 }

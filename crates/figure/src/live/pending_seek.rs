@@ -1,13 +1,13 @@
 //! Seeks to a time that is not computed yet. Such a seek stays pending until the run gets there.
 
-use super::{LiveFigure, SLICE};
+use super::{Figure, SLICE};
 use machine::Time;
 
-/// The maximum number of slices that [`LiveFigure::request_seek`] computes before it returns. They
+/// The maximum number of slices that [`Figure::request_seek`] computes before it returns. They
 /// take about a tenth of a second.
-const EAGER_SLICES: u32 = 25;
+pub const EAGER_SLICES: u32 = 25;
 
-impl LiveFigure {
+impl Figure {
     /// Returns the time of the pending seek, or else that of the playhead.
     pub(super) fn requested_time(&self) -> Time {
         self.pending_seek.unwrap_or_else(|| self.instance.now())

@@ -6,11 +6,11 @@
 //! it, which means that its outcome differs: one lost message is enough.
 
 use super::any_params::Params;
-use super::experiment::{Experiment, Outcome, headline};
+use super::experiment::{Experiment, TestResult, resting_time};
 use super::instance::Instance;
 use super::stretch::{Factor, LENGTH, Stretched, Timing, end_of, with_length};
 use crate::curves::grid;
-use crate::{Cure, Explanation, Headline, Tone};
+use crate::{Cure, Explanation, Headline, Outcome, Tone};
 use i18n::tr;
 use machine::Time;
 use params::{Kind, Spec};
@@ -39,9 +39,8 @@ pub struct Script {
 struct Intended {
     params: Params,
     chosen: Time,
-    outcome: Outcome,
+    outcome: TestResult,
     shown_at: Time,
-    has_explanation: bool,
 }
 
 /// A run of a script that is ready to be shown.
@@ -58,10 +57,6 @@ pub struct Plan {
     derailed_at: Option<Time>,
     /// True if the run still has the intended violation.
     keeps_point: bool,
-    /// True if the intended outcome is a violation.
-    expects_violation: bool,
-    /// False if the settings have left nothing to explain.
-    needs_explanation: bool,
     /// The settings that restore the intended conditions.
     restoring_settings: Vec<(&'static str, String)>,
 }
@@ -94,6 +89,11 @@ impl Script {
             experiment: None,
             intended: None,
         })
+    }
+
+    /// Returns true if the present settings are those of the opened link.
+    pub fn is_as_opened(&self) -> bool {
+        *self.params == *self.opened
     }
 
     /// Returns the present settings, with the opened link's value for each selected parameter.
@@ -158,9 +158,8 @@ impl Script {
                 None => (known_script, known_run),
             };
             let outcome = experiment.outcome_in(run, script);
-            let has_explanation = run.explanation(outcome.at).is_some();
-            let shown_at = experiment.shown_time(run, &outcome);
-            self.intended = Some(Intended { params, chosen, outcome, shown_at, has_explanation });
+            let shown_at = resting_time(run, outcome.at).unwrap_or(outcome.at);
+            self.intended = Some(Intended { params, chosen, outcome, shown_at });
         }
         self.intended.as_ref()
     }
@@ -196,7 +195,7 @@ impl Script {
         let intended = self.intended((&experiment, chosen), (&params, &script, run))?;
         let mut outcome = experiment.outcome_in(run, &script);
         let derailed_at = outcome.compare(run, &intended.outcome);
-        let outcome_at = experiment.shown_time(run, &outcome);
+        let outcome_at = resting_time(run, outcome.at).unwrap_or(outcome.at);
         let keeps_point = outcome.keeps_point(&intended.outcome);
         let restoring_settings = specs.iter().enumerate().filter_map(|(index, spec)| {
             let value = intended.params.get(index);
@@ -206,10 +205,8 @@ impl Script {
         Some(Plan {
             outcome_at,
             keeps_point,
-            expects_violation: intended.outcome.violation.is_some(),
             intended_at: intended.shown_at,
             derailed_at: derailed_at.map(|at| at.min(outcome_at)),
-            needs_explanation: derailed_at.is_some() && !keeps_point || intended.has_explanation,
             restoring_settings: restoring_settings.collect(),
             params,
             script,
@@ -225,48 +222,30 @@ impl Plan {
         (distance > end.as_us() / 50 && self.intended_at <= end).then_some(self.intended_at)
     }
 
-    /// Returns true if `headline`, the result at `now`, reports a test that the run did not make.
-    fn is_untested(&self, headline: &Headline, now: Time) -> bool {
-        let Some(derailed_at) = self.derailed_at else { return false };
-        match headline.tone {
-            Tone::Holds => headline.verdict.is_some() && now >= derailed_at,
-            Tone::Waiting => now >= self.outcome_at,
-            Tone::Measured => self.expects_violation && now >= self.outcome_at,
-            Tone::Violated => false,
-        }
-    }
-
     /// Returns the result at `now`. It has no tick if the conditions have prevented the experiment.
     pub fn result(&self, headline: Headline, now: Time) -> Headline {
-        if !self.is_untested(&headline, now) {
-            return headline;
-        }
-        let sentence = tr!("The situation that this example tests did not arise in this run.");
-        Headline::new(Tone::Measured, tr!("Example not tested"), sentence)
+        let is_prevented = self.derailed_at.is_some_and(|derailed_at| match headline.tone {
+            Tone::Holds => headline.verdict.is_some() && now >= derailed_at,
+            Tone::Waiting => now >= self.outcome_at,
+            Tone::Measured | Tone::Violated => false,
+        });
+        if is_prevented { Headline { tone: Tone::Measured, ..headline } } else { headline }
     }
 
-    /// Returns the reason why the settings have changed the outcome of `run`, if they have.
-    pub fn explanation(&self, run: &dyn Instance) -> Option<Explanation> {
-        let at = self.outcome_at;
+    /// Returns the explanation of a finding. If the conditions have changed the result, and the
+    /// finding has no cure of its own, the cure restores them.
+    pub fn explanation(&self, outcome: &dyn Outcome) -> Option<Explanation> {
+        let own = outcome.explanation();
+        if self.derailed_at.is_none() || self.keeps_point {
+            return own;
+        }
         let label = match self.restoring_settings[..] {
             [("loss", _)] => tr!("Remove the message loss"),
             [("crash", _)] => tr!("Stop the crashes"),
             _ => tr!("Restore the network"),
         };
         let restore = Cure { label, settings: self.restoring_settings.clone() };
-        let restore = self.derailed_at.map(|_| restore);
-        if let Some(own) = self.needs_explanation.then(|| run.explanation(at)).flatten() {
-            return Some(Explanation { cure: own.cure.or(restore), ..own });
-        }
-        if self.derailed_at.is_none() || !self.is_untested(&headline(run, at), at) {
-            return None;
-        }
-        let cause = match self.restoring_settings[..] {
-            [("loss", _)] => tr!("With message loss, the example takes another course."),
-            [("crash", _)] => tr!("With random crashes, the example takes another course."),
-            _ => tr!("On this network, the example takes another course."),
-        };
-        let effect = tr!("The situation that it tests does not arise, so this run proves nothing.");
-        Some(Explanation { cause: crate::sentences(cause, effect), cure: restore })
+        let own = own.unwrap_or_else(|| Explanation { cause: outcome.caption(), cure: None });
+        Some(Explanation { cure: own.cure.or(Some(restore)), ..own })
     }
 }

@@ -3,14 +3,14 @@
 //! `ev` is a list of interventions in link syntax. Where it is optional, `Some` replaces the run's
 //! interventions, and `None` keeps those that the new settings allow.
 
-use super::LiveFigure;
+use super::Figure;
 use super::any_params::Params;
 use crate::diagram::Preserved;
 use crate::link_inputs::{removal_warning, unmarked};
 use machine::Time;
 use params::Warning;
 
-impl LiveFigure {
+impl Figure {
     /// Computes the run again with other parameters, and keeps the playhead's time. If `ev` replaces
     /// the interventions, the playhead returns to the start.
     ///

@@ -4,12 +4,11 @@
 //! *sample*: runs with steady traffic that differ only in their seed. A sample is identified by its
 //! link without the seed. `ev` is a list of interventions in link syntax.
 
-use super::LiveFigure;
 use super::any_params::Params;
+use super::experiment::resting_time;
 use crate::curves::{ChartTarget, CurvePlan, CurvePoint, Curves, RUNS, SliderCurve, grid};
-use crate::{Action, Entry, Figure, InterventionRecord, MenuItem, VerdictStatus};
+use crate::{Action, Entry, Figure, InterventionRecord, MenuItem};
 use i18n::tr;
-use machine::Time;
 use params::{Link, Spec};
 use scene::Target;
 
@@ -95,7 +94,7 @@ fn plan_curve(entry: &Entry, params: &Params, ev: &str, index: usize) -> SliderC
     SliderCurve { spec, present, points: values.into_iter().filter_map(point).collect() }
 }
 
-impl LiveFigure {
+impl Figure {
     /// Returns the reader's own settings and interventions. They differ from those of the shown
     /// run if its script is stretched.
     pub(super) fn reader_scenario(&self) -> (&Params, String) {
@@ -157,30 +156,6 @@ impl LiveFigure {
             self.rerun(params, Some(ev));
             while self.work(u32::MAX) {}
         }
-        self.request_seek(self.decisive_time());
-    }
-
-    /// Returns the time that shows the run's final result best:
-    ///
-    /// - the end, if the result is not a violation;
-    /// - shortly after the violation, if the result is the same then as past the middle of the run;
-    /// - otherwise past the middle, because the result is a growing count, such as failed requests.
-    fn decisive_time(&self) -> Time {
-        let result_at = |now| {
-            let verdicts = self.instance.verdicts(now);
-            (self.instance.headline(now, &verdicts, &self.instance.metrics(now)), verdicts)
-        };
-        let end = self.end();
-        let (result, verdicts) = result_at(end);
-        let violation = verdicts
-            .iter()
-            .find(|it| Some(it.id) == result.verdict && it.status == VerdictStatus::Violated);
-        let Some(since) = violation.and_then(|verdict| verdict.since) else { return end };
-        let one_percent = Time::us(end.as_us() / 100);
-        let after_violation = end.min(since + one_percent * 2);
-        let past_middle = after_violation.max(one_percent * 60);
-        let (early_result, _) = result_at(after_violation);
-        let (later_result, _) = result_at(past_middle);
-        if early_result == later_result { after_violation } else { past_middle }
+        self.request_seek(resting_time(&*self.instance, self.end()).unwrap_or(self.end()));
     }
 }

@@ -33,7 +33,7 @@ impl Field {
 }
 
 /// Returns all parameters of a run, and then its interventions.
-pub(super) fn settings(run: &dyn Figure) -> Vec<Field> {
+pub(super) fn settings(run: &Figure) -> Vec<Field> {
     let number = |spec: &Spec| {
         let exact = run.param_value(spec.id)?;
         let (value, _warning) = spec.parse(&exact, 0);
@@ -51,7 +51,7 @@ pub(super) fn settings(run: &dyn Figure) -> Vec<Field> {
 }
 
 /// Returns the field for the interventions. It compares codes and times, as labels omit the time.
-fn interventions(run: &dyn Figure) -> Field {
+fn interventions(run: &Figure) -> Field {
     let records = run.interventions();
     let labels: Vec<_> = records.iter().map(|record| record.label.as_str()).collect();
     let codes: Vec<_> =

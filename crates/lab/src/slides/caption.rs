@@ -3,7 +3,7 @@
 //! A caption is wrapped to the band's width, and divided into *pages* if it has more lines than the
 //! band holds. Its number appears at the right.
 
-use figure::Cue;
+use figure::{Cue, CueKind};
 use machine::Time;
 use scene::metrics::{LINE_BREAK, is_breaking_space, mark_line_breaks, text_width};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
@@ -70,7 +70,7 @@ impl Page {
     /// Returns the time that a reader needs for the page, in milliseconds.
     pub fn reading_ms(&self) -> u32 {
         // The narration's estimate depends only on the text, so any kind and time will do.
-        Cue::new("caption", Time::ZERO, text_of(&self.0.concat())).reading_ms()
+        Cue::new(CueKind::Caption, Time::ZERO, text_of(&self.0.concat())).reading_ms()
     }
 }
 

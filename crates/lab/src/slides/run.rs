@@ -26,7 +26,7 @@ pub struct Excerpt {
 impl Slides {
     /// Animates an excerpt of a completely computed run.
     #[must_use]
-    pub fn of_run(figure: Box<dyn Figure>, excerpt: Excerpt, format: &Format<'_>) -> Self {
+    pub fn of_run(figure: Figure, excerpt: Excerpt, format: &Format<'_>) -> Self {
         let Excerpt { view, zoom, from, to, poster } = excerpt;
         let (entry, narration) = (figure.entry(), figure.narration());
         let whole = Part { narration: &narration, from, to };

@@ -128,7 +128,7 @@ impl Slides {
             let run = links.iter().position(|link| *link == &step.link).unwrap_or(links.len());
             if run == links.len() {
                 let (mut figure, _warnings) = open::link(&step.link)?;
-                image::run_to_end(figure.as_mut());
+                image::run_to_end(&mut figure);
                 links.push(&step.link);
                 runs.push(figure);
             }

@@ -322,7 +322,7 @@ mod tests {
         let vary =
             vary.iter().map(|text| SweepRequest::parse_vary(text).expect("values")).collect();
         let request = SweepRequest { seeds: 0..seeds, vary, runs_max: SweepRequest::RUNS_MAX };
-        let plan = Plan::new(figure.as_ref(), request).expect("a plan");
+        let plan = Plan::new(&figure, request).expect("a plan");
         let outcomes = (0..plan.run_count()).map(|index| run(&plan, index).ok()).collect();
         (plan, outcomes)
     }

@@ -118,7 +118,7 @@ impl Plan {
     /// # Errors
     /// Fails if a parameter or value is invalid, the diagram has no seed or no metrics, or the
     /// number of runs is out of range.
-    pub fn new(figure: &dyn Figure, request: SweepRequest) -> Result<Self, Error> {
+    pub fn new(figure: &Figure, request: SweepRequest) -> Result<Self, Error> {
         let mut vary: Vec<(String, Vec<String>)> = Vec::new();
         for (key, values) in &request.vary {
             let (spec, values) = parse_values(figure, key, values)?;
@@ -291,7 +291,7 @@ impl Setting {
     ///
     /// # Errors
     /// Fails if the link names no known diagram, or a diagram without a seed.
-    pub fn open(&self, seed: u64) -> Result<Box<dyn Figure>, Error> {
+    pub fn open(&self, seed: u64) -> Result<Figure, Error> {
         let (mut link, _) = Link::parse(&self.link);
         let entry = open::entry(&link.diagram)?;
         link.pairs.push((entry.seed().ok_or(Error::NoSeed)?.id.to_owned(), seed.to_string()));
@@ -311,7 +311,7 @@ fn distinct_by_id<'a>(all: impl Iterator<Item = &'a Column>) -> Vec<&'a Column> 
 
 /// Looks up a varied parameter, validates its values and converts them to canonical link syntax.
 fn parse_values(
-    figure: &dyn Figure,
+    figure: &Figure,
     key: &str,
     values: &[String],
 ) -> Result<(&'static Spec, Vec<String>), Error> {
@@ -354,7 +354,7 @@ mod tests {
             ("4.5", "is too precise"),
             ("3; it is", "is not a whole number"),
         ] {
-            let error = parse_values(figure.as_ref(), "n", &[value.to_owned()]).expect_err(value);
+            let error = parse_values(&figure, "n", &[value.to_owned()]).expect_err(value);
             assert_eq!(error.to_string(), format!("n: replicas: \"{value}\" {problem}"));
         }
     }

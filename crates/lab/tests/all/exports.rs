@@ -32,10 +32,10 @@ fn window(events: usize) -> TimelineWindow {
     }
 }
 
-fn completed_run(link: &str) -> Box<dyn Figure> {
+fn completed_run(link: &str) -> Figure {
     let (mut figure, warnings) = open::link(link).expect("a link");
     assert_eq!(warnings, []);
-    image::run_to_end(figure.as_mut());
+    image::run_to_end(&mut figure);
     figure.seek(figure.end());
     figure
 }
@@ -76,8 +76,7 @@ fn clock(line: &str) -> (String, BTreeMap<String, u64>) {
 #[test]
 fn the_clocks_for_shiviz_agree_with_the_messages() {
     let figure = completed_run(STALE);
-    let log =
-        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Shiviz, line));
+    let log = lab::collect_lines(|line| trace::write(&figure, trace::TraceFormat::Shiviz, line));
     let mut log = log.lines();
     assert_eq!(log.next(), Some(trace::SHIVIZ_PARSER));
     assert_eq!(log.next(), Some(""));
@@ -117,8 +116,7 @@ fn a_forced_suspicion_is_not_traced_as_a_message() {
         assert_eq!(is_suspicion, event.message.is_none(), "{}", event.text);
         suspicions += usize::from(is_suspicion);
     });
-    let lines =
-        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Json, line));
+    let lines = lab::collect_lines(|line| trace::write(&figure, trace::TraceFormat::Json, line));
     let exported = lines.lines().filter(|line| line.contains(r#""kind":"suspected""#));
     assert_eq!((suspicions, exported.count()), (6, 6), "{lines}");
 }
@@ -138,8 +136,7 @@ fn a_change_of_suspicion_is_traced_at_the_monitoring_process() {
         }
     });
     assert_eq!(counts, [4, 4], "one detector of the isolated node monitors the four others");
-    let lines =
-        lab::collect_lines(|line| trace::write(figure.as_ref(), trace::TraceFormat::Json, line));
+    let lines = lab::collect_lines(|line| trace::write(&figure, trace::TraceFormat::Json, line));
     let exported = ["suspected", "trusted"].map(|kind| {
         lines.lines().filter(|line| line.contains(&format!(r#""kind":"{kind}""#))).count()
     });

@@ -31,7 +31,7 @@ fn has_text(scene: &Scene, expected: &str, bold: bool) -> bool {
 /// Returns the text of the result's row for a run at a time.
 fn result_at(link: &str, ms: u64) -> String {
     let (mut figure, _) = lab::open::link(link).expect("a known diagram");
-    image::run_to_end(figure.as_mut());
+    image::run_to_end(&mut figure);
     figure.seek(Time::ms(ms));
     format!("✗ {}", figure.report().headline.title)
 }

@@ -1,13 +1,14 @@
 //! Expected events, such as `leader node=B term=1`.
 
-use figure::{Fact, Figure};
+use figure::{Fact, FactKind, Figure};
 use machine::Time;
 use serde::{Deserialize, Deserializer, de};
 use std::ops::RangeInclusive;
 use std::str::FromStr;
 
 /// The kinds of event that are too frequent to list unless an author asks for them.
-const ROUTINE: [&str; 4] = ["sent", "arrived", "lost", "timeout"];
+const ROUTINE: [FactKind; 4] =
+    [FactKind::Sent, FactKind::Arrived, FactKind::Lost, FactKind::Timeout];
 
 /// The largest number of events that a message lists.
 const LISTED_MAX: usize = 8;
@@ -50,12 +51,12 @@ impl EventPattern {
     pub(super) fn failure(&self, events: &[(Time, Fact)]) -> Option<String> {
         let matches = |(at, fact): &(Time, Fact)| {
             let has = |(name, value): &(String, String)| fact.field(name) == Some(value);
-            fact.kind == self.kind && self.at.contains(at) && self.fields.iter().all(has)
+            fact.kind.id() == self.kind && self.at.contains(at) && self.fields.iter().all(has)
         };
         if events.iter().any(matches) {
             return None;
         }
-        let mut latest = latest_patterns(events, LISTED_MAX, |fact| fact.kind == self.kind);
+        let mut latest = latest_patterns(events, LISTED_MAX, |fact| fact.kind.id() == self.kind);
         if latest.is_empty() {
             latest = latest_patterns(events, LISTED_MAX, is_notable);
         }
@@ -81,7 +82,7 @@ pub fn latest_patterns(
 
 /// Returns the events after `since`, up to the playhead. If `since` is zero, events at time zero
 /// count too.
-pub fn between(figure: &dyn Figure, since: Time) -> Vec<(Time, Fact)> {
+pub fn between(figure: &Figure, since: Time) -> Vec<(Time, Fact)> {
     let (mut events, now) = (Vec::new(), figure.now());
     figure.trace(&mut |event| {
         if (event.at > since || since == Time::ZERO) && event.at <= now {

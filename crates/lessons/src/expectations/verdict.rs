@@ -32,7 +32,7 @@ pub fn status(verdict: &Verdict) -> &'static str {
 }
 
 /// Returns the label that a verdict of this run has when it holds.
-pub fn label_when_holding(figure: &dyn Figure, id: &str) -> Option<String> {
+pub fn label_when_holding(figure: &Figure, id: &str) -> Option<String> {
     let entry = figure.entry();
     if let Some((_, label)) = entry.claims.iter().find(|(claim_id, _)| *claim_id == id) {
         return Some((*label).to_owned());

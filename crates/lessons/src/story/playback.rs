@@ -20,7 +20,7 @@ pub struct ReachedStep<'a> {
     /// The step.
     pub step: &'a Step,
     /// The figure, with the story's names and the step's highlights.
-    pub figure: &'a mut dyn Figure,
+    pub figure: &'a mut Figure,
     /// The step's view, as the value of [`Frame::view`].
     pub view: Option<usize>,
     /// The moment of the previous step if it is earlier in the same run, or else the run's start.
@@ -77,7 +77,7 @@ impl Story {
             let line = self.lines[step_index];
             let mut figure =
                 self.compute(entries, &steps[0]).map_err(|message| Problem::new(line, message))?;
-            let figure = figure.as_mut();
+            let figure = &mut figure;
             let mut previous_time = Time::ZERO;
             if step_index == 0 {
                 self.check_choices(figure)?;
@@ -119,7 +119,7 @@ impl Story {
     ///
     /// # Errors
     /// Returns a message if the link names no diagram in `entries`, or causes a warning.
-    pub fn compute(&self, entries: &[&Entry], step: &Step) -> Result<Box<dyn Figure>, String> {
+    pub fn compute(&self, entries: &[&Entry], step: &Step) -> Result<Figure, String> {
         let link = self.named_link(step);
         let Some(entry) = entries.iter().find(|entry| entry.id == link.diagram) else {
             let ids = entries.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
@@ -135,7 +135,7 @@ impl Story {
     }
 
     /// Checks that the first step's figure has the story's verdicts and controls.
-    fn check_choices(&self, figure: &dyn Figure) -> Result<(), Problem> {
+    fn check_choices(&self, figure: &Figure) -> Result<(), Problem> {
         let verdicts: Vec<_> = figure.report().verdicts.iter().map(|verdict| verdict.id).collect();
         let controls: Vec<_> = figure.entry().specs.iter().map(|spec| spec.id).collect();
         let choices = [
@@ -153,7 +153,7 @@ impl Story {
     }
 
     /// Highlights a step's items. Returns messages about the items that are not shown.
-    fn highlight(&self, figure: &mut dyn Figure, step: &Step, view: Option<usize>) -> Vec<String> {
+    fn highlight(&self, figure: &mut Figure, step: &Step, view: Option<usize>) -> Vec<String> {
         let mut scene = Scene::default();
         let (width, height) = PICTURE_SIZE;
         figure.draw(Frame { width, height, view, zoom: 1.0 }, &mut scene);
@@ -192,7 +192,7 @@ impl Story {
 }
 
 /// Moves a figure to a step's moment, and returns the step's view.
-fn show(figure: &mut dyn Figure, step: &Step) -> Result<Option<usize>, String> {
+fn show(figure: &mut Figure, step: &Step) -> Result<Option<usize>, String> {
     if step.at > figure.end() {
         return Err(format!("at: {} s is after the end of the run at {} s", step.at, figure.end()));
     }

@@ -137,7 +137,7 @@ impl Story {
             let names: Vec<_> =
                 unused.iter().map(|((id, _), probe)| format!("{id}:{probe}")).collect();
             let link = Link { names: names.join(","), ..Link::parse(&steps[0].link).0 };
-            let text = all_text(entry.open(&link).as_mut(), steps);
+            let text = all_text(&mut entry.open(&link), steps);
             unused.retain(|(_, probe)| !text.contains(*probe));
         }
         let warning = |((id, name), _): ((&str, &str), char)| {
@@ -167,7 +167,7 @@ fn id_advice(id: &str) -> String {
 
 /// Returns the texts of a run: its event log, the names of its processes, and its pictures and
 /// verdicts at the start, at each step and at the end.
-fn all_text(figure: &mut dyn Figure, steps: &[Step]) -> String {
+fn all_text(figure: &mut Figure, steps: &[Step]) -> String {
     while figure.work(EVENTS_PER_SLICE) {}
     // Playing from the start to the end fills the event log.
     figure.seek(Time::ZERO);

@@ -64,18 +64,18 @@ impl Survey<'_> {
             let mut named = self.story.compute(ENTRIES, &steps[0]).map_err(|it| anyhow!(it))?;
             let entry = named.entry();
             let views: BTreeSet<_> = steps.iter().map(|step| view_of(entry, step)).collect();
-            self.see_steps(named.as_mut(), steps);
+            self.see_steps(&mut named, steps);
             // A name replaces words such as "Client 1", so that a message's words would not be found.
             let link = Link { names: String::new(), ..named.link(false) };
             let mut figure = entry.open(&link);
-            image::run_to_end(figure.as_mut());
-            self.see_steps(figure.as_mut(), steps);
-            self.see_run(figure.as_mut(), &views, Place::Picture);
-            self.see_controls(figure.as_mut(), &views);
+            image::run_to_end(&mut figure);
+            self.see_steps(&mut figure, steps);
+            self.see_run(&mut figure, &views, Place::Picture);
+            self.see_controls(&mut figure, &views);
             // The caption shows the hint after a reader has left the story's run.
             self.log.see(Place::Changed, [translate(entry.hint)]);
             if self.explores {
-                self.explore(figure.as_mut(), &views);
+                self.explore(&mut figure, &views);
             }
         }
         self.see_gif()?;
@@ -83,7 +83,7 @@ impl Survey<'_> {
         Ok(())
     }
 
-    fn see_steps(&mut self, figure: &mut dyn Figure, steps: &[Step]) {
+    fn see_steps(&mut self, figure: &mut Figure, steps: &[Step]) {
         self.actions.clear();
         for step in steps {
             figure.seek(step.at);
@@ -99,7 +99,7 @@ impl Survey<'_> {
     }
 
     /// Looks at moments throughout a run. No text gets a more visible place than `floor`.
-    fn see_run(&mut self, figure: &mut dyn Figure, views: &BTreeSet<Option<usize>>, floor: Place) {
+    fn see_run(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>, floor: Place) {
         let cues = figure.narration().cues;
         self.log.see(Place::Timeline.max(floor), cues.iter().map(|cue| &cue.name));
         self.log.see(Place::Exploring, cues.iter().map(|cue| &cue.text));
@@ -115,7 +115,7 @@ impl Survey<'_> {
         }
     }
 
-    fn see_moment(&mut self, figure: &mut dyn Figure, view: Option<usize>, floor: Place) {
+    fn see_moment(&mut self, figure: &mut Figure, view: Option<usize>, floor: Place) {
         let mut targets = BTreeSet::new();
         for (width, height, print) in SIZES {
             let mut scene = Scene { print, ..Scene::default() };
@@ -140,7 +140,7 @@ impl Survey<'_> {
         self.see_results(figure, floor);
     }
 
-    fn see_results(&mut self, figure: &dyn Figure, floor: Place) {
+    fn see_results(&mut self, figure: &Figure, floor: Place) {
         let report = figure.report();
         self.log.see_json(Place::Exploring, &json!(report));
         let Report { headline, verdicts, explanation, note, .. } = report;
@@ -158,7 +158,7 @@ impl Survey<'_> {
     }
 
     /// Looks at the visible controls, and at the runs to which they lead.
-    fn see_controls(&mut self, figure: &mut dyn Figure, views: &BTreeSet<Option<usize>>) {
+    fn see_controls(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>) {
         let entry = figure.entry();
         let usual = if is_small(self.story) { &[] } else { entry.controls };
         let applies = |id: &&str| {
@@ -184,7 +184,7 @@ impl Survey<'_> {
         }
     }
 
-    fn see_chart(&mut self, figure: &mut dyn Figure, place: Place) {
+    fn see_chart(&mut self, figure: &mut Figure, place: Place) {
         let (entry, (width, height)) = (figure.entry(), CHART_SIZE);
         if let Some(curves) = figure.curves() {
             self.log.see_json(place, &json!(curves.view(width, height)));
@@ -195,7 +195,7 @@ impl Survey<'_> {
 
     fn see_variants(
         &mut self,
-        figure: &dyn Figure,
+        figure: &Figure,
         spec: &Spec,
         views: &BTreeSet<Option<usize>>,
         floor: Place,
@@ -205,12 +205,12 @@ impl Survey<'_> {
             let adjustment = variant.adjust(spec.id, &spec.text(value));
             self.log.see_json(floor, &json!(adjustment));
             while variant.work(image::SLICE) {}
-            self.see_run(variant.as_mut(), views, floor);
+            self.see_run(&mut variant, views, floor);
         }
     }
 
     /// Opens the other views, changes the main controls, and tries the actions in the menus.
-    fn explore(&mut self, figure: &mut dyn Figure, views: &BTreeSet<Option<usize>>) {
+    fn explore(&mut self, figure: &mut Figure, views: &BTreeSet<Option<usize>>) {
         let entry = figure.entry();
         if !is_small(self.story) {
             self.log.see_json(Place::Exploring, &json!(wire::Schema::of(entry)));
@@ -234,7 +234,7 @@ impl Survey<'_> {
                 );
                 while variant.work(image::SLICE) {}
                 self.log.see_json(Place::Exploring, &json!(variant.interventions()));
-                self.see_run(variant.as_mut(), views, Place::Exploring);
+                self.see_run(&mut variant, views, Place::Exploring);
             }
         }
     }

@@ -6,7 +6,7 @@ use crate::flp_triangle::report::ReportInput;
 use crate::kit::agreement::Step;
 use crate::kit::parts::text::series;
 use figure::names::node::marked;
-use figure::{Cue, Fact, Reason, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::consensus::paxos::Message;
@@ -32,18 +32,18 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
             if touches_middle(flight.from, flight.to) {
                 let (message, name) = (label(&flight.msg), marked(flight.from));
                 let text = tr!("An adversary delays {name}'s “{message}”.");
-                cues.push(Cue::new("message-delayed", flight.sent + latency * 3 / 4, text));
+                cues.push(Cue::new(CueKind::MessageDelayed, flight.sent + latency * 3 / 4, text));
             } else if !step.sent.iter().any(|flight| is_proposal(&flight.msg)) {
                 continue;
             }
         }
         let is_choice =
-            |cue: &Cue| cue.kind == "accepted" && choice.is_some_and(|it| it.at == cue.at);
+            |cue: &Cue| cue.kind == CueKind::Accepted && choice.is_some_and(|it| it.at == cue.at);
         cues.extend(step_cue(step).filter(|cue| !is_choice(cue)));
     }
     if let Some(choice) = choice {
         let (text, fact) = choice_cause(choice);
-        cues.push(Cue::new("chosen", choice.at, text).stating(fact).named(tr!("chosen")));
+        cues.push(Cue::new(CueKind::Chosen, choice.at, text).stating(fact).named(tr!("chosen")));
     }
     if let Some(recurrence) = report.run.record().record.recurrence.filter(|_| report.repeats()) {
         let ((earlier, later), at) = (recurrence.rounds, recurrence.at);
@@ -52,7 +52,9 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
              duel forever."
         );
         cues.push(
-            Cue::new("endless-run", at, text).until(at + latency * 8).named(tr!("no decision")),
+            Cue::new(CueKind::EndlessRun, at, text)
+                .until(at + latency * 8)
+                .named(tr!("no decision")),
         );
     }
     cues
@@ -66,7 +68,7 @@ fn step_cue(step: &Step<Protocol>) -> Option<Cue> {
     let cue = match msg {
         Message::Prepare(ballot) => {
             let text = tr!("{name} starts ballot {ballot}, and asks the others for a promise.");
-            Cue::new("prepare", at, text).named(tr!("ballot {number}", number = ballot))
+            Cue::new(CueKind::Prepare, at, text).named(tr!("ballot {number}", number = ballot))
         }
         Message::Promise(ballot, vote) => {
             let report = match vote {
@@ -76,7 +78,7 @@ fn step_cue(step: &Step<Protocol>) -> Option<Cue> {
                 None => tr!("It has accepted no value yet.").to_owned(),
             };
             let text = tr!("{name} promises to reject every ballot below {ballot}.");
-            Cue::new("promise", at, sentences(&text, &report))
+            Cue::new(CueKind::Promise, at, sentences(&text, &report))
         }
         Message::Accept(ballot, value) => match paxos_state(&step.state)?.reported_vote() {
             Some((voted, _)) => {
@@ -84,19 +86,20 @@ fn step_cue(step: &Step<Protocol>) -> Option<Cue> {
                     "{name} must propose {value}, because the highest ballot in which its majority \
                      has accepted a value is ballot {voted}, with {value}."
                 );
-                let fact = fact("highest-vote", ballot).with("voted", voted).with("value", value);
-                Cue::new("adopt", at, text).stating(fact)
+                let fact =
+                    fact(FactKind::HighestVote, ballot).with("voted", voted).with("value", value);
+                Cue::new(CueKind::Adopt, at, text).stating(fact)
             }
             None => {
                 let text = tr!(
                     "No process in {name}'s majority has accepted a value, so {name} asks the \
                      others to accept its own value, {value}."
                 );
-                Cue::new("propose", at, text).stating(fact("no-vote-reported", ballot))
+                Cue::new(CueKind::Propose, at, text).stating(fact(FactKind::NoVoteReported, ballot))
             }
         },
         Message::Accepted(ballot, value) => {
-            Cue::new("accepted", at, tr!("{name} accepts {value} in ballot {ballot}."))
+            Cue::new(CueKind::Accepted, at, tr!("{name} accepts {value} in ballot {ballot}."))
         }
         Message::Nack(promised) => {
             let request = step.received.as_ref()?;
@@ -107,7 +110,7 @@ fn step_cue(step: &Step<Protocol>) -> Option<Cue> {
             let text =
                 tr!("{name} rejects ballot {ballot}, because it has promised the higher ballot \
                  {promised}.");
-            Cue::new("rejected", at, text).stating(fact("higher-promise", promised))
+            Cue::new(CueKind::Rejected, at, text).stating(fact(FactKind::HigherPromise, promised))
         }
         Message::Chosen(_) | Message::Query | Message::Alive => return None,
     };
@@ -121,7 +124,7 @@ fn choice_cause(Chosen { ballot, value, acceptors, .. }: Chosen) -> (String, Fac
         "{names} have accepted {value} in ballot {ballot}. They are a majority, so {value} is \
          chosen."
     );
-    (text, Fact::new("majority-accepted").with("value", value).with("ballot", ballot))
+    (text, Fact::new(FactKind::MajorityAccepted).with("value", value).with("ballot", ballot))
 }
 
 /// Explains an endless duel or a chosen value.
@@ -133,7 +136,7 @@ pub fn reason(report: &ReportInput<'_>, targets: &[Target]) -> Option<Reason> {
             name = marked(MIDDLE)
         );
         let at = report.run.record().record.recurrence.map_or(Time::ZERO, |it| it.at);
-        let fact = Fact::new("accepts-rejected").with("node", MIDDLE);
+        let fact = Fact::new(FactKind::AcceptsRejected).with("node", MIDDLE);
         return Some(Reason::new("endless-run", text, targets.to_vec()).stating(fact).rests_on(at));
     }
     let choice = chosen(report.run, report.now)?;

@@ -3,7 +3,7 @@
 use super::{EventKind, Record};
 use crate::kit::parts::text::series;
 use figure::names::node::marked;
-use figure::{Cause, Fact};
+use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 
@@ -16,7 +16,7 @@ impl Record {
         let ids: Vec<String> = nodes.iter().map(|node| node.to_string()).collect();
         let names = series(nodes.iter().map(marked).collect());
         let sentence = tr!("{names} has crashed." | "{names} have crashed." % nodes.len());
-        let cause = Cause::new(Fact::new("crashed").with("nodes", ids.join(",")), sentence);
+        let cause = Cause::new(Fact::new(FactKind::Crashed).with("nodes", ids.join(",")), sentence);
         (!nodes.is_empty()).then(|| crashes.fold(cause, |cause, crash| cause.rests_on(crash.at)))
     }
 
@@ -25,7 +25,7 @@ impl Record {
         let losses = self.losses_until(now);
         let sentence = tr!("The network has lost one message."
             | "The network has lost {count} messages." % losses.len());
-        let fact = Fact::new("messages-lost").with("count", losses.len());
+        let fact = Fact::new(FactKind::MessagesLost).with("count", losses.len());
         Some(Cause::new(fact, sentence).rests_on(*losses.last()?))
     }
 }

@@ -2,9 +2,9 @@
 
 use super::{EventKind, FirstMessage, Narrator, ObservableConsensus};
 use crate::kit::parts::text::list;
-use figure::Cue;
 use figure::names::node::marked;
 use figure::sentences;
+use figure::{Cue, CueKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::consensus::Note;
@@ -33,23 +33,27 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             let groups = blocked.components(NodeSet::first(count));
             match groups.iter().min_by_key(|group| group.len()) {
                 _ if !blocked.any() => {
-                    Cue::new("heal", *at, tr!("The network heals.")).named(tr!("healed"))
+                    Cue::new(CueKind::Heal, *at, tr!("The network heals.")).named(tr!("healed"))
                 }
                 Some(&side) if groups.len() > 1 && side.len() <= LISTED_MAX => {
                     let side = list(names, side);
                     let text = tr!("A partition separates {side} from the others.");
-                    Cue::new("partition", *at, text).named(tr!("partition"))
+                    Cue::new(CueKind::Partition, *at, text).named(tr!("partition"))
                 }
-                _ => Cue::new("links-cut", *at, tr!("Some links are cut, and lose every message."))
-                    .named(tr!("links cut")),
+                _ => Cue::new(
+                    CueKind::LinksCut,
+                    *at,
+                    tr!("Some links are cut, and lose every message."),
+                )
+                .named(tr!("links cut")),
             }
         });
         let pauses = record.pauses.iter().map(|&(at, node, is_paused)| {
             let name = marked(node);
             match is_paused {
-                true => Cue::new("pause", at, tr!("{name} is paused, and falls silent."))
+                true => Cue::new(CueKind::Pause, at, tr!("{name} is paused, and falls silent."))
                     .named(tr!("pause")),
-                false => Cue::new("resume", at, tr!("{name} resumes.")),
+                false => Cue::new(CueKind::Resume, at, tr!("{name} resumes.")),
             }
         });
         let cues = links.take(FAULTS_MAX).chain(pauses.take(FAULTS_MAX));
@@ -72,11 +76,11 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                         true => tr!("{name} crashes."),
                         false => tr!("{name} crashes, and sends nothing more."),
                     };
-                    faults.push(Cue::new("crash", at, text).named(tr!("crash")));
+                    faults.push(Cue::new(CueKind::Crash, at, text).named(tr!("crash")));
                 }
                 EventKind::Restarted if faults.len() < FAULTS_MAX => {
                     faults.push(Cue::new(
-                        "restart",
+                        CueKind::Restart,
                         at,
                         tr!("{name} restarts.", name = marked(node)),
                     ));
@@ -87,7 +91,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                     if at > Time::ZERO && rounds.len() < ROUNDS_MAX && is_undecided {
                         let (name, round) = (marked(node), self.round_name(round));
                         let text = tr!("No process has finished, and {name} begins {round}.");
-                        rounds.push(Cue::new("new-round", at, text).named(round).optional());
+                        rounds.push(Cue::new(CueKind::NewRound, at, text).named(round).optional());
                     }
                 }
                 _ => {}
@@ -101,12 +105,14 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let record = self.record();
         let Some((at, first, value)) = record.decisions(now).next() else { return Vec::new() };
         let text = self.decision_sentence(first, value);
-        let mut cues = vec![Cue::new("first-decision", at, text).named(tr!("first done"))];
+        let mut cues = vec![Cue::new(CueKind::FirstDecision, at, text).named(tr!("first done"))];
         let other = record.decisions(now).find(|(.., other)| self.shows_values && *other != value);
         if let Some((at, node, other)) = other {
             let contrast = tr!("That differs from {name}'s {value}.", name = marked(first));
             let text = sentences(&self.decision_sentence(node, other), &contrast);
-            cues.push(Cue::new("disagreement", at, text).named(tr!("different values")).outcome());
+            cues.push(
+                Cue::new(CueKind::Disagreement, at, text).named(tr!("different values")).outcome(),
+            );
         } else if let Some(last) = record.last_decision_time(now) {
             // A process that never decides may keep running until a later crash.
             let mut later =
@@ -122,7 +128,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
                 }
                 (false, false) => tr!("Every running honest process has now finished.").to_owned(),
             };
-            cues.push(Cue::new("all-decided", at, text).named(tr!("all done")).outcome());
+            cues.push(Cue::new(CueKind::AllDecided, at, text).named(tr!("all done")).outcome());
         }
         cues
     }

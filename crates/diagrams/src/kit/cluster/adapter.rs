@@ -4,20 +4,20 @@
 //! shared behaviour, or to both. An argument `at` bundles the parameters, the run and a time.
 
 use super::config::Run;
-use super::diagram::{ClusterDiagram, DrawContext};
+use super::diagram::{ClusterAt, ClusterDiagram, DrawContext};
 use super::legend::LEGEND;
 use super::menu;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
 use crate::kit::entry::base_entry;
-use figure::curves::{Measure, Sample};
-use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
+use crate::kit::query::Query;
+use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::names::node::marked;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Cue, Entry, Explanation, Frame, Gesture, Headline, LogLine, Mark, MenuItem, Metric,
-    Reason, TextAlternative, Verdict,
+    Account, Action, Cue, Entry, Frame, Gesture, LogLine, Mark, MenuItem, Metric, Objects,
+    TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -39,10 +39,14 @@ pub const fn entry<C: ClusterDiagram>(id: &'static str, number: u8) -> Entry {
 /// menus, gestures and text.
 pub struct ClusterAdapter<C> {
     monitor: ClusterMonitor,
-    diagram: C,
+    specific: C,
 }
 
 impl<C: ClusterDiagram> ClusterAdapter<C> {
+    fn cluster_at<'a>(&'a self, at: RunAt<'a, Self>) -> ClusterAt<'a, C> {
+        ClusterAt { params: at.params, run: at.run, report: self.report(at) }
+    }
+
     fn report<'a>(&'a self, at: RunAt<'a, Self>) -> ClusterReport<'a> {
         self.monitor.report(at.run, at.now)
     }
@@ -52,21 +56,14 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     const ENTRY: &'static Entry = C::ENTRY;
     type Params = C::Params;
     type Run = Run<C::Store>;
-    const MEASURE: Option<fn(&C::Params) -> Measure> = Some(C::measure);
+    const SAMPLING: Option<Sampling<Self>> = Some(Sampling {
+        measure: C::measure,
+        make_steady: C::make_steady,
+        sample: |plan| C::sample(plan.params, plan.inputs, plan.events),
+        prepare: C::prepare_sampled_run,
+    });
     /// The link keys of the sliders for latency, message loss and crashes.
     const CONDITIONS: &'static [&'static str] = &["lat", "scale", "loss", "crash"];
-
-    fn make_steady(params: &mut C::Params, inputs: &mut Vec<Input>) {
-        C::make_steady(params, inputs);
-    }
-
-    fn sample(plan: RunPlan<'_, Self>) -> Sample {
-        C::sample(plan.params, plan.inputs, plan.events)
-    }
-
-    fn prepare_sampled_run(shown: &C::Params, params: &mut C::Params, inputs: &mut Vec<Input>) {
-        C::prepare_sampled_run(shown, params, inputs);
-    }
 
     fn is_scripted(params: &C::Params) -> bool {
         C::config(params).clients.pace == super::param_groups::Pace::Manual
@@ -74,18 +71,6 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
 
     fn milestones(at: RunAt<'_, Self>) -> Vec<figure::Milestone> {
         super::milestones::milestones(at.run, at.now)
-    }
-
-    fn explanation(&self, at: RunAt<'_, Self>) -> Option<Explanation> {
-        self.diagram.explanation(at.params, at.run, &self.report(at))
-    }
-
-    fn narrate(&self, at: RunAt<'_, Self>) -> Vec<Cue> {
-        self.diagram.narrate(at.params, at.run, &self.report(at))
-    }
-
-    fn reason(&self, at: RunAt<'_, Self>, headline: &Headline) -> Option<Reason> {
-        self.diagram.reason_from_run(at.params, at.run, &self.report(at), headline)
     }
 
     fn depends_on_inputs(params: &C::Params) -> bool {
@@ -101,7 +86,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn new(params: &C::Params) -> Self {
-        Self { monitor: ClusterMonitor::new(C::config(params).servers), diagram: C::default() }
+        Self { monitor: ClusterMonitor::new(C::config(params).servers), specific: C::default() }
     }
 
     fn fingerprint(_params: &C::Params, run: &Run<C::Store>) -> Fingerprint {
@@ -137,27 +122,27 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         _run: &mut Run<C::Store>,
         events: u32,
     ) -> bool {
-        self.diagram.work_auxiliary(params, events)
+        self.specific.work_auxiliary(params, events)
     }
 
     fn work_items(&mut self, params: &C::Params) -> Option<&mut dyn WorkItems> {
-        self.diagram.work_items(params)
+        self.specific.work_items(params)
     }
 
     fn on_new_run(&mut self, params: &C::Params) {
         self.monitor = ClusterMonitor::new(C::config(params).servers);
-        self.diagram.on_new_run();
+        self.specific.on_new_run();
     }
 
     fn sync_to_playhead(&mut self, _params: &C::Params, run: &mut Run<C::Store>) {
         self.monitor.sync_to_playhead(run);
-        self.diagram.sync_to_playhead(run);
+        self.specific.sync_to_playhead(run);
     }
 
     fn check_run(&mut self, at: RunAt<'_, Self>, complete: bool) -> bool {
         let has_work = self.monitor.check_run(at.run, complete);
         let report = (complete && !has_work).then(|| self.monitor.report(at.run, Time::MAX));
-        self.diagram.on_checked(at.params, report.as_ref());
+        self.specific.on_checked(at.params, report.as_ref());
         has_work
     }
 
@@ -173,42 +158,110 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         C::intervention_label(Self::notation(params), &input.intervention)
     }
 
-    fn log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        self.monitor.log_lines(at.run, between)
+    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
+        let context = DrawContext { params: at.params, run: at.run, monitor: &mut self.monitor };
+        self.specific.draw(context, frame, scene);
     }
 
-    fn detail_log_lines(&self, at: RunAt<'_, Self>, between: (Time, Time)) -> Vec<LogLine> {
-        self.monitor.detail_log_lines(at.run, between)
+    fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        self.specific.outcome(self.cluster_at(at))
     }
 
-    fn describe(&self, at: RunAt<'_, Self>, target: &Target) -> Option<String> {
-        let description = self.diagram.describe(at.params, at.run, target);
-        description.or_else(|| self.monitor.describe(at.run, target))
+    fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
+        Box::new(Query { diagram: self, at })
     }
 
-    fn related_targets(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<Target> {
-        let mut related = self.diagram.related_targets(&self.report(at), target);
-        related.extend(self.monitor.related_targets(at.run, target));
+    fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
+        Box::new(Query { diagram: self, at })
+    }
+}
+
+impl<C: ClusterDiagram> Account for Query<'_, ClusterAdapter<C>> {
+    fn verdicts(&self) -> Vec<Verdict> {
+        self.diagram.specific.verdicts(self.diagram.cluster_at(self.at))
+    }
+
+    fn metrics(&self) -> Vec<Metric> {
+        self.diagram.specific.metrics(self.diagram.cluster_at(self.at))
+    }
+
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        self.diagram.specific.tasks(self.diagram.cluster_at(self.at))
+    }
+
+    fn colored_values(&self) -> Vec<figure::ColoredValue> {
+        let at = self.at;
+        let report = self.diagram.report(at);
+        let mut values = super::colored_values::at(report.operations(), at.now);
+        self.diagram.specific.recolor_values(&report, &mut values);
+        values
+    }
+
+    fn text_alternative(&self) -> TextAlternative {
+        let at = self.at;
+        let table = self.diagram.specific.text_alternative(at.params);
+        table.unwrap_or_else(|| self.diagram.monitor.text_alternative(at.run))
+    }
+
+    fn narrate(&self) -> Vec<Cue> {
+        self.diagram.specific.narrate(self.diagram.cluster_at(self.at))
+    }
+
+    fn marks(&self) -> Vec<Mark> {
+        self.diagram.report(self.at).marks()
+    }
+
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        self.diagram.monitor.log_lines(self.at.run, between)
+    }
+
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        self.diagram.monitor.detail_log_lines(self.at.run, between)
+    }
+
+    #[cfg(feature = "files")]
+    fn trace(&self, emit: &mut dyn FnMut(&figure::TraceEvent)) {
+        super::monitor::trace(self.at.run, emit);
+    }
+
+    #[cfg(feature = "files")]
+    fn history(&self) -> Vec<figure::HistoryEvent> {
+        self.diagram.monitor.history(self.at.run)
+    }
+}
+
+impl<C: ClusterDiagram> Objects for Query<'_, ClusterAdapter<C>> {
+    fn describe(&self, target: &Target) -> Option<String> {
+        let at = self.at;
+        let description = self.diagram.specific.describe(at.params, at.run, target);
+        description.or_else(|| self.diagram.monitor.describe(at.run, target))
+    }
+
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        let at = self.at;
+        let mut related = self.diagram.specific.related_targets(&self.diagram.report(at), target);
+        related.extend(self.diagram.monitor.related_targets(at.run, target));
         related
     }
 
-    fn time_jumps(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<TimeJump> {
-        let mut jumps = self.diagram.time_jumps(target);
-        jumps.extend(self.monitor.time_jumps(at.run, target));
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        let mut jumps = self.diagram.specific.time_jumps(target);
+        jumps.extend(self.diagram.monitor.time_jumps(self.at.run, target));
         jumps
     }
 
-    fn menu(&self, at: RunAt<'_, Self>, target: &Target) -> Vec<MenuItem> {
-        let mut items = self.diagram.menu(at.params, target);
+    fn menu(&self, target: &Target) -> Vec<MenuItem> {
+        let at = self.at;
+        let mut items = self.diagram.specific.menu(at.params, target);
         items.extend(C::server_commands(at.run, target).unwrap_or_default());
-        items.extend(self.monitor.menu(at.run, target));
+        items.extend(self.diagram.monitor.menu(at.run, target));
         if !C::HAS_PARTITION_BUTTON
-            && let Some(partition) = self.monitor.partition_button(at.run)
+            && let Some(partition) = self.diagram.monitor.partition_button(at.run)
         {
             menu::hide_button(&mut items, target, partition);
         }
         if !C::DRAWS_SERVERS {
-            let partition = menu::minority_partition_item(Self::notation(at.params));
+            let partition = menu::minority_partition_item(ClusterAdapter::<C>::notation(at.params));
             menu::hide_button(&mut items, target, partition);
         }
         for item in &mut items {
@@ -220,60 +273,15 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     /// Tries the diagram's own drag and loop gestures first, and then the loop that partitions.
-    fn gesture_action(&self, at: RunAt<'_, Self>, trail: &[Point]) -> Option<Action> {
-        if let Some(dragged) = self.diagram.drag_action(at.params, trail) {
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        let at = self.at;
+        if let Some(dragged) = self.diagram.specific.drag_action(at.params, trail) {
             return Some(dragged);
         }
-        let inside = self.monitor.servers_inside(trail);
-        let action = self.diagram.loop_action(at.params, inside).filter(|_| !inside.is_empty());
-        action.or_else(|| self.monitor.gesture_action(at.run, trail))
-    }
-
-    fn draw(&mut self, at: RunAt<'_, Self>, frame: Frame, scene: &mut Scene) {
-        let context = DrawContext { params: at.params, run: at.run, monitor: &mut self.monitor };
-        self.diagram.draw(context, frame, scene);
-    }
-
-    fn verdicts(&self, at: RunAt<'_, Self>) -> Vec<Verdict> {
-        self.diagram.verdicts(at.params, &self.report(at))
-    }
-
-    fn metrics(&self, at: RunAt<'_, Self>) -> Vec<Metric> {
-        self.diagram.metrics(at.params, &self.report(at))
-    }
-
-    fn headline(&self, at: RunAt<'_, Self>, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        self.diagram.headline(at.params, &self.report(at), verdicts, metrics)
-    }
-
-    fn tasks(&self, at: RunAt<'_, Self>) -> Vec<(&'static str, bool)> {
-        self.diagram.tasks(at.params, &self.report(at))
-    }
-
-    fn colored_values(&self, at: RunAt<'_, Self>) -> Vec<figure::ColoredValue> {
-        let report = self.report(at);
-        let mut values = super::colored_values::at(report.operations(), at.now);
-        self.diagram.recolor_values(&report, &mut values);
-        values
-    }
-
-    fn marks(&self, at: RunAt<'_, Self>) -> Vec<Mark> {
-        self.report(at).marks()
-    }
-
-    fn text_alternative(&self, at: RunAt<'_, Self>) -> TextAlternative {
-        let table = self.diagram.text_alternative(at.params);
-        table.unwrap_or_else(|| self.monitor.text_alternative(at.run))
-    }
-
-    #[cfg(feature = "files")]
-    fn trace(&self, at: RunAt<'_, Self>, emit: &mut dyn FnMut(&figure::TraceEvent)) {
-        super::monitor::trace(at.run, emit);
-    }
-
-    #[cfg(feature = "files")]
-    fn history(&self, at: RunAt<'_, Self>) -> Vec<figure::HistoryEvent> {
-        self.monitor.history(at.run)
+        let inside = self.diagram.monitor.servers_inside(trail);
+        let action =
+            self.diagram.specific.loop_action(at.params, inside).filter(|_| !inside.is_empty());
+        action.or_else(|| self.diagram.monitor.gesture_action(at.run, trail))
     }
 }
 

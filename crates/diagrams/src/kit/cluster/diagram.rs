@@ -13,7 +13,7 @@ use super::store::ObservableStore;
 use crate::kit::parts::text;
 use figure::curves::{Measure, Sample};
 #[cfg(doc)]
-use figure::diagram::Diagram;
+use figure::diagram::{Diagram, Sampling};
 use figure::diagram::{Preserved, TimeJump};
 use figure::work_items::WorkItems;
 use figure::{
@@ -63,24 +63,24 @@ pub trait ClusterDiagram: Default + 'static {
         let _ = (before, after);
     }
 
-    /// Returns the quantities on the sliders' curves. See [`Diagram::MEASURE`].
+    /// Returns the quantities on the sliders' curves. See [`Sampling::measure`].
     fn measure(params: &Self::Params) -> Measure {
         let _ = params;
         sample::request_measure()
     }
 
-    /// Turns a scenario into the one that is sampled. See [`Diagram::make_steady`].
+    /// Turns a scenario into the one that is sampled. See [`Sampling::make_steady`].
     fn make_steady(params: &mut Self::Params, inputs: &mut Vec<Input>) {
         sample::make_steady(Self::config(params).servers, params, inputs);
     }
 
-    /// Computes a sampled run. See [`Diagram::sample`].
+    /// Computes a sampled run. See [`Sampling::sample`].
     fn sample(params: &Self::Params, inputs: Vec<Input>, events: u64) -> Sample {
         let history = sample::history(&Self::config(params), inputs, events);
         history.map_or_else(Sample::new, |history| sample::request_shares(&history))
     }
 
-    /// Prepares a sampled run to be shown. See [`Diagram::prepare_sampled_run`].
+    /// Prepares a sampled run to be shown. See [`Sampling::prepare`].
     fn prepare_sampled_run(
         shown: &Self::Params,
         params: &mut Self::Params,
@@ -100,15 +100,9 @@ pub trait ClusterDiagram: Default + 'static {
             .or_else(|| report.explain_outranked_forgery())
     }
 
-    /// Returns the sentences that narrate the run. See [`Diagram::narrate`].
-    fn narrate(
-        &self,
-        params: &Self::Params,
-        run: &Run<Self::Store>,
-        report: &ClusterReport<'_>,
-    ) -> Vec<Cue> {
-        let _ = params;
-        Narrator::new(run, report).all()
+    /// Returns the sentences that narrate the run. See [`figure::Account::narrate`].
+    fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
+        Narrator::new(at.run, &at.report).all()
     }
 
     /// Returns the plain answer to "Why?". See [`Diagram::reason`].
@@ -136,15 +130,13 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Returns the verdicts on the checked properties.
-    fn verdicts(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Verdict> {
-        let _ = params;
-        report.verdicts()
+    fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
+        at.report.verdicts()
     }
 
     /// Returns the metrics.
-    fn metrics(&self, params: &Self::Params, report: &ClusterReport<'_>) -> Vec<Metric> {
-        let _ = params;
-        report.metrics()
+    fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
+        at.report.metrics()
     }
 
     /// Returns the main result, given the diagram's verdicts and metrics.
@@ -154,7 +146,15 @@ pub trait ClusterDiagram: Default + 'static {
         report: &ClusterReport<'_>,
         verdicts: &[Verdict],
         metrics: &[Metric],
-    ) -> Headline;
+    ) -> Headline {
+        let _ = (params, verdicts, metrics);
+        report.headline()
+    }
+
+    /// Decides the finding of the run. See [`Diagram::outcome`].
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(Separate(self, at))
+    }
 
     /// Changes the colours that the caption gives to values, if the picture has its own. At first,
     /// `values` has the newest value and the results of stale reads.
@@ -163,12 +163,8 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Returns the id of each task in the lesson, with true if the run has completed that task.
-    fn tasks(
-        &self,
-        params: &Self::Params,
-        report: &ClusterReport<'_>,
-    ) -> Vec<(&'static str, bool)> {
-        let _ = (params, report);
+    fn tasks(&self, at: ClusterAt<'_, Self>) -> Vec<(&'static str, bool)> {
+        let _ = at;
         Vec::new()
     }
 
@@ -231,7 +227,7 @@ pub trait ClusterDiagram: Default + 'static {
     }
 
     /// Returns the times associated with one of the diagram's own targets. See
-    /// [`Diagram::time_jumps`].
+    /// [`figure::Objects::time_jumps`].
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
         let _ = target;
         Vec::new()
@@ -284,6 +280,45 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 }
+
+/// The outcome of a diagram that decides each of its texts separately.
+struct Separate<'a, C: ClusterDiagram>(&'a C, ClusterAt<'a, C>);
+
+impl<C: ClusterDiagram> figure::Outcome for Separate<'_, C> {
+    fn headline(&self) -> Headline {
+        let Self(it, at) = *self;
+        it.headline(at.params, &at.report, &it.verdicts(at), &it.metrics(at))
+    }
+    fn moment(&self) -> Option<machine::Time> {
+        None
+    }
+    fn reason(&self) -> Option<Reason> {
+        let Self(it, at) = *self;
+        it.reason_from_run(at.params, at.run, &at.report, &self.headline())
+    }
+    fn explanation(&self) -> Option<Explanation> {
+        let Self(it, at) = *self;
+        it.explanation(at.params, at.run, &at.report)
+    }
+}
+
+/// A store's run up to one time, which is `report.now`.
+pub struct ClusterAt<'a, C: ClusterDiagram> {
+    /// The diagram's parameters.
+    pub params: &'a C::Params,
+    /// The run.
+    pub run: &'a Run<C::Store>,
+    /// The results of the run up to that time.
+    pub report: ClusterReport<'a>,
+}
+
+impl<C: ClusterDiagram> Clone for ClusterAt<'_, C> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<C: ClusterDiagram> Copy for ClusterAt<'_, C> {}
 
 /// The input for drawing a diagram of a replicated store.
 pub struct DrawContext<'a, C: ClusterDiagram> {

@@ -13,7 +13,7 @@ use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::{ids, text};
 use figure::run::Run as _;
-use figure::{Cue, Fact};
+use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Pace};
@@ -48,7 +48,7 @@ impl<'a> Narrator<'a> {
     /// Returns the cue for the start of the run.
     pub fn introduction(&self) -> Cue {
         let count = self.report.names.servers;
-        let cue = |text| Cue::new("introduction", Time::ZERO, text);
+        let cue = |text| Cue::new(CueKind::Introduction, Time::ZERO, text);
         let mut events = self.report.record.events.iter();
         match events.find(|event| matches!(event.kind, EventKind::BecameLeader(_))) {
             Some(first) => cue(tr!("One replica starts without a leader."
@@ -136,9 +136,11 @@ impl<'a> Narrator<'a> {
         let (client, at) = (self.name(operation.id.client), operation.invoked);
         let home = self.name(self.report.home(operation.id.client));
         let invocation = match operation.op {
-            Op::Read(key) => {
-                Cue::new("read", at, tr!("{client} asks {home} for {key}.", key = text::key(key)))
-            }
+            Op::Read(key) => Cue::new(
+                CueKind::Read,
+                at,
+                tr!("{client} asks {home} for {key}.", key = text::key(key)),
+            ),
             Op::Write(key, value) => {
                 let value = text::assignment(key, value);
                 let side = self.report.side_of(self.report.home(operation.id.client), at);
@@ -156,7 +158,7 @@ impl<'a> Narrator<'a> {
                     }
                     _ => tr!("{client} writes {value} through replica {home}."),
                 };
-                Cue::new("write", at, text)
+                Cue::new(CueKind::Write, at, text)
             }
         };
         let invocation = invocation.until(operation.ended.unwrap_or(at));
@@ -188,8 +190,9 @@ impl<'a> Narrator<'a> {
             value = text::assignment(key, value),
             holders = self.report.group(holders),
         );
-        let fact = Fact::new("majority-stored").with("node", leader).with("peers", ids(holders));
-        let cue = Cue::new("commit", at, text).stating(fact.with("value", value));
+        let fact =
+            Fact::new(FactKind::MajorityStored).with("node", leader).with("peers", ids(holders));
+        let cue = Cue::new(CueKind::Commit, at, text).stating(fact.with("value", value));
         Some(cue.until(write.ended?).outcome())
     }
 
@@ -200,25 +203,31 @@ impl<'a> Narrator<'a> {
             (Op::Read(key), Outcome::Read(value, _)) => {
                 let value = text::assignment(key, value);
                 if self.report.newer_value(operation).is_some() {
-                    ("stale-read", tr!("{client} gets the old value {value}."), tr!("stale read"))
+                    (
+                        CueKind::StaleRead,
+                        tr!("{client} gets the old value {value}."),
+                        tr!("stale read"),
+                    )
                 } else if self.report.is_forged(operation) {
-                    ("forged-read", tr!("{client} gets {value}."), tr!("forged read"))
+                    (CueKind::ForgedRead, tr!("{client} gets {value}."), tr!("forged read"))
                 } else {
-                    ("read-result", tr!("{client} gets {value}."), "")
+                    (CueKind::ReadResult, tr!("{client} gets {value}."), "")
                 }
             }
             (Op::Read(_), Outcome::Refused) => {
-                ("request-refused", tr!("{client}'s read is refused."), tr!("read refused"))
+                (CueKind::RequestRefused, tr!("{client}'s read is refused."), tr!("read refused"))
             }
             (Op::Write(..), Outcome::Refused) => {
-                ("request-refused", tr!("{client}'s write is refused."), tr!("write refused"))
+                (CueKind::RequestRefused, tr!("{client}'s write is refused."), tr!("write refused"))
             }
             (Op::Read(_), Outcome::Unknown) => {
-                ("request-timed-out", tr!("{client}'s read times out."), tr!("read timed out"))
+                (CueKind::RequestTimedOut, tr!("{client}'s read times out."), tr!("read timed out"))
             }
-            (Op::Write(..), Outcome::Unknown) => {
-                ("request-timed-out", tr!("{client}'s write times out."), tr!("write timed out"))
-            }
+            (Op::Write(..), Outcome::Unknown) => (
+                CueKind::RequestTimedOut,
+                tr!("{client}'s write times out."),
+                tr!("write timed out"),
+            ),
             _ => return None,
         };
         Some(Cue::new(kind, at, text).because(self.report.cause(operation)).named(name).outcome())

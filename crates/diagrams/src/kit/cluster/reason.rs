@@ -12,7 +12,7 @@ use super::record::EventKind;
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
 use crate::kit::parts::text::{list, name};
-use figure::{Cause, Fact, Headline, Reason, RunTarget, Tone, sentences};
+use figure::{Cause, Fact, FactKind, Headline, Reason, RunTarget, Tone, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Value};
@@ -59,7 +59,7 @@ impl ClusterReport<'_> {
     }
 
     /// Starts the fact of a cause about a request at the process `node`.
-    fn request_fact(&self, kind: &'static str, request: &ClientOperation, node: NodeId) -> Fact {
+    fn request_fact(&self, kind: FactKind, request: &ClientOperation, node: NodeId) -> Fact {
         let fact = Fact::new(kind).with("client", self.names.name(request.id.client));
         fact.with("operation", request.id.number).with("node", self.names.name(node))
     }

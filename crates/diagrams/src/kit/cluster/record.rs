@@ -7,6 +7,7 @@ mod requests;
 mod writer;
 
 use check::analysis::evidence::{Event, Ledger};
+use figure::CueKind;
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::Bit;
 use protocols::store::client::{ClientNote, Key, OpId, Value};
@@ -166,8 +167,8 @@ pub enum OneWay {
 /// messages of its own stores only.
 #[derive(Clone, Copy, Debug)]
 pub struct Notice {
-    /// The stable id of the kind of event, in kebab case.
-    pub kind: &'static str,
+    /// The kind of cue that narrates the event.
+    pub kind: CueKind,
     /// The event's numbers, keys and server ids.
     pub values: [u32; 2],
     wording: Wording,
@@ -178,7 +179,7 @@ type Wording = fn(&str, [u32; 2]) -> String;
 
 impl Notice {
     /// Creates an event from its kind, its values and their wording.
-    pub fn new(kind: &'static str, values: [u32; 2], wording: Wording) -> Self {
+    pub fn new(kind: CueKind, values: [u32; 2], wording: Wording) -> Self {
         Self { kind, values, wording }
     }
 
@@ -265,14 +266,14 @@ impl EventKind {
     }
 
     /// Returns the kind of the event's cue, if the narration may quote its line from the event log.
-    pub fn notable_kind(&self) -> Option<&'static str> {
+    pub fn notable_kind(&self) -> Option<CueKind> {
         Some(match self {
             Self::Truncated(notice) | Self::Notable(notice) => notice.kind,
-            Self::Decided(_) => "decision",
-            Self::Fenced(..) => "token-rejected",
-            Self::Expired(_) => "expiry",
-            Self::InSync(_) => "in-sync-set",
-            Self::Admin(_) => "administration",
+            Self::Decided(_) => CueKind::Decision,
+            Self::Fenced(..) => CueKind::TokenRejected,
+            Self::Expired(_) => CueKind::Expiry,
+            Self::InSync(_) => CueKind::InSyncSet,
+            Self::Admin(_) => CueKind::Administration,
             _ => return None,
         })
     }

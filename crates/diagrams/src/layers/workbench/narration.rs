@@ -9,12 +9,14 @@ use crate::layers::labels::{message_label, message_purpose};
 use crate::layers::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cause, Cue, Fact, Reason, RunTarget, Verdict, VerdictStatus, sentences};
+use figure::{
+    Cause, Cue, CueKind, Fact, FactKind, Reason, RunTarget, Verdict, VerdictStatus, sentences,
+};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Time};
 
 fn unsafe_setting(key: &str, sentence: &str) -> Cause {
-    Cause::new(Fact::new("unsafe-setting").with("key", key), sentence)
+    Cause::new(Fact::new(FactKind::UnsafeSetting).with("key", key), sentence)
 }
 
 impl Workbench<'_> {
@@ -27,7 +29,8 @@ impl Workbench<'_> {
         let opening =
             tr!("{count} process takes part."
                 | "{count} processes take part." % self.params.processes);
-        let mut cues = vec![Cue::new("start", Time::ZERO, opening).because(self.byzantine_cause())];
+        let mut cues =
+            vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
         for (first, msg) in narrator.first_messages(self.now) {
             let (name, label) = (marked(first.sender), message_label(msg));
             let text = sentences(&tr!("{name} sends “{label}”."), translate(message_purpose(msg)));
@@ -37,7 +40,7 @@ impl Workbench<'_> {
             let crash = events.find(|it| it.node == first.sender && it.kind == EventKind::Crashed);
             let limit = crash.map_or(first.due, |crash| crash.at.min(first.due));
             let at = if first.sent == Time::ZERO { limit / 3 } else { first.sent };
-            cues.push(Cue::new("first-message", at, text).until(first.due));
+            cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
         }
         cues.append(&mut narrator.event_cues(self.now));
         cues
@@ -128,7 +131,7 @@ impl Workbench<'_> {
             names = list(nodes)
         );
         (!nodes.is_empty())
-            .then(|| Cause::new(Fact::new("byzantine").with("nodes", ids(nodes)), sentence))
+            .then(|| Cause::new(Fact::new(FactKind::Byzantine).with("nodes", ids(nodes)), sentence))
     }
 
     /// Names those of `nodes` that are paused at `self.now`.
@@ -145,7 +148,7 @@ impl Workbench<'_> {
         let names = list(nodes);
         let sentence = tr!("{names} is still paused." | "{names} are still paused." % nodes.len());
         (!nodes.is_empty())
-            .then(|| Cause::new(Fact::new("paused").with("nodes", ids(nodes)), sentence))
+            .then(|| Cause::new(Fact::new(FactKind::Paused).with("nodes", ids(nodes)), sentence))
     }
 
     /// Reports a link from a running process to one of `nodes` that is cut at `self.now`.
@@ -156,6 +159,7 @@ impl Workbench<'_> {
         let is_cut = |to: &NodeId| running.iter().any(|from| links.is_blocked(from, *to));
         let nodes: NodeSet = nodes.iter().filter(is_cut).collect();
         let sentence = tr!("Some links to {names} are still cut.", names = list(nodes));
-        (!nodes.is_empty()).then(|| Cause::new(Fact::new("links-cut"), sentence).rests_on(*at))
+        (!nodes.is_empty())
+            .then(|| Cause::new(Fact::new(FactKind::LinksCut), sentence).rests_on(*at))
     }
 }

@@ -9,7 +9,7 @@ use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Conditions, Sample, Total, per_second};
 use crate::modes::target::ModesTarget;
-use figure::{Cause, Cue, Fact, Reason};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason};
 use i18n::tr;
 use machine::{Ratio, Time};
 
@@ -22,14 +22,14 @@ fn whole(thousandths: u64) -> u64 {
     (per_second(thousandths) + 0.5) as u64
 }
 
-fn fact(kind: &'static str, sample: &Sample) -> Fact {
+fn fact(kind: FactKind, sample: &Sample) -> Fact {
     Fact::new(kind).with("at", sample.at)
 }
 
 /// Returns the sentences that narrate the run up to `now`. Each lasts until the next.
 pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
     let (params, samples) = (run.params(), run.samples(now));
-    let mut cues = vec![Cue::new("introduction", Time::ZERO, introduction(params))];
+    let mut cues = vec![Cue::new(CueKind::Introduction, Time::ZERO, introduction(params))];
     let (mut is_reported_failing, mut was_breaker_open) = (false, false);
     for (index, pair) in samples.windows(2).enumerate() {
         let (before, sample) = (&pair[0], &pair[1]);
@@ -38,8 +38,8 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
             let text =
                 tr!("The circuit breaker opens, because too many calls have failed. It stops new \
                  requests.");
-            let cue = Cue::new("breaker-opens", sample.at, text).named(tr!("breaker opens"));
-            cues.push(cue.stating(fact("attempts-failed", sample)));
+            let cue = Cue::new(CueKind::BreakerOpens, sample.at, text).named(tr!("breaker opens"));
+            cues.push(cue.stating(fact(FactKind::AttemptsFailed, sample)));
         }
         was_breaker_open = sample.breaker_open;
         let so_far = &samples[..index + 2];
@@ -98,19 +98,27 @@ fn change_cue(params: &Load, before: Conditions, later: &[Sample]) -> Option<Cue
             true => tr!("The outage ends, but the server is still down."),
             false => tr!("The outage ends, and the delayed requests arrive together."),
         };
-        cue("outage-ends", text, tr!("outage ends"))
+        cue(CueKind::OutageEnds, text, tr!("outage ends"))
     } else if after.down && !before.down {
-        cue("crash", tr!("The server crashes, and loses its queue."), tr!("event" => "crash"))
+        cue(
+            CueKind::Crash,
+            tr!("The server crashes, and loses its queue."),
+            tr!("event" => "crash"),
+        )
     } else if before.down && !after.down {
-        cue("restart", tr!("The server restarts with an empty queue."), tr!("event" => "restart"))
+        cue(
+            CueKind::Restart,
+            tr!("The server restarts with an empty queue."),
+            tr!("event" => "restart"),
+        )
     } else if after.load != before.load {
         let text = tr!("The load changes to {count} request per second."
             | "The load changes to {count} requests per second." % whole(after.load));
-        cue("new-load", &text, tr!("new load"))
+        cue(CueKind::NewLoad, &text, tr!("new load"))
     } else if after.capacity != before.capacity {
         let text = tr!("The capacity changes to {count} request per second."
             | "The capacity changes to {count} requests per second." % whole(after.capacity));
-        cue("new-capacity", &text, tr!("new capacity"))
+        cue(CueKind::NewCapacity, &text, tr!("new capacity"))
     } else {
         None
     }
@@ -125,57 +133,68 @@ fn outage_cue(params: &Load, later: &[Sample]) -> Cue {
     let has =
         |total| overdue.last().is_some_and(|last| last.total(total) > overdue[0].total(total));
     if !has(Total::TimedOut) {
-        return Cue::new("outage", start.at, tr!("A network outage holds back all requests."));
+        return Cue::new(
+            CueKind::Outage,
+            start.at,
+            tr!("A network outage holds back all requests."),
+        );
     }
     let text = match has(Total::Retried) {
         true => tr!("A network outage holds back all requests, so clients time out and retry."),
         false => tr!("A network outage holds back all requests, so clients time out."),
     };
-    Cue::new("outage", start.at, text).stating(fact("held-past-timeout", start))
+    Cue::new(CueKind::Outage, start.at, text).stating(fact(FactKind::HeldPastTimeout, start))
 }
 
 /// The kind of a state, its sentence, and up to two recorded causes.
-type Diagnosis = (&'static str, &'static str, [Option<Cause>; 2]);
+type Diagnosis = (CueKind, &'static str, [Option<Cause>; 2]);
 
 /// Describes the state of the requests at the last of `samples`.
 fn diagnosis(params: &Load, samples: &[Sample]) -> Diagnosis {
     let last = &samples[samples.len() - 1];
     let only = |kind, sentence: &str| [Some(Cause::new(fact(kind, last), sentence)), None];
     if !last.conditions.is_reachable() {
-        let cause = only("unreachable", tr!("The clients cannot reach the server."));
-        ("unreachable", tr!("No request can succeed."), cause)
+        let cause = only(FactKind::Unreachable, tr!("The clients cannot reach the server."));
+        (CueKind::Unreachable, tr!("No request can succeed."), cause)
     } else if last.breaker_open {
         let sentence =
             tr!("The circuit breaker keeps them from the server, except for trial calls.");
-        ("requests-stopped", tr!("New requests fail at once."), only("breaker-stops", sentence))
+        (
+            CueKind::RequestsStopped,
+            tr!("New requests fail at once."),
+            only(FactKind::BreakerStops, sentence),
+        )
     } else if last.conditions.load == 0 {
         let text = if last.unfinished() > 0 && last.total(Total::Retried) > 0 {
             tr!("No new requests arrive. Only retries of earlier requests can add to the queue.")
         } else {
             tr!("No new requests arrive.")
         };
-        ("requests-paused", text, [None, None])
+        (CueKind::RequestsPaused, text, [None, None])
     } else if last.is_failing() {
         failure_diagnosis(params, samples)
     } else if !sample::has_recent(samples, Total::Succeeded) {
-        ("no-success", tr!("No request has succeeded in the last second."), [None, None])
+        (CueKind::NoSuccess, tr!("No request has succeeded in the last second."), [None, None])
     } else if last.has_many_retrying(params) {
         let text =
             tr!("Some requests succeed. Many other clients have had no answer yet, and are still \
              retrying.");
-        ("clients-retrying", text, [None, None])
+        (CueKind::ClientsRetrying, text, [None, None])
     } else {
         let cause = if !last.has_backlog(params) {
-            only("short-queue", tr!("The queue is short enough for answers to come in time."))
+            only(
+                FactKind::ShortQueue,
+                tr!("The queue is short enough for answers to come in time."),
+            )
         } else if params.order == QueueOrder::Newest {
             let sentence =
                 tr!("The server takes the newest request first, so a backlog does not delay it.");
-            only("newest-first", sentence)
+            only(FactKind::NewestFirst, sentence)
         } else {
             let text = tr!("Requests still succeed, but the server has a long queue.");
-            return ("requests-succeed", text, [None, None]);
+            return (CueKind::RequestsSucceed, text, [None, None]);
         };
-        ("requests-succeed", tr!("Requests succeed."), cause)
+        (CueKind::RequestsSucceed, tr!("Requests succeed."), cause)
     }
 }
 
@@ -189,33 +208,36 @@ fn failure_diagnosis(params: &Load, samples: &[Sample]) -> Diagnosis {
         params.order == QueueOrder::Oldest && last.has_backlog(params) && has(Total::Late);
     let symptom = if is_late {
         cause(
-            "long-queue",
+            FactKind::LongQueue,
             tr!("The queue is so long that answers come after the clients' timeout."),
         )
     } else if has(Total::Rejected) {
-        cause("queue-full", tr!("The server has discarded requests from a full queue."))
+        cause(FactKind::QueueFull, tr!("The server has discarded requests from a full queue."))
     } else if has(Total::Late) {
-        cause("late-answers", tr!("Answers arrive after the clients' timeout."))
+        cause(FactKind::LateAnswers, tr!("Answers arrive after the clients' timeout."))
     } else {
         None
     };
     let pressure = if symptom.is_none() {
         None
     } else if sample::has_collapsed(samples, params) {
-        cause("contention", tr!("The waiting requests cost the server most of its capacity."))
+        cause(
+            FactKind::Contention,
+            tr!("The waiting requests cost the server most of its capacity."),
+        )
     } else if sample::is_overloaded(samples, params) {
-        cause("overloaded", tr!("The server cannot keep up with the new requests."))
+        cause(FactKind::Overloaded, tr!("The server cannot keep up with the new requests."))
     } else if is_late && has(Total::Retried) {
-        cause("retries", tr!("The clients retry, and their retries add to the queue."))
+        cause(FactKind::Retries, tr!("The clients retry, and their retries add to the queue."))
     } else {
         None
     };
-    ("requests-fail", tr!("Requests fail."), [symptom, pressure])
+    (CueKind::RequestsFail, tr!("Requests fail."), [symptom, pressure])
 }
 
 /// Returns the plain answer to "Why?".
 pub fn reason(run: &LoadRun, now: Time) -> Reason {
     let (kind, text, causes) = diagnosis(run.params(), run.samples(now));
     let targets = vec![ModesTarget::Queue.into(), ModesTarget::Curve("goodput").into()];
-    causes.into_iter().fold(Reason::new(kind, text, targets), Reason::because)
+    causes.into_iter().fold(Reason::new(kind.id(), text, targets), Reason::because)
 }

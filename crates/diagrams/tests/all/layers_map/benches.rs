@@ -134,7 +134,7 @@ impl Trial {
         if let Some(warning) = warnings.find(|it| !["sched", "how"].contains(&it.key.as_str())) {
             return Err(format!("{link} warns: {}", warning.message));
         }
-        match promises.iter().find(|promise| !keeps_promise(figure.as_mut(), **promise)) {
+        match promises.iter().find(|promise| !keeps_promise(&mut figure, **promise)) {
             Some(promise) => Err(format!("{link} breaks {promise:?}")),
             None => Ok(()),
         }
@@ -178,10 +178,9 @@ impl Trial {
     }
 }
 
-fn keeps_promise(figure: &mut dyn Figure, promise: Promise) -> bool {
-    let metric = |figure: &dyn Figure, id| {
-        figure.report().metrics.into_iter().find(|it| it.id == id).expect(id)
-    };
+fn keeps_promise(figure: &mut Figure, promise: Promise) -> bool {
+    let metric =
+        |figure: &Figure, id| figure.report().metrics.into_iter().find(|it| it.id == id).expect(id);
     match promise {
         Verdict(id) => status(figure, id) == Holds,
         Unrefuted(id) => status(figure, id) != Violated,

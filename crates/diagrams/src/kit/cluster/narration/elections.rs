@@ -3,7 +3,7 @@
 use super::Narrator;
 use crate::kit::cluster::ids;
 use crate::kit::cluster::record::{EventKind, RecordedEvent};
-use figure::{Cue, Fact};
+use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::store::reason::Reason;
@@ -65,15 +65,16 @@ impl Narrator<'_> {
                 voters = self.report.group(voters),
                 name = self.name(candidate),
             );
-            let fact = Fact::new("log-behind").with("node", candidate).with("peers", ids(voters));
-            cues.push(Cue::new("vote-refused", at, text).stating(fact));
+            let fact =
+                Fact::new(FactKind::LogBehind).with("node", candidate).with("peers", ids(voters));
+            cues.push(Cue::new(CueKind::VoteRefused, at, text).stating(fact));
         }
         cues
     }
 
     fn candidacy(&self, event: &RecordedEvent, term: u32, later: &[RecordedEvent]) -> Cue {
         let text = tr!("{name} asks for votes to lead term {term}.", name = self.name(event.node));
-        let cue = Cue::new("candidacy", event.at, text);
+        let cue = Cue::new(CueKind::Candidacy, event.at, text);
         let is_own_victory =
             |it: &&RecordedEvent| it.node == event.node && it.kind == EventKind::BecameLeader(term);
         if let Some(won) = later.iter().find(is_own_victory) {
@@ -88,7 +89,7 @@ impl Narrator<'_> {
     fn election_won(&self, event: &RecordedEvent, term: u32) -> Cue {
         let (at, name) = (event.at, self.name(event.node));
         let text = tr!("{name} wins a majority of the votes, and leads term {term}.");
-        let cue = Cue::new("elected", at, text).named(tr!("{name} elected"));
+        let cue = Cue::new(CueKind::Elected, at, text).named(tr!("{name} elected"));
         // After a heal, the outcome is that the replicas catch up.
         let is_healing = self.report.record.heals.iter().any(|&(healed, converged)| {
             healed <= at && converged.is_some_and(|converged| at < converged)
@@ -98,13 +99,14 @@ impl Narrator<'_> {
 
     fn step_down(&self, event: &RecordedEvent) -> Cue {
         let name = self.name(event.node);
-        let cue = |text| Cue::new("step-down", event.at, text).named(tr!("{name} steps down"));
+        let cue =
+            |text| Cue::new(CueKind::StepDown, event.at, text).named(tr!("{name} steps down"));
         let fact = |kind, peers| Fact::new(kind).with("node", event.node).with("peers", ids(peers));
         if let EventKind::Deposed(by, term) = event.kind {
             let text =
                 tr!("{name} steps down, because {other} has a higher term.", other = self.name(by));
             return cue(text)
-                .stating(fact("higher-term", NodeSet::from_iter([by])).with("term", term));
+                .stating(fact(FactKind::HigherTerm, NodeSet::from_iter([by])).with("term", term));
         }
         let heard = self.reasons_of(event).find_map(|reason| match reason {
             Reason::NoQuorum(heard) => Some(heard),
@@ -112,7 +114,7 @@ impl Narrator<'_> {
         });
         match heard {
             Some(heard) => cue(tr!("{name} steps down, because too few replicas have replied."))
-                .stating(fact("no-quorum", heard)),
+                .stating(fact(FactKind::NoQuorum, heard)),
             None => cue(tr!("{name} steps down.")),
         }
     }

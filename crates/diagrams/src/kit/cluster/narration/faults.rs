@@ -4,7 +4,7 @@ use super::Narrator;
 use crate::kit::cluster::analysis::connectivity_at;
 use crate::kit::cluster::record::{Connectivity, EventKind, OneWay, RecordedEvent};
 use crate::kit::cluster::text;
-use figure::Cue;
+use figure::{Cue, CueKind};
 use i18n::tr;
 
 impl Narrator<'_> {
@@ -35,7 +35,7 @@ impl Narrator<'_> {
                 } else {
                     tr!("The running replicas have caught up with each other's state at the heal.")
                 };
-                cues.push(Cue::new("converged", at.max(healed), text).outcome());
+                cues.push(Cue::new(CueKind::Converged, at.max(healed), text).outcome());
             }
         }
         cues.extend(record.events.iter().filter_map(|event| self.process_fault(event)));
@@ -47,7 +47,9 @@ impl Narrator<'_> {
         let cue = |kind, text: &str, name| Cue::new(kind, network.at, text).named(name);
         let (partition, link_down) = (tr!("partition"), tr!("link down"));
         match (network.one_way, &network.components[..]) {
-            _ if !network.is_partitioned => cue("heal", tr!("The partition heals."), tr!("healed")),
+            _ if !network.is_partitioned => {
+                cue(CueKind::Heal, tr!("The partition heals."), tr!("healed"))
+            }
             (Some(OneWay::Only(from, to)), _) => {
                 let text = tr!(
                     "A one-way partition blocks messages from {from} to {to}. The other direction \
@@ -55,20 +57,28 @@ impl Narrator<'_> {
                     from = list(from),
                     to = list(to),
                 );
-                cue("one-way-partition", &text, partition)
+                cue(CueKind::OneWayPartition, &text, partition)
             }
             (Some(OneWay::Mixed), _) => {
                 let text = tr!("Some links are down, and some of them in only one direction.");
-                cue("one-way-partition", text, link_down)
+                cue(CueKind::OneWayPartition, text, link_down)
             }
-            (None, &[_]) => cue("links-down", tr!("Some links are down."), link_down),
+            (None, &[_]) => cue(CueKind::LinksDown, tr!("Some links are down."), link_down),
             (None, &[larger, smaller]) => {
                 let (larger, smaller) = (list(larger), list(smaller));
-                cue("partition", &tr!("A partition separates {smaller} from {larger}."), partition)
+                cue(
+                    CueKind::Partition,
+                    &tr!("A partition separates {smaller} from {larger}."),
+                    partition,
+                )
             }
             (None, sides) => {
                 let groups = text::groups(self.report.names, sides);
-                cue("partition", &tr!("A partition separates these groups: {groups}."), partition)
+                cue(
+                    CueKind::Partition,
+                    &tr!("A partition separates these groups: {groups}."),
+                    partition,
+                )
             }
         }
     }
@@ -78,19 +88,27 @@ impl Narrator<'_> {
         let cue = |kind, text: String, label: String| Cue::new(kind, event.at, text).named(label);
         Some(match event.kind {
             EventKind::Crashed if self.report.leader_before(event.at) == Some(event.node) => {
-                cue("crash", tr!("Leader {name} crashes."), tr!("{name} crashes"))
+                cue(CueKind::Crash, tr!("Leader {name} crashes."), tr!("{name} crashes"))
             }
-            EventKind::Crashed => cue("crash", tr!("{name} crashes."), tr!("{name} crashes")),
+            EventKind::Crashed => {
+                cue(CueKind::Crash, tr!("{name} crashes."), tr!("{name} crashes"))
+            }
             EventKind::Restarted(false) => {
-                cue("restart", tr!("{name} restarts from its disk."), tr!("{name} restarts"))
+                cue(CueKind::Restart, tr!("{name} restarts from its disk."), tr!("{name} restarts"))
             }
-            EventKind::Restarted(true) => {
-                cue("restart", tr!("{name} restarts with an empty disk."), tr!("{name} restarts"))
+            EventKind::Restarted(true) => cue(
+                CueKind::Restart,
+                tr!("{name} restarts with an empty disk."),
+                tr!("{name} restarts"),
+            ),
+            EventKind::Paused => cue(
+                CueKind::Pause,
+                tr!("{name} pauses, and its messages wait."),
+                tr!("{name} pauses"),
+            ),
+            EventKind::Resumed => {
+                cue(CueKind::Resume, tr!("{name} resumes."), tr!("{name} resumes"))
             }
-            EventKind::Paused => {
-                cue("pause", tr!("{name} pauses, and its messages wait."), tr!("{name} pauses"))
-            }
-            EventKind::Resumed => cue("resume", tr!("{name} resumes."), tr!("{name} resumes")),
             _ => return None,
         })
     }

@@ -5,7 +5,7 @@ use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
 use crate::kit::cluster::record::{Circumstance, Failure, Fault, Hop};
 use crate::kit::cluster::report::ClusterReport;
 use crate::kit::cluster::text;
-use figure::{Cause, Fact};
+use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::reason::Obstacle;
@@ -25,7 +25,7 @@ impl ClusterReport<'_> {
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
         let Failure { at, node, circumstance, .. } = failure;
         let name = self.name(node);
-        let state = |(kind, sentence): (&'static str, String), peers: NodeSet| {
+        let state = |(kind, sentence): (FactKind, String), peers: NodeSet| {
             let fact = self.request_fact(kind, request, node);
             recorded(
                 if peers.is_empty() { fact } else { fact.with("peers", ids(peers)) },
@@ -43,9 +43,11 @@ impl ClusterReport<'_> {
         let nobody = NodeSet::default();
         match circumstance {
             Circumstance::Crashed => {
-                state(("server-crashed", tr!("{name} crashed before it answered.")), nobody)
+                state((FactKind::ServerCrashed, tr!("{name} crashed before it answered.")), nobody)
             }
-            Circumstance::Paused => state(("server-paused", tr!("{name} was paused.")), nobody),
+            Circumstance::Paused => {
+                state((FactKind::ServerPaused, tr!("{name} was paused.")), nobody)
+            }
             Circumstance::InFlight(hop) => {
                 let to = self.name(hop.to);
                 let sentence = if hop.is_answer {
@@ -53,12 +55,13 @@ impl ClusterReport<'_> {
                 } else {
                     tr!("The request was still on its way from {name} to {to}.")
                 };
-                about_hop("in-flight", hop, sentence)
+                about_hop(FactKind::InFlight, hop, sentence)
             }
             Circumstance::Lost(hop, reason) => {
                 let sentence = describe_loss(&name, &self.name(hop.to), hop.is_answer, reason);
                 about_hop(
-                    ["request-blocked", "receiver-down", "request-lost"][class(reason)],
+                    [FactKind::RequestBlocked, FactKind::ReceiverDown, FactKind::RequestLost]
+                        [class(reason)],
                     hop,
                     sentence,
                 )
@@ -68,7 +71,7 @@ impl ClusterReport<'_> {
                 if !self.has_leaders && node == self.home(request.id.client) =>
             {
                 let sentence = tr!("{name} held no valid lease, and knew no other holder.");
-                state(("no-lease", sentence), nobody)
+                state((FactKind::NoLease, sentence), nobody)
             }
             Circumstance::Obstacle(obstacle, fault) => {
                 let peers = match obstacle {
@@ -113,7 +116,7 @@ impl ClusterReport<'_> {
             tr!("Only {names} is running, which is not a majority."
                 | "Only {names} are running, which is not a majority." % count)
         };
-        let fact = Fact::new("no-majority").with("node", node).with("peers", ids(running));
+        let fact = Fact::new(FactKind::NoMajority).with("node", node).with("peers", ids(running));
         Some(recorded(fact, at, sentence))
     }
 }
@@ -139,76 +142,86 @@ fn describe_loss(from: &str, to: &str, is_answer: bool, reason: LossReason) -> S
 }
 
 /// Returns the kind and the sentence of the fault that kept `count` servers from replying.
-fn describe_fault(fault: Fault, peers: &str, count: usize) -> (&'static str, String) {
+fn describe_fault(fault: Fault, peers: &str, count: usize) -> (FactKind, String) {
     match fault {
         Fault::Lost(LossReason::Cut) => {
-            ("peers-blocked", tr!("The partition blocked messages to or from {peers}."))
+            (FactKind::PeersBlocked, tr!("The partition blocked messages to or from {peers}."))
         }
         Fault::Lost(LossReason::Down) => {
-            ("peers-down", tr!("{peers} was down." | "{peers} were down." % count))
+            (FactKind::PeersDown, tr!("{peers} was down." | "{peers} were down." % count))
         }
-        Fault::Lost(_) => ("messages-lost", tr!("Messages to or from {peers} were lost.")),
+        Fault::Lost(_) => (FactKind::MessagesLost, tr!("Messages to or from {peers} were lost.")),
         Fault::Paused => {
-            ("peers-paused", tr!("{peers} was paused." | "{peers} were paused." % count))
+            (FactKind::PeersPaused, tr!("{peers} was paused." | "{peers} were paused." % count))
         }
     }
 }
 
 /// Returns the kind and the sentence of an obstacle at the server `name`.
-fn describe_obstacle(obstacle: Obstacle, name: &str, peers: &str) -> (&'static str, String) {
+fn describe_obstacle(obstacle: Obstacle, name: &str, peers: &str) -> (FactKind, String) {
     match obstacle {
-        Obstacle::NoLeader(_) => ("no-leader", tr!("{name} knew no leader.")),
-        Obstacle::NotLeader => {
-            ("not-leader", tr!("The request was forwarded to {name}, which was not the leader."))
-        }
-        Obstacle::SteppedDown => {
-            ("lost-leadership", tr!("Leader {name} stepped down while the request was waiting."))
-        }
-        Obstacle::Transfer => {
-            ("transfer", tr!("{name} accepted no writes while it transferred its leadership."))
-        }
-        Obstacle::TooFewReplies(_) => {
-            ("too-few-replies", tr!("{name} had too few replies, and was waiting for {peers}."))
-        }
+        Obstacle::NoLeader(_) => (FactKind::NoLeader, tr!("{name} knew no leader.")),
+        Obstacle::NotLeader => (
+            FactKind::NotLeader,
+            tr!("The request was forwarded to {name}, which was not the leader."),
+        ),
+        Obstacle::SteppedDown => (
+            FactKind::LostLeadership,
+            tr!("Leader {name} stepped down while the request was waiting."),
+        ),
+        Obstacle::Transfer => (
+            FactKind::Transfer,
+            tr!("{name} accepted no writes while it transferred its leadership."),
+        ),
+        Obstacle::TooFewReplies(_) => (
+            FactKind::TooFewReplies,
+            tr!("{name} had too few replies, and was waiting for {peers}."),
+        ),
         Obstacle::Suspects(_) => (
-            "suspected",
+            FactKind::Suspected,
             tr!("{name} suspected {peers}, which left too few replicas for a quorum."),
         ),
         Obstacle::SuspectsMaster(_) => {
-            ("master-silent", tr!("{name} had not heard from the record's master, {peers}."))
+            (FactKind::MasterSilent, tr!("{name} had not heard from the record's master, {peers}."))
         }
         Obstacle::TooFewInSync => {
-            ("too-few-in-sync", tr!("According to {name}, too few replicas were in sync."))
+            (FactKind::TooFewInSync, tr!("According to {name}, too few replicas were in sync."))
         }
-        Obstacle::NoLease => ("no-lease", tr!("{name} held no valid lease.")),
+        Obstacle::NoLease => (FactKind::NoLease, tr!("{name} held no valid lease.")),
         Obstacle::Fenced(token) => {
-            ("fenced", tr!("The storage has rejected the old token {token}."))
+            (FactKind::Fenced, tr!("The storage has rejected the old token {token}."))
         }
-        Obstacle::Behind => {
-            ("behind", tr!("{name} had not caught up with the data that the request needs."))
+        Obstacle::Behind => (
+            FactKind::Behind,
+            tr!("{name} had not caught up with the data that the request needs."),
+        ),
+        Obstacle::Unconfirmed => (
+            FactKind::Unconfirmed,
+            tr!("{name} could not confirm that its data was recent enough."),
+        ),
+        Obstacle::Compacted => {
+            (FactKind::Compacted, tr!("{name} no longer had the read's snapshot."))
         }
-        Obstacle::Unconfirmed => {
-            ("unconfirmed", tr!("{name} could not confirm that its data was recent enough."))
-        }
-        Obstacle::Compacted => ("compacted", tr!("{name} no longer had the read's snapshot.")),
         Obstacle::NotWriter => {
-            ("not-writer", tr!("Only one replica accepts writes, and it is not {name}."))
+            (FactKind::NotWriter, tr!("Only one replica accepts writes, and it is not {name}."))
         }
         Obstacle::Inconclusive => {
-            ("inconclusive", tr!("{name} found no value that enough replicas confirmed."))
+            (FactKind::Inconclusive, tr!("{name} found no value that enough replicas confirmed."))
         }
-        Obstacle::Aborted => ("aborted", tr!("Recovery aborted the command of {name}.")),
-        Obstacle::MinorityMode => ("minority-mode", tr!("{name} was in degraded mode.")),
-        Obstacle::RecoveryMode => ("recovery-mode", tr!("{name} was still in recovery mode.")),
+        Obstacle::Aborted => (FactKind::Aborted, tr!("Recovery aborted the command of {name}.")),
+        Obstacle::MinorityMode => (FactKind::MinorityMode, tr!("{name} was in degraded mode.")),
+        Obstacle::RecoveryMode => {
+            (FactKind::RecoveryMode, tr!("{name} was still in recovery mode."))
+        }
         Obstacle::Breaker => {
-            ("breaker-open", tr!("A circuit breaker in front of {name} stopped the call."))
+            (FactKind::BreakerOpen, tr!("A circuit breaker in front of {name} stopped the call."))
         }
-        Obstacle::Shed => ("load-shed", tr!("Too many calls to {name} were in flight.")),
+        Obstacle::Shed => (FactKind::LoadShed, tr!("Too many calls to {name} were in flight.")),
         Obstacle::OverBudget => {
-            ("retry-budget", tr!("The budget for retries to {name} was spent."))
+            (FactKind::RetryBudget, tr!("The budget for retries to {name} was spent."))
         }
         Obstacle::ServiceDown => {
-            ("service-down", tr!("A service on the request's path was down.").to_owned())
+            (FactKind::ServiceDown, tr!("A service on the request's path was down.").to_owned())
         }
     }
 }

@@ -6,7 +6,7 @@ use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
 use crate::kit::cluster::record::{Connectivity, EventKind, Origin, RecordedEvent};
 use crate::kit::cluster::report::ClusterReport;
 use crate::kit::cluster::text;
-use figure::{Cause, Fact};
+use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Value};
@@ -49,14 +49,14 @@ impl ClusterReport<'_> {
             Some(recorded(fact, origin.at, sentence.to_owned()))
         };
         if origin.source == Source::Forged {
-            return state("forged", tr!("A Byzantine replica forged this value."));
+            return state(FactKind::Forged, tr!("A Byzantine replica forged this value."));
         }
         let (_, new) = self.newer_value(read)?;
         let replicas = match origin.source {
-            Source::Cache => return state("cached", tr!("The answer came from a cache.")),
+            Source::Cache => return state(FactKind::Cached, tr!("The answer came from a cache.")),
             Source::Snapshot => {
                 return state(
-                    "snapshot",
+                    FactKind::Snapshot,
                     tr!("The answer came from the client's earlier snapshot."),
                 );
             }
@@ -78,15 +78,15 @@ impl ClusterReport<'_> {
             let (_, old_stamp) = self.timestamp(case.old)?;
             let sentence =
                 tr!("The write {new} got a lower timestamp, and the replicas keep the higher one.");
-            return state("lower-timestamp", at, sentence).filter(|_| stamp < old_stamp);
+            return state(FactKind::LowerTimestamp, at, sentence).filter(|_| stamp < old_stamp);
         }
         if let Some(at) = self.repetition(case) {
             let sentence = tr!("A retry of {old} was executed again, and overwrote {new}.");
-            return state("retry-overwrote", at, sentence);
+            return state(FactKind::RetryOverwrote, at, sentence);
         }
         let mut lost = self.record.lost_writes.iter();
         let (at, ..) = lost.find(|(at, id, _)| *id == new_write.id && *at <= origin.at)?;
-        state("write-lost", *at, tr!("The store had lost the acknowledged write {new}."))
+        state(FactKind::WriteLost, *at, tr!("The store had lost the acknowledged write {new}."))
     }
 
     /// Returns the cause that the answering replicas lacked the new value. If the record leaves
@@ -97,7 +97,7 @@ impl ClusterReport<'_> {
         let state = |kind, sentence| {
             recorded(self.values_fact(kind, case).with("peers", ids(replicas)), origin.at, sentence)
         };
-        let answered_by = || state("answered-by", tr!("The answer came from {names}."));
+        let answered_by = || state(FactKind::AnsweredBy, tr!("The answer came from {names}."));
         if !self.is_never_replaced(case) {
             return Some(answered_by());
         }
@@ -111,18 +111,21 @@ impl ClusterReport<'_> {
         let was_separated = separates(first)
             && changes.all(|it| it.at <= first.at || it.at > origin.at || separates(it));
         Some(if was_separated {
-            let cause = state("missed-write", tr!("The answer came from {names}."));
+            let cause = state(FactKind::MissedWrite, tr!("The answer came from {names}."));
             let sentence = tr!("The write {new} could not cross the partition.");
-            joined(cause, Some(state("partitioned", sentence).rests_on(first.at)))
+            joined(cause, Some(state(FactKind::Partitioned, sentence).rests_on(first.at)))
         } else if matches!(read.outcome, Some(Outcome::Read(_, 2..))) {
             // A sibling of the old value may be a later write, which has replaced the new value.
             answered_by()
         } else if matches!(origin.source, Source::Replies(_)) {
             // A sloppy quorum can have fallback replicas, which were never sent the write.
             let sentence = tr!("The read used the quorum of {names}, which did not store {new}.");
-            state("missed-write", sentence)
+            state(FactKind::MissedWrite, sentence)
         } else {
-            state("missed-write", tr!("The answer came from {names}, which had not applied {new}."))
+            state(
+                FactKind::MissedWrite,
+                tr!("The answer came from {names}, which had not applied {new}."),
+            )
         })
     }
 
@@ -174,7 +177,7 @@ impl ClusterReport<'_> {
         })
     }
 
-    fn values_fact(&self, kind: &'static str, case: OldRead<'_>) -> Fact {
+    fn values_fact(&self, kind: FactKind, case: OldRead<'_>) -> Fact {
         let fact = self.request_fact(kind, case.read, case.origin.node);
         fact.with("value", case.old).with("newer", case.new)
     }

@@ -10,6 +10,7 @@ use super::{
     SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, Op, OpId, Value};
@@ -355,52 +356,58 @@ impl ObservableStore for Dynamo {
         Some(EventKind::Routine(match *note {
             Note::Suspected { server } => {
                 return Some(EventKind::Notable(notice(
-                    "suspicion",
+                    CueKind::Suspicion,
                     server.0,
                     0,
                     |name, [peer, _]| tr!("{name} suspects {peer}", peer = text::server(peer)),
                 )));
             }
             Note::SiblingsFound { key, siblings } => {
-                notice("siblings", key, siblings, |name, [key, count]| {
+                notice(CueKind::Siblings, key, siblings, |name, [key, count]| {
                     let key = text::key(key as Key);
                     tr!("{name} holds {count} conflicting value of {key}"
                         | "{name} holds {count} conflicting values of {key}" % count)
                 })
             }
             Note::Merged { key, siblings } => {
-                notice("merge", key, siblings, |name, [key, count]| {
+                notice(CueKind::Merge, key, siblings, |name, [key, count]| {
                     let key = text::key(key as Key);
                     tr!("{name} replaces {count} value of {key}"
                         | "{name} replaces {count} values of {key}" % count)
                 })
             }
             Note::ReadRepaired { key, replica } => {
-                notice("read-repair", key, replica.0, |name, values| {
+                notice(CueKind::ReadRepair, key, replica.0, |name, values| {
                     let (key, peer) = key_and_server(values);
                     tr!("{name} repairs {key} at {peer}")
                 })
             }
-            Note::HintStored { owner, key } => notice("hint", key, owner.0, |name, values| {
-                let (key, peer) = key_and_server(values);
-                tr!("{name} stores a hint of {key} for {peer}")
-            }),
+            Note::HintStored { owner, key } => {
+                notice(CueKind::Hint, key, owner.0, |name, values| {
+                    let (key, peer) = key_and_server(values);
+                    tr!("{name} stores a hint of {key} for {peer}")
+                })
+            }
             Note::HintRefused { owner, .. } => {
-                notice("hint-refused", owner.0, 0, |name, [peer, _]| {
+                notice(CueKind::HintRefused, owner.0, 0, |name, [peer, _]| {
                     tr!("{name} has no room for a hint for {peer}", peer = text::server(peer))
                 })
             }
-            Note::HandedOff { owner, key } => notice("handoff", key, owner.0, |name, values| {
-                let (key, peer) = key_and_server(values);
-                tr!("{name} hands off {key} to {peer}")
-            }),
-            Note::AntiEntropySynced { partner, keys } => {
-                notice("anti-entropy", partner.0, keys, describe_sync)
+            Note::HandedOff { owner, key } => {
+                notice(CueKind::Handoff, key, owner.0, |name, values| {
+                    let (key, peer) = key_and_server(values);
+                    tr!("{name} hands off {key} to {peer}")
+                })
             }
-            Note::CounterLost { key, .. } => notice("counter-lost", key, 0, |name, [key, _]| {
-                let key = text::key(key as Key);
-                tr!("{name} has lost its disk and reused version numbers of {key}")
-            }),
+            Note::AntiEntropySynced { partner, keys } => {
+                notice(CueKind::AntiEntropy, partner.0, keys, describe_sync)
+            }
+            Note::CounterLost { key, .. } => {
+                notice(CueKind::CounterLost, key, 0, |name, [key, _]| {
+                    let key = text::key(key as Key);
+                    tr!("{name} has lost its disk and reused version numbers of {key}")
+                })
+            }
             Note::SiblingsRead { op, values } => return Some(EventKind::Siblings(op, values)),
             Note::Unsuspected { .. } | Note::Refused { .. } => return None,
         }))

@@ -8,6 +8,7 @@ use super::{
     ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::{CueKind, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::OpId;
@@ -62,17 +63,17 @@ impl ObservableStore for EPaxos {
     fn event_kind(note: &Note) -> Option<EventKind> {
         let routine = |kind, wording| EventKind::Routine(Notice::new(kind, [0; 2], wording));
         Some(match note {
-            Note::Committed { fast: true, .. } => {
-                routine("fast-path", |name, _| tr!("{name} commits a command on the fast path"))
-            }
-            Note::Committed { fast: false, .. } => {
-                routine("slow-path", |name, _| tr!("{name} commits a command on the slow path"))
-            }
-            Note::StartedRecovery(_) => {
-                routine("recovery", |name, _| tr!("{name} starts to recover an unfinished command"))
-            }
+            Note::Committed { fast: true, .. } => routine(CueKind::FastPath, |name, _| {
+                tr!("{name} commits a command on the fast path")
+            }),
+            Note::Committed { fast: false, .. } => routine(CueKind::SlowPath, |name, _| {
+                tr!("{name} commits a command on the slow path")
+            }),
+            Note::StartedRecovery(_) => routine(CueKind::Recovery, |name, _| {
+                tr!("{name} starts to recover an unfinished command")
+            }),
             Note::Reproposed(_) => {
-                EventKind::Notable(Notice::new("reproposal", [0; 2], |name, _| {
+                EventKind::Notable(Notice::new(CueKind::Reproposal, [0; 2], |name, _| {
                     tr!("{name} proposes a command again after recovery aborted it")
                 }))
             }
@@ -82,7 +83,7 @@ impl ObservableStore for EPaxos {
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Committed { fast, .. } = note else { return None };
-        Some(figure::Fact::new("commit").with("path", if *fast { "fast" } else { "slow" }))
+        Some(figure::Fact::new(FactKind::Commit).with("path", if *fast { "fast" } else { "slow" }))
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {

@@ -8,6 +8,7 @@ use super::{
     ObservableStore, Role, SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId};
@@ -154,27 +155,33 @@ impl ObservableStore for IsrLog {
         let notable =
             |kind, values, wording| EventKind::Notable(Notice::new(kind, values, wording));
         Some(match *note {
-            Note::Elected { leader, epoch, unclean: false } => {
-                notable("clean-election", [leader.0.into(), epoch], |name, [leader, epoch]| {
+            Note::Elected { leader, epoch, unclean: false } => notable(
+                CueKind::CleanElection,
+                [leader.0.into(), epoch],
+                |name, [leader, epoch]| {
                     tr!("{name} elects {leader} for epoch {epoch}", leader = text::server(leader))
-                })
-            }
-            Note::Elected { leader, epoch, unclean: true } => {
-                notable("unclean-election", [leader.0.into(), epoch], |name, [leader, epoch]| {
+                },
+            ),
+            Note::Elected { leader, epoch, unclean: true } => notable(
+                CueKind::UncleanElection,
+                [leader.0.into(), epoch],
+                |name, [leader, epoch]| {
                     let leader = text::server(leader);
                     tr!("{name} elects {leader} for epoch {epoch}, in an unclean election")
-                })
-            }
-            Note::Offline => notable("offline", [0; 2], |name, _| {
+                },
+            ),
+            Note::Offline => notable(CueKind::Offline, [0; 2], |name, _| {
                 tr!("{name} finds no replica that it may elect")
             }),
             Note::InSync(members) => EventKind::InSync(members),
-            Note::Truncated(count) => {
-                EventKind::Truncated(Notice::new("truncation", [count, 0], |name, [count, _]| {
+            Note::Truncated(count) => EventKind::Truncated(Notice::new(
+                CueKind::Truncation,
+                [count, 0],
+                |name, [count, _]| {
                     tr!("{name} truncates its log by {count} entry"
                         | "{name} truncates its log by {count} entries" % count)
-                }))
-            }
+                },
+            )),
         })
     }
 

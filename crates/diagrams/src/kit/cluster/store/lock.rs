@@ -10,6 +10,7 @@ use super::{
 };
 use crate::kit::cluster::text;
 use check::analysis::evidence::{self, Event};
+use figure::CueKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Op, OpId};
@@ -161,18 +162,22 @@ impl ObservableStore for Lock {
     fn event_kind(note: &Note) -> Option<EventKind> {
         let notice = |kind, epoch, wording| Notice::new(kind, [epoch, 0], wording);
         Some(EventKind::Notable(match *note {
-            Note::Ended(epoch) => notice("lock-expire", epoch, |name, [epoch, _]| {
+            Note::Ended(epoch) => notice(CueKind::LockExpire, epoch, |name, [epoch, _]| {
                 tr!("{name} lets the lease with token {epoch} expire")
             }),
-            Note::Returned(epoch) => notice("lock-return", epoch, |name, [epoch, _]| {
+            Note::Returned(epoch) => notice(CueKind::LockReturn, epoch, |name, [epoch, _]| {
                 tr!("{name} learns that the lock with token {epoch} was released")
             }),
-            Note::StartedRelying(epoch) => notice("lock-acquire", epoch, |name, [epoch, _]| {
-                tr!("{name} acquires the lock with token {epoch}")
-            }),
-            Note::StoppedRelying(epoch) => notice("lock-release", epoch, |name, [epoch, _]| {
-                tr!("{name} gives up the lock with token {epoch}")
-            }),
+            Note::StartedRelying(epoch) => {
+                notice(CueKind::LockAcquire, epoch, |name, [epoch, _]| {
+                    tr!("{name} acquires the lock with token {epoch}")
+                })
+            }
+            Note::StoppedRelying(epoch) => {
+                notice(CueKind::LockRelease, epoch, |name, [epoch, _]| {
+                    tr!("{name} gives up the lock with token {epoch}")
+                })
+            }
             Note::Fenced(epoch, id) => return Some(EventKind::Fenced(epoch, id)),
             Note::Granted(..) | Note::Acted { .. } => return None,
         }))

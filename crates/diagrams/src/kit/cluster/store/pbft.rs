@@ -5,6 +5,7 @@ use super::{
     ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::NodeId;
 use protocols::byzantine::pbft::{Message, Pbft, State};
@@ -77,7 +78,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
     fn event_kind(note: &Note) -> Option<EventKind> {
         match note {
             Note::EnteredRound(view) => Some(EventKind::Notable(Notice::new(
-                "view-change",
+                CueKind::ViewChange,
                 [*view, 0],
                 |name, [view, _]| tr!("{name} changes to view {view}"),
             ))),

@@ -5,6 +5,7 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, Op, OpId};
@@ -80,7 +81,7 @@ impl ObservableStore for Pnuts {
     fn event_kind(note: &Note) -> Option<EventKind> {
         let Note::HandedOver { key, to } = *note else { return None };
         Some(EventKind::Notable(Notice::new(
-            "new-master",
+            CueKind::NewMaster,
             [key.into(), to.0.into()],
             |name, [key, to]| {
                 let (key, master) = (text::key(key as Key), text::server(to));

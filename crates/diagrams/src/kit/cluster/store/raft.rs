@@ -10,7 +10,7 @@ use crate::kit::cluster::raft_admin::change_label;
 use crate::kit::cluster::text::{self, register};
 use crate::kit::parts::text::series;
 use check::analysis::evidence::Event;
-use figure::sentences;
+use figure::{CueKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, OpId};
@@ -321,17 +321,17 @@ impl ObservableStore for Raft {
             Note::Deposed { by, term } => EventKind::Deposed(*by, *term),
             Note::Admin(note) => EventKind::Admin(*note),
             Note::StartedPreVote { term } => {
-                EventKind::Notable(notice("pre-vote", term, |name, [term, _]| {
+                EventKind::Notable(notice(CueKind::PreVote, term, |name, [term, _]| {
                     tr!("{name} starts a pre-vote for term {term}")
                 }))
             }
             Note::Truncated { from } => {
-                EventKind::Truncated(notice("truncation", from, |name, [from, _]| {
+                EventKind::Truncated(notice(CueKind::Truncation, from, |name, [from, _]| {
                     tr!("{name} truncates its log from entry {from}")
                 }))
             }
             Note::InstalledSnapshot { index } => {
-                EventKind::Notable(notice("snapshot", index, |name, [index, _]| {
+                EventKind::Notable(notice(CueKind::Snapshot, index, |name, [index, _]| {
                     tr!("{name} installs a snapshot up to entry {index}")
                 }))
             }

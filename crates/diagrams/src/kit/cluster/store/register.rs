@@ -5,6 +5,7 @@ use super::{
     SHOWN_KEY, ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, Op, OpId};
@@ -152,15 +153,15 @@ impl ObservableStore for Abd {
     fn event_kind(note: &Note) -> Option<EventKind> {
         Some(EventKind::Notable(match note {
             Note::ReadForgery(forgery) => return Some(EventKind::ReadForgery(*forgery)),
-            Note::Refused(_) => Notice::new("single-writer", [0; 2], |name, _| {
+            Note::Refused(_) => Notice::new(CueKind::SingleWriter, [0; 2], |name, _| {
                 tr!("{name} refuses a write: only one replica accepts writes")
             }),
             Note::WritesBack { copy, .. } => {
-                Notice::new("write-back", [copy.value, 0], |name, [value, _]| {
+                Notice::new(CueKind::WriteBack, [copy.value, 0], |name, [value, _]| {
                     tr!("{name} writes back {value} before it replies", value = text::value(value))
                 })
             }
-            Note::Inconclusive(_) => Notice::new("inconclusive", [0; 2], |name, _| {
+            Note::Inconclusive(_) => Notice::new(CueKind::Inconclusive, [0; 2], |name, _| {
                 tr!("{name} finds no value that enough replicas confirm")
             }),
         }))

@@ -13,6 +13,7 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
+use figure::CueKind;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Op, OpId};
@@ -164,17 +165,17 @@ impl ObservableStore for Services {
             Note::Store(0, note) => return Levels::event_kind(note),
             Note::Store(..) => return None,
             Note::Hit(index) => {
-                EventKind::Routine(notice("cache-hit", index, |name, [number, _]| {
+                EventKind::Routine(notice(CueKind::CacheHit, index, |name, [number, _]| {
                     tr!("{name} answers from cache {number}")
                 }))
             }
             Note::Failed(index) => {
-                EventKind::Routine(notice("service-error", index, |name, [number, _]| {
+                EventKind::Routine(notice(CueKind::ServiceError, index, |name, [number, _]| {
                     tr!("{name} receives an error from service {number}")
                 }))
             }
             Note::Degraded(index) => {
-                EventKind::Notable(notice("cache-fallback", index, |name, [number, _]| {
+                EventKind::Notable(notice(CueKind::CacheFallback, index, |name, [number, _]| {
                     tr!("{name} answers from cache {number}: degraded, may be stale")
                 }))
             }

@@ -8,7 +8,7 @@ use super::phases::{Obstacle, Period};
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO};
 use crate::layers::workbench::{Workbench, ids, list};
 use figure::names::node::marked;
-use figure::{Cause, Fact, Reason};
+use figure::{Cause, Fact, FactKind, Reason};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Bit;
@@ -20,7 +20,7 @@ pub fn obstacle_cause(blocked: &[Period]) -> Option<Cause> {
         Obstacle::Pause => ("pause", tr!("The coordinator is paused.")),
         Obstacle::Partition => ("partition", tr!("The link to the coordinator is cut.")),
     };
-    let fact = Fact::new("coordinator-unreachable").with("nodes", ids(nodes_of(blocked)));
+    let fact = Fact::new(FactKind::CoordinatorUnreachable).with("nodes", ids(nodes_of(blocked)));
     Some(Cause::new(fact.with("fault", obstacle), sentence).rests_on(blocked[0].start))
 }
 
@@ -30,7 +30,7 @@ impl Workbench<'_> {
         let (name, no_voters) = (marked(node), self.voters(NO, at));
         if value == COMMIT {
             let sentence = tr!("Every participant has voted yes.");
-            return Cause::new(Fact::new("all-voted-yes"), sentence).rests_on(at);
+            return Cause::new(Fact::new(FactKind::AllVotedYes), sentence).rests_on(at);
         }
         if let Some(&(voted, _)) = self.votes(NO).first().filter(|_| !no_voters.is_empty()) {
             let sentence = tr!(
@@ -38,7 +38,7 @@ impl Workbench<'_> {
                     | "{names} have voted no, so the transaction cannot commit." % no_voters.len(),
                 names = list(no_voters)
             );
-            let fact = Fact::new("voted-no").with("nodes", ids(no_voters));
+            let fact = Fact::new(FactKind::VotedNo).with("nodes", ids(no_voters));
             return Cause::new(fact, sentence).rests_on(voted);
         }
         let sentence = if node == COORDINATOR {
@@ -46,7 +46,7 @@ impl Workbench<'_> {
         } else {
             tr!("{name} timed out while it waited for the request to prepare.")
         };
-        Cause::new(Fact::new("timed-out").with("node", node), sentence).rests_on(at)
+        Cause::new(Fact::new(FactKind::TimedOut).with("node", node), sentence).rests_on(at)
     }
 
     /// Adds the cause of a wait or of the outcome to an answer that states the result.

@@ -7,8 +7,8 @@ use crate::kit::agreement::EventKind;
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::layers::setup::STEP;
 use crate::layers::workbench::{Workbench, list};
-use figure::Cue;
 use figure::names::node::marked;
+use figure::{Cue, CueKind};
 use i18n::tr;
 use machine::Time;
 
@@ -27,7 +27,7 @@ impl Workbench<'_> {
                     - 1,
             name = marked(COORDINATOR)
         );
-        let opening = Cue::new("prepare", Time::ZERO, opening).until(STEP);
+        let opening = Cue::new(CueKind::Prepare, Time::ZERO, opening).until(STEP);
         let mut cues = vec![opening.named(tr!("message" => "prepare"))];
         if let Some(&(at, _)) = self.votes(YES).first() {
             let voters = self.voters(YES, at);
@@ -37,7 +37,7 @@ impl Workbench<'_> {
                         % voters.len(),
                 names = list(voters)
             );
-            cues.push(Cue::new("yes-votes", at, text).until(at + STEP).named(tr!("votes")));
+            cues.push(Cue::new(CueKind::YesVotes, at, text).until(at + STEP).named(tr!("votes")));
         }
         if let Some(&(at, _)) = self.votes(NO).first() {
             let voters = self.voters(NO, at);
@@ -45,7 +45,7 @@ impl Workbench<'_> {
                 "{names} votes no and aborts." | "{names} vote no and abort." % voters.len(),
                 names = list(voters)
             );
-            cues.push(Cue::new("no-votes", at, text).until(at + STEP));
+            cues.push(Cue::new(CueKind::NoVotes, at, text).until(at + STEP));
         }
         let disruptions = self.narrator().disruption_cues(self.now);
         let mut cues = [cues, self.fault_cues(), disruptions].concat();
@@ -58,8 +58,8 @@ impl Workbench<'_> {
         let events = self.narrator().record().events_until(self.now).iter();
         let cues = events.filter_map(|event| {
             let (at, name) = (event.at, marked(event.node));
-            let crash = |text| Cue::new("crash", at, text).named(tr!("crash"));
-            let restart = |text| Cue::new("restart", at, text).named(tr!("restart"));
+            let crash = |text| Cue::new(CueKind::Crash, at, text).named(tr!("crash"));
+            let restart = |text| Cue::new(CueKind::Restart, at, text).named(tr!("restart"));
             Some(match (&event.kind, event.node == COORDINATOR) {
                 (EventKind::Crashed, true) => crash(tr!("The coordinator {name} crashes.")),
                 (EventKind::Crashed, false) => crash(tr!("The participant {name} crashes.")),
@@ -96,7 +96,7 @@ impl Workbench<'_> {
                        own."
                     % count)
         };
-        let cue = Cue::new("blocked", at, text).until(at + STEP * 4).named(tr!("blocked"));
+        let cue = Cue::new(CueKind::Blocked, at, text).until(at + STEP * 4).named(tr!("blocked"));
         let cause = obstacle_cause(&blocked)?;
         // One simultaneous cue is joined with this one. Several are too long, and are displaced.
         Some(match others.iter().filter(|other| other.at == at).count() {
@@ -117,7 +117,8 @@ impl Workbench<'_> {
             } else {
                 tr!("The coordinator sends “abort”.")
             };
-            let cue = Cue::new("decision", at, text).because(Some(self.decision_cause(decision)));
+            let cue =
+                Cue::new(CueKind::Decision, at, text).because(Some(self.decision_cause(decision)));
             cues.push(cue.until(at + STEP).named(tr!("decision")));
         }
         if let Some((last, (.., value))) =
@@ -131,7 +132,9 @@ impl Workbench<'_> {
             } else {
                 (tr!("Every running process has now aborted."), tr!("aborted"))
             };
-            cues.push(Cue::new("all-decided", at.unwrap_or(last), text).named(name).outcome());
+            cues.push(
+                Cue::new(CueKind::AllDecided, at.unwrap_or(last), text).named(name).outcome(),
+            );
         }
         cues
     }

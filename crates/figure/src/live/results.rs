@@ -1,0 +1,170 @@
+//! The texts and the measurements that a figure reports about its run.
+
+use super::Figure;
+use super::script::Plan;
+use crate::{Account, Clock, InterventionRecord, LogLine, Mark, MarkKind, Narration, Outcome};
+#[cfg(feature = "files")]
+use crate::{HistoryEvent, TraceEvent};
+use crate::{Reason, Report, TextAlternative, VerdictStatus};
+use i18n::tr;
+use machine::Time;
+
+/// The longest time at the start of a run in which its system counts as starting up.
+const START_UP_MAX: Time = Time::s(1);
+
+impl Figure {
+    /// Returns the account of the run up to the playhead.
+    pub(super) fn account(&self) -> Box<dyn Account + '_> {
+        self.instance.account(self.now())
+    }
+
+    /// Returns the timeline marks of the computed part of the run, in time order.
+    pub(super) fn marks(&self) -> Vec<Mark> {
+        let whole = self.instance.computed_until();
+        let mut marks = self.instance.account(whole).marks();
+        for verdict in self.instance.account(whole).verdicts() {
+            if let Some(at) = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated) {
+                marks.push(Mark { at, kind: MarkKind::Verdict, label: verdict.label });
+            }
+        }
+        marks.extend(self.instance.intervention_marks(whole));
+        machine::sort_by_key(&mut marks, |mark| mark.at);
+        marks
+    }
+
+    /// Returns a good time for a static image of the computed run. That is shortly after the first
+    /// violation, or else past the middle, when a fault has usually occurred and is not yet over.
+    ///
+    /// The picture may still be almost empty at the start of the run. A violation there yields to a
+    /// later time that shows a violation too, unless a fault or an intervention precedes it.
+    pub fn representative_time(&self) -> Time {
+        let (end, marks) = (self.end(), self.marks());
+        let one_percent = Time::us(end.as_us() / 100);
+        let is_cause =
+            |mark: &&Mark| matches!(mark.kind, MarkKind::Cut | MarkKind::Crash | MarkKind::Act);
+        let start_up = (one_percent * 20).min(START_UP_MAX);
+        let earliest = marks.iter().find(is_cause).map_or(start_up, |mark| mark.at.min(start_up));
+        let mut violations = marks.iter().filter(|mark| mark.kind == MarkKind::Verdict);
+        let first = violations.clone().next().filter(|_| !self.entry().keeps_violations);
+        let violation = violations.find(|mark| mark.at >= earliest).or(first);
+        let time = violation.map_or(one_percent * 55, |mark| mark.at + one_percent * 2);
+        // Between two steps, a picture is in motion.
+        let nearest_step = Time::s((time + Time::ms(500)).as_us() / Time::s(1).as_us());
+        end.min(if matches!(self.entry().clock, Clock::Steps(_)) { nearest_step } else { time })
+    }
+
+    /// Returns the verdicts, metrics and task progress at the playhead, and the timeline marks.
+    pub fn report(&self) -> Report {
+        let (account, outcome) = (self.account(), self.instance.outcome(self.now()));
+        let headline = match &self.plan {
+            Some(plan) => plan.result(outcome.headline(), self.now()),
+            None => outcome.headline(),
+        };
+        let is_resting = self.is_judged && outcome.moment() == Some(self.now());
+        let explain = |outcome: &dyn Outcome| match &self.plan {
+            Some(plan) => plan.explanation(outcome),
+            None => outcome.explanation(),
+        };
+        // The cure for the reader's change stays on offer during playback.
+        let explanation = if is_resting {
+            explain(&*outcome)
+        } else {
+            let at = self.plan.as_ref().map_or(self.computed_until(), |plan| plan.outcome_at);
+            self.is_adjusted.then(|| explain(&*self.instance.outcome(at))).flatten()
+        };
+        // A run that counts steps can always be continued by the reader.
+        let is_over =
+            self.entry.clock == Clock::Time && self.is_checked && self.now() >= self.end();
+        self.names.in_report(Report {
+            headline: if is_over { headline.at_end() } else { headline },
+            caption: is_resting.then(|| outcome.caption()),
+            explanation,
+            note: self
+                .is_sampled
+                .then_some(tr!("This is one of the runs that were sampled for the chart.")),
+            earlier_outcome: self
+                .plan
+                .as_ref()
+                .filter(|_| self.script.is_some())
+                .and_then(Plan::earlier_outcome),
+            values: account.colored_values(),
+            verdicts: account.verdicts(),
+            metrics: account.metrics(),
+            tasks: account.tasks(),
+            marks: self.marks(),
+        })
+    }
+
+    /// Returns the narration of the computed part of the run. It does not depend on the playhead.
+    pub fn narration(&self) -> Narration {
+        let whole = self.instance.computed_until();
+        let mut cues = self.instance.account(whole).narrate();
+        for cue in &mut cues {
+            self.names.apply(&mut cue.text);
+            self.names.apply(&mut cue.name);
+        }
+        Narration::new(cues, self.instance.known_end().unwrap_or(whole))
+    }
+
+    /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.
+    pub fn reason(&self) -> Option<Reason> {
+        let reason = self.instance.outcome(self.now()).reason()?;
+        Some(Reason { text: self.names.applied(reason.text), ..reason })
+    }
+
+    /// Returns the event log lines since the previous call, oldest first. After a forward
+    /// [`step`](Figure::step), the lines also cover routine events such as message arrivals.
+    pub fn take_log_lines(&mut self) -> Vec<LogLine> {
+        let (from, until) = (self.logged_until, self.now());
+        self.logged_until = until;
+        let is_new = |at: Time| at > from && at <= until;
+        let mut lines = self.account().log_lines((from, until));
+        if let Some(step) = self.last_step.take() {
+            let routine = self.account().detail_log_lines((step.after, until));
+            lines.extend(routine.into_iter().filter(|line| !step.earlier_lines.contains(line)));
+        }
+        for InterventionRecord { at, label, .. } in self.instance.ineffective_inputs() {
+            if is_new(at) {
+                lines.push(LogLine::new(at, tr!("not possible then: {label}")));
+            }
+        }
+        if from < until {
+            for verdict in self.instance.account(self.now()).verdicts() {
+                if let Some(at) = verdict.since.filter(|at| is_new(*at)) {
+                    lines.push(LogLine::new(
+                        at,
+                        tr!(
+                            "{name}: {meaning}",
+                            name = verdict.label,
+                            meaning = verdict.explanation
+                        ),
+                    ));
+                }
+            }
+        }
+        machine::sort_by_key(&mut lines, |line| line.at);
+        lines.dedup();
+        lines.iter_mut().for_each(|line| self.names.apply(&mut line.text));
+        lines
+    }
+
+    /// Returns the content of the picture as a table, for assistive technology.
+    pub fn text_alternative(&self) -> TextAlternative {
+        match self.sliders.enlarged_curve().filter(|_| self.shows_curve) {
+            Some((curves, curve)) => curves.table(curve, &curves.enlarged_series(curve)),
+            None => self.names.in_table(self.account().text_alternative()),
+        }
+    }
+
+    /// Calls `each` for every event of the trace, in order. Live figures in a page do not use it.
+    #[cfg(feature = "files")]
+    pub fn trace(&self, each: &mut dyn FnMut(&TraceEvent)) {
+        self.account().trace(each);
+    }
+
+    /// Returns the clients' register history in order. It is empty if the diagram has no registers.
+    #[cfg(feature = "files")]
+    pub fn history(&self) -> Vec<HistoryEvent> {
+        self.account().history()
+    }
+}

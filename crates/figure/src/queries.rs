@@ -1,0 +1,104 @@
+//! The three groups of questions that a [`Diagram`](crate::diagram::Diagram) answers about its run
+//! up to a given time.
+
+use crate::diagram::TimeJump;
+use crate::{Action, Cue, Explanation, Headline, LogLine, Mark, MenuItem, Metric, Reason};
+#[cfg(feature = "files")]
+use crate::{HistoryEvent, TraceEvent};
+use crate::{TextAlternative, Verdict};
+use machine::Time;
+use scene::{Point, Target};
+
+/// The words for a run's *finding*: what has happened, to whom, and with which numbers.
+///
+/// An implementation holds its diagram's enum `Finding`, and decides nothing itself. The texts
+/// therefore describe the same event. They name only objects that the main picture shows.
+pub trait Outcome {
+    /// Returns the main result.
+    fn headline(&self) -> Headline;
+    /// Returns the time at which the picture shows the finding completely, unless the finding is
+    /// that nothing has happened yet. The finding at that time must have the same moment.
+    fn moment(&self) -> Option<Time>;
+    /// Returns the plain answer to "Why?".
+    fn reason(&self) -> Option<Reason>;
+    /// Returns the setting that has caused the finding, with its cure, if there is one.
+    fn explanation(&self) -> Option<Explanation> {
+        None
+    }
+    /// Returns the caption for the picture at the finding's [moment](Self::moment).
+    fn caption(&self) -> String {
+        self.explanation().map_or_else(|| self.headline().sentence, |it| it.cause)
+    }
+}
+
+/// The record of a run: its checks, its measurements and its events.
+pub trait Account {
+    /// Returns the verdict of each checked property.
+    fn verdicts(&self) -> Vec<Verdict>;
+    /// Returns the metrics.
+    fn metrics(&self) -> Vec<Metric>;
+    /// Returns the id of each task in the diagram's lesson, with true if the run has completed that
+    /// task.
+    fn tasks(&self) -> Vec<(&'static str, bool)> {
+        Vec::new()
+    }
+    /// Returns the values that have a colour in the picture.
+    fn colored_values(&self) -> Vec<crate::ColoredValue> {
+        Vec::new()
+    }
+    /// Returns the content of the picture as a table, for assistive technology.
+    fn text_alternative(&self) -> TextAlternative;
+    /// Returns the sentences that narrate the run. They may be in any order.
+    fn narrate(&self) -> Vec<Cue> {
+        Vec::new()
+    }
+    /// Returns the timeline marks, except those for interventions and violated verdicts.
+    fn marks(&self) -> Vec<Mark> {
+        Vec::new()
+    }
+    /// Returns the event log lines for notable events after `between.0`, up to and including
+    /// `between.1`.
+    fn log_lines(&self, between: (Time, Time)) -> Vec<LogLine>;
+    /// Returns the log lines for routine events, such as message arrivals. They are requested only
+    /// for the short interval of a single step.
+    fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
+        let _ = between;
+        Vec::new()
+    }
+    /// Calls `each` for every event of the trace, in order.
+    #[cfg(feature = "files")]
+    fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
+    /// Returns the clients' register history in order.
+    #[cfg(feature = "files")]
+    fn history(&self) -> Vec<HistoryEvent> {
+        Vec::new()
+    }
+}
+
+/// The objects in the picture at the playhead. A *target* identifies one of them.
+pub trait Objects {
+    /// Returns a full description of a target, if it has one.
+    fn describe(&self, target: &Target) -> Option<String> {
+        let _ = target;
+        None
+    }
+    /// Returns the targets to highlight together with `target`, such as an operation's messages or
+    /// a message's operation.
+    fn related_targets(&self, target: &Target) -> Vec<Target> {
+        let _ = target;
+        Vec::new()
+    }
+    /// Returns the times that the reader can jump to from a target, such as a message's send time
+    /// and arrival time.
+    fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
+        let _ = target;
+        Vec::new()
+    }
+    /// Returns the actions available on a target. The empty target means the whole figure.
+    fn menu(&self, target: &Target) -> Vec<MenuItem>;
+    /// Returns the action for a pointer trail over the most recently drawn scene, if any.
+    fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
+        let _ = trail;
+        None
+    }
+}
