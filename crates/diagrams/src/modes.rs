@@ -26,6 +26,7 @@ mod finding;
 mod headline;
 mod measure;
 mod narration;
+mod outcome;
 mod overload;
 mod params;
 mod periods;
@@ -52,6 +53,7 @@ pub static ENTRY: Entry = Entry {
                to react."
     ),
     charted: Some("wait"),
+    page_has_chart: false,
     controls: &[
         "mode",
         "load",

@@ -5,13 +5,15 @@
 //! while it disagrees with the actual connectivity. Its *promise* is its guarantee to clients. A
 //! `mode: usize` is an index into [`MODE_IDS`].
 
+use super::finding::Finding;
+use super::outcome::ReplicasOutcome;
 use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
-use super::{ENTRY, draw, narration, reason};
+use super::{ENTRY, draw, narration};
 use crate::kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
 };
-use figure::{Claim, Cue, Entry, Frame, Headline, Metric, Reason, Verdict, VerdictStatus};
+use figure::{Claim, Cue, Entry, Frame, Metric, Outcome, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio, Time};
 use protocols::store::any::{Either, Store};
@@ -107,13 +109,8 @@ impl ClusterDiagram for OperatingModes {
         narration::narrate(at.params, at.run, &at.report)
     }
 
-    fn reason(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _headline: &Headline,
-    ) -> Option<Reason> {
-        reason::reason(params, report)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(ReplicasOutcome { at, finding: Finding::of(at.params, &at.report) })
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
@@ -157,16 +154,6 @@ impl ClusterDiagram for OperatingModes {
             metrics.push(Metric::count(id, label, report.count_calls(outcome)));
         }
         metrics
-    }
-
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        super::headline::headline(params, report)
     }
 
     /// Returns the id of each task in the lesson, and true if this run completes the task.

@@ -6,7 +6,6 @@
 //! that list has the *floor*: degraded mode while no side of the partition has a majority.
 
 mod board;
-mod headline;
 mod promises;
 mod state_machine;
 mod timeline;
@@ -168,7 +167,7 @@ impl<'a> Picture<'a> {
 
     /// Draws the state machine above the timeline of one replica.
     fn draw_main(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let area = headline::draw(self, area, scene);
+        let area = area.inset(0.0, 4.0);
         let (margin, share, gap) =
             if area.is_narrow() { (8.0, 0.625, 0.01) } else { (20.0, 0.6, 0.035) };
         let [top, bottom] =
@@ -180,9 +179,8 @@ impl<'a> Picture<'a> {
 
     /// Draws the timeline of all replicas.
     fn draw_timeline(&self, area: Rect, zoom: f32, scene: &mut Scene) {
-        let headline = headline::of_timeline(self);
         let margin = if area.is_narrow() { 4.0 } else { 16.0 };
-        let area = bars::draw_headline(scene, area, &headline).inset(margin, 2.0);
+        let area = area.inset(margin, 6.0);
         timeline::draw_all(self, area, self.window(self.overview_length(zoom)), scene);
     }
 

@@ -1,23 +1,26 @@
-//! Decides what a run of the replicas has shown. The result and "Why?" only put that into words.
+//! Decides what a run of the replicas has shown. The result, "Why?" and the caption only put that
+//! into words.
 
 use super::diagram::promise_verdict;
 use super::fault;
-use super::params::Params;
+use super::params::{Params, Policy};
 use super::periods::{self, Floor, ModePeriod};
 use crate::kit::cluster::ClusterReport;
 use figure::VerdictStatus;
 use protocols::store::modes::Mode;
 
 /// The main event of a run so far. An earlier variant takes precedence.
+#[derive(Clone, Copy)]
 pub enum Finding {
-    /// A response has contradicted the promise of its replica's mode.
-    BrokenPromise,
+    /// A response has contradicted the promise of its replica's mode. The field is the index of the
+    /// latest such operation.
+    BrokenPromise(Option<usize>),
     /// No side has a majority, and every running replica is degraded.
     Floor,
     /// A replica had no majority during `period`, and degraded only at its end.
-    LateDetection { period: ModePeriod, false_alarms: usize },
+    LateDetection { period: ModePeriod, alarms: Option<Alarms> },
     /// Replicas have degraded although they could reach a majority.
-    FalseAlarms { first: ModePeriod, count: usize },
+    FalseAlarms(Alarms),
     /// A replica had no majority during this period, and has not degraded.
     Unnoticed(ModePeriod),
     /// Replicas have degraded this many times, neither late nor needlessly.
@@ -26,22 +29,51 @@ pub enum Finding {
     Normal,
 }
 
+/// The earliest false alarm, and the number of all of them.
+#[derive(Clone, Copy)]
+pub struct Alarms {
+    pub first: ModePeriod,
+    pub count: usize,
+}
+
+fn breaking_operation(policy: Policy, report: &ClusterReport<'_>) -> Option<usize> {
+    let mut operations = report.operations().iter();
+    match policy {
+        Policy::Ap => {
+            let failed = report.failures_at_live_replicas().last()?.id;
+            operations.rposition(|it| it.id == failed)
+        }
+        Policy::Cp => operations.rposition(|it| it.answered_by(report.now) && it.stale.is_some()),
+    }
+}
+
 impl Finding {
+    /// Returns the period in which a replica's mode was wrong, if the finding is about one.
+    pub fn period(self) -> Option<ModePeriod> {
+        match self {
+            Self::LateDetection { period, .. } | Self::Unnoticed(period) => Some(period),
+            Self::FalseAlarms(alarms) => Some(alarms.first),
+            _ => None,
+        }
+    }
+
     /// Returns the finding at the time of the report.
     pub fn of(params: &Params, report: &ClusterReport<'_>) -> Self {
         if promise_verdict(params, report).status == VerdictStatus::Violated {
-            return Self::BrokenPromise;
+            return Self::BrokenPromise(breaking_operation(params.policy, report));
         }
         let periods = periods::of_replicas(report);
         if Floor::of(&periods) == Floor::Reached {
             return Self::Floor;
         }
         let alarms = fault::false_alarms(report, &periods, params.detection);
+        let first = alarms.iter().min_by_key(|period| period.start);
+        let alarms = first.map(|&first| Alarms { first, count: alarms.len() });
         if let Some(period) = periods::main_detection(report, &periods) {
-            return Self::LateDetection { period, false_alarms: alarms.len() };
+            return Self::LateDetection { period, alarms };
         }
-        if let Some(&first) = alarms.first() {
-            return Self::FalseAlarms { first, count: alarms.len() };
+        if let Some(alarms) = alarms {
+            return Self::FalseAlarms(alarms);
         }
         let ongoing = periods.iter().find(|period| period.is_unaware() && period.end == report.now);
         if let Some(&period) = ongoing.or_else(|| periods::longest_unaware(&periods)) {

@@ -2,7 +2,7 @@
 
 use super::diagram::{PROMISES_KEPT, duration_text};
 use super::fault::{self, Fault};
-use super::finding::Finding;
+use super::finding::{Alarms, Finding};
 use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use crate::kit::cluster::ClusterReport;
@@ -10,10 +10,10 @@ use figure::{Headline, Tone, sentences};
 use i18n::tr;
 
 /// Returns the main result at the time of the report.
-pub fn headline(params: &Params, report: &ClusterReport<'_>) -> Headline {
+pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -> Headline {
     let timeout = duration_text(params.detection);
-    let (tone, title, sentence) = match Finding::of(params, report) {
-        Finding::BrokenPromise => {
+    let (tone, title, sentence) = match finding {
+        Finding::BrokenPromise(_) => {
             (Tone::Violated, tr!("A mode broke its promise"), broken_promise(params, report))
         }
         Finding::Floor => {
@@ -29,10 +29,10 @@ pub fn headline(params: &Params, report: &ClusterReport<'_>) -> Headline {
             };
             (Tone::Measured, tr!("No side has a majority"), sentence.to_owned())
         }
-        Finding::LateDetection { period, false_alarms } => {
-            late_detection(params.policy, report, &period, false_alarms)
+        Finding::LateDetection { period, alarms } => {
+            late_detection(params.policy, report, &period, alarms.map_or(0, |it| it.count))
         }
-        Finding::FalseAlarms { count: alarms, .. } => {
+        Finding::FalseAlarms(Alarms { count: alarms, .. }) => {
             let sentence = tr!(
                 "The replicas raised {count} false alarm, by degrading although a majority was \
              reachable."

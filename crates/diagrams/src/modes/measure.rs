@@ -47,27 +47,17 @@ pub fn wrong_times(periods: &[ModePeriod]) -> Sample {
     [alarms, wrong - alarms].map(|time| Some(time as f64 / 1e3)).to_vec()
 }
 
-/// Explains the false alarms up to the time of `report`, or a partition that no replica noticed.
-/// `whole_run` is the report on everything that has been computed.
-pub fn explanation(
+/// Explains why a replica has not noticed a partition during the period `unaware`.
+pub fn explain_unnoticed(
     params: &Params,
-    report: &ClusterReport<'_>,
+    unaware: &ModePeriod,
     whole_run: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let periods = periods::of_replicas(report);
-    let alarms = fault::false_alarms(report, &periods, params.detection);
-    if let Some(alarm) = alarms.iter().min_by_key(|period| period.start) {
-        return explain_false_alarm(params, report, alarm);
-    }
-    if periods::main_detection(report, &periods).is_some() {
-        return None;
-    }
-    let unaware = periods::longest_unaware(&periods).filter(|it| it.mode == Mode::Target)?;
     let all = periods::of_replicas(whole_run);
     let mut own = all.iter().filter(|it| it.server == unaware.server && it.start >= unaware.start);
     let (period, next) = (own.next()?, own.next());
-    let (name, timeout) = (report.name(period.server), duration_text(params.detection));
-    if fault::is_paused(whole_run, period) {
+    let (name, timeout) = (whole_run.name(period.server), duration_text(params.detection));
+    if period.mode != Mode::Target || fault::is_paused(whole_run, period) {
         return None;
     }
     let fault = Fault::of(whole_run, period);
@@ -111,7 +101,7 @@ fn set_safe_timeout(params: &Params, label: &'static str) -> Cure {
 
 /// Explains a false alarm. A majority was audible before it, so its heartbeats were not sent, were
 /// lost, or were late. One of these is named as the cause only if the others are ruled out.
-fn explain_false_alarm(
+pub fn explain_false_alarm(
     params: &Params,
     report: &ClusterReport<'_>,
     alarm: &ModePeriod,

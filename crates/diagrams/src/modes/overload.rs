@@ -17,6 +17,7 @@
 pub mod change;
 pub mod draw;
 mod event;
+pub mod finding;
 pub mod narration;
 pub mod params;
 pub mod queries;

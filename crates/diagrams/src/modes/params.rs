@@ -103,6 +103,11 @@ params! {
 }
 
 impl Params {
+    /// Returns the time in which a replica moves to another box of the picture.
+    pub fn glide_time(&self) -> Time {
+        self.detection / 5
+    }
+
     /// Returns true if a replica returns from degraded mode directly to normal mode.
     pub fn skips_recovery(&self) -> bool {
         self.hold == Time::ZERO && !self.catches_up

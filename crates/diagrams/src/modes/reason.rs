@@ -9,7 +9,7 @@ use super::finding::Finding;
 use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use super::target::ModesTarget;
-use crate::kit::cluster::{ClientOperation, ClusterReport, ids};
+use crate::kit::cluster::{ClusterReport, ids};
 use figure::{Cause, Fact, FactKind, Reason, Server, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -53,17 +53,15 @@ pub fn one_way_cause(period: &ModePeriod, until: Time) -> Cause {
 }
 
 /// Returns the plain answer to "Why?".
-pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
-    match Finding::of(params, report) {
-        Finding::BrokenPromise => broken_promise(params.policy, report),
+pub fn reason(finding: Finding, params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
+    match finding {
+        Finding::BrokenPromise(index) if params.policy == Policy::Ap => {
+            report.failure_reason(index?)
+        }
+        Finding::BrokenPromise(index) => report.stale_read_reason(index?),
         Finding::Floor => floor(params, report),
-        Finding::LateDetection { period, .. } | Finding::FalseAlarms { first: period, .. } => {
-            wrong_mode(params, report, period)
-        }
-        Finding::Unnoticed(period) if period.mode == Mode::Target => {
-            wrong_mode(params, report, period)
-        }
-        Finding::Unnoticed(_) | Finding::Degraded(_) | Finding::Normal => None,
+        Finding::Unnoticed(period) if period.mode != Mode::Target => None,
+        _ => wrong_mode(params, report, finding.period()?),
     }
 }
 
@@ -139,19 +137,4 @@ fn wrong_mode(params: &Params, report: &ClusterReport<'_>, period: ModePeriod) -
         Policy::Ap => tr!("In normal mode, it answers without knowing that its data may be stale."),
     };
     Some(Reason::new(kind, sentences(&text, harm), targets).stating(fact).rests_on(period.start))
-}
-
-/// Explains the latest response that breaks a promise of the policy.
-fn broken_promise(policy: Policy, report: &ClusterReport<'_>) -> Option<Reason> {
-    let operations = report.operations();
-    let is_stale = |operation: &ClientOperation| {
-        operation.answered_by(report.now) && operation.stale.is_some()
-    };
-    match policy {
-        Policy::Ap => {
-            let failed = report.failures_at_live_replicas().last()?.id;
-            report.failure_reason(operations.iter().rposition(|it| it.id == failed)?)
-        }
-        Policy::Cp => report.stale_read_reason(operations.iter().rposition(is_stale)?),
-    }
 }

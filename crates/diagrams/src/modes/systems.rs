@@ -5,23 +5,23 @@
 
 use super::diagram::OperatingModes;
 use super::overload::change::{self, Change};
+use super::overload::finding::ServerOutcome;
 use super::overload::queries::ServerAt;
 use super::overload::run::LoadRun;
-use super::overload::{draw, narration, report};
-use super::params::{Params, Policy, System};
+use super::overload::{draw, report};
+use super::params::{Params, System};
 use super::periods::{self, ModePeriod};
 use super::{ENTRY, measure};
 use crate::kit::cluster::{ClusterAdapter, ClusterMonitor};
-use crate::kit::query::Query;
 use figure::curves::Sample;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling};
 use figure::run::Run;
-use figure::{Account, Entry, Explanation, Fingerprint, Frame, Headline, Objects, Reason};
+use figure::{Account, Entry, Fingerprint, Frame, Objects};
 use i18n::tr;
 use machine::Time;
 use params::Warning;
 use scene::Scene;
-use sim::{Input, Intervention, NodeNames};
+use sim::{Input, NodeNames};
 
 type Replicas = ClusterAdapter<OperatingModes>;
 
@@ -239,7 +239,10 @@ impl Diagram for Systems {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        match by_system(at) {
+            SystemAt::Replicas(at) => self.replicas.outcome(at),
+            SystemAt::Server(run) => Box::new(ServerOutcome::of(run, at.now)),
+        }
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -257,52 +260,10 @@ impl Diagram for Systems {
     }
 }
 
-impl figure::Outcome for Query<'_, Systems> {
-    fn headline(&self) -> Headline {
-        let at = self.at;
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.diagram.replicas.outcome(at).headline(),
-            SystemAt::Server(run) => report::headline(run, at.now),
-        }
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        let at = self.at;
-        match by_system(at) {
-            SystemAt::Replicas(at) => self.diagram.replicas.outcome(at).reason(),
-            SystemAt::Server(run) => Some(narration::reason(run, at.now)),
-        }
-    }
-
-    fn explanation(&self) -> Option<Explanation> {
-        let at = self.at;
-        let at = as_replicas(at)?;
-        // Only an AP store breaks its promise by failing requests.
-        let failures = (at.params.policy == Policy::Ap)
-            .then(|| self.diagram.replicas.outcome(at).explanation())
-            .flatten();
-        failures.or_else(|| {
-            let monitor = ClusterMonitor::new(at.params.replicas);
-            let [report, whole_run] =
-                [at.now, at.run.computed_until()].map(|now| monitor.report(at.run, now));
-            measure::explanation(at.params, &report, &whole_run)
-        })
-    }
-
-    fn moment(&self) -> Option<Time> {
-        None
-    }
-}
-
 /// Heartbeats are steady traffic already. Interventions on single messages are removed, because
 /// a message's id differs from run to run.
 fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
-    inputs.retain(|input| {
-        !matches!(
-            input.intervention,
-            Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
-        )
-    });
+    crate::kit::cluster::remove_message_interventions(inputs);
 }
 
 fn sample(plan: RunPlan<'_, Systems>) -> Sample {

@@ -209,7 +209,7 @@ fn a_response_reports_the_effect_of_random_faults() {
 #[test]
 fn a_replica_that_refuses_in_normal_mode_is_marked_as_cut_off() {
     let shown = picture(&mut after_change("modes", "wait", "5s"), "states");
-    for text in ["answers only if it reaches a majority", "cut off, but unaware", "read refused"] {
+    for text in ["answers with a majority", "unaware for 1.5 s", "read refused"] {
         assert!(shown.contains(text), "{text}: {shown}");
     }
 }

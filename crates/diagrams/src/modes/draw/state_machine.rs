@@ -9,7 +9,7 @@ use super::{COLOURS, Picture, draw_mode_bar};
 use crate::kit::bars;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
-use crate::kit::parts::label::{is_free, try_fit};
+use crate::kit::parts::label::is_free;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::parts::text::{attributes, replica};
 use crate::kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
@@ -99,15 +99,10 @@ impl StateMachine<'_> {
     /// Returns the wordings of a mode's promise, longest first.
     fn promises(&self, mode: usize) -> Vec<&'static str> {
         match (mode, self.picture.params.policy) {
-            (NORMAL, Policy::Cp) => vec![
-                tr!("answers only if it reaches a majority"),
-                tr!("answers only with a majority"),
-                tr!("answers with a majority"),
-                tr!("needs a majority"),
-            ],
+            (NORMAL, Policy::Cp) => vec![tr!("answers with a majority"), tr!("needs a majority")],
             (NORMAL, Policy::Ap) => vec![tr!("answers every request"), tr!("promise" => "answers")],
             (DEGRADED, Policy::Cp) => {
-                vec![tr!("refuses every request"), tr!("refuses requests"), tr!("refuses")]
+                vec![tr!("refuses requests"), tr!("refuses")]
             }
             (DEGRADED, Policy::Ap) => {
                 vec![
@@ -150,23 +145,10 @@ impl StateMachine<'_> {
             let padding = if self.is_narrow { 0.0 } else { rect.h * 0.03 };
             label_state(scene, rect.inset(0.0, padding), (name, promises), self.text)
         };
-        // On a phone, the headline explains the rings of a box that has no room for a footer.
         let has_footer = rest.h > 3.5 * line_height && !(self.is_narrow && mode == NORMAL);
         let [room, footer] =
             rest.rows([Share(1.0), Fixed(if has_footer { line_height } else { 0.0 })], 0.0);
         self.draw_fault(scene, rect, has_footer.then_some(footer), mode);
-        let is_ahead = |id| {
-            self.picture.mode_at(id, self.picture.report.now + self.glide_time()) as usize == mode
-        };
-        if !self.current.iter().any(|it| it.mode as usize == mode || is_ahead(it.server)) {
-            try_fit(
-                scene,
-                rest,
-                room.center(),
-                &[tr!("no replica now"), tr!("box" => "empty")],
-                self.text.muted().middle(),
-            );
-        }
         room
     }
 
@@ -178,17 +160,11 @@ impl StateMachine<'_> {
         } else {
             scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Muted, 1.25));
         }
-        let promises = match self.picture.params.policy {
-            Policy::Cp => [
-                tr!("all replicas refuse requests, and no acknowledged write is lost"),
-                tr!("all refuse if no side has a majority"),
-            ],
-            Policy::Ap => [
-                tr!("all replicas accept requests, and their data can diverge"),
-                tr!("all accept even if no side has a majority"),
-            ],
+        let promise = match self.picture.params.policy {
+            Policy::Cp => tr!("all refuse if no side has a majority"),
+            Policy::Ap => tr!("all accept even if no side has a majority"),
         };
-        let (name, promise) = (tr!("mode" => "Floor"), promises[usize::from(self.is_narrow)]);
+        let name = tr!("mode" => "Floor");
         let name_width = text_width(name, self.text.bold().font) + 10.0;
         let line = rect.centered(name_width + text_width(promise, self.text.font) + 1.0, rect.h);
         let (left, right) = line.split_left(name_width);
@@ -207,23 +183,9 @@ impl StateMachine<'_> {
         scene.add_hit(hit.symbol(symbol));
         let degraded = self.boxes[DEGRADED];
         let [top, bottom] = [degraded.bottom(), rect.y].map(|y| Point::new(degraded.center().x, y));
-        for (ends, shift, trigger) in [
-            ([top, bottom], -10.0, tr!("no side has a majority")),
-            ([bottom, top], 10.0, tr!("one side has a majority")),
-        ] {
-            // On a phone, the box itself states the trigger.
-            if self.is_narrow {
-                draw_arrow(scene, &ends.map(|at| at.offset(shift, 0.0)), Token::Ink);
-            } else {
-                let [from, to] = ends.map(|at| Rect::around(at, rect.w / 3.0, 0.0));
-                draw_transition(scene, (from, to), shift, &[trigger], self.text);
-            }
+        for (ends, shift) in [([top, bottom], -10.0), ([bottom, top], 10.0)] {
+            draw_arrow(scene, &ends.map(|at| at.offset(shift, 0.0)), Token::Ink);
         }
-    }
-
-    /// Returns the time in which a replica moves to another box.
-    fn glide_time(&self) -> Time {
-        self.picture.params.detection / 5
     }
 
     /// States in the footer of a box why some of its replicas have a red ring.
@@ -238,7 +200,7 @@ impl StateMachine<'_> {
             (true, true) => {
                 &[tr!("cut off, but unaware of it"), tr!("cut off, unaware"), tr!("unaware")]
             }
-            (true, false) => &[tr!("cut off from a majority"), tr!("cut off")],
+            (true, false) => &[tr!("cut off")],
             (false, _) => &[tr!("connected to a majority"), tr!("connected")],
         };
         let style = self.text.middle().token(Token::Red);
@@ -265,7 +227,7 @@ impl StateMachine<'_> {
         let newest = newest_value(report.operations(), report.now);
         for period in &self.current {
             let (id, name) = (period.server, period.server.to_string());
-            let at = glide(report.now, self.glide_time(), &|at| place(id, at));
+            let at = glide(report.now, self.picture.params.glide_time(), &|at| place(id, at));
             let value = monitor.snapshot().nodes[id.index()].server.value;
             let (long, short) = (assignment(SHOWN_KEY, value), text::value_or(value, ""));
             let mode = periods::mode_name(period.mode as usize);
@@ -309,9 +271,7 @@ impl StateMachine<'_> {
         let (long, short) = match (params.catches_up, params.hold) {
             (false, _) => (tr!("hears a majority for {time}"), tr!("stable")),
             (true, Time::ZERO) => (tr!("has caught up").to_owned(), tr!("caught up")),
-            (true, _) => {
-                (tr!("has caught up, and has heard a majority for {time}"), tr!("caught up"))
-            }
+            (true, _) => (tr!("caught up, and stable for {time}"), tr!("caught up")),
         };
         let recovered = [&*long, short];
         let (source, back) = if params.skips_recovery() {

@@ -11,8 +11,8 @@ use crate::kit::parts::label::{first_fit, is_free, try_fit};
 use crate::kit::parts::text::{list, replica};
 use crate::modes::diagram::{duration_text, promise};
 use crate::modes::fault::{self, Fault};
-use crate::modes::params::Policy;
-use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod, NORMAL};
+use crate::modes::finding::Finding;
+use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod};
 use crate::modes::target::ModesTarget;
 use figure::{RunTarget, Server};
 use i18n::tr;
@@ -91,13 +91,16 @@ pub fn draw_all(picture: &Picture<'_>, area: Rect, window: (Time, Time), scene: 
     timeline.draw(&rows, scene);
 }
 
-/// Returns the first replica that has been in a partition's minority since `from`, or else cut off
-/// by crashes, or else degraded. Without any, it is the first that degrades in the whole run, or A.
+/// Returns the replica of the finding, or else the first that has been cut off or degraded since
+/// `from`. Without any, it is the first that degrades in the whole run, or A.
 fn followed(picture: &Picture<'_>, from: Time) -> NodeId {
-    let visible = || picture.periods.iter().filter(|period| period.end > from);
-    let in_minority = visible().find(|period| periods::is_in_minority(&picture.report, period));
-    let cut_off = in_minority.or_else(|| visible().find(|period| period.is_cut_off()));
-    let chosen = cut_off.or_else(|| visible().find(|period| period.mode != Mode::Target));
+    let visible = || picture.periods.iter().copied().filter(|period| period.end > from);
+    let chosen = Finding::of(picture.params, &picture.report)
+        .period()
+        .filter(|period| period.end > from)
+        .or_else(|| visible().find(|period| periods::is_in_minority(&picture.report, period)))
+        .or_else(|| visible().find(ModePeriod::is_cut_off))
+        .or_else(|| visible().find(|period| period.mode != Mode::Target));
     let degraded = || picture.changes.iter().map(|(_, server, ..)| *server).min();
     chosen.map(|period| period.server).or_else(degraded).unwrap_or(NodeId(0))
 }
@@ -256,7 +259,9 @@ impl<'a> Timeline<'a> {
                 continue;
             }
             let [sentence, medium, short] = &wordings;
-            bars::label(scene, bar.inset(3.0, 0.0), &[sentence, medium, short], style.token(token));
+            let labels =
+                &[&**sentence, medium, short][usize::from(period.majority == Some(true))..];
+            bars::label(scene, bar.inset(3.0, 0.0), labels, style.token(token));
             for server in servers.iter() {
                 let target = ModesTarget::Connectivity(Server(server), period.start.as_us());
                 scene.add_hit(Hit::pointer_only(target, &**sentence, bar).symbol("truth"));
@@ -282,13 +287,7 @@ impl<'a> Timeline<'a> {
             if !period.is_wrong() {
                 let (title, policy) =
                     (periods::title(period.mode as usize), self.picture.params.policy);
-                let refuses = policy == Policy::Cp && mode != NORMAL;
-                let [long, short] = if refuses {
-                    [tr!("{title}: refuses requests"), tr!("{title}: refuses")]
-                } else {
-                    [tr!("{title}: serves requests"), tr!("{title}: serves")]
-                };
-                bars::label(scene, bar.inset(3.0, 0.0), &[&long, &short, title], self.text);
+                bars::label(scene, bar.inset(3.0, 0.0), &[title], self.text);
                 let label = tr!(
                     "{mode}: {promise}",
                     mode = periods::title(mode),
@@ -319,17 +318,16 @@ impl<'a> Timeline<'a> {
             alarms.into_iter().rfind(|it| it.server == server)
         };
         let detected = periods::last_detection_period(own());
-        let period = ongoing.or(detected).or_else(false_alarm)?;
+        let unnoticed = || own().copied().rfind(ModePeriod::is_cut_off_in_normal_mode);
+        let period = ongoing.or(detected).or_else(false_alarm).or_else(unnoticed)?;
         let bar = bars::span(&self.lanes, row, period.start, period.end)?;
         let (name, delay) = (report.name(server), duration_text(period.length()));
         let wordings = if ongoing.is_some() {
             vec![tr!("{name} has not noticed for {delay}"), tr!("unaware for {delay}")]
         } else if detected.is_some() {
-            vec![
-                tr!("still Normal: {name} takes {delay} to notice"),
-                tr!("still Normal: {delay} to notice"),
-                tr!("{delay} to notice"),
-            ]
+            vec![tr!("still Normal: {delay} to notice"), tr!("{delay} to notice")]
+        } else if period.is_cut_off() {
+            vec![tr!("unaware for {delay}")]
         } else {
             vec![
                 tr!("false alarm: a majority was reachable").to_owned(),

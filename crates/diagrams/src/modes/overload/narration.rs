@@ -5,6 +5,7 @@
 //! lasting change between failure and success. A cause comes from the totals that the simulation
 //! has counted, and its fact has the time of the sample in the field `at`.
 
+use super::finding::Finding;
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Conditions, Sample, Total, per_second};
@@ -55,7 +56,7 @@ pub fn narrate(run: &LoadRun, now: Time) -> Vec<Cue> {
             let has_recovered = follows_outage && !sample.is_failing();
             if recent.iter().all(has_flipped) || has_recovered {
                 is_reported_failing = sample.is_failing();
-                let (kind, text, causes) = diagnosis(params, so_far);
+                let (kind, text, causes) = diagnosis(Finding::of(params, so_far), params, so_far);
                 let name = match is_reported_failing {
                     true => tr!("requests fail"),
                     false if !sample::has_recent(so_far, Total::Succeeded) => "",
@@ -150,51 +151,61 @@ fn outage_cue(params: &Load, later: &[Sample]) -> Cue {
 type Diagnosis = (CueKind, &'static str, [Option<Cause>; 2]);
 
 /// Describes the state of the requests at the last of `samples`.
-fn diagnosis(params: &Load, samples: &[Sample]) -> Diagnosis {
+fn diagnosis(finding: Finding, params: &Load, samples: &[Sample]) -> Diagnosis {
     let last = &samples[samples.len() - 1];
     let only = |kind, sentence: &str| [Some(Cause::new(fact(kind, last), sentence)), None];
-    if !last.conditions.is_reachable() {
-        let cause = only(FactKind::Unreachable, tr!("The clients cannot reach the server."));
-        (CueKind::Unreachable, tr!("No request can succeed."), cause)
-    } else if last.breaker_open {
-        let sentence =
-            tr!("The circuit breaker keeps them from the server, except for trial calls.");
-        (
-            CueKind::RequestsStopped,
-            tr!("New requests fail at once."),
-            only(FactKind::BreakerStops, sentence),
-        )
-    } else if last.conditions.load == 0 {
-        let text = if last.unfinished() > 0 && last.total(Total::Retried) > 0 {
-            tr!("No new requests arrive. Only retries of earlier requests can add to the queue.")
-        } else {
-            tr!("No new requests arrive.")
-        };
-        (CueKind::RequestsPaused, text, [None, None])
-    } else if last.is_failing() {
-        failure_diagnosis(params, samples)
-    } else if !sample::has_recent(samples, Total::Succeeded) {
-        (CueKind::NoSuccess, tr!("No request has succeeded in the last second."), [None, None])
-    } else if last.has_many_retrying(params) {
-        let text =
-            tr!("Some requests succeed. Many other clients have had no answer yet, and are still \
-             retrying.");
-        (CueKind::ClientsRetrying, text, [None, None])
-    } else {
-        let cause = if !last.has_backlog(params) {
-            only(
-                FactKind::ShortQueue,
-                tr!("The queue is short enough for answers to come in time."),
-            )
-        } else if params.order == QueueOrder::Newest {
+    match finding {
+        Finding::Unreachable => {
+            let cause = only(FactKind::Unreachable, tr!("The clients cannot reach the server."));
+            (CueKind::Unreachable, tr!("No request can succeed."), cause)
+        }
+        Finding::BreakerOpen => {
             let sentence =
-                tr!("The server takes the newest request first, so a backlog does not delay it.");
-            only(FactKind::NewestFirst, sentence)
-        } else {
-            let text = tr!("Requests still succeed, but the server has a long queue.");
-            return (CueKind::RequestsSucceed, text, [None, None]);
-        };
-        (CueKind::RequestsSucceed, tr!("Requests succeed."), cause)
+                tr!("The circuit breaker keeps them from the server, except for trial calls.");
+            (
+                CueKind::RequestsStopped,
+                tr!("New requests fail at once."),
+                only(FactKind::BreakerStops, sentence),
+            )
+        }
+        Finding::Paused => {
+            let text = if last.unfinished() > 0 && last.total(Total::Retried) > 0 {
+                tr!(
+                    "No new requests arrive. Only retries of earlier requests can add to the queue."
+                )
+            } else {
+                tr!("No new requests arrive.")
+            };
+            (CueKind::RequestsPaused, text, [None, None])
+        }
+        Finding::Failing => failure_diagnosis(params, samples),
+        Finding::NoAnswer => {
+            (CueKind::NoSuccess, tr!("No request has succeeded in the last second."), [None, None])
+        }
+        Finding::Retrying => {
+            let text = tr!(
+                "Some requests succeed. Many other clients have had no answer yet, and are still \
+             retrying."
+            );
+            (CueKind::ClientsRetrying, text, [None, None])
+        }
+        Finding::Succeeding => {
+            let cause = if !last.has_backlog(params) {
+                only(
+                    FactKind::ShortQueue,
+                    tr!("The queue is short enough for answers to come in time."),
+                )
+            } else if params.order == QueueOrder::Newest {
+                let sentence = tr!(
+                    "The server takes the newest request first, so a backlog does not delay it."
+                );
+                only(FactKind::NewestFirst, sentence)
+            } else {
+                let text = tr!("Requests still succeed, but the server has a long queue.");
+                return (CueKind::RequestsSucceed, text, [None, None]);
+            };
+            (CueKind::RequestsSucceed, tr!("Requests succeed."), cause)
+        }
     }
 }
 
@@ -236,8 +247,8 @@ fn failure_diagnosis(params: &Load, samples: &[Sample]) -> Diagnosis {
 }
 
 /// Returns the plain answer to "Why?".
-pub fn reason(run: &LoadRun, now: Time) -> Reason {
-    let (kind, text, causes) = diagnosis(run.params(), run.samples(now));
+pub fn reason(finding: Finding, run: &LoadRun, now: Time) -> Reason {
+    let (kind, text, causes) = diagnosis(finding, run.params(), run.samples(now));
     let targets = vec![ModesTarget::Queue.into(), ModesTarget::Curve("goodput").into()];
     causes.into_iter().fold(Reason::new(kind.id(), text, targets), Reason::because)
 }

@@ -4,6 +4,7 @@
 //! the rate of requests that are answered in time. In a *retry storm*, retries keep the server
 //! overloaded. A storm that outlasts an outage is a *metastable failure*.
 
+use super::finding::Finding;
 use super::params::{ClientBreaker, Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Sample, Total, per_second};
@@ -154,41 +155,51 @@ fn describe_queue(sample: &Sample) -> String {
 }
 
 /// Returns the main result at `now`.
-pub fn headline(run: &LoadRun, now: Time) -> Headline {
+pub fn headline(finding: Finding, run: &LoadRun, now: Time) -> Headline {
     let (params, samples, last) = (run.params(), run.samples(now), run.sample(now));
     let (sent, goodput) = (rate_text(samples, Total::Sent), rate_text(samples, Total::Succeeded));
     let rates = tr!("Clients send {sent} requests/s, and goodput is {goodput}/s.");
-    let queue = describe_queue(last);
-    let (tone, title, sentence) = if last.breaker_open {
-        let sentence = sentences(tr!("The breaker stops requests."), &queue);
-        (Tone::Measured, tr!("Circuit breaker open"), sentence)
-    } else if !last.conditions.is_reachable() {
-        (Tone::Measured, tr!("Outage"), sentences(tr!("The server is unreachable."), &rates))
-    } else if last.conditions.load == 0 {
-        (Tone::Measured, tr!("Requests paused"), sentences(tr!("No new requests arrive."), &queue))
-    } else if last.is_failing() {
-        let (title, state) = failure(params, samples);
-        (Tone::Violated, title, sentences(&state, &rates))
-    } else if last.total(Total::Succeeded) == 0 {
-        let sentence = tr!("No request has been answered in time yet.");
-        (Tone::Waiting, tr!("No answer yet"), sentence.to_owned())
-    } else if last.has_many_retrying(params) {
-        let sentence = tr!("Goodput is {goodput}/s, but {count} client is still retrying."
-            | "Goodput is {goodput}/s, but {count} clients are still retrying." % last.retrying);
-        (Tone::Measured, tr!("Many clients still wait"), sentence)
-    } else if let Some(time) = recovery_time(samples).filter(|time| *time > Time::ZERO) {
-        let time = number::duration(time.as_us());
-        let sentence = if params.order == QueueOrder::Newest {
-            tr!("Failures subsided {time} after the outage. Goodput is {goodput}/s.")
-        } else if params.has_fixed_population() {
-            let waiting = last.unfinished();
-            tr!("Goodput returned {time} after the outage. Clients still waiting: {waiting}.")
-        } else {
-            tr!("Goodput returned {time} after the outage, and is now {goodput}/s.")
-        };
-        (Tone::Holds, tr!("Recovered"), sentence)
-    } else {
-        (Tone::Holds, tr!("Requests succeed"), sentences(&queue, &rates))
+    let (queue, recovery) = (describe_queue(last), recovery_time(samples).unwrap_or(Time::ZERO));
+    let (tone, title, sentence) = match finding {
+        Finding::BreakerOpen => {
+            let sentence = sentences(tr!("The breaker stops requests."), &queue);
+            (Tone::Measured, tr!("Circuit breaker open"), sentence)
+        }
+        Finding::Unreachable => {
+            (Tone::Measured, tr!("Outage"), sentences(tr!("The server is unreachable."), &rates))
+        }
+        Finding::Paused => (
+            Tone::Measured,
+            tr!("Requests paused"),
+            sentences(tr!("No new requests arrive."), &queue),
+        ),
+        Finding::Failing => {
+            let (title, state) = failure(params, samples);
+            (Tone::Violated, title, sentences(&state, &rates))
+        }
+        Finding::NoAnswer => {
+            let sentence = tr!("No request has succeeded in the last second.");
+            (Tone::Waiting, tr!("No answer yet"), sentence.to_owned())
+        }
+        Finding::Retrying => {
+            let sentence = tr!("Goodput is {goodput}/s, but {count} client is still retrying."
+                | "Goodput is {goodput}/s, but {count} clients are still retrying."
+                    % last.retrying);
+            (Tone::Measured, tr!("Many clients still wait"), sentence)
+        }
+        Finding::Succeeding if recovery > Time::ZERO => {
+            let time = number::duration(recovery.as_us());
+            let sentence = if params.order == QueueOrder::Newest {
+                tr!("Failures subsided {time} after the outage. Goodput is {goodput}/s.")
+            } else if params.has_fixed_population() {
+                let waiting = last.unfinished();
+                tr!("Goodput returned {time} after the outage. Clients still waiting: {waiting}.")
+            } else {
+                tr!("Goodput returned {time} after the outage, and is now {goodput}/s.")
+            };
+            (Tone::Holds, tr!("Recovered"), sentence)
+        }
+        Finding::Succeeding => (Tone::Holds, tr!("Requests succeed"), sentences(&queue, &rates)),
     };
     let (verdict_id, _) = SERVING;
     Headline::new(tone, title, sentence).explained_by(verdict_id)

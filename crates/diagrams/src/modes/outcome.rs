@@ -1,0 +1,98 @@
+//! Connects a [`Finding`] with its words, and finds the moment at which the picture shows it.
+
+use super::diagram::OperatingModes;
+use super::finding::Finding;
+use super::params::Policy;
+use super::periods::{self, ModePeriod};
+use super::{headline, measure, reason};
+use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::{ClusterAt, ClusterReport};
+use figure::run::Run as _;
+use figure::{Explanation, Headline, Outcome, Reason};
+use machine::Time;
+
+/// The longest time by which the moment follows its event, which must stay in the timeline.
+const LINGER_MAX: Time = Time::ms(1_500);
+const INSTANT: Time = Time::us(1);
+
+/// The finding of a run of the replicas.
+pub struct ReplicasOutcome<'a> {
+    pub at: ClusterAt<'a, OperatingModes>,
+    pub finding: Finding,
+}
+
+impl ReplicasOutcome<'_> {
+    fn whole_run(&self) -> ClusterReport<'_> {
+        let mut report = self.at.report;
+        report.now = self.at.run.computed_until();
+        report
+    }
+
+    /// Returns the latest time from `from` to `to` at which no replica is between two boxes, or else
+    /// the first such time after them.
+    fn still_time(&self, from: Time, to: Time) -> Time {
+        let changes: Vec<_> = self.whole_run().mode_changes().map(|(at, ..)| at).collect();
+        let Some(&next) = changes.iter().find(|at| **at > to) else { return to };
+        let arrived = changes.iter().rfind(|at| **at <= to).map_or(Time::ZERO, |at| *at + INSTANT);
+        let sets_off = next.saturating_sub(self.at.params.glide_time() + INSTANT);
+        Some(to.min(sets_off.max(arrived))).filter(|at| *at >= from).unwrap_or(next)
+    }
+
+    /// Returns a time near the end of the state that the replica of `period` enters at `start`.
+    fn late_in_state(&self, period: ModePeriod, start: Time) -> Option<Time> {
+        let all = periods::of_replicas(&self.whole_run());
+        let mut own = all.iter().filter(|it| it.server == period.server && it.start >= start);
+        let first = own.next()?;
+        // The floor divides a period, although the replica's own state stays the same.
+        let is_same = |it: &&ModePeriod| {
+            !matches!(self.finding, Finding::Floor)
+                && (it.mode, it.majority) == (first.mode, first.majority)
+        };
+        let state = own.take_while(is_same).last().unwrap_or(first);
+        Some(self.still_time(start, state.end.min(start + LINGER_MAX) - INSTANT))
+    }
+}
+
+impl Outcome for ReplicasOutcome<'_> {
+    fn headline(&self) -> Headline {
+        headline::headline(self.finding, self.at.params, &self.at.report)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        let report = &self.at.report;
+        let just_after = |at: Time| Some(self.still_time(at + INSTANT, at + INSTANT));
+        match self.finding {
+            Finding::BrokenPromise(Some(index)) => just_after(report.operations()[index].ended?),
+            Finding::Floor => {
+                let periods = periods::of_replicas(report);
+                let last = periods::latest(&periods).max_by_key(|period| period.start)?;
+                self.late_in_state(*last, last.start)
+            }
+            Finding::LateDetection { period, .. } => self.late_in_state(period, period.end),
+            Finding::FalseAlarms(alarms) => self.late_in_state(alarms.first, alarms.first.start),
+            Finding::Unnoticed(period) if period.end < report.now => just_after(period.end),
+            _ => Some(self.at.params.length).filter(|end| report.now >= *end),
+        }
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        reason::reason(self.finding, self.at.params, &self.at.report)
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let ClusterAt { params, run, report } = self.at;
+        match self.finding {
+            // Only an AP store breaks its promise by failing requests.
+            Finding::BrokenPromise(_) if params.policy == Policy::Ap => {
+                explain_failures(params, run, &report)
+            }
+            Finding::FalseAlarms(alarms) | Finding::LateDetection { alarms: Some(alarms), .. } => {
+                measure::explain_false_alarm(params, &report, &alarms.first)
+            }
+            Finding::Unnoticed(period) => {
+                measure::explain_unnoticed(params, &period, &self.whole_run())
+            }
+            _ => None,
+        }
+    }
+}
