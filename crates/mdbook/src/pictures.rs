@@ -93,7 +93,8 @@ impl Pictures {
         }
         let mut style = PrintOptions::for_view(MAIN_VIEW, &block.link);
         if book.html {
-            (style.size, style.theme) = (POSTER_SIZE, Coloring::Auto);
+            // The live picture, which has no title, replaces this one.
+            (style.size, style.theme, style.has_title) = (POSTER_SIZE, Coloring::Auto, false);
         }
         let names = block.names();
         let block_error = |message| BlockError::new(block.line, message);
@@ -134,7 +135,7 @@ impl Pictures {
                 |ReachedStep { number, step, figure, view, .. }| {
                     let mut link = story.named_link(step);
                     (link.moment, link.view) = (Some(step.at.as_us()), step.view.clone());
-                    let options = PrintOptions { view, ..style.clone() };
+                    let options = PrintOptions { view, has_title: false, ..style.clone() };
                     let mut picture = Picture::of(figure, &options, link, book, language);
                     let written = &block.steps[number - 1];
                     if let Some(alt) = written.alt.as_ref().or(written.step.alt.as_ref()) {

@@ -7,7 +7,7 @@ import { tr } from "../i18n.js";
 /** @import { Figure } from "./figure.js" */
 
 /**
- * Sets a parameter. The playhead stays where it is.
+ * Sets a parameter. The playhead stays where it is, unless the caption is to explain the change.
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
@@ -18,8 +18,9 @@ export function setParameter(figure, id, value, isExplained = false) {
   const [now, events] = [figure.moment, figure.call("events")];
   const wasAtEnd = now >= figure.call("end");
   const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && wasAtEnd;
-  const issue = isExplained ? figure.call("adjust", id, value)?.warning : figure.call("set", id, value);
-  figure.rerun(now);
+  const adjustment = isExplained ? figure.call("adjust", id, value) : null;
+  const issue = isExplained ? adjustment?.warning : figure.call("set", id, value);
+  figure.rerun(adjustment?.moment ?? now);
   if (figure.entry.clock) figure.loop.glide.beginChange();
   if (isExplained && staysForExplanation(figure, wasAtEnd)) return issue;
   // A reader who has seen the end of one run sees the next run from its beginning.
@@ -39,6 +40,7 @@ export function setParameter(figure, id, value, isExplained = false) {
  */
 function staysForExplanation(figure, wasAtEnd) {
   figure.loop.catchUp();
+  if (figure.report.caption) return true;
   if (!figure.report.explanation) return false;
   if (wasAtEnd) figure.playback.continueAt(figure.call("end"));
   return true;
@@ -46,7 +48,7 @@ function staysForExplanation(figure, wasAtEnd) {
 
 /**
  * Sets a parameter for one of the figure's own controls. A menu that changes the subject opens that
- * subject's example. Any other control keeps the scene: it may stretch a script, and the playhead follows the outcome.
+ * subject's example. Any other control keeps the scene: it may stretch a script, and the playhead rests on the finding.
  * @param {Figure} figure
  * @param {string} id
  * @param {string} value
@@ -62,7 +64,8 @@ export function adjustParameter(figure, id, value) {
   if (entry.clock) return setParameter(figure, id, value, true);
   const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
-  figure.rerun(adjustment?.moment ?? now);
+  // A reader who is watching the run goes on watching.
+  figure.rerun(figure.playing ? now : (adjustment?.moment ?? now));
   return adjustment?.warning;
 }
 

@@ -201,9 +201,9 @@ export class Guide {
     const label = this.index > OPENING ? tr("Resume the guide") : tr("Guide me");
     const paused = this.index > OPENING ? sentences(tr("The guide is paused."), entry.hint) : "";
     // The opening's caption is known before the examples have arrived.
-    const early = examples.length ? "" : caption;
-    const words = this.commentary.besides(this.#explanation || paused || early) || entry.hint;
-    this.fill({ words, label, pending: !examples.length && !this.#explanation });
+    const early = examples.length || this.figure.touched ? "" : caption;
+    const words = this.commentary.besides(early || this.#explanation || paused) || entry.hint;
+    this.fill({ words, label, pending: !examples.length && (Boolean(early) || !this.#explanation) });
   }
 
   /**

@@ -22,17 +22,20 @@ export class Results {
   }
 
   /**
-   * Shows the cause of a changed lesson in the caption, and its cure as the panel's action.
+   * Shows the finding in the caption, and its cure as the panel's action.
    * @param {Report} report
    */
-  #explain({ note, explanation }) {
+  #explain({ note, caption, explanation }) {
     const { guide, panel, controls } = this.#figure;
-    const known = JSON.stringify([note ?? "", explanation]);
+    // A step's caption does not mention the cure.
+    const cure = guide.step ? undefined : explanation?.cure;
+    const words = sentences(...[note ?? "", caption ?? explanation?.cause ?? ""].filter(Boolean));
+    const known = JSON.stringify([words, cure]);
     if (known === this.#explained) return;
     this.#explained = known;
-    guide.explain(sentences(...[note ?? "", explanation?.cause ?? ""].filter(Boolean)));
+    guide.explain(words);
     controls.free(() => {
-      panel.headline.offer(explanation?.cure);
+      panel.headline.offer(cure);
       this.#figure.stage.showActs();
     });
   }

@@ -136,7 +136,10 @@ impl Args {
         size: (f32, f32),
         rasterizer: &mut Rasterizer,
     ) -> Result<Vec<u8>> {
-        let mut options = PrintOptions { size, ..self.picture.print_options(view, &step.link) };
+        // The result may be the answer to the step's question.
+        let has_title = step.question.is_none();
+        let mut options =
+            PrintOptions { size, has_title, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
         if !self.png {
             return Ok(rasterizer.svg_file(image::render_print(figure, &options)));

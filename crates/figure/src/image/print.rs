@@ -1,8 +1,8 @@
 //! Pictures for print: one view without its controls, with an optional legend and link.
 
-use super::{PrintedLink, footer, replay_url, scene_to_svg};
+use super::{PrintedLink, append_scene, footer, replay_url, scene_to_svg};
 use crate::{Figure, Frame};
-use scene::Scene;
+use scene::{Point, Rect, Scene, Style, TextStyle, Token};
 use svg::Coloring;
 
 /// The default size in CSS pixels. At a width of 12 cm, a main picture's labels are about 7 pt.
@@ -10,6 +10,10 @@ pub const BOOK_SIZE: (f32, f32) = (640.0, 440.0);
 
 /// The default size of a picture with all views side by side.
 const WIDE_SIZE: (f32, f32) = (915.0, 472.0);
+
+/// The height of the title's row, and the smallest height of the picture below it.
+const TITLE_HEIGHT: f32 = 28.0;
+const TITLED_HEIGHT_MIN: f32 = 300.0;
 
 /// The options of a picture for print.
 #[derive(Clone, Debug, PartialEq)]
@@ -24,6 +28,8 @@ pub struct PrintOptions {
     pub theme: Coloring,
     /// The span of the time axis, as a multiple of its default span. See [`span_from`](super::span_from).
     pub zoom: f32,
+    /// True to write the title of the result above a main picture, which then has no caption.
+    pub has_title: bool,
     /// True to explain the symbols of the picture below it.
     pub legend: bool,
     /// The link to print below the picture, if any.
@@ -39,6 +45,7 @@ impl Default for PrintOptions {
             is_size_exact: false,
             theme,
             zoom: 1.0,
+            has_title: false,
             legend: false,
             link: None,
         }
@@ -50,7 +57,7 @@ impl PrintOptions {
     #[must_use]
     pub fn for_view(view: Option<usize>, opened: &str) -> Self {
         let size = if view.is_some() { BOOK_SIZE } else { WIDE_SIZE };
-        Self { view, size, zoom: zoom_in_link(opened), ..Self::default() }
+        Self { view, size, has_title: true, zoom: zoom_in_link(opened), ..Self::default() }
     }
 
     /// Returns the [`replay_url`] of the run, with the view and the zoom of this picture.
@@ -111,8 +118,31 @@ pub fn print_scene(figure: &mut Figure, options: &PrintOptions) -> Scene {
     let height = height - link.as_ref().map_or(0.0, PrintedLink::reserved_height);
     let mut scene = Scene { print: true, ..Scene::default() };
     super::complete_view(figure, options.view);
+    let has_title =
+        options.has_title && options.view == Some(0) && height - TITLE_HEIGHT >= TITLED_HEIGHT_MIN;
+    let height = if has_title { height - TITLE_HEIGHT } else { height };
     figure.draw(Frame { width, height, view: options.view, zoom: options.zoom }, &mut scene);
+    if has_title {
+        scene = titled(scene, &figure.report().headline.title);
+    }
     let legend = if options.legend { figure.entry().legend } else { &[] };
     footer::append_footers(std::slice::from_mut(&mut scene), legend, link.as_ref());
+    scene
+}
+
+/// Returns the picture below a row with its title.
+fn titled(mut picture: Scene, title: &str) -> Scene {
+    let mut scene = Scene {
+        width: picture.width,
+        height: picture.height + TITLE_HEIGHT,
+        print: true,
+        time_axis: picture.time_axis,
+        unfitted: std::mem::take(&mut picture.unfitted),
+        ..Scene::default()
+    };
+    scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
+    let row = Rect::new(8.0, 4.0, scene.width - 16.0, TITLE_HEIGHT - 4.0);
+    scene.fit_text(row, &[title], TextStyle::new(16.0).bold().middle());
+    append_scene(&mut scene, picture, Point::new(0.0, TITLE_HEIGHT));
     scene
 }
