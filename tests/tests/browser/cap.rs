@@ -158,7 +158,8 @@ fn playback_moves_nothing_below_the_figure() {
 fn the_caption_repeats_the_colours_of_the_values() {
     let reader = Reader::on_desktop(&format!("cap/?{}", lessons::opening_link("cap").query()));
     for (role, value) in [("newest", "x = 2"), ("stale", "x = 1")] {
-        let ranges = format!("[...CSS.highlights.get('bivalent-{role}') ?? []]");
-        reader.wait_for(role, &format!("return {ranges}.join() === '{value}'"));
+        let chip = format!("document.querySelector('.caption [data-value={role}]')");
+        let is_round = format!("parseFloat(getComputedStyle({chip}).borderRadius) > 4");
+        reader.wait_for(role, &format!("return {chip}?.textContent === '{value}' && {is_round}"));
     }
 }

@@ -1,6 +1,4 @@
-// Gives the values in a caption the colours that they have in the picture.
-//
-// The colours are CSS custom highlights. They leave the caption's elements unchanged, so a screen reader does not read it again.
+// Shows the values in a caption as chips, in the colours that they have in the picture.
 
 /** @import { Report } from "../../types/page.d.ts" */
 
@@ -26,8 +24,6 @@ export class ValueColors {
   #caption;
   /** @type {Values} */
   #values = [];
-  /** @type {[Set<AbstractRange>, Range][]} this caption's ranges, each with the highlight that all figures share */
-  #ranges = [];
 
   /**
    * @param {HTMLElement} caption
@@ -37,30 +33,32 @@ export class ValueColors {
     this.#caption = caption;
     const changes = new MutationObserver(() => this.show(this.#values));
     changes.observe(caption, { childList: true, characterData: true, subtree: true });
-    signal.addEventListener("abort", () => {
-      changes.disconnect();
-      this.show([]);
-    });
+    signal.addEventListener("abort", () => changes.disconnect());
   }
 
   /** @param {Values} values */
   show(values) {
     this.#values = values;
-    for (const [highlight, range] of this.#ranges.splice(0)) highlight.delete(range);
-    /** @type {any} absent in older browsers, whose captions stay black */
-    const { highlights } = CSS;
-    if (!highlights || !values.length) return;
+    for (const { text } of values) this.#wrap(text);
+    // A value that loses its colour keeps its element, so that a screen reader does not read the caption again.
+    for (const chip of this.#caption.querySelectorAll("[data-value]")) {
+      const role = values.findLast(({ text }) => text === chip.textContent)?.role ?? "";
+      if (chip.getAttribute("data-value") !== role) chip.setAttribute("data-value", role);
+    }
+  }
+
+  /** @param {string} value the text whose occurrences each get an element, unless they have one */
+  #wrap(value) {
     const texts = document.createTreeWalker(this.#caption, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
-      for (const { text, role } of values) {
-        const name = `bivalent-${role}`;
-        if (!highlights.has(name)) highlights.set(name, new Highlight());
-        for (const start of occurrences(texts.currentNode.textContent ?? "", text)) {
-          const range = new Range();
-          range.setStart(texts.currentNode, start);
-          range.setEnd(texts.currentNode, start + text.length);
-          this.#ranges.push([highlights.get(name).add(range), range]);
-        }
+      const node = /** @type {Text} */ (texts.currentNode);
+      if (node.parentElement?.closest("[data-value]")) continue;
+      for (const start of occurrences(node.data, value).reverse()) {
+        const [range, chip] = [new Range(), document.createElement("span")];
+        chip.dataset.value = "";
+        range.setStart(node, start);
+        range.setEnd(node, start + value.length);
+        range.surroundContents(chip);
       }
     }
   }
