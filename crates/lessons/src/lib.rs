@@ -69,6 +69,9 @@ pub struct Lesson {
     /// The ids of related diagrams.
     #[serde(default)]
     pub related: Vec<String>,
+    /// The works that the page lists below the figure, by their names in the bibliography.
+    #[serde(default)]
+    pub sources: Vec<String>,
     /// The ways in which the diagram simplifies its sources, one sentence each.
     pub simplifications: Vec<String>,
     /// Common misconceptions about the diagram's subject.

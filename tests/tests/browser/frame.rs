@@ -104,3 +104,17 @@ fn an_embedded_figure_gives_most_of_its_height_to_the_picture() {
         wait_until_true(&reader, &format!("!shown('{extras}').length"));
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_phones_first_screen_has_the_introduction_the_picture_the_result_and_play() {
+    let reader = still_reader(Screen::PHONE);
+    for id in cases(diagrams::ENTRIES.iter().map(|entry| entry.id), 1) {
+        reader.open_folded(id);
+        let missing = "return ['.purpose', '.area', '.caption', '.playback', '.headline'].filter(css => { \
+                         const { height, bottom } = document.querySelector(css).getBoundingClientRect(); \
+                         return !height || bottom + scrollY > innerHeight; \
+                       })";
+        assert_eq!(strings(&reader.run(missing, &[])), [""; 0], "{id}");
+    }
+}

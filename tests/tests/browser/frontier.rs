@@ -64,3 +64,12 @@ fn workers_match_the_native_measurements() {
          .some(el => ['on the frontier', 'behind the frontier'].includes(el.textContent))",
     );
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_sources_of_the_modelled_systems_are_below_the_figure() {
+    let reader = Reader::without_motion("frontier/");
+    for system in ["Spanner", "CockroachDB", "Flexible Paxos", "Dynamo", "FoundationDB"] {
+        reader.wait_for_text("#figure ~ .cited", system);
+    }
+}

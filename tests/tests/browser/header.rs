@@ -30,6 +30,7 @@ fn the_header_has_five_entries_a_language_switch_and_a_menu_that_closes() {
         shown(&reader, entries),
         [&MAIN_ENTRIES[..], &["More", "简体中文", "Share"]].concat()
     );
+    assert!(reader.is_shown(".top a[lang] svg"), "the language's name needs a Chinese font");
     let frame_top = "return document.querySelector('.plate').getBoundingClientRect().top + scrollY";
     assert!(reader.number(frame_top) <= 135.0, "the heading is too tall");
 
@@ -85,8 +86,10 @@ fn the_front_page_has_a_still_picture_a_sentence_a_switch_and_a_button() {
         shown(&reader, controls),
         ["consistent (CP)", "available (AP)", "Explore this diagram"]
     );
-    let list_top = "return document.querySelector('#diagrams').getBoundingClientRect().top";
-    assert!(reader.number(list_top) < 800.0, "the diagrams start below the first screen");
+    let start =
+        "return document.querySelector('.part:has(~ #diagrams) > p').getBoundingClientRect().top";
+    reader.wait_for_text(".part:has(~ #diagrams)", "start here");
+    assert!(reader.number(start) < 800.0, "the advice on where to start is below the first screen");
 
     reader.press_named("Consistent (CP)");
     reader.wait_for_text(".front", &consistent.caption);

@@ -2,7 +2,7 @@
 
 use super::{Page, Site, variables};
 use crate::templates::{list, strings};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use diagrams::ENTRIES;
 use figure::{Entry, TextAlternative};
 use minijinja::context;
@@ -18,6 +18,10 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
     let related = related.iter().filter_map(|id| lab::open::entry(id).ok());
     let challenges = lessons::challenges::CHALLENGES.iter();
     let challenges = challenges.filter(|it| it.diagrams.iter().any(|id| id == entry.id));
+    let source = |name: &String| {
+        reference::source_named(name).with_context(|| format!("unknown source {name:?}"))
+    };
+    let sources = lessons::of(entry.id).sources.iter().map(source).collect::<Result<Vec<_>>>()?;
     let content = context! {
         page_id => entry.id,
         messages => entry.id,
@@ -28,6 +32,7 @@ pub fn render(site: &Site<'_>, entry: &Entry, table: &TextAlternative) -> Result
             columns => strings(&table.header),
             rows => list(&table.rows, |row| strings(row)),
         },
+        sources => list(sources, |it| context! { name => &it.name, title => &it.title, url => it.url() }),
         previous => neighbour(-1),
         next => neighbour(1),
         related => list(related, variables::diagram),
