@@ -490,11 +490,13 @@ impl Player {
     }
 
     /// Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
-    /// and the x and y of its arrow, or nothing if the picture has no such target or no room.
+    /// and both ends of its pointer, or nothing if the picture has no such target or no room.
     #[must_use]
     pub fn invitation(&self, target: &str, text: &str) -> Vec<f32> {
         let placed = figure::guidance::invitation(&self.figure, &self.scene, target, text);
-        placed.map_or_else(Vec::new, |(rect, arrow)| vec![rect.x, rect.y, rect.w, arrow.x, arrow.y])
+        placed.map_or_else(Vec::new, |(_, scene::Callout { rect, pointer: [start, tip] })| {
+            vec![rect.x, rect.y, rect.w, start.x, start.y, tip.x, tip.y]
+        })
     }
 
     /// Returns the plain answer to "Why?" about the result at the playhead, if there is one.

@@ -226,7 +226,7 @@ export class Player {
     interventions(): wire.Intervened[];
     /**
      * Places a note next to a target of the last drawn picture. Returns the note's x, y and width,
-     * and the x and y of its arrow, or nothing if the picture has no such target or no room.
+     * and both ends of its pointer, or nothing if the picture has no such target or no room.
      */
     invitation(target: string, text: string): Float32Array;
     /**

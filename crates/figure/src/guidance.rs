@@ -1,8 +1,8 @@
 //! The questions that a page asks of a figure in order to guide its reader.
 
-use crate::Figure;
+use crate::{Action, Figure, MenuItem};
 use machine::Time;
-use scene::{Point, Rect, Scene};
+use scene::{Callout, Hit, Scene};
 
 /// The number of evenly spaced moments at which the rest of a run is checked for a completed task.
 const PROBES: u64 = 12;
@@ -11,25 +11,27 @@ const BISECTIONS: usize = 6;
 /// An effect that has only just begun is hard to see, so this fraction of the run is added.
 const AFTERMATH_DIVISOR: u64 = 20;
 
-/// Places the note that invites the reader's first click. Returns its rectangle, and the point on
-/// its edge that is nearest to the object.
+/// Places the note that invites the reader's first click. Returns its object and its place.
 ///
 /// `target` is a target, or the first fields of one. The note points at the first such object that
-/// has a menu and room for the note.
+/// can change the run and has room for the note.
 #[must_use]
-pub fn invitation(
+pub fn invitation<'a>(
     figure: &Figure,
-    scene: &Scene,
+    scene: &'a Scene,
     target: &str,
     text: &str,
-) -> Option<(Rect, Point)> {
+) -> Option<(&'a Hit, Callout)> {
+    let changes_run =
+        |item: &MenuItem| matches!(item.action, Action::Intervene(_) | Action::Set(_));
     scene.hits.iter().find_map(|hit| {
         let rest = hit.target.as_str().strip_prefix(target)?;
-        if !(rest.is_empty() || rest.starts_with(':')) || figure.menu(&hit.target).is_empty() {
+        if !(rest.is_empty() || rest.starts_with(':'))
+            || !figure.menu(&hit.target).iter().any(changes_run)
+        {
             return None;
         }
-        let rect = scene.place_callout(hit.rect, text)?;
-        Some((rect, rect.nearest(hit.rect.center())))
+        Some((hit, scene.place_callout(hit.rect, text)?))
     })
 }
 

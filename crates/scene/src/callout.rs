@@ -1,70 +1,181 @@
 //! Finds room for a callout: a short note that points at one object of a finished picture.
 
-use crate::item::{Font, Item, Rect, Scene};
+use crate::geometry::sin_cos;
+use crate::item::{Font, Item, Point, Rect, Scene, Segment, Style, Token};
 use crate::metrics::text_width;
 use crate::validate::text_box;
 
-/// The font, the height and the horizontal padding of a callout. `web/css/guide.css` draws it.
+/// The font, the height and the horizontal padding of a callout. `web/css/steps.css` draws it.
 const FONT: Font = Font { size: 13.0, bold: false };
 const HEIGHT: f32 = 22.0;
 const PADDING: f32 = 8.0;
-/// The distance between a callout and its object, which the callout's arrow bridges.
+/// The shortest and the longest pointer from a callout to its object.
 const GAP: f32 = 6.0;
+const REACH: f32 = 96.0;
+/// The free space around a callout.
+const MARGIN: f32 = 2.0;
+/// The distance between the positions that are tried, and between the points that stand for a line.
+const STEP: f32 = 3.0;
+/// The number of straight pieces that stand for a curve.
+const PIECES: u8 = 16;
+/// A fill with at most this opacity only tints the background.
+const TINT_ALPHA: u8 = 48;
+
+/// The place of a callout.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Callout {
+    /// The box with the text.
+    pub rect: Rect,
+    /// The ends of the pointer: on the box, and at the object.
+    pub pointer: [Point; 2],
+}
 
 impl Scene {
-    /// Returns the rectangle of a callout next to `object`, or `None` if every position covers a
-    /// text. Of the free positions, it takes the one that covers the fewest other objects.
+    /// Returns the nearest place for a callout at which it covers only the background, and from
+    /// which its pointer reaches `object` without crossing a text or a solid shape.
     #[must_use]
-    pub fn place_callout(&self, object: Rect, text: &str) -> Option<Rect> {
+    pub fn place_callout(&self, object: Rect, text: &str) -> Option<Callout> {
         let width = text_width(text, FONT) + 2.0 * PADDING;
-        let center = object.center();
-        let (above, below) = (object.y - GAP - HEIGHT, object.bottom() + GAP);
-        let (middle, centered) = (center.y - HEIGHT / 2.0, center.x - width / 2.0);
-        let (leftward, rightward) = (center.x + 2.0 * PADDING - width, center.x - 2.0 * PADDING);
-        let corners = [
-            (centered, above),
-            (centered, below),
-            (object.right() + GAP, middle),
-            (object.x - GAP - width, middle),
-            (leftward, above),
-            (rightward, above),
-            (leftward, below),
-            (rightward, below),
-        ];
-        let others = || self.hits.iter().filter(|hit| hit.line.is_none());
-        corners
-            .into_iter()
-            .map(|(x, y)| Rect::new(x, y, width, HEIGHT))
-            .filter(|rect| self.bounds().covers(*rect) && !self.has_text_in(rect.inset(-2.0, -3.0)))
-            .min_by_key(|rect| others().filter(|hit| hit.rect.overlaps(*rect)).count())
+        let region = object.inset(-REACH - width, -REACH - HEIGHT);
+        let mut ink = Ink { region, solids: Vec::new(), lines: Vec::new() };
+        self.items.iter().for_each(|item| ink.add(item, &self.segments));
+        let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
+        let mut best: Option<(f32, Callout)> = None;
+        for y in steps(region.h - HEIGHT) {
+            for x in steps(region.w - width) {
+                let rect = Rect::new(region.x + x, region.y + y, width, HEIGHT);
+                // The pointer keeps away from the box's rounded corners.
+                let aim = rect.inset(PADDING, PADDING).nearest(object.center());
+                let tip = object.nearest(aim);
+                let start = rect.nearest(tip);
+                let length = start.distance(tip);
+                let cost = 3.0 * length
+                    + tip.distance(object.center()) / 2.0
+                    + start.distance(rect.center()) / 10.0;
+                let callout = Callout { rect, pointer: [start, tip] };
+                if (GAP - 0.5..REACH - MARGIN).contains(&length)
+                    && best.is_none_or(|(lowest, _)| cost < lowest)
+                    && self.bounds().covers(rect)
+                    && ink.has_room_for(callout)
+                {
+                    best = Some((cost, callout));
+                }
+            }
+        }
+        best.map(|(_, callout)| callout)
+    }
+}
+
+/// Everything but the background that a picture draws in one region.
+struct Ink {
+    region: Rect,
+    /// The boxes of the texts, the marks and the filled shapes.
+    solids: Vec<Rect>,
+    /// Small boxes along the lines and the outlines.
+    lines: Vec<Rect>,
+}
+
+impl Ink {
+    fn has_room_for(&self, Callout { rect, pointer: [start, tip] }: Callout) -> bool {
+        let room = rect.inset(-MARGIN, -MARGIN);
+        let is_solid = |point| self.solids.iter().any(|it| it.contains(point));
+        !self.solids.iter().chain(&self.lines).any(|it| it.overlaps(room))
+            && !along(start, tip.toward(start, STEP)).any(is_solid)
     }
 
-    fn has_text_in(&self, rect: Rect) -> bool {
-        self.items.iter().any(|item| match item {
-            Item::Text { at, text, font, anchor, .. } => {
-                text_box(*at, text, *font, *anchor).overlaps(rect)
+    fn add(&mut self, item: &Item, segments: &[Segment]) {
+        match *item {
+            Item::Text { at, ref text, font, anchor, .. } => {
+                let rect = text_box(at, text, font, anchor);
+                // The box lacks the descenders.
+                self.add_solid(Rect { h: rect.h + 0.2 * font.size, ..rect });
             }
-            _ => false,
-        })
+            Item::Mark { at, size, .. } => self.add_solid(Rect::around(at, size, size)),
+            Item::Circle { center, radius, style } if style.fill.is_some() => {
+                self.add_solid(Rect::around(center, radius, radius));
+            }
+            Item::Circle { center, radius, style } => self.add_curve(style, &|share| {
+                let (sin, cos) = sin_cos(share * std::f32::consts::TAU);
+                center.offset(radius * cos, radius * sin)
+            }),
+            Item::Line { from, to, style } => self.add_line(from, to, style),
+            Item::Rect { rect, style, .. } if is_coloured(style) => self.add_solid(rect),
+            Item::Rect { rect, style, .. } if style.stroke.is_some() => {
+                let (right, bottom) = (rect.right(), rect.bottom());
+                for corner in [Point::new(rect.x, rect.y), Point::new(right, bottom)] {
+                    self.add_line(corner, Point::new(right, rect.y), style);
+                    self.add_line(corner, Point::new(rect.x, bottom), style);
+                }
+            }
+            Item::Path { path, style } if style.stroke.is_some() || is_coloured(style) => {
+                self.add_path(&segments[path.start as usize..path.end as usize], style);
+            }
+            _ => {}
+        }
     }
+
+    fn add_path(&mut self, segments: &[Segment], style: Style) {
+        let [mut first, mut pen] = [Point::default(); 2];
+        for segment in segments {
+            match *segment {
+                Segment::Move(to) => [first, pen] = [to; 2],
+                Segment::Line(to) => self.add_line(std::mem::replace(&mut pen, to), to, style),
+                Segment::Close => self.add_line(pen, first, style),
+                Segment::Cubic(a, b, to) => {
+                    self.add_curve(style, &|t| {
+                        let middle = a.lerp(b, t);
+                        pen.lerp(a, t).lerp(middle, t).lerp(middle.lerp(b.lerp(to, t), t), t)
+                    });
+                    pen = to;
+                }
+            }
+        }
+    }
+
+    /// Adds a curve, given its point at each share of the way from 0 to 1.
+    fn add_curve(&mut self, style: Style, point_at: &dyn Fn(f32) -> Point) {
+        let point = |index: u8| point_at(f32::from(index) / f32::from(PIECES));
+        (0..PIECES).for_each(|index| self.add_line(point(index), point(index + 1), style));
+    }
+
+    fn add_line(&mut self, from: Point, to: Point, style: Style) {
+        let boxes =
+            along(from, to).map(|at| Rect::around(at, style.width / 2.0, style.width / 2.0));
+        self.lines.extend(boxes.filter(|it| it.overlaps(self.region)));
+    }
+
+    fn add_solid(&mut self, rect: Rect) {
+        self.solids.extend(rect.overlaps(self.region).then_some(rect));
+    }
+}
+
+/// Returns true if a style's fill stands out from the background.
+fn is_coloured(style: Style) -> bool {
+    style.alpha > TINT_ALPHA
+        && !matches!(style.fill, None | Some(Token::Ground | Token::Surface | Token::Line))
+}
+
+/// Returns closely spaced points of a line, with both ends.
+fn along(from: Point, to: Point) -> impl Iterator<Item = Point> {
+    let count = ((from.distance(to) / STEP) as u16).max(1);
+    (0..=count).map(move |index| from.lerp(to, f32::from(index) / f32::from(count)))
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::{Hit, Point, Rect, Scene, Target, TextStyle};
+    use crate::{Point, Rect, Scene, Style, TextStyle, Token};
 
     #[test]
-    fn a_callout_never_covers_a_text_and_avoids_other_objects() {
+    fn a_callout_covers_only_the_background_and_never_points_across_a_text() {
         let mut scene = Scene::default();
-        scene.clear(120.0, 200.0);
+        scene.clear(120.0, 120.0);
         let object = Rect::new(40.0, 80.0, 40.0, 40.0);
-        let top = |scene: &Scene| scene.place_callout(object, "Click to read").map(|rect| rect.y);
+        let top = |scene: &Scene| scene.place_callout(object, "Click to read").map(|it| it.rect.y);
+        scene.rect(scene.bounds(), 0.0, Style::fill(Token::Blue).alpha(20));
         assert_eq!(top(&scene), Some(52.0));
-        scene.add_hit(Hit::new(Target::parse("n:B"), "B", Rect::new(40.0, 30.0, 40.0, 40.0)));
-        assert_eq!(top(&scene), Some(126.0));
-        scene.text(Point::new(40.0, 140.0), "leader", TextStyle::new(13.0));
-        assert_eq!(top(&scene), Some(52.0));
-        scene.text(Point::new(40.0, 65.0), "leader", TextStyle::new(13.0));
+        scene.line(Point::new(0.0, 60.0), Point::new(120.0, 60.0), Style::stroke(Token::Ink, 1.0));
+        assert_eq!(top(&scene), Some(34.0));
+        scene.text(Point::new(20.0, 74.0), "the old leader", TextStyle::new(13.0));
         assert_eq!(top(&scene), None);
     }
 }

@@ -26,6 +26,7 @@ pub mod tokens;
 mod validate;
 
 pub use builder::{HAIRLINE, PathBuilder, TEXT, TextStyle};
+pub use callout::Callout;
 pub use fitting::Unfitted;
 pub use geometry::sin_cos;
 pub use hit::{REACH_MOUSE, REACH_TOUCH};

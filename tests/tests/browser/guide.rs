@@ -115,6 +115,11 @@ fn the_picture_invites_a_click_until_the_first_one_but_not_during_the_guide() {
     reader.open_page("cap/");
     reader.wait_for_text(".invitation", &lesson.invitation.as_ref().expect("a note").text);
     wait_for_note(true);
+    // In another run, the object may not offer the action.
+    reader.type_param("node crashes", "60");
+    wait_for_note(false);
+    reader.open_page("cap/");
+    wait_for_note(true);
     reader.press_named("Guide me");
     wait_for_note(false);
     reader.press_named("Back");

@@ -6,7 +6,8 @@ import { h, show } from "./dom.js";
 /** @import { Figure } from "./figure.js" */
 
 /**
- * Shows the note while the diagram's first example is paused, until the reader clicks in the picture.
+ * Shows the note in the opening picture of the first example, until the reader clicks in the picture.
+ * In another run or at another moment, the object may not offer the action that the note names.
  * @param {Figure} figure
  * @param {Invitation} invitation
  */
@@ -17,11 +18,15 @@ export function invite(figure, { target, text }) {
   stage.tip.before(el);
   const update = () => {
     const isBusy = figure.playing || figure.asked || guide.guiding || guide.el.hidden || stage.view !== 0;
-    const place = !isBusy && guide.example === figure.examples[0] ? figure.call("invitation", target, text) : null;
+    const [{ link, at }] = figure.examples[0].steps;
+    const isOpening = figure.plain === link && (stage.isTimeless || figure.moment === at);
+    const place = isOpening && !isBusy ? figure.call("invitation", target, text) : null;
     show(el, Boolean(place?.length));
     if (!place?.length) return;
-    const [x, y, width, arrowX, arrowY] = place;
-    const lengths = { left: x, top: y, width, "--arrow-x": arrowX - x, "--arrow-y": arrowY - y };
+    const [x, y, width, arrowX, arrowY, tipX, tipY] = place;
+    const [dx, dy] = [tipX - arrowX, tipY - arrowY];
+    el.style.setProperty("--angle", `${Math.atan2(dy, dx)}rad`);
+    const lengths = { left: x, top: y, width, "--arrow-x": arrowX - x, "--arrow-y": arrowY - y, "--reach": Math.hypot(dx, dy) };
     for (const [name, length] of Object.entries(lengths)) el.style.setProperty(name, `${length}px`);
   };
   // The stage repaints in its own observer, which is older and therefore runs first.

@@ -2,25 +2,67 @@
 
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, finish, open, selected};
+use scene::{Item, Rect, Scene, Segment};
+
+/// Returns an item that `rect` covers. The test's geometry is coarser than the placement's, and
+/// independent of it.
+fn covered(scene: &Scene, rect: Rect) -> Option<&Item> {
+    scene.items.iter().find(|item| match **item {
+        Item::Text { font, .. } => {
+            let area = scene.area_of(std::slice::from_ref(item)).expect("a text's area");
+            area.inset(font.size / 2.0 + 2.0, font.size / 2.0 + 2.0).overlaps(rect)
+        }
+        Item::Mark { at, size, .. } => rect.distance(at) < size,
+        Item::Circle { center, radius, style } => {
+            style.fill.is_some() && rect.distance(center) < radius
+        }
+        Item::Line { from, to, .. } => {
+            (0..=200_u8).any(|step| rect.contains(from.lerp(to, f32::from(step) / 200.0)))
+        }
+        Item::Rect { rect: other, style, .. } => {
+            style.stroke.is_some() && other.overlaps(rect) && !other.covers(rect)
+        }
+        Item::Path { path, style } if style.stroke.is_some() => {
+            scene.segments[path.start as usize..path.end as usize].iter().any(
+                |it| matches!(*it, Segment::Line(to) | Segment::Cubic(.., to) if rect.contains(to)),
+            )
+        }
+        _ => false,
+    })
+}
 
 #[test]
 #[ignore = "slow: cargo xtask test"]
-fn the_invitation_has_a_clickable_object_and_room_at_every_width() {
+fn the_invitation_covers_nothing_and_its_object_offers_the_action_at_every_width() {
     let mut problems = Vec::new();
     for entry in selected() {
         let lesson = lessons::of(entry.id);
         let lessons::Invitation { target, text } = lesson.invitation.as_ref().expect(entry.id);
+        // These actions depend on the object's state.
+        let verb =
+            ["crash", "read", "cut", "drop", "deliver"].into_iter().find(|it| text.ends_with(it));
         let opening = lesson.first_example().opening();
         let mut figure = open(&opening.link);
         finish(&mut figure);
         figure.seek(opening.at);
         for size in SIZES {
             let scene = draw(&mut figure, 0, size);
+            let mut report =
+                |problem| problems.push(format!("{} at {size:?}: {problem}", entry.id));
             let place = |target| figure::guidance::invitation(&figure, &scene, target, text);
-            if place(target).is_none() {
+            let Some((hit, callout)) = place(target) else {
                 let targets = scene.hits.iter().map(|hit| hit.target.as_str());
                 let usable: Vec<_> = targets.filter(|other| place(other).is_some()).collect();
-                problems.push(format!("{} at {size:?}: not {target}, but {usable:?}", entry.id));
+                report(format!("not {target}, but {usable:?}"));
+                continue;
+            };
+            if let Some(item) = covered(&scene, callout.rect) {
+                report(format!("it covers {item:?}"));
+            }
+            let menu: Vec<_> =
+                figure.menu(&hit.target).iter().map(|it| it.label.to_lowercase()).collect();
+            if verb.is_some_and(|verb| menu.iter().all(|label| !label.contains(verb))) {
+                report(format!("{text:?} points at {}, which offers {menu:?}", hit.label));
             }
         }
     }
