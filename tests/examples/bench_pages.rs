@@ -61,7 +61,8 @@ fn main() -> io::Result<()> {
         let ratios = pairs.map(|((name, now), (_, before))| {
             (format!("{name} relative to the baseline"), now / before, "times")
         });
-        let curves = entry.charted.map(|_| curves(&sites[0], entry));
+        let curves =
+            entry.charted.filter(|_| entry.page_has_chart).map(|_| curves(&sites[0], entry));
         let times = times.iter().chain(curves.iter().flatten());
         let times = times.map(|&(name, time)| (name.to_owned(), time, "ms"));
         for (name, value, unit) in times.chain(ratios) {

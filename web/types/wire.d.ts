@@ -95,6 +95,14 @@ curves: boolean,
  */
 charted: string | null,
 /**
+ * False if only an embedded figure has that chart.
+ */
+page_has_chart: boolean,
+/**
+ * The ids of the controls that the main picture draws too.
+ */
+pictured: Array<string>,
+/**
  * True if runs have a client history.
  */
 history: boolean,
@@ -496,6 +504,14 @@ gist: string,
  */
 progress: Progress,
 /**
+ * The SVG path of the plot's frame and its ticks.
+ */
+frame: string,
+/**
+ * The x of the plot's left side.
+ */
+left: number,
+/**
  * The width of the plot.
  */
 width: number,
@@ -540,6 +556,10 @@ x: number,
  * The y of the text's middle.
  */
 y: number,
+/**
+ * The width of the text.
+ */
+width: number,
 /**
  * The name of the colour's CSS custom property.
  */

@@ -50,6 +50,11 @@ pub struct Entry {
     /// The id of the slider that the chart below the controls shows at first. A diagram without one
     /// has no such chart, but it may still have the view "Many runs".
     pub charted: Option<&'static str>,
+    /// False if only an embedded figure has that chart.
+    pub page_has_chart: bool,
+    /// The ids of the `controls` that the main picture draws too. Beside that picture, the
+    /// diagram's page has their copies under "More settings".
+    pub pictured: &'static [&'static str],
     /// The id of the menu that changes the subject, if there is one. Choosing one of its entries
     /// opens the first example that has this entry, because each subject needs its own scenario.
     pub subject: Option<&'static str>,
@@ -105,6 +110,8 @@ impl Entry {
             controls: &[],
             choices: 1,
             charted: None,
+            page_has_chart: true,
+            pictured: &[],
             subject: None,
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,

@@ -91,6 +91,10 @@ pub struct Schema {
     curves: bool,
     /// The id of the slider that the chart below the controls shows at first, if there is a chart.
     charted: Option<&'static str>,
+    /// False if only an embedded figure has that chart.
+    page_has_chart: bool,
+    /// The ids of the controls that the main picture draws too.
+    pictured: &'static [&'static str],
     /// True if runs have a client history.
     history: bool,
     /// Models that can be explored, by name.
@@ -125,6 +129,8 @@ impl Schema {
             retired: entry.retired,
             curves: entry.sampler.is_some(),
             charted: entry.charted,
+            page_has_chart: entry.page_has_chart,
+            pictured: entry.pictured,
             history: entry.history,
             models: entry.models,
             samples: entry.samples,

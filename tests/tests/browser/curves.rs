@@ -66,13 +66,20 @@ fn a_curve_looks_out_of_date_until_its_runs_arrive() {
     let reader = open_with_early_script(drop_worker_messages, "cap/");
     reader.wait_for("final curves", ARE_FINAL);
     let chart = "document.querySelector('.runs-chart')";
-    reader.wait_for_text(".runs-chart", "correct: 92");
+    reader.wait_for_text(".runs-chart", "correct: 84");
     reader.press_named("consistent (CP)");
     let is_outdated = format!(
         "return {chart}.dataset.progress === 'pending' && {chart}.querySelector('.band')
              && !{chart}.textContent.includes('correct:')"
     );
     reader.wait_for("the old bands without their numbers", &is_outdated);
+    reader.wait_for_text(".runs-chart .note", "Computing the runs");
+    // A second row of buttons takes its room from the chart in the same way.
+    let stays_above_the_note = "document.querySelector('.chart-slot').style.maxHeight = '150px';
+        const { top } = document.querySelector('.runs-chart .note').getBoundingClientRect();
+        return [...document.querySelectorAll('.runs-chart text')]
+            .every(el => el.getBoundingClientRect().bottom <= top)";
+    assert_eq!(reader.run(stays_above_the_note, &[]), true);
     reader.type_param("message loss", "25%");
     reader.wait_for_text(".runs-chart", "by message loss");
     reader.wait_for(
@@ -143,4 +150,22 @@ fn an_embed_charts_its_own_sliders_and_keeps_its_script() {
         "inside('[data-see=\"control:loss\"] [type=text]').dispatchEvent(new Event('change'))";
     eval_on_figure(&browser, change);
     wait_until_true(&browser, "/loss=30.*pace=manual/.test(figure.figure.plain)");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_page_without_the_chart_samples_only_for_many_runs_and_its_embed_keeps_the_chart() {
+    let reader = open_with_early_script(COUNT_WORKERS, "pacelc/");
+    for id in ["pacelc", "latency", "partitions", "modes"] {
+        reader.open_page(&format!("{id}/"));
+        assert!(!reader.is_shown(".chart-slot"), "{id}");
+    }
+    reader.type_param("message loss", "4%");
+    reader.wait_for("the new link", "return location.search.includes('loss=4')");
+    assert_eq!(reader.run("return workers", &[]), 0);
+    reader.press_named("Inspect");
+    reader.press_named("Many runs");
+    reader.wait_for("the curve", "return workers > 0 && location.search.includes('curve=loss')");
+    show_in_column(&reader, "<bivalent-figure src=modes opening controls></bivalent-figure>");
+    wait_until_true(&reader, "shown('.runs-chart').length");
 }

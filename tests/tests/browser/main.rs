@@ -52,6 +52,7 @@ mod pacelc;
 mod pages;
 mod partitions;
 mod permalinks;
+mod picture_controls;
 mod playback;
 mod quorums;
 mod reader;

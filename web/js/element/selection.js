@@ -55,13 +55,13 @@ export class Selection {
 
   /** @param {string[]} ids the only controls that are not under "More settings" */
   #promoteControls(ids) {
-    const { controls, entry } = this.#figure;
+    const { controls } = this.#figure;
     controls.arrange(ids);
     const added = [...controls.el.querySelectorAll(".row:not(.own)")];
     for (const row of added) row.classList.add("own");
     this.#undo.push(() => {
       for (const row of added) row.classList.remove("own");
-      controls.arrange(entry.controls);
+      controls.arrange();
     });
   }
 

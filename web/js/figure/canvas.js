@@ -146,6 +146,7 @@ export class Stage {
   look(view) {
     this.point(null);
     this.view = view;
+    this.figure.controls.followView(view === 0 || view === ALL_VIEWS);
     this.figure.transport.setTimeless(this.isTimeless);
     this.frame();
     this.figure.loop.reportSoon();
@@ -255,6 +256,7 @@ export class Stage {
   /** Lays a button over everything that takes part in keyboard order. */
   /** @param {Hit[]} hits */
   showHits(hits) {
+    const focused = this.hits.querySelector(":focus");
     list(this.hits, hits, {
       key: (hit) => hit.target,
       make: (hit) => this.hitButton(hit.target),
@@ -270,6 +272,8 @@ export class Stage {
         el.style.setProperty("height", `${height}px`);
       },
     });
+    // A button loses the focus when its place in the order changes.
+    focused?.focus({ preventScroll: true });
     if (matchMedia("(pointer:coarse)").matches) this.spaceStops(hits);
     else this.joinStops(hits);
   }

@@ -10,12 +10,24 @@ export class Chart {
   #view;
   #title = h("span.title");
   #note = h("p.note");
+  #notice = tr("Computing the runs…");
   #gist = h("span.hide");
   #series = s("g", { class: "series" });
   #frame = s("path", { class: "frame" });
   #marker = s("path", { class: "marker" });
   #labels = s("g", {});
-  #svg = s("svg", { "aria-hidden": "true" }, this.#series, this.#frame, this.#marker, this.#labels);
+  /** The drawing without its labels. Lines are clipped to it, so that even a dragged marker crosses no label. */
+  #unlabelled = s("path", { "clip-rule": "evenodd" });
+  #clip = s("clipPath", {}, this.#unlabelled);
+  svg = s(
+    "svg",
+    { "aria-hidden": "true", preserveAspectRatio: "xMinYMin" },
+    this.#clip,
+    this.#series,
+    this.#frame,
+    this.#marker,
+    this.#labels,
+  );
 
   /**
    * @param {string} uid the prefix of the figure's element ids
@@ -23,10 +35,12 @@ export class Chart {
    */
   constructor(uid, enlarge) {
     this.#gist.id = `${uid}-chart`;
+    this.#clip.id = `${uid}-unlabelled`;
     const props = { type: "button", title: tr("Enlarge the chart"), "aria-describedby": this.#gist.id, onclick: enlarge };
     /** @type {HTMLElement} */
-    this.el = h("div.runs-chart", { "data-progress": "pending" }, h("button", props, this.#title, this.#svg), this.#gist, this.#note);
+    this.el = h("div.runs-chart", {}, h("button", props, this.#title, this.svg), this.#gist, this.#note);
     text(this.#title, tr("Many runs"));
+    this.markOutdated();
   }
 
   /** The id of the charted slider. */
@@ -34,14 +48,10 @@ export class Chart {
     return this.#view?.slider;
   }
 
-  /** @returns {[number, number]} the width and the height of the drawing, in CSS pixels */
-  get size() {
-    return [this.#svg.clientWidth, this.#svg.clientHeight];
-  }
-
   /** Keeps the drawing, but shows that it belongs to earlier settings. */
   markOutdated() {
     this.el.dataset.progress = "pending";
+    text(this.#note, this.#notice);
     text(this.#gist, "");
     this.#removeValues();
   }
@@ -54,23 +64,30 @@ export class Chart {
   moveMarker(slider, position) {
     if (this.#view?.slider !== slider) return false;
     const [from, to] = this.#view.span;
-    this.#placeMarker(this.#view.width * clamp((position - from) / (to - from || 1), 0, 1));
+    this.#placeMarker(this.#view.left + this.#view.width * clamp((position - from) / (to - from || 1), 0, 1));
     this.#removeValues();
     return true;
   }
 
-  /** @param {ChartView | undefined} view */
-  show(view) {
+  /** @param {(width: number, height: number) => ChartView | undefined} layOut */
+  show(layOut) {
+    const size = [this.svg.clientWidth, this.svg.clientHeight];
+    const view = layOut(size[0], size[1]);
     const keepsOutdated = view?.progress === "pending" && view.slider === this.slider;
     this.el.dataset.progress = view?.progress ?? "final";
+    text(this.#note, view && view.progress !== "final" ? this.#notice : (view?.note ?? tr("These settings have no chart.")));
     if (keepsOutdated) return this.#placeMarker(view.marker);
     this.#view = view;
+    // If the chart loses room before its next layout, the drawing shrinks with it.
+    this.svg.setAttribute("viewBox", `0 0 ${size.join(" ")}`);
     text(this.#title, view?.title ?? tr("Many runs"));
-    text(this.#note, view?.note ?? tr("These settings have no chart."));
     text(this.#gist, view?.gist ?? "");
     this.#series.replaceChildren(...(view?.series ?? []).map(layer));
     this.#labels.replaceChildren(...(view?.labels ?? []).map(label));
-    this.#frame.setAttribute("d", view ? `M0 0H${view.width}V${view.height}H0Z` : "");
+    this.#frame.setAttribute("d", view?.frame ?? "");
+    const holes = (view?.labels ?? []).map(({ x, y, width }) => box(x - 2, y - 7, width + 4, 14));
+    this.#unlabelled.setAttribute("d", box(-2, -2, size[0] + 4, size[1]) + holes.join(""));
+    for (const line of this.svg.querySelectorAll(".marker,.series :not(.band)")) line.setAttribute("clip-path", `url(#${this.#clip.id})`);
     this.#placeMarker(view?.marker ?? 0);
   }
 
@@ -83,6 +100,9 @@ export class Chart {
     this.#view?.labels.forEach(({ name }, index) => text(this.#labels.children[index], name));
   }
 }
+
+/** @type {(x: number, y: number, width: number, height: number) => string} */
+const box = (x, y, width, height) => `M${x} ${y}h${width}v${height}H${x}Z`;
 
 /** @param {Layer} layer */
 function layer({ path, colour, fill, dashed }) {

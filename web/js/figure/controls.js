@@ -2,6 +2,7 @@
 
 import { adjustParameter } from "./changes.js";
 import { button, clamp, h, show, slide, text } from "./dom.js";
+import { PictureControls } from "./picture-controls.js";
 import { lengthOf, tr } from "../i18n.js";
 
 /** A raw value (an integer) as typed in a link. */
@@ -50,9 +51,16 @@ export class Controls {
   /** The id of the parameter that the reader has set last. */
   lastChanged = "";
 
+  /** @type {string[] | undefined} the visible controls, if a task or a story has chosen them */
+  #chosen;
+
+  /** False while another view replaces the main picture, and with it the controls that it draws. */
+  #showsMainPicture = true;
+
   /** @param {Figure} figure */
   constructor(figure) {
     this.figure = figure;
+    this.pictured = new PictureControls(figure);
     this.rows = figure.entry.specs.map((spec) => this.row(spec));
     const { controls, choices } = figure.entry;
     // An embedded figure shows only the diagram's own choice until its controls are opened.
@@ -67,7 +75,7 @@ export class Controls {
     this.el = h("div.controls");
     /** The controls under "More settings". */
     this.more = h("div.controls");
-    this.arrange(controls);
+    this.arrange();
   }
 
   /** @param {string[]} ids */
@@ -75,9 +83,18 @@ export class Controls {
     return ids.flatMap((id) => this.rows.filter(({ spec }) => spec.id === id));
   }
 
-  /** @param {string[]} ids the parameters whose controls are always visible; the others go under "More settings" */
+  /** @param {boolean} showsMainPicture */
+  followView(showsMainPicture) {
+    if (!this.pictured.ids.length || showsMainPicture === this.#showsMainPicture) return;
+    this.#showsMainPicture = showsMainPicture;
+    if (!this.#chosen) this.arrange();
+  }
+
+  /** @param {string[]} [ids] the parameters whose controls are visible instead of the usual ones; the others go under "More settings" */
   arrange(ids) {
-    const visible = this.#rowsOf(ids);
+    this.#chosen = ids;
+    const drawn = this.#showsMainPicture ? this.pictured.ids : [];
+    const visible = this.#rowsOf(ids ?? this.figure.entry.controls.filter((id) => !drawn.includes(id)));
     this.el.replaceChildren(...visible.map(({ el }) => el));
     this.more.replaceChildren(...groups(this.rows.filter((row) => !visible.includes(row))), this.end, this.help);
     if (this.values) this.show(this.values);

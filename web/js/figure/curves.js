@@ -51,10 +51,10 @@ export class Curves {
       slider.range.addEventListener("input", () => this.#drag(slider));
       sizes.observe(slider.range);
     }
-    if (figure.entry.charted) {
-      const { el } = (this.#chart = new Chart(figure.uid, () => this.#enlarge()));
+    if (!figure.chartSlot.hidden) {
+      const { el, svg } = (this.#chart = new Chart(figure.uid, () => this.#enlarge()));
       Promise.resolve(lateStyles()).then(() => figure.chartSlot.replaceChildren(el));
-      sizes.observe(el);
+      sizes.observe(svg);
     }
     figure.until.signal.addEventListener("abort", () => sizes.disconnect());
     figure.addEventListener("report", () => this.#follow());
@@ -122,13 +122,11 @@ export class Curves {
   async #resume() {
     const [figure, known] = [this.#figure, this.#known];
     const isWanted = this.#isChartShown || figure.stage.showsManyRuns;
-    if (isWanted) {
-      if (this.#shown.length) figure.call("choose_curves", this.#shown);
-      // A link that opens the view "Many runs" has chosen the slider itself.
-      const slider = this.#shown.includes(this.#active) ? this.#active : figure.entry.charted;
-      if (slider && !figure.stage.showsManyRuns) figure.call("enlarge_curve", slider);
-      await this.#supplyPrecomputed();
-    }
+    if (isWanted && this.#shown.length) figure.call("choose_curves", this.#shown);
+    // A link that opens the view "Many runs" has chosen the slider itself.
+    const slider = this.#shown.includes(this.#active) ? this.#active : figure.entry.charted;
+    if (slider && !figure.stage.showsManyRuns) figure.call("enlarge_curve", slider);
+    if (isWanted) await this.#supplyPrecomputed();
     if (known !== this.#known) return;
     this.#resumeTimer = 0;
     if (!isWanted) return;
@@ -159,7 +157,7 @@ export class Curves {
 
   #redraw() {
     const figure = this.#figure;
-    if (this.#isChartShown) this.#chart?.show(figure.call("chart", ...this.#chart.size));
+    if (this.#isChartShown) this.#chart?.show((width, height) => figure.call("chart", width, height));
     if (figure.stage.showsManyRuns) figure.changed();
   }
 }

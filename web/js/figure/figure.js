@@ -118,7 +118,7 @@ export class Figure extends EventTarget {
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", { hidden: !this.entry.charted });
+    this.chartSlot = h("div.chart-slot", { hidden: !this.entry.charted || (page && !this.entry.page_has_chart) });
     this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */
@@ -448,7 +448,7 @@ export class Figure extends EventTarget {
 
   /** Does what a choice or a gesture means: an intervention, parameters set, or another look. */
   act(action) {
-    perform(this, action);
+    if (!this.controls.pictured.perform(action)) perform(this, action);
   }
 
   /** Goes on from `now` in a run that was changed, and gives the interventions it has. */

@@ -101,7 +101,7 @@ export class Tasks {
     if (!this.#attempt) return;
     this.#attempt = null;
     show(this.#bar.el, false);
-    this.#figure.controls.arrange(this.#figure.entry.controls);
+    this.#figure.controls.arrange();
   }
 
   /** @param {string} id a parameter whose control the reader has used */

@@ -15,6 +15,8 @@ use serde::Serialize;
 pub struct Measure {
     /// The conditions of the sampled runs, as a title: "With steady traffic".
     pub conditions: &'static str,
+    /// The start of the small chart's title, which sets the sampled runs apart from the shown run.
+    pub workload: &'static str,
     /// The quantities. A [`Sample`] has one value for each of them. They are columns of the CSV
     /// output, so new ones go last.
     pub series: Vec<Series>,
@@ -30,7 +32,8 @@ impl Measure {
     /// Creates a measure of random runs, without remarks.
     #[must_use]
     pub fn new(conditions: &'static str, series: Vec<Series>, plots: Vec<Plot>) -> Self {
-        Self { conditions, series, plots, remarks: Vec::new(), is_random: true }
+        let workload = tr!(const "Other runs with these settings");
+        Self { conditions, workload, series, plots, remarks: Vec::new(), is_random: true }
     }
 }
 

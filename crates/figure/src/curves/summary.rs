@@ -6,8 +6,9 @@
 
 use super::plot::{Column, outline};
 use super::text::TOO_LONG;
-use super::{Curves, Progress, SliderCurve, grid};
+use super::{Curves, Progress, SliderCurve, Unit, grid};
 use i18n::{tr, translate};
+use scene::chart::format_short;
 use scene::metrics::text_width;
 use scene::{Point, Rect, TextStyle, Token, number, tokens};
 use serde::Serialize;
@@ -16,13 +17,16 @@ const TEXT: TextStyle = TextStyle::new(13.0);
 const LINE_HEIGHT: f32 = 15.0;
 /// The height of the slider's values below the plot.
 const AXIS_HEIGHT: f32 = 18.0;
+/// The width of the values beside the plot, and the length of their ticks.
+const AXIS_WIDTH: f32 = 48.0;
+const TICK: f32 = 3.0;
 /// The distance of a label from the marker and from the plot's sides.
 const GAP: f32 = 5.0;
-/// The top of a plot of lines, as a multiple of the largest mean. It leaves room for the labels.
-const HEADROOM: f64 = 1.25;
+/// The lowest top of a plot of lines, as a multiple of the largest mean.
+const HEADROOM: f64 = 1.1;
 /// A band that is never thicker than this has no label.
 const VISIBLE_THICKNESS: f32 = 1.5;
-/// The cost of a label that the marker crosses. Other costs are distances in pixels.
+/// The cost of a label that interrupts the marker or a line. Other costs are distances in pixels.
 const CROSSING_COST: f32 = 3_000.0;
 /// The cost of a band's label that lies partly on another band. It outweighs any distance from the
 /// marker.
@@ -48,6 +52,10 @@ pub struct ChartView {
     pub gist: String,
     /// The progress of the curve.
     pub progress: Progress,
+    /// The SVG path of the plot's frame and its ticks.
+    pub frame: String,
+    /// The x of the plot's left side.
+    pub left: f32,
     /// The width of the plot.
     pub width: f32,
     /// The height of the plot.
@@ -88,6 +96,8 @@ pub struct Label {
     pub x: f32,
     /// The y of the text's middle.
     pub y: f32,
+    /// The width of the text.
+    pub width: f32,
     /// The name of the colour's CSS custom property.
     pub colour: &'static str,
     /// True for bold text.
@@ -99,15 +109,14 @@ pub struct Label {
 impl Label {
     fn new(text: String, colour: Token, bold: bool) -> Self {
         let (name, colour) = (text.clone(), tokens::name(colour));
-        Self { name, text, x: 0.0, y: 0.0, colour, bold, outlined: false }
+        let width = text_width(&text, if bold { TEXT.bold() } else { TEXT }.font);
+        Self { name, text, x: 0.0, y: 0.0, width, colour, bold, outlined: false }
     }
 
     /// Returns the area that the text covers.
     #[must_use]
     pub fn bounds(&self) -> Rect {
-        let style = if self.bold { TEXT.bold() } else { TEXT };
-        let width = text_width(&self.text, style.font);
-        Rect::new(self.x, self.y - LINE_HEIGHT / 2.0, width, LINE_HEIGHT)
+        Rect::new(self.x, self.y - LINE_HEIGHT / 2.0, self.width, LINE_HEIGHT)
     }
 }
 
@@ -117,18 +126,27 @@ impl Curves {
     pub fn view(&self, width: f32, height: f32) -> Option<ChartView> {
         let (curve, measure) = (self.plan.curve.as_ref()?, &self.plan.measure);
         let (plot, progress) = (measure.plot(curve.spec.id), self.progress(curve));
-        let area = Rect::new(0.0, 0.0, width, height - AXIS_HEIGHT);
         let [quantity, slider, note] = [plot.quantity, curve.spec.label, plot.note].map(translate);
         let shown = measure.indices(plot);
+        // A second unit has its axis on the right.
+        let symbol = |index: &usize| measure.series[*index].unit.symbol();
+        let axes = if shown.iter().all(|it| symbol(it) == symbol(&shown[0])) { 1.0 } else { 2.0 };
+        let area = Rect::new(AXIS_WIDTH, 0.0, width - axes * AXIS_WIDTH, height - AXIS_HEIGHT);
+        let side = |x| Column { x, lower_y: area.h, upper_y: 0.0 };
         let mut view = ChartView {
             slider: curve.spec.id,
-            title: tr!("Many runs: {quantity} by {slider}"),
+            title: tr!(
+                "{workload}: {quantity} by {slider}",
+                workload = translate(measure.workload)
+            ),
             note,
             gist: String::new(),
             progress,
-            width,
+            frame: path(&[vec![side(area.x), side(area.right())]], true) + "Z",
+            left: area.x,
+            width: area.w,
             height: area.h,
-            marker: width * curve.position(curve.present),
+            marker: area.x + area.w * curve.position(curve.present),
             span: curve.ends().map(|value| grid::position(curve.spec, value)),
             series: Vec::new(),
             labels: Vec::new(),
@@ -175,11 +193,14 @@ impl Curves {
         let measure = &self.plan.measure;
         let plot = measure.plot(curve.spec.id);
         let shown = measure.indices(plot);
-        let mut requests = Vec::new();
+        let (mut requests, mut lines) = (Vec::new(), Vec::new());
         for (rank, (&index, (_, name))) in shown.iter().zip(&plot.parts).enumerate() {
             let (series, is_band) = (&measure.series[index], plot.is_stacked);
-            let largest = |among: &[usize]| self.largest_mean(curve, index, among);
-            let top = if is_band { 100.0 } else { largest(&shown) * HEADROOM };
+            let top = if is_band {
+                100.0
+            } else {
+                round_top(self.largest_mean(curve, index, &shown), series.unit)
+            };
             let below = is_band.then(|| &shown[..rank]);
             let stretches = self.stretches(curve, (index, below), (area, top));
             view.series.push(Layer {
@@ -191,10 +212,17 @@ impl Curves {
             // Text in these colours would have too little contrast.
             let is_pale = matches!(series.colour, Token::Gray | Token::Yellow | Token::Green);
             let colour = if is_pale { Token::Ink } else { series.colour };
+            if rank == 0 || series.unit.symbol() != measure.series[shown[0]].unit.symbol() {
+                view.add_scale(
+                    (series.unit, top),
+                    if rank == 0 { Token::Muted } else { colour },
+                    rank == 0,
+                );
+            }
             let columns = stretches.concat();
-            let Some(&peak) = columns.iter().min_by(|a, b| a.upper_y.total_cmp(&b.upper_y)) else {
+            if columns.is_empty() {
                 continue;
-            };
+            }
             let here = column_at(&columns, view.marker);
             let mut request = |label, near, order| {
                 requests
@@ -205,23 +233,20 @@ impl Curves {
             // Labels with values choose their places first, from the bottom up.
             if !is_band || here.thickness() > 0.0 {
                 if let Some(value) = self.present_value(index, below) {
-                    label.text =
+                    let text =
                         tr!("{label}: {value}", label = name, value = series.unit.format(value));
+                    label = Label { name: label.name, ..Label::new(text, colour, true) };
                 }
                 request(label, Some(view.marker), -here.lower_y as i32);
             } else if columns.iter().any(|it| it.thickness() > VISIBLE_THICKNESS) {
                 request(label, None, 1);
             }
-            // A line's highest value gives its scale.
-            if !is_band && here.upper_y - peak.upper_y > LINE_HEIGHT {
-                let text = series.unit.format(largest(&[index]));
-                let label = Label::new(text, colour, false);
-                let near = Some(peak.x);
-                requests.push((1, LabelRequest { label, columns: vec![peak], near, is_band }));
+            if !is_band {
+                lines.extend(stretches);
             }
         }
         while let Some(next) = (0..requests.len()).min_by_key(|index| requests[*index].0) {
-            view.place(requests.remove(next).1, area);
+            view.place(requests.remove(next).1, area, &lines);
         }
     }
 }
@@ -240,6 +265,25 @@ impl ChartView {
         self.labels.iter().all(|other| !other.bounds().inset(-GAP, 0.0).overlaps(bounds))
     }
 
+    /// Adds a vertical axis from 0 to `top`, on the left or else on the right.
+    fn add_scale(&mut self, (unit, top): (Unit, f64), colour: Token, is_left: bool) {
+        let edge = if is_left { self.left - TICK } else { self.left + self.width };
+        for share in [1.0, 0.0, 0.5] {
+            let (value, y) = (top * f64::from(share), self.height * (1.0 - share));
+            // A named unit is too long for the axis. The line's label gives it.
+            let is_bare = matches!(unit, Unit::Named(_)) || value <= 0.0;
+            let text = if is_bare { format_short(value) } else { unit.format(value) };
+            let mut label = Label::new(text, colour, false);
+            label.x = if is_left { edge - 1.0 - label.width } else { edge + TICK + 1.0 };
+            label.y = y.min(self.height - GAP);
+            if self.is_free(label.bounds()) {
+                let end = |x| Column { x, lower_y: y, upper_y: y };
+                self.frame += &path(&[vec![end(edge), end(edge + TICK)]], false);
+                self.labels.push(label);
+            }
+        }
+    }
+
     /// Names the slider's ends, its present value and some values between, as far as they fit.
     fn label_axis(&mut self, curve: &SliderCurve, area: Rect) {
         let values = grid::values(curve.spec);
@@ -253,8 +297,9 @@ impl ChartView {
             let is_count = matches!(curve.spec.kind, params::Kind::Count { .. });
             let text = if is_count { value.to_string() } else { curve.spec.display(value) };
             let mut label = Label::new(text, colour, is_present);
-            let width = label.bounds().w;
-            label.x = (area.w * curve.position(value) - width / 2.0).min(area.w - width).max(0.0);
+            let width = label.width;
+            label.x = area.x
+                + (area.w * curve.position(value) - width / 2.0).min(area.w - width).max(0.0);
             label.y = area.bottom() + AXIS_HEIGHT / 2.0 + 2.0;
             if (first..=last).contains(&value) && self.is_free(label.bounds()) {
                 self.labels.push(label);
@@ -262,21 +307,25 @@ impl ChartView {
         }
     }
 
-    /// Adds a label at the best place that is free.
-    fn place(&mut self, request: LabelRequest, area: Rect) {
+    /// Adds a label at the best place that is free, away from the plot's `lines`.
+    fn place(&mut self, request: LabelRequest, area: Rect, lines: &[Vec<Column>]) {
         let LabelRequest { mut label, columns, near, is_band } = request;
-        let width = label.bounds().w;
+        let width = label.width;
         let marker = Rect::new(self.marker - GAP + 1.0, area.y, 2.0 * GAP - 2.0, area.h);
         let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
         let taken: Vec<Rect> = self.labels.iter().map(|it| it.bounds().inset(-GAP, 0.0)).collect();
         let mut best: Option<(f32, Rect, bool)> = None;
-        for x in steps(area.w - width - 2.0 * GAP).map(|x| x + GAP) {
+        for x in steps(area.w - width - 2.0 * GAP).map(|x| area.x + x + GAP) {
             let under = [0.0, 0.25, 0.5, 0.75, 1.0].map(|it| column_at(&columns, x + width * it));
             let distance = near.map_or(0.0, |near| (near - x - width).max(x - near).max(0.0));
+            let mut obstacles: Vec<Rect> =
+                lines.iter().map(|it| extent(it, x, x + width)).collect();
+            obstacles.push(marker);
             for top in steps(area.h - LINE_HEIGHT) {
                 let bounds = Rect::new(x, top, width, LINE_HEIGHT);
                 let misfit: f32 = under.iter().map(|it| it.misfit(bounds, is_band)).sum();
-                let crossing = if bounds.overlaps(marker) { CROSSING_COST } else { 0.0 };
+                let crossing = obstacles.iter().filter(|it| it.overlaps(bounds)).count() as f32
+                    * CROSSING_COST;
                 let is_outside = is_band && !under.iter().all(|it| it.holds(bounds));
                 let outside = if is_outside { OUTSIDE_COST } else { 0.0 };
                 let cost = misfit + 3.0 * distance + crossing + outside;
@@ -323,6 +372,24 @@ impl Column {
         // Covering the band or line costs more than keeping a distance from it.
         missing + gap.max(-6.0 * gap)
     }
+}
+
+/// Returns a round number above the largest value of a line. Half of it is round too.
+fn round_top(largest: f64, unit: Unit) -> f64 {
+    let mut power = if unit.is_percent() || largest < 1e-9 { 1.0 } else { 0.001 };
+    let limit = if unit.is_percent() { 100.0 } else { 1e30 };
+    let least = (largest * HEADROOM).min(limit);
+    while power * 10.0 < least {
+        power *= 10.0;
+    }
+    power * 2.0 * (least / power / 2.0).ceil()
+}
+
+/// Returns the box around the part of a line between two values of x.
+fn extent(line: &[Column], from: f32, to: f32) -> Rect {
+    let dot = |it: &Column| Rect::around(Point::new(it.x, it.upper_y), 1.0, 1.0);
+    let ends = dot(&column_at(line, from)).union(dot(&column_at(line, to)));
+    line.iter().filter(|it| (from..to).contains(&it.x)).map(dot).fold(ends, Rect::union)
 }
 
 /// Interpolates the edges of a band or line at `x`.
