@@ -8,6 +8,7 @@ use super::ViewId;
 use super::measure::Measurements;
 use super::run::{Lane, QUIC, TCP};
 use super::target::HolTarget;
+use crate::kit::lanes;
 use figure::{Frame, RunTarget};
 use i18n::{tr, translate};
 use machine::Time;
@@ -142,7 +143,9 @@ impl Picture<'_> {
             }
             rest = below;
         }
-        self.draw_axis(axis, scene);
+        let edge =
+            Rect::new(axis.x + LABELS_WIDTH, axis.y, axis.w - LABELS_WIDTH - RIGHT_MARGIN, 0.0);
+        lanes::draw_axis(scene, &self.window(edge), axis, None);
     }
 
     /// Returns the visible time window, which extends slightly past the playhead.
@@ -153,26 +156,6 @@ impl Picture<'_> {
         let to = self.now.max(self.span.saturating_sub(ahead)) + ahead;
         let (from_us, to_us) = (to.saturating_sub(self.span).as_us(), to.as_us());
         Lanes { rect, count: 1, from_us, to_us }
-    }
-
-    fn draw_axis(&self, area: Rect, scene: &mut Scene) {
-        let rect =
-            Rect::new(area.x + LABELS_WIDTH, area.y, area.w - LABELS_WIDTH - RIGHT_MARGIN, area.h);
-        let window = self.window(rect);
-        scene.time_axis = Some((window.from_us, window.to_us));
-        let (tick_spacing, tick_length, label_drop) = (90.0, 4.0, 16.0);
-        for tick in window.ticks(tick_spacing) {
-            let at = Point::new(tick.x, area.y);
-            scene.line(at, at.offset(0.0, tick_length), Style::stroke(Token::Line, 1.25));
-            let label_fits = tick.x > rect.x + 12.0 && tick.x < rect.right() - 16.0;
-            if label_fits {
-                scene.text(
-                    at.offset(0.0, label_drop),
-                    tick.label,
-                    TextStyle::new(13.0).middle().muted(),
-                );
-            }
-        }
     }
 
     fn draw_lane(&self, transport: usize, area: Rect, scene: &mut Scene) {

@@ -8,8 +8,6 @@ use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height that [`draw_axis`] needs below the lanes.
 pub const AXIS_HEIGHT: f32 = 26.0;
-/// The smallest distance between two ticks.
-const TICK_SPACING: f32 = 64.0;
 /// The horizontal distance between the lines of a hatched bar.
 const HATCH_SPACING: f32 = 6.0;
 /// The smallest width of a picture with large text.
@@ -103,14 +101,5 @@ pub fn label(scene: &mut Scene, bar: Rect, wordings: &[&str], style: TextStyle) 
 
 /// Draws the time axis below the lanes.
 pub fn draw_axis(scene: &mut Scene, lanes: &Lanes) {
-    let (rect, line) = (lanes.rect, Style::stroke(Token::Line, 1.25));
-    let y = rect.bottom();
-    scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
-    scene.time_axis = Some((lanes.from_us, lanes.to_us));
-    let text = TextStyle::new(13.0).muted().middle();
-    for tick in lanes.ticks(TICK_SPACING) {
-        let at = Point::new(tick.x, y);
-        scene.line(at, at.offset(0.0, 4.0), line);
-        try_fit(scene, scene.bounds(), at.offset(0.0, 14.0), &[&tick.label], text);
-    }
+    super::lanes::draw_axis(scene, lanes, scene.bounds(), None);
 }

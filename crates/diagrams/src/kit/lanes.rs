@@ -1,9 +1,11 @@
 //! The layout of horizontal lanes over a window of time, with their axis and playhead.
 
+use super::parts::label::try_fit;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
+use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 pub use scene::HAIRLINE;
@@ -46,11 +48,8 @@ pub const LOST: &str = "lost";
 const LINES_MAX: usize = 600;
 
 /// The smallest distances between the ticks of an axis of times and of an axis of steps.
-const TIME_TICK_SPACING: f32 = 90.0;
+const TIME_TICK_SPACING: f32 = 64.0;
 const STEP_TICK_SPACING: f32 = 36.0;
-/// The margins in which a tick has no room for its label.
-const LABEL_MARGIN_LEFT: f32 = 40.0;
-const LABEL_MARGIN_RIGHT: f32 = 28.0;
 
 /// The layout of one space-time diagram.
 pub struct SpaceTime {
@@ -89,18 +88,19 @@ impl SpaceTime {
     }
 }
 
-/// Draws a time axis under `lanes`. With `step`, the axis counts steps, which are that many pixels
-/// apart, and has no unit.
+/// Draws a time axis under `lanes`, with its labels between the sides of `area`. With `step`, the
+/// axis counts steps, which are that many pixels apart, and has no unit.
 pub fn draw_axis(scene: &mut Scene, lanes: &Lanes, area: Rect, step: Option<f32>) {
+    let (rect, y, style) = (lanes.rect, lanes.rect.bottom(), TextStyle::new(13.0).middle().muted());
     scene.time_axis = Some((lanes.from_us, lanes.to_us));
-    for tick in lanes.ticks(step.unwrap_or(TIME_TICK_SPACING)) {
+    scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), HAIRLINE);
+    // Even a short axis has room for about three ticks.
+    for tick in lanes.ticks(step.unwrap_or(TIME_TICK_SPACING.min(rect.w * 0.3))) {
         let label = if step.is_some() { number::seconds(tick.at_us, 0) } else { tick.label };
-        let at = Point::new(tick.x, lanes.rect.bottom());
-        scene.line(at, at.offset(0.0, 4.0), Style::stroke(Token::Line, 1.25));
-        if tick.x > area.x + LABEL_MARGIN_LEFT && tick.x < area.right() - LABEL_MARGIN_RIGHT {
-            let style = TextStyle::new(13.0).middle().muted();
-            scene.text(at.offset(0.0, 17.0), &label, style);
-        }
+        scene.line(Point::new(tick.x, y), Point::new(tick.x, y + 4.0), HAIRLINE);
+        let half = text_width(&label, style.font) / 2.0 + 2.0;
+        let x = tick.x.max(area.x + half).min(area.right() - half);
+        try_fit(scene, scene.bounds(), Point::new(x, y + 13.0), &[&label], style);
     }
 }
 
