@@ -7,7 +7,7 @@
 //! - `measure` computes delays and stalls up to the playhead. `closed_form` predicts them.
 //! - `curves` defines the measure on the sliders.
 //! - `report` produces verdicts, metrics, task results and timeline marks.
-//! - `narration` narrates the run, and explains its result.
+//! - `finding` decides the result, and `narration` narrates the run.
 //! - `awaited` finds the packet for which a frame waits.
 //! - `bars` finds the intervals in which a stream's data was missing or blocked.
 //! - `draw` draws the lanes and the charts, and `legend` lists the symbols.
@@ -20,6 +20,7 @@ mod run;
 mod awaited;
 mod closed_form;
 mod curves;
+mod finding;
 mod measure;
 mod narration;
 mod paired_run;

@@ -4,6 +4,7 @@
 use super::ENTRY;
 use super::closed_form::Prediction;
 use super::draw::Picture;
+use super::finding::HolOutcome;
 use super::measure::{Measurements, measure};
 use super::paired_run::{PairedRun, dropped};
 use super::params::{Mode, NAMES, Params};
@@ -15,8 +16,8 @@ use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{
-    Account, Action, ActionId, Cue, Entry, Frame, Headline, LogLine, Mark, MenuItem, Metric,
-    Objects, Reason, TextAlternative, Verdict,
+    Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
+    TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -149,7 +150,7 @@ impl Diagram for Hol {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        Box::new(HolOutcome::of(at))
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -158,27 +159,6 @@ impl Diagram for Hol {
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         Box::new(Query { diagram: self, at })
-    }
-}
-
-impl figure::Outcome for Query<'_, Hol> {
-    fn headline(&self) -> Headline {
-        let at = self.at;
-        self.diagram.report_input(at).headline(at.now >= at.run.end())
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        let at = self.at;
-        Some(narration::reason(at.run, self.diagram.measured(at.now), at.now))
-    }
-
-    fn explanation(&self) -> Option<figure::Explanation> {
-        let at = self.at;
-        narration::explanation(at.params, at.run)
-    }
-
-    fn moment(&self) -> Option<Time> {
-        narration::main_stall(self.at.run).map(|(from, to)| from + (to - from) * 4 / 5)
     }
 }
 

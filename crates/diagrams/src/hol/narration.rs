@@ -1,16 +1,14 @@
-//! Narrates a run, and answers "Why?": each loss, the streams that it stalls over TCP and over
+//! Narrates a run: each loss, the streams that it stalls over TCP and over
 //! QUIC, and the retransmission that ends the stall.
 
 use super::awaited::{awaited_number, has_arrived, own_missing_packet};
 use super::measure::Measurements;
 use super::paired_run::PairedRun;
-use super::params::{Mode, Params};
 use super::report::TRANSPORTS;
-use super::run::{BYTES, Lane, PacketRecord, QUIC, TCP};
-use super::target::{HolTarget, lane_target};
+use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::text;
 use crate::kit::parts::text::paragraph;
-use figure::{Cause, Cue, CueKind, Explanation, Fact, FactKind, Reason};
+use figure::{Cause, Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::Time;
 use sim::LossReason;
@@ -70,13 +68,6 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
         );
     }
     cues
-}
-
-/// Returns the period of the first gap that the reader has caused, or else of the first gap.
-pub fn main_stall(run: &PairedRun) -> Option<(Time, Time)> {
-    let gaps = gaps(run);
-    let gap = gaps.iter().find(|gap| gap.is_manual()).or(gaps.first())?;
-    Some((gap.from, gap.to.unwrap_or_else(|| run.end()).max(gap.from)))
 }
 
 /// Returns the gaps of the TCP receiver in order. Overlapping losses form one gap.
@@ -169,7 +160,7 @@ fn repair_cue(run: &PairedRun, gap: &Gap<'_>, at: Time) -> Cue {
 }
 
 /// Returns the fact that a complete frame waits at `at` for a packet with another stream's data.
-fn held_fact(run: &PairedRun, transport: usize, frame: u32, at: Time) -> Fact {
+pub fn held_fact(run: &PairedRun, transport: usize, frame: u32, at: Time) -> Fact {
     let packet = awaited_number(&run.workload, &run.lanes[transport], frame, at);
     let fact = Fact::new(FactKind::HeldForOtherStream).with("transport", TRANSPORTS[transport]);
     fact.with("frame", frame + 1).with("packet", packet).with("at", at)
@@ -177,7 +168,7 @@ fn held_fact(run: &PairedRun, transport: usize, frame: u32, at: Time) -> Fact {
 
 /// Explains why one transport stalls streams at `at`. The sentence has no count, because a cue
 /// stays on screen while the number of stalled streams changes.
-fn stall_cause(run: &PairedRun, transport: usize, at: Time) -> Option<Cause> {
+pub fn stall_cause(run: &PairedRun, transport: usize, at: Time) -> Option<Cause> {
     let (workload, lane) = (&run.workload, &run.lanes[transport]);
     let stalled = text::stalled_frames(workload, lane, at);
     // A stream's next frame that has arrived can only wait for another stream.
@@ -216,59 +207,4 @@ fn stall_cause(run: &PairedRun, transport: usize, at: Time) -> Option<Cause> {
     let packets = stalled.iter().filter_map(|frame| own_missing_packet(workload, lane, *frame, at));
     let cause = Cause::new(fact.with("frames", frames.join(",")).with("at", at), sentence);
     Some(packets.fold(cause, |cause, packet| cause.rests_on(packet.sent)))
-}
-
-/// Explains a setting under which the transports differ less than usual, or the adaptive rate.
-pub fn explanation(params: &Params, run: &PairedRun) -> Option<Explanation> {
-    let has_loss = run.lanes[TCP].transmissions.iter().any(|packet| packet.lost.is_some());
-    // A packet of smaller frames carries several streams, so its loss can stall them all.
-    let is_resent_early = params.resend_after < params.streams && params.frame >= BYTES.into();
-    let cause = match params.mode {
-        _ if params.streams == 1 => {
-            tr!("With one stream, a loss has no other stream to block, so QUIC gains nothing from \
-             ordering streams separately.")
-        }
-        Mode::Window => {
-            tr!("The sender adapts its rate with congestion control: it speeds up while packets \
-             arrive, and slows down after a loss.")
-        }
-        Mode::Ideal if has_loss && is_resent_early => {
-            tr!("At this latency, a lost packet is resent before every stream has had its turn, \
-                 so a single loss does not stall all TCP streams.")
-        }
-        Mode::Ideal => return None,
-    };
-    Some(Explanation { cause: cause.to_owned(), cure: None })
-}
-
-/// Explains the stalls at `now`, or else the earlier ones in `measured`.
-pub fn reason(run: &PairedRun, measured: &[Measurements; 2], now: Time) -> Reason {
-    let mut targets = Vec::new();
-    for (transport, lane) in run.lanes.iter().enumerate() {
-        let frames = text::stalled_frames(&run.workload, lane, now);
-        let target = |frame| lane_target(HolTarget::Stream, transport, run.workload.stream(frame));
-        targets.extend(frames.into_iter().map(target));
-    }
-    let mut causes =
-        [TCP, QUIC].into_iter().filter_map(|transport| stall_cause(run, transport, now));
-    if let Some(Cause { sentence, basis }) = causes.next() {
-        return Reason { basis, ..Reason::new("stall", sentence, targets) }.because(causes.next());
-    }
-    let Some(held) = measured[TCP].first_blocked else {
-        let text =
-            tr!("One stream blocks another only while an earlier packet is missing. Over TCP, no \
-             stream has had to wait for another stream's data.");
-        return Reason::new("no-blocking", text, targets);
-    };
-    let text = tr!(
-        "TCP held back data of other streams while packet {packet} was missing, because it keeps \
-         one order for all data.",
-        packet = held.packet
-    );
-    let text = match run.workload.qpack {
-        true => text,
-        false => paragraph(&[&text, tr!("QUIC keeps a separate order for each stream.")]),
-    };
-    let fact = held_fact(run, TCP, held.frame, held.since);
-    Reason::new("earlier-blocking", text, targets).stating(fact).rests_on(held.since)
 }

@@ -3,14 +3,13 @@
 //! A *lane* is the record of one transport. A stream is *stalled* while one of its frames is
 //! overdue. A frame is *held* if it waits only for another stream's data.
 
-use super::awaited::awaited_packet;
 use super::closed_form::Prediction;
 use super::measure::Measurements;
 use super::params::Params;
-use super::run::{Lane, QUIC, TCP};
+use super::run::{Lane, TCP};
 use super::text;
 use figure::metric::us;
-use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus, sentences};
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::Time;
 use protocols::transport::TransportConfig;
@@ -22,7 +21,8 @@ pub const TRANSPORTS: [&str; 2] = ["TCP", "QUIC"];
 /// The ids of each lane's verdicts, indexed by `ORDER` and `BLOCKING`.
 pub const VERDICTS: [[&str; 2]; 2] = [["tcp-order", "tcp-held"], ["quic-order", "quic-held"]];
 const ORDER: usize = 0;
-const BLOCKING: usize = 1;
+/// The index of the verdict that no stream blocks another.
+pub const BLOCKING: usize = 1;
 
 /// The data from which verdicts, metrics, task results and marks are computed.
 pub struct ReportInput<'a> {
@@ -41,60 +41,6 @@ pub struct ReportInput<'a> {
 }
 
 impl ReportInput<'_> {
-    /// Compares the transports: by their stalled streams during a stall, else by their late frames.
-    /// `has_ended` is true at the end of the run.
-    pub fn headline(&self, has_ended: bool) -> Headline {
-        let [tcp, quic] = self.measured;
-        let stalled =
-            self.lanes.each_ref().map(|lane| text::stalled_frames(&self.workload, lane, self.now));
-        let is_stalled = stalled.iter().any(|frames| !frames.is_empty());
-        let sentence = if is_stalled {
-            self.describe_stalls(&stalled)
-        } else if tcp.late_frames + quic.late_frames > 0 {
-            let [over_tcp, over_quic] = [tcp, quic].map(text::late_share);
-            tr!("{over_tcp} of the data was late over TCP, and {over_quic} over QUIC.")
-        } else if has_ended {
-            let sentence = tr!("All data was on time, so this run did not test blocking.");
-            return Headline::new(Tone::Measured, tr!("No stream stalled"), sentence);
-        } else {
-            let sentence = tr!("So far, all data has been on time.");
-            return Headline::new(Tone::Waiting, tr!("No stream has stalled yet"), sentence);
-        };
-        let (tone, title, transport) = match (tcp.held > 0, quic.held > 0) {
-            (true, true) => (Tone::Violated, tr!("Both block other streams"), QUIC),
-            (true, false) => (Tone::Violated, tr!("TCP blocks other streams"), TCP),
-            (false, true) => (Tone::Violated, tr!("QUIC blocks other streams"), QUIC),
-            (false, false) if is_stalled => {
-                (Tone::Measured, tr!("Stalled by missing packets"), TCP)
-            }
-            (false, false) => (Tone::Measured, tr!("No stream blocked another"), TCP),
-        };
-        Headline::new(tone, title, sentence).explained_by(VERDICTS[transport][BLOCKING])
-    }
-
-    /// Counts the stalled streams, given the next frame of each. Blames packet loss only if every
-    /// stream waits for a lost packet.
-    fn describe_stalls(&self, stalled: &[Vec<u32>; 2]) -> String {
-        let awaits_loss = |(lane, frames): (&Lane, &Vec<u32>)| {
-            frames.iter().all(|frame| {
-                awaited_packet(&self.workload, lane, *frame, self.now)
-                    .is_some_and(|packet| packet.is_lost_by(self.now))
-            })
-        };
-        let ([tcp, quic], streams) = (stalled.each_ref().map(Vec::len), self.workload.streams);
-        if self.lanes.iter().zip(stalled).all(awaits_loss) {
-            return tr!(
-                "Packet loss now stalls {tcp} of {count} stream over TCP, and {quic} over QUIC."
-                    | "Packet loss now stalls {tcp} of {count} streams over TCP, and {quic} over \
-                       QUIC."
-                        % streams
-            );
-        }
-        tr!("Missing data now stalls {tcp} of {count} stream over TCP, and {quic} over QUIC."
-            | "Missing data now stalls {tcp} of {count} streams over TCP, and {quic} over QUIC."
-                % streams)
-    }
-
     /// Returns the verdicts of both transports.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = Vec::new();

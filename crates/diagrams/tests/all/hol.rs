@@ -64,9 +64,7 @@ fn the_narration_of_a_stall_has_no_count_that_could_become_outdated() {
 
 #[test]
 fn a_setting_that_changes_the_lesson_is_explained() {
-    for (id, value, phrase) in
-        [("d", "1", "is resent before"), ("k", "1", "one stream"), ("mode", "window", "adapts")]
-    {
+    for (id, value, phrase) in [("d", "1", "is resent before"), ("k", "1", "one stream")] {
         let mut figure = run("hol?loss=0%&ev=d20@0");
         figure.adjust(id, value);
         while figure.work(10_000) {}
@@ -84,5 +82,19 @@ fn the_packet_that_stalls_the_streams_is_named_even_in_a_low_picture() {
             let items = format!("{:?}", draw(&mut figure, 0, size).items);
             assert!(items.contains("packet 21 is lost"), "{streams} streams at {size:?}");
         }
+    }
+}
+
+#[test]
+fn a_change_rests_on_the_whole_stall_and_only_the_caption_counts_its_streams() {
+    for (id, value, stalled) in [("k", "7", 7), ("d", "60", 4), ("mode", "window", 4)] {
+        let mut figure = run("hol?loss=0%&ev=d20@0");
+        figure.adjust(id, value);
+        let caption = figure.report().caption.expect(id);
+        assert!(caption.starts_with("Packet 21 ") && caption.ends_with("stalls 1."), "{caption}");
+        assert!(caption.contains(&format!("stalls {stalled} of")), "{caption}");
+        let items = format!("{:?}", draw(&mut figure, 0, (902.0, 460.0)).items);
+        assert_eq!(items.matches("stalled").count(), stalled + 1, "{id}");
+        assert!(!items.contains(" streams"), "{id}");
     }
 }

@@ -11,6 +11,7 @@ use crate::hol::bars::bars;
 use crate::hol::run::{BYTES, PacketRecord, QUIC, TCP};
 use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
 use crate::hol::text;
+use crate::kit::lanes::draw_axis;
 use crate::kit::parts::label::try_fit;
 use i18n::tr;
 use machine::Time;
@@ -83,10 +84,9 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
         false => (16.0, 74.0, 176.0, 46.0, 14.0),
     };
     // Only the upper panel names the kinds of packet, in a line above its rows and one below them.
-    let (heading, above, below) =
-        (Fixed(26.0), Fixed(canvas.h * 0.03 + 13.0), Fixed(canvas.h * 0.08));
-    let rows = [heading, above, Share(1.0), below, heading, Share(1.0), Fixed(22.0)];
-    let [tcp_heading, _, tcp, _, quic_heading, quic, _] =
+    let (heading, below) = (Fixed(24.0), Fixed(canvas.h * 0.07));
+    let rows = [heading, Share(1.0), below, heading, Share(1.0), Fixed(22.0)];
+    let [tcp_heading, tcp, _, quic_heading, quic, axis] =
         canvas.inset(margin, margin / 2.0).rows(rows, 0.0);
     let (from, to) = window(picture, canvas.is_narrow());
     for (transport, heading, area) in [(TCP, tcp_heading, tcp), (QUIC, quic_heading, quic)] {
@@ -96,12 +96,24 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, scene: &mut Scene) {
         let rows = Lanes { rect, count, from_us: from.as_us(), to_us: to.as_us() };
         let panel =
             Panel { picture, transport, area, rows, packet_width, text: TextStyle::new(text_size) };
-        panel.draw_heading(heading, scene);
+        let name = text::transports()[transport];
+        scene.fit_text(
+            Rect { h: 20.0, ..heading },
+            &[name],
+            TextStyle::new(text_size + 3.0).bold(),
+        );
         let packets = panel.draw_rows(scene);
         if transport == TCP {
             panel.annotate(packets, scene);
         } else {
-            panel.draw_axis(scene);
+            let (_, title) = axis.split_left(panel.status_x() - axis.x);
+            let title = Rect { y: axis.y + 5.0, h: LABEL_HEIGHT, ..title };
+            scene.fit_text(
+                title,
+                &[tr!("arrival time"), tr!("time")],
+                TextStyle::new(13.0).muted(),
+            );
+            draw_axis(scene, &panel.rows, axis, None);
         }
     }
 }
@@ -165,36 +177,6 @@ impl Panel<'_> {
 
     fn is_last(&self, stream: u32) -> bool {
         stream + 1 == self.picture.workload.streams
-    }
-
-    /// Counts the transport's stalled streams, and gives its rule.
-    fn draw_heading(&self, heading: Rect, scene: &mut Scene) {
-        let Picture { workload, lanes, measured, now, .. } = self.picture;
-        let stalled = text::stalled_frames(workload, &lanes[self.transport], *now).len();
-        let (name, measured) = (text::transports()[self.transport], &measured[self.transport]);
-        let finding = if stalled == 0 && measured.late_frames > 0 {
-            tr!("{name}: {share} of data late", share = text::late_share(measured))
-        } else {
-            tr!("{name} stalls {stalled} of {count} stream"
-                | "{name} stalls {stalled} of {count} streams" % workload.streams)
-        };
-        let line = Rect { h: heading.h.min(20.0), ..heading };
-        let size = if scene.is_narrow() { 16.0 } else { 18.0 };
-        let drawn = scene.fit_text(line, &[&finding], TextStyle::new(size).bold());
-        let rules = [
-            [
-                tr!("It delivers the packets of all streams in one order"),
-                tr!("one shared order"),
-                tr!("one order"),
-            ],
-            [
-                tr!("It delivers each stream in its own order"),
-                tr!("one order per stream"),
-                tr!("own orders"),
-            ],
-        ];
-        let (_, rule) = line.split_left((drawn.w + 14.0).min(line.w));
-        scene.fit_text(rule, &rules[self.transport], self.text.muted());
     }
 
     /// Returns the left edge of the column of statuses.
@@ -426,10 +408,10 @@ impl Panel<'_> {
             is_stalled.then(|| own_missing_packet(workload, lane, next_frame, *now)).flatten();
         let (long, short) = if let Some(lost) = own.filter(|packet| packet.is_lost_by(*now)) {
             let packet = lost.shown_number();
-            (tr!("stalled until {packet} is resent"), tr!("needs {packet}"))
+            (tr!("stalled: needs {packet}"), tr!("needs {packet}"))
         } else if is_stalled {
             let packet = awaited_number(workload, lane, next_frame, *now);
-            (tr!("stalled behind packet {packet}"), tr!("behind {packet}"))
+            (tr!("stalled behind {packet}"), tr!("behind {packet}"))
         } else if is_done && stall > Time::ZERO {
             (
                 tr!("done, stalled for {stall}", stall = duration(stall.as_us())),
@@ -485,27 +467,5 @@ impl Panel<'_> {
             scene.line(Point::new(x, end), Point::new(x, tip), Style::stroke(style.token, 1.25));
         }
         is_named
-    }
-
-    fn draw_axis(&self, scene: &mut Scene) {
-        let rect = self.rows.rect;
-        let (y, line) = (rect.bottom() + 2.0, Style::stroke(Token::Muted, 1.0));
-        let style = TextStyle::new(13.0).muted();
-        scene.line(Point::new(rect.x, y), Point::new(rect.right() + self.packet_width, y), line);
-        scene.time_axis = Some((self.rows.from_us, self.rows.to_us));
-        let labels = Rect { y: y + 4.0, h: LABEL_HEIGHT, ..self.area };
-        let (_, title) = labels.split_left(self.status_x() - labels.x);
-        scene.fit_text(title, &[tr!("arrival time"), tr!("time")], style);
-        for tick in self.rows.ticks(if scene.is_narrow() { 50.0 } else { 70.0 }) {
-            let at = Point::new(tick.x, y);
-            scene.line(at, at.offset(0.0, 4.0), line);
-            try_fit(
-                scene,
-                labels,
-                Point::new(tick.x, labels.center().y),
-                &[&tick.label],
-                style.middle(),
-            );
-        }
     }
 }
