@@ -9,10 +9,9 @@
 //! - This file holds the diagram's entry.
 //! - `cause` declares the recorded causes of late and rejected actions.
 //! - `diagram` configures the run and computes the verdicts and metrics.
-//! - `explanation` explains how the settings keep the replicas from acting.
-//! - `headline` states the main result.
+//! - `finding` decides what the run has shown, and `outcome` puts that into words.
 //! - `lifetime` finds the state of a lease at any time.
-//! - `narration` narrates the leases and answers "Why?".
+//! - `narration` narrates the leases.
 //! - `params` declares the parameters.
 //! - `pause` adds the scheduled pause to the run.
 //! - `draw` draws the main picture and the other views.
@@ -23,11 +22,11 @@
 mod cause;
 mod diagram;
 mod draw;
-mod explanation;
-mod headline;
+mod finding;
 mod lifetime;
 mod measure;
 mod narration;
+mod outcome;
 mod params;
 mod pause;
 mod target;

@@ -2,7 +2,7 @@
 //!
 //! A lease's *token* is its fencing token, or the term of a Raft leader.
 
-use check::analysis::evidence::{Evidence, Ledger};
+use check::analysis::evidence::Evidence;
 use figure::{Fact, FactKind};
 use machine::Time;
 
@@ -26,16 +26,6 @@ pub fn accepted(evidence: &Evidence, at: Time, has_fencing: bool) -> Fact {
 /// Returns the fact that the storage had seen a higher token when it rejected `token`.
 pub fn rejected((at, token): (Time, u32)) -> Fact {
     Fact::new(FactKind::HigherToken).with("token", token).with("at", at)
-}
-
-/// Returns evidence that has ended and that its holder still relies on, with the time of its end.
-pub fn unnoticed_end(ledger: &Ledger) -> Option<(&Evidence, Time)> {
-    // A reliance that has not ended lasts until `Time::MAX`.
-    let mut ongoing = ledger.reliances.iter().filter(|span| span.until == Time::MAX);
-    ongoing.find_map(|span| {
-        let evidence = &ledger.evidence[span.evidence];
-        Some((evidence, evidence.end_time()?))
-    })
 }
 
 fn about_lease(kind: FactKind, evidence: &Evidence) -> Fact {

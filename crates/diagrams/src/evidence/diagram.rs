@@ -5,6 +5,7 @@
 //! holder's actions. An action is *late* if its evidence had already ended in real time.
 
 use super::draw::Picture;
+use super::outcome::LeaseOutcome;
 use super::params::{HolderClock, Params, Validator};
 use super::target::EvidenceTarget;
 use super::{ENTRY, measure, narration, pause, text};
@@ -20,8 +21,8 @@ use figure::diagram::TimeJump;
 use figure::metric::us;
 use figure::names::node::marked;
 use figure::{
-    Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, RunTarget, TextAlternative,
-    Verdict, VerdictStatus,
+    Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative, Verdict,
+    VerdictStatus,
 };
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio, Time};
@@ -58,21 +59,26 @@ const CLOCK_RATES: [u16; 3] = [50, 200, 100];
 /// The command that makes the lock service revoke the lock.
 const REVOKE_COMMAND: u32 = 0;
 
-fn store(params: &Params) -> Store {
-    let replicas = params.replicas as u8;
-    let lock = Lock {
-        replicas,
+/// Returns the configuration of the lock.
+pub fn lock(params: &Params) -> Lock {
+    Lock {
+        replicas: params.replicas as u8,
         lease: params.lease,
         renewal: params.renewal,
         drift: params.assumed,
         fencing: params.checks == Validator::Storage,
         monotonic_clock: params.clock == HolderClock::Monotonic,
         write_delay: params.buffer,
-    };
+        resends: params.resends,
+    }
+}
+
+fn store(params: &Params) -> Store {
+    let lock = lock(params);
     if !params.is_raft() {
         return Either::Left(lock);
     }
-    let mut levels = Levels::new(replicas, params.network.latency * 2, Level::ReadIndex);
+    let mut levels = Levels::new(lock.replicas, params.network.latency * 2, Level::ReadIndex);
     levels.raft.heartbeat = params.renewal;
     let Params { lease, detector: election_timeout, .. } = *params;
     if params.checks == Validator::Leader {
@@ -149,15 +155,6 @@ impl ClusterDiagram for Evidence {
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
         params.normalize()
-    }
-
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<figure::Explanation> {
-        super::explanation::explanation(params, run, report)
     }
 
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
@@ -253,15 +250,6 @@ impl ClusterDiagram for Evidence {
         narration::narrate(at.params, at.run, &at.report)
     }
 
-    fn reason(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _headline: &Headline,
-    ) -> Option<Reason> {
-        narration::reason(params, report)
-    }
-
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let (params, report) = (at.params, &at.report);
         let ledger = report.evidence();
@@ -287,14 +275,8 @@ impl ClusterDiagram for Evidence {
         metrics
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        super::headline::headline(params, report)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(LeaseOutcome::of(at))
     }
 
     fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<figure::ColoredValue>) {

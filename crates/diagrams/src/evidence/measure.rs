@@ -61,7 +61,8 @@ pub fn measure(params: &Params) -> Measure {
         text: tr!(const "Faults are no cure. They only keep a former holder from trying to act."),
     }];
     let series = [vacant, late].into_iter().chain(bands).collect();
-    Measure { remarks, ..Measure::new(STEADY_TRAFFIC, series, plots) }
+    let workload = tr!(const "Other runs with steady traffic");
+    Measure { workload, remarks, ..Measure::new(STEADY_TRAFFIC, series, plots) }
 }
 
 /// Computes a run to its end, and measures it.
@@ -102,7 +103,7 @@ fn undefended(params: &Params) -> Params {
 }
 
 /// Returns the time up to `end` in which no replica relied on evidence that was still valid.
-pub fn vacant_time(ledger: &Ledger, end: Time) -> Time {
+fn vacant_time(ledger: &Ledger, end: Time) -> Time {
     // Reliances can overlap, so each adds only the part that earlier ones have not covered.
     let (mut held, mut covered_until) = (Time::ZERO, Time::ZERO);
     for reliance in &ledger.reliances {

@@ -1,20 +1,20 @@
-//! Narrates the leases, the pauses and the actions that rely on leases, and answers "Why?".
+//! Narrates the leases, the pauses and the actions that rely on leases.
 //!
 //! A *cue* is one sentence of the narration, with its time. The *ledger* lists the leases and the
 //! actions of their holders. An action is *late* if its lease had already ended, and `shared` if it
 //! took place at the storage.
 
 use super::diagram::Store;
+use super::finding::lease_in_use;
 use super::params::{Params, Validator};
-use super::target::EvidenceTarget;
 use super::{cause, values};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
 use crate::kit::request_cues;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::names::node::marked;
-use figure::{Cause, Cue, CueKind, FactKind, Reason};
+use figure::{Cue, CueKind, FactKind};
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use protocols::store::reason::{self, Obstacle};
 use scene::number::duration;
@@ -68,15 +68,6 @@ pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) ->
         cue.until(until.min(params.length))
     };
     cues.into_iter().map(extend).collect()
-}
-
-/// Returns the valid lease on which a replica relies at the time `at`, and the time of its first use.
-fn lease_in_use(ledger: &Ledger, replica: NodeId, at: Time) -> Option<(&Evidence, Time)> {
-    let reliances = ledger.reliances.iter().filter(|it| it.from <= at && at < it.until);
-    reliances.map(|it| (&ledger.evidence[it.evidence], it.used)).find(|(lease, _)| {
-        let is_valid = lease.end_time().is_none_or(|end| at < end);
-        lease.holder == replica && lease.kind != EvidenceKind::Votes && is_valid
-    })
 }
 
 /// Returns the cue for the lease check of a write that enters the buffer, where a pause can delay
@@ -182,7 +173,7 @@ fn action_cues(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> 
 }
 
 /// Returns the cue for a stored write or a late action.
-fn action_cue(
+pub fn action_cue(
     params: &Params,
     report: &ClusterReport<'_>,
     ledger: &Ledger,
@@ -228,65 +219,4 @@ fn action_cue(
             Cue::new(CueKind::LateLoad, at, text).named(tr!("late load"))
         }
     }
-}
-
-/// Returns the plain answer to "Why?". Its cases are those of `headline`, in the same order.
-pub fn reason(params: &Params, report: &ClusterReport<'_>) -> Option<Reason> {
-    let ledger = report.evidence();
-    if let Some(index) = ledger.actions.iter().rposition(|action| action.late.is_some()) {
-        return late_action_reason(params, &ledger, index);
-    }
-    if let Some(&(at, token)) = ledger.refused.last() {
-        let text = tr!(
-            "Each new lease has a higher token, and every request carries its token. The storage \
-             had already seen a higher token than {token}, so it knew that this lease had ended."
-        );
-        let reason = Reason::new("token-rejected", text, vec![EvidenceTarget::Refused.into()]);
-        return Some(reason.stating(cause::rejected((at, token))).rests_on(at));
-    }
-    let latest = vec![EvidenceTarget::Lease(ledger.evidence.len().checked_sub(1)?).into()];
-    // A delayed grant can make the older lease the second of the two to be relied on.
-    let overlap = ledger.first_overlap.as_ref().filter(|_| !report.has_crash_or_pause());
-    let overlap = overlap.map(|(at, [a, b])| (if a.epoch < b.epoch { a } else { b }, *at, *at));
-    let unnoticed = || cause::unnoticed_end(&ledger).map(|(old, end)| (old, report.now, end));
-    if let Some((old, at, event)) = overlap.or_else(unnoticed) {
-        let text = tr!(
-            "Each replica decides by its own clock and messages whether it may still act. The old \
-             holder had not noticed that its turn had ended."
-        );
-        let reason = Reason::new("unnoticed-end", text, latest);
-        return Some(reason.stating(cause::unaware(old, at)).rests_on(event));
-    }
-    let text = tr!(
-        "No read or write took effect after its replica had lost the right to act. No pause or \
-         delay has carried an action past the end of a lease."
-    );
-    let has_request = ledger.actions.iter().any(|action| action.act.kind != ActionKind::Load);
-    let is_tested = has_request && super::headline::untested(params, &ledger, report).is_none();
-    is_tested.then(|| Reason::new("in-time", text, latest))
-}
-
-/// Returns the reason why the late action with this index took effect.
-fn late_action_reason(params: &Params, ledger: &Ledger, index: usize) -> Option<Reason> {
-    let action = &ledger.actions[index];
-    let (lease, at) = (&ledger.evidence[action.evidence], action.at);
-    let (holder, late) = (marked(lease.holder), duration(action.late?.as_us()));
-    let has_fencing = params.checks == Validator::Storage;
-    let (text, cause) = if action.act.shared {
-        let text = tr!("The storage handled {holder}'s request {late} after its lease had ended.");
-        let sentence = if has_fencing {
-            tr!("The storage had no reason to reject it, because it had not seen a higher token \
-                 yet.")
-        } else {
-            tr!("The storage had no reason to reject it, because it knows nothing about leases.")
-        };
-        (text, Cause::new(cause::accepted(lease, at, has_fencing), sentence))
-    } else {
-        let text = tr!("{holder} answered from its memory {late} after its lease had ended.");
-        let sentence = tr!("By its own clock, the lease was still valid.");
-        (text, Cause::new(cause::unaware(lease, at), sentence))
-    };
-    let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.evidence)];
-    let reason = Reason::new("late-action", text, targets.map(Into::into).into());
-    Some(reason.because(Some(cause.rests_on(at))))
 }

@@ -50,6 +50,9 @@ params! {
         /// in this interval makes the write late. [Kleppmann 2016]
         "buffer" buffer: Duration = 0, in 0..=ms(500), link secs(60), label "write buffer delay",
             when ("check", "holder|storage");
+        /// The holder sends a buffered write again after each write buffer delay, until the storage
+        /// answers it.
+        "resend" resends: Switch = false, label "resend buffered writes", when ("check", "holder|storage");
         /// The time for which the lock service grants the lock to no other replica. Chubby uses 12
         /// s and Kubernetes 15 s. With a majority check, it is the longest time for which a
         /// leader's heartbeat is trusted.

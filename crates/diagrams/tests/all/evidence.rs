@@ -1,6 +1,6 @@
 //! The `evidence` diagram agrees with the literature.
 
-use crate::agreeing_texts::{after_change, caption, explanation, picture};
+use crate::agreeing_texts::{after_change, picture};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{achieved, amount, labels, run, violated};
 use machine::Time;
@@ -20,7 +20,7 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
     let link = example_link("late-write");
     assert!(link.contains("clock=monotonic"));
     let mut figure = run(&link);
-    assert_eq!(violated(&figure), ["in-time", "linearizable", "one-holder", "ascending"]);
+    assert_eq!(violated(&figure), ["in-time", "one-holder", "ascending", "available"]);
     let late = labels(&mut figure, "late");
     assert!(matches!(&late[..], [only] if only.starts_with("A write was stored")), "{late:?}");
 
@@ -36,7 +36,7 @@ fn a_late_write_is_accepted_despite_a_running_clock_unless_it_is_fenced() {
 #[test]
 fn the_scheduled_pause_equals_a_manual_pause_and_is_harmful_only_if_it_outlasts_the_lease() {
     let link = example_link("late-write");
-    let manual = link.replace("pause=2s&", "").replace(",ic3-1@2,", ",zA@0.8,ic3-1@2,aA@2.8,");
+    let manual = link.replace("pause=2s&", "").replace(",ic3-1@2", ",zA@0.8,ic3-1@2,aA@2.8");
     assert_eq!(run(&link).report().headline, run(&manual).report().headline);
     for (settings, late) in [("pause=2s", 1), ("pause=500ms", 0), ("pause=2s&lease=3s", 0)] {
         let figure = run(&link.replace("pause=2s", settings));
@@ -147,10 +147,11 @@ fn an_impossible_lease_and_an_out_of_range_drift_cause_warnings() {
 
 #[test]
 fn each_check_says_what_it_does_to_a_late_write() {
-    let checked_by = |check| after_change("evidence", "check", check);
-    assert!(caption(&checked_by("storage")).contains("The storage rejects"));
-    assert!(explanation(&checked_by("majority")).contains("rejects a leader from an old term"));
-    assert!(explanation(&checked_by("leader")).contains("answers reads alone"));
+    let checked_by =
+        |check| after_change("evidence", "check", check).report().caption.expect(check);
+    assert!(checked_by("storage").contains("The storage rejects"));
+    assert!(checked_by("majority").contains("rejects a leader from an old term"));
+    assert!(checked_by("leader").contains("answers reads alone"));
 }
 
 #[test]
@@ -207,5 +208,47 @@ fn a_short_pause_or_crash_is_named() {
     for (events, name) in [("zA@1,aA@1.05", "paused for 50"), ("xA@1,rA@1.05", "crashed for 50")] {
         let mut figure = run(&format!("evidence?pace=manual&len=3s&ev={events}"));
         assert!(picture(&mut figure, "lifecycle").contains(name), "{name}");
+    }
+}
+
+#[test]
+fn the_timeline_shows_the_renewals_and_always_the_paused_replica() {
+    let texts = picture(&mut crate::helpers::opening("evidence"), "lifecycle");
+    assert!(texts.contains("renewals") && texts.contains("1 s without renewal"), "{texts}");
+    let mut figure = run("evidence?pause=2s&pace=manual&len=4s&ev=kAD@0,iD-0@2");
+    assert!(draw(&mut figure, 0, SIZES[0]).hits.iter().any(|hit| hit.target.as_str() == "n:A"));
+}
+
+#[test]
+fn the_opening_survives_message_loss_with_most_seeds() {
+    let link = example_link("late-write");
+    let is_late = |seed: &u32| {
+        run(&format!("{link}&loss=10%&seed={seed}")).report().headline.title
+            == "Late write accepted"
+    };
+    assert!((0..40).filter(is_late).count() >= 36);
+}
+
+#[test]
+fn a_resent_write_that_the_storage_has_executed_is_not_rejected() {
+    // The acknowledgement is lost, and A sends the write again after its lease has expired.
+    let settings = "check=storage&buffer=100ms&resend=on&pause=2s&pace=manual&jitter=0%&timeout=3s";
+    let figure = run(&format!("evidence?{settings}&ev=ic1-1@0.65,oEA@0.7,h@1,ic3-0@3.5"));
+    assert_eq!(violated(&figure), ["one-holder"]);
+}
+
+#[test]
+fn a_run_without_a_test_says_what_happened_instead() {
+    for (settings, title) in [
+        ("ev=ic1-1@0.56,xA@0.7,rA@1", "A crash prevents the pause"),
+        ("ev=ic1-1@0.56,xA@1", "A crash ends the pause"),
+        ("lat=500ms&ev=ic1-1@0.56", "The lease is too short"),
+        ("lat=250ms&ev=ic1-1@0.56", "Paused before it could write"),
+        ("lat=180ms&ev=ic1-1@0.56,ic3-1@3", "The first write failed"),
+        ("lat=180ms&pause=0&buffer=0&ev=ic1-1@0.1,ic1-1@0.2,ic1-0@2", "Every write failed"),
+    ] {
+        let link = "evidence?clock=monotonic&buffer=250ms&pause=2s&pace=manual&jitter=0%&len=4s";
+        let result = run(&format!("{link}&{settings}")).report().headline;
+        assert_eq!((&*result.title, result.tone), (title, figure::Tone::Measured), "{settings}");
     }
 }

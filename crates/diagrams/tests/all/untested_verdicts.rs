@@ -251,9 +251,9 @@ fn a_lease_is_not_tested_by_requests_that_fail() {
     for query in ["buffer=200ms&ev=ic1-1@0.7,ic3-1@2,ic3-0@3.5,iD-0@3.6,ic3-0@3.9", "ev=ic1-1@0.7"]
     {
         let figure = run(&format!("{link}&{query}"));
-        assert_eq!(figure.report().headline.title, "Not tested", "{query}");
+        assert_eq!(figure.report().headline.tone, figure::Tone::Measured, "{query}");
         assert!(figure.reason().is_none(), "{query}");
     }
-    let served = run(&format!("{link}&buffer=200ms&ev=ic1-1@0.7,ic3-1@3"));
+    let served = run(&format!("{link}&pause=0&buffer=200ms&ev=ic1-1@0.7,ic3-1@3"));
     assert_eq!(served.report().headline.title, "No late action so far");
 }

@@ -62,6 +62,9 @@ pub struct Lock {
     /// The longest time for which the holder buffers a write after checking its lease. If it is
     /// zero, the holder checks the lease and sends the write in one step.
     pub write_delay: Time,
+    /// True if a write stays in the buffer, and is sent again after each `write_delay`, until the
+    /// storage answers it.
+    pub resends: bool,
 }
 
 /// A message between servers.
@@ -180,6 +183,7 @@ impl Lock {
             fencing: false,
             monotonic_clock: false,
             write_delay: Time::ZERO,
+            resends: false,
         }
     }
 

@@ -114,17 +114,7 @@ fn layout(picture: &Picture<'_>, area: Rect, line_height: f32) -> [StateBox; 6] 
 /// Draws the state machine into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (params, style) = (picture.context.params, bars::label_style(scene));
-    let rule = match params.checks {
-        Validator::Majority => [
-            tr!("Votes never expire: they count until a majority elects a new leader"),
-            tr!("Votes count until the next election"),
-        ],
-        _ => [
-            tr!("A lease stays active only while its holder keeps renewing it"),
-            tr!("Only renewals keep a lease active"),
-        ],
-    };
-    let boxes = layout(picture, bars::draw_headline(scene, area, &rule), style.font.line_height());
+    let boxes = layout(picture, area.inset(0.0, 6.0), style.font.line_height());
     draw_transitions(picture, &boxes.each_ref().map(|it| it.rect), scene);
     let slot_of = |state| boxes[boxes.iter().position(|it| it.state == state).unwrap_or(5)].slot;
     let mut tokens: Vec<(usize, State, Rect)> = Vec::new();

@@ -10,7 +10,7 @@ mod leases;
 mod notes;
 
 use super::Picture;
-use crate::evidence::params::Validator;
+use crate::evidence::pause;
 use crate::evidence::target::EvidenceTarget;
 use crate::kit::bars::{self, AXIS_HEIGHT};
 use crate::kit::cluster::Outage;
@@ -19,12 +19,11 @@ use crate::kit::lanes::HAIRLINE;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::parts::text::replica as replica_label;
 use crate::kit::parts::traveller::progress;
-use check::analysis::evidence::{ActionKind, State};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};
-use notes::{Note, Notes};
+use notes::Note;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
@@ -48,7 +47,9 @@ struct Timeline<'a> {
     /// The pauses and crashes up to the end of the window.
     outages: Vec<Outage>,
     text: TextStyle,
-    notes: Notes,
+    notes: Vec<Note>,
+    /// The shapes that notes must not cover.
+    taken: Vec<Rect>,
 }
 
 /// Draws the timeline into `area`.
@@ -61,12 +62,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     let window = zoomed.min(params.length).max(Time::ms(1));
     let (from, to) = (now.saturating_sub(window), now.max(window));
 
-    let [long, short] = headline(picture);
-    let area = bars::draw_headline(scene, area, &[&long, &short]);
     let text = bars::label_style(scene);
     let (margin, heads) = if area.is_narrow() { (4.0, 58.0) } else { (12.0, 4.9 * text.font.size) };
     let [_, plot, _] =
-        area.inset(margin, margin / 4.0).columns([Fixed(heads), Share(1.0), Fixed(10.0)], 0.0);
+        area.inset(margin, margin * 0.75).columns([Fixed(heads), Share(1.0), Fixed(10.0)], 0.0);
     let [rect, _] = plot.rows([Share(1.0), Fixed(AXIS_HEIGHT)], 0.0);
     let (bar_height, outer_height) = ((area.h * 0.125).min(50.0), (area.h * 0.085).min(34.0));
     let (replicas, growth) = holders(picture, from);
@@ -80,7 +79,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
         outer_height,
         outages: picture.context.run.record().record.outages(to + Time::us(1)),
         text,
-        notes: Notes::default(),
+        notes: Vec::new(),
+        taken: Vec::new(),
     };
     bars::draw_axis(scene, &timeline.lanes);
     for replica in timeline.replicas.clone() {
@@ -90,62 +90,33 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
     for (index, input) in picture.context.run.setup().inputs.iter().enumerate() {
         timeline.draw_fault(scene, index, input);
     }
-    timeline.notes.draw(scene);
+    notes::draw(scene, &timeline.notes, &mut timeline.taken);
     timeline.draw_handover(scene);
-}
-
-/// Returns a long and a short wording of the run's finding so far, or else of the rule it follows.
-fn headline(picture: &Picture<'_>) -> [String; 2] {
-    let ledger = picture.ledger;
-    if let Some(action) = ledger.late_actions().last() {
-        let lease = &ledger.evidence[action.evidence];
-        let holder = marked(lease.holder);
-        return match (action.act.kind, lease.ends) {
-            (ActionKind::Write, Some((_, State::Expired))) => [
-                tr!("{holder}'s lease on the lock expires, but its write still gets through"),
-                tr!("{holder} writes after its lease has expired"),
-            ],
-            (ActionKind::Read, Some((_, State::Expired))) => [
-                tr!("{holder}'s lease expires, but {holder} still serves a read"),
-                tr!("{holder} reads after its lease has expired"),
-            ],
-            _ => [
-                tr!("{holder}'s lease ends, but its action still takes effect"),
-                tr!("{holder} acts after its lease has ended"),
-            ],
-        };
+    for lease in 0..picture.ledger.evidence.len() {
+        timeline.draw_renewals(scene, lease);
     }
-    let wordings = match picture.context.params.checks {
-        _ if !ledger.refused.is_empty() => [
-            tr!("The storage rejects a request from a lease that has been replaced"),
-            tr!("The storage rejects an old lease"),
-        ],
-        Validator::Majority => [
-            tr!("A leader may act only while a majority confirms it"),
-            tr!("A leader needs a majority"),
-        ],
-        Validator::Leader => [
-            tr!("A leader may answer reads alone until its lease expires"),
-            tr!("A leader's lease has a time limit"),
-        ],
-        _ => [tr!("A lease is a lock with a time limit"), tr!("A lease is a timed lock")],
-    };
-    wordings.map(str::to_owned)
 }
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a
 /// lane that is already set aside for the next holder. These replicas have held or used a lease
-/// since `from`. If they are fewer than two, later holders fill the lanes.
+/// since `from`. If they are fewer than two, later holders fill the lanes. The replica of the
+/// scheduled pause always has the first lane.
 fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let (ledger, all) = (picture.ledger, &picture.whole_run.evidence);
     let late = ledger.late_actions().last().filter(|it| it.at >= from).map(|it| it.evidence);
     let relied = ledger.reliances.iter().rev().filter(|it| it.until >= from).map(|it| it.evidence);
     let past = late.into_iter().chain(ledger.evidence.len().checked_sub(1)).chain(relied);
     let future = || all.iter().skip(ledger.evidence.len());
-    let candidates = past.map(|lease| (ledger.evidence[lease].holder, REPLICAS_MAX));
+    let paused = (picture.context.params.pause > Time::ZERO).then_some(pause::REPLICA);
+    let candidates = paused.into_iter().chain(past.map(|lease| ledger.evidence[lease].holder));
+    let candidates = candidates.map(|replica| (replica, REPLICAS_MAX));
     let fillers = future().map(|evidence| evidence.holder).chain([NodeId(0), NodeId(1)]);
-    let rank =
-        |replica: NodeId| all.iter().position(|it| it.holder == replica).unwrap_or(all.len());
+    let rank = |replica: NodeId| {
+        (
+            Some(replica) != paused,
+            all.iter().position(|it| it.holder == replica).unwrap_or(all.len()),
+        )
+    };
     let mut replicas = Vec::new();
     for (replica, limit) in candidates.chain(fillers.map(|replica| (replica, 2))) {
         if replicas.len() < limit && !replicas.contains(&replica) {
@@ -186,11 +157,10 @@ impl Timeline<'_> {
     }
 
     /// Draws the line of an empty lane.
-    fn draw_lane(&self, scene: &mut Scene, row: Rect, from: Time, to: Time) {
-        if let Some(part) = bars::span(&self.lanes, row, from, to) {
-            let y = part.center().y;
-            scene.line(Point::new(part.x, y), Point::new(part.right(), y), HAIRLINE.dotted());
-        }
+    fn draw_lane(&mut self, scene: &mut Scene, row: Rect) {
+        let y = row.center().y;
+        scene.line(Point::new(row.x, y), Point::new(row.right(), y), HAIRLINE.dotted());
+        self.taken.push(row.inset(0.0, row.h / 2.0 - 1.0));
     }
 
     /// Draws a replica with its leases, pauses and crashes.
@@ -202,20 +172,8 @@ impl Timeline<'_> {
         let radius = radius(scene, (row.h / 2.0 + 3.0).min(head_width / 2.0 - 4.0));
         let rect = Replica { name: &name, details: &[], look }.draw(scene, at, radius);
         scene.add_hit(Hit::new(RunTarget::Process(&name), replica_label(replica), rect));
-        self.notes.avoid(rect);
-        self.draw_lane(scene, row, Time::ZERO, Time::MAX);
-        let first = picture.ledger.evidence.iter().find(|evidence| evidence.holder == replica);
-        let waited =
-            bars::span(&self.lanes, row, Time::ZERO, first.map_or(picture.now, |it| it.granted_at));
-        if let Some(waited) = waited.filter(|_| !picture.is_raft()) {
-            let above = Rect { y: waited.y - 11.0, ..waited };
-            bars::label(
-                scene,
-                above,
-                &[&tr!("{name} waits for the lock", name = marked(replica)), tr!("waits")],
-                self.text.muted(),
-            );
-        }
+        self.taken.push(rect);
+        self.draw_lane(scene, row);
         for (lease, evidence) in picture.ledger.evidence.iter().enumerate() {
             if evidence.holder == replica {
                 self.draw_lease(scene, row, lease);
@@ -235,7 +193,7 @@ impl Timeline<'_> {
         let side = Rect { y, h, ..row };
         let Some(bar) = bars::span(&self.lanes, side, outage.from, outage.to) else { return };
         bars::draw_scheduled_box(scene, bar, Token::Gray, self.lanes.x(self.picture.now.as_us()));
-        self.notes.avoid(bar);
+        self.taken.push(bar);
         let (node, name) = (outage.node, marked(outage.node));
         let (symbol, status) =
             if outage.is_crash { ("crashed", tr!("crashed")) } else { ("paused", tr!("paused")) };
@@ -247,17 +205,13 @@ impl Timeline<'_> {
             (false, false) if outage.is_crash => tr!("crashed for {length}"),
             (false, false) => tr!("paused for {length}"),
         };
-        let interrupted =
-            self.interrupted_write(outage).filter(|_| outage.from <= self.picture.now);
-        let long = interrupted.map_or_else(String::new, |(_, value)| {
-            tr!("paused for {length}: cannot renew or send {value}")
-        });
         let hit = Hit::pointer_only(RunTarget::Process(&node.to_string()), &*label, bar);
-        if bars::label(scene, bar, &[&long, &label, status], self.text) {
+        if bars::label(scene, bar, &[&label, status], self.text) {
             scene.add_hit(hit.symbol(symbol));
         } else {
-            let note = Note::new(bar, [label, status.to_owned()], self.text);
-            self.notes.add(note.optional().with_hit(hit.symbol(symbol)));
+            let note =
+                Note::new(bar, [label, status.to_owned()], self.text, Some(hit.symbol(symbol)));
+            self.notes.push(Note { is_optional: true, ..note });
         }
     }
 
@@ -295,7 +249,7 @@ impl Timeline<'_> {
         let (pin, head) =
             self.draw_pin(scene, foot, self.outward(foot.y, self.outer_height / 2.0), token);
         scene.add_hit(Hit::pointer_only(EvidenceTarget::Fault(index), &*long, pin));
-        self.notes.add(Note::new(head, [long, short.to_owned()], self.text.token(token)));
+        self.notes.push(Note::new(head, [long, short.to_owned()], self.text.token(token), None));
     }
 
     /// Draws a pin that reaches `length` beyond the bar at `middle`, downwards if that is positive.
@@ -315,7 +269,7 @@ impl Timeline<'_> {
         scene.line(foot, head.center(), Style::stroke(token, 1.5));
         scene.circle(head.center(), 4.0, Style::fill(token));
         let pin = head.union(Rect::around(foot, 1.0, 0.0));
-        self.notes.avoid(pin);
+        self.taken.push(pin);
         (pin, head)
     }
 }

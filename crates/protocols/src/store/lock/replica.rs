@@ -28,7 +28,7 @@ pub struct Replica {
     /// The operations that await the storage, each with the node that sent it. There is at most one
     /// per client.
     waiting: Vec<(NodeId, OpId, Op)>,
-    /// The writes that passed the lease check and have not been sent. There is at most one per
+    /// The writes that passed the lease check and are still to be sent. There is at most one per
     /// client.
     buffered: Vec<(Epoch, OpId, (Key, Value))>,
 }
@@ -127,8 +127,13 @@ impl Lock {
         }
         match event {
             ServerEvent::Timeout(Timer::Flush) => {
-                for (epoch, id, write) in replica.buffered.drain(..) {
+                for &(epoch, id, write) in &replica.buffered {
                     out.send(self.storage(), PeerMessage::Act(epoch, id, Some(write)));
+                }
+                if self.resends && !replica.buffered.is_empty() {
+                    out.set_timer(Timer::Flush, self.write_delay..=self.write_delay);
+                } else {
+                    replica.buffered.clear();
                 }
             }
             // `Tick` is a replica's only other timer.
@@ -176,6 +181,11 @@ impl Lock {
         (from, peer): (NodeId, PeerMessage),
         out: &mut LockEffects,
     ) {
+        if self.resends
+            && let PeerMessage::Done(id, _) | PeerMessage::Fenced(id, _) = peer
+        {
+            replica.buffered.retain(|(_, other, _)| *other != id);
+        }
         match peer {
             PeerMessage::Grant(epoch, request_tick) => {
                 replica.holder = Some(me);

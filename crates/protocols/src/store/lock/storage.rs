@@ -82,7 +82,9 @@ impl Lock {
             PeerMessage::Act(epoch, id, Some(_)) => (epoch, HolderAction::Write(id)),
             _ => return,
         };
-        if self.fencing && epoch < storage.highest {
+        let is_duplicate = matches!(act, HolderAction::Write(id) if storage.has_executed(id));
+        // The client does not know of a resent write, and would take a rejection as final.
+        if self.fencing && epoch < storage.highest && !(self.resends && is_duplicate) {
             if let HolderAction::Read(id) | HolderAction::Write(id) = act {
                 out.explain(Reason::Failed(id, Obstacle::Fenced(epoch)));
                 out.note(Note::Fenced(epoch, id));
@@ -91,7 +93,6 @@ impl Lock {
             return;
         }
         storage.highest = epoch.max(storage.highest);
-        let is_duplicate = matches!(act, HolderAction::Write(id) if storage.has_executed(id));
         if !is_duplicate {
             out.note(Note::Acted { epoch, act, is_local: false });
         }

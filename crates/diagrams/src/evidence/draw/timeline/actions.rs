@@ -12,7 +12,6 @@ use crate::evidence::text;
 use crate::evidence::values::{operation_of, value};
 use crate::kit::bars;
 use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
 use crate::kit::parts::replica::Look;
 use crate::kit::parts::text::value as value_text;
@@ -93,7 +92,7 @@ impl Timeline<'_> {
             let storage = NodeId(picture.context.params.replicas as u8 + 1).to_string();
             scene.add_hit(Hit::new(RunTarget::Process(&storage), name, head));
         }
-        self.draw_lane(scene, row, Time::ZERO, Time::MAX);
+        self.draw_lane(scene, row);
         let (newest, mut until) = (newest_value(report.operations(), picture.now), picture.now);
         for &(index, operation) in writes {
             let (action, Op::Write(_, written)) = (&picture.ledger.actions[index], operation.op)
@@ -147,7 +146,7 @@ impl Timeline<'_> {
         let [tail, tip] = self.way_to_storage(from);
         let (tail, tip) = (tail.offset(-SLANT, 0.0), tip.offset(SLANT, 0.0));
         draw_arrow(scene, &[tail, tip], token);
-        self.notes.avoid(Rect::around(tail, 2.0, 0.0).union(Rect::around(tip, 2.0, 0.0)));
+        self.taken.push(Rect::around(tail, 2.0, 0.0).union(Rect::around(tip, 2.0, 0.0)));
         self.gap_at(from).inset(2.0 - SLANT, 0.0)
     }
 
@@ -180,8 +179,8 @@ impl Timeline<'_> {
             };
             let label = text::describe_action(ledger, action);
             let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, gap).symbol("acted");
-            let note = Note::new(gap, wordings, self.text).optional().with_hit(hit);
-            self.notes.add(if scene.is_narrow() { note } else { note.preferably_right() });
+            let note = Note::new(gap, wordings, self.text, Some(hit));
+            self.notes.push(Note { is_optional: true, ..note });
         }
     }
 
@@ -219,7 +218,7 @@ impl Timeline<'_> {
         let wordings = [long, short.to_owned()];
         let label = text::describe_action(ledger, action);
         let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, shape).symbol("late");
-        self.notes.add(Note::new(anchor, wordings, red).with_hit(hit));
+        self.notes.push(Note::new(anchor, wordings, red, Some(hit)));
         if let Some([_, (previous, lost)]) = writes.windows(2).find(|pair| pair[0].0 == index)
             && ledger.actions[*previous].evidence > action.evidence
             && operation.is_some_and(|it| it.op.key() == lost.op.key())
@@ -230,7 +229,7 @@ impl Timeline<'_> {
                 (value(lost), marked(ledger.evidence[ledger.actions[*previous].evidence].holder));
             let wordings = [tr!("overwrites\n{owner}'s {lost}"), tr!("{lost}\nis lost")];
             let style = self.text.token(Token::Red);
-            self.notes.add(Note::starting_at(Point::new(from.x + 4.0, y), wordings, style));
+            self.notes.push(Note::starting_at(Point::new(from.x + 4.0, y), wordings, style));
         }
         action.act.shared.then_some((holder, action.at))
     }
@@ -247,46 +246,44 @@ impl Timeline<'_> {
         let cross = tip.toward(tail, 10.0);
         scene.line(tail, cross, Style::stroke(Token::Red, 1.75).dashed());
         scene.mark(cross, Shape::Cross, 6.0, Style::stroke(Token::Ink, 2.5));
-        self.notes.avoid(gap);
+        self.taken.push(gap);
         let stored = ledger.actions.iter().filter(|action| action.act.shared && action.at <= time);
         let newest = stored.map(|action| ledger.evidence[action.evidence].epoch).max()?;
         let wordings = [
-            tr!("The storage rejects token {epoch},\nbecause it has seen token {newest}"),
             tr!("token {epoch} is rejected:\nolder than token {newest}"),
             tr!("request" => "rejected").to_owned(),
         ];
         let label = tr!("Rejected: token {epoch} is too old");
         let hit = Hit::pointer_only(EvidenceTarget::Refused, label, gap.inset(-3.0, 0.0));
-        let note = Note::new(hit.rect, wordings, self.text.bold());
-        self.notes.add(note.with_hit(hit.symbol("fenced")));
+        let note = Note::new(hit.rect, wordings, self.text.bold(), Some(hit.symbol("fenced")));
+        self.notes.push(note);
         Some((holder, time))
     }
 
     /// Returns the writes that reached `holder` and are still on record: the time of each arrival,
-    /// the write's id and its assignment.
-    fn requests(&self, holder: NodeId) -> impl Iterator<Item = (Time, OpId, String)> {
+    /// and the write's id.
+    fn requests(&self, holder: NodeId) -> impl Iterator<Item = (Time, OpId)> {
         let messages = self.picture.context.run.trail().messages();
         let arrived = messages.filter(move |it| it.to == holder && it.lost.is_none());
         arrived.filter_map(|message| match message.msg {
-            WireMessage::Request(id, Op::Write(key, value), _)
-            | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, Op::Write(key, value)))) => {
-                Some((message.ended, id, assignment(key, value)))
+            WireMessage::Request(id, Op::Write(..), _)
+            | WireMessage::Peer(Either::Left(PeerMessage::Forward(id, Op::Write(..)))) => {
+                Some((message.ended, id))
             }
             _ => None,
         })
     }
 
-    /// Returns the last write that a pause catches in the holder's buffer, with the time at which
-    /// the holder checked its lease for that write.
-    pub(super) fn interrupted_write(&self, pause: &Outage) -> Option<(Time, String)> {
+    /// Returns the time of the lease check for the first write that a pause catches in the buffer.
+    fn interrupted_write(&self, pause: &Outage) -> Option<Time> {
         let (ledger, buffer) = (self.picture.ledger, self.picture.context.params.buffer);
         if pause.is_crash || buffer == Time::ZERO || self.picture.is_raft() {
             return None;
         }
         let is_caught = |at: Time| at < pause.from && pause.from < at + buffer;
-        let (at, _, value) = self.requests(pause.node).filter(|(at, ..)| is_caught(*at)).last()?;
+        let (at, _) = self.requests(pause.node).find(|(at, _)| is_caught(*at))?;
         let mut relied = ledger.reliances.iter().filter(|it| (it.from..it.until).contains(&at));
-        relied.any(|it| ledger.evidence[it.evidence].holder == pause.node).then_some((at, value))
+        relied.any(|it| ledger.evidence[it.evidence].holder == pause.node).then_some(at)
     }
 
     /// Returns the time at which `holder` checked its lease for the write that reached the storage
@@ -298,7 +295,7 @@ impl Timeline<'_> {
             WireMessage::Peer(Either::Left(PeerMessage::Act(_, id, Some(_)))) => Some(id),
             _ => None,
         })?;
-        let (at, ..) = self.requests(holder).find(|(_, id, _)| *id == write)?;
+        let (at, ..) = self.requests(holder).find(|(_, id)| *id == write)?;
         let is_paused = |it: &Outage| it.node == holder && (it.from..=it.to).contains(&at);
         (!self.outages.iter().any(is_paused)).then_some(at)
     }
@@ -308,18 +305,14 @@ impl Timeline<'_> {
         let traced = write.and_then(|(holder, at)| Some((holder, self.check_before(holder, at)?)));
         let mut pauses = self.outages.iter().rev();
         let check =
-            traced.or_else(|| pauses.find_map(|it| Some((it.node, self.interrupted_write(it)?.0))));
+            traced.or_else(|| pauses.find_map(|it| Some((it.node, self.interrupted_write(it)?))));
         let Some(foot) = check.and_then(|(holder, at)| self.point(holder, at)) else { return };
         let length = self.outward(foot.y, self.outer_height / 2.0);
         let (pin, head) = self.draw_pin(scene, foot, length, Token::Ink);
-        let wordings = [
-            tr!("checks its lease: valid"),
-            tr!("checks its lease"),
-            tr!("lease holder" => "checks"),
-        ]
-        .map(str::to_owned);
+        let wordings =
+            [tr!("checks its lease"), tr!("lease holder" => "checks")].map(str::to_owned);
         let hit = Hit::pointer_only(EvidenceTarget::Check, tr!("The holder checks its lease"), pin);
-        self.notes.add(Note::new(head, wordings, self.text).with_hit(hit));
+        self.notes.push(Note::new(head, wordings, self.text, Some(hit)));
     }
 
     /// Marks the latest read at its client's replica, unless it was late or the storage rejected it.
@@ -350,7 +343,7 @@ impl Timeline<'_> {
         let foot = self.point(report.home(read.id.client), at)?;
         let (pin, head) = self.draw_inner_pin(scene, foot, Token::Ink);
         let hit = Hit::pointer_only(RunTarget::Operation(index), &*long, pin);
-        self.notes.add(Note::new(head, [long, short.to_owned()], self.text).with_hit(hit));
+        self.notes.push(Note::new(head, [long, short.to_owned()], self.text, Some(hit)));
         Some(())
     }
 
@@ -366,7 +359,7 @@ impl Timeline<'_> {
                     true => tr!("request: {value}"),
                     false => tr!("a client will request {value}"),
                 };
-                self.notes.add(Note::starting_at(start, [text, value], self.text.muted()));
+                self.notes.push(Note::starting_at(start, [text, value], self.text.muted()));
             }
         }
     }

@@ -1,20 +1,24 @@
 //! Draws each lease as a bar in its holder's lane. A `lease` is an index into the ledger's evidence.
 
 use super::Timeline;
+use crate::evidence::draw::draw_renewal;
 use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
 use crate::evidence::{lifetime, text};
 use crate::kit::bars;
-use crate::kit::parts::label::{is_free, try_fit};
 use crate::kit::state_diagram::draw_arrow;
 use check::analysis::evidence::{EvidenceKind, State};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::Time;
+use scene::label::{extent, is_free, try_fit};
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 
 /// The width below which a part of a lease's bar is merged with its neighbour.
 const SLIVER_WIDTH: f32 = 12.0;
+
+/// The smallest distance between two marks of renewals.
+const RENEWAL_SPACING: f32 = 6.0;
 
 impl Timeline<'_> {
     /// Draws a bar that hides the line of its lane.
@@ -62,8 +66,6 @@ impl Timeline<'_> {
             }
             let detail = if self.picture.context.params.checks == Validator::Storage {
                 tr!("lease with token {token}", token = evidence.epoch)
-            } else if lease == 0 && evidence.kind == EvidenceKind::Lock {
-                tr!("lease {number}, which expires unless renewed", number = evidence.epoch)
             } else {
                 String::new()
             };
@@ -79,6 +81,44 @@ impl Timeline<'_> {
         let is_used = parts.iter().any(|(_, is_relied_on)| *is_relied_on);
         let hit = Hit::pointer_only(EvidenceTarget::Lease(lease), text::name(evidence), whole);
         scene.add_hit(hit.symbol(if is_used { "active" } else { "made" }));
+    }
+
+    /// Marks a lease's renewals on the inner edge of its bar. The first lease also has their name,
+    /// and a bracket from its last renewal to its expiry.
+    pub(super) fn draw_renewals(&self, scene: &mut Scene, lease: usize) -> Option<()> {
+        let (ledger, evidence) = (self.picture.ledger, &self.picture.ledger.evidence[lease]);
+        let row = self.replica_row(evidence.holder)?;
+        let inside =
+            |at: Point, distance| at.offset(0.0, -self.outward(at.y, row.h / 2.0 + distance));
+        let in_view =
+            ledger.renewals.iter().rev().take_while(|(at, _)| at.as_us() >= self.lanes.from_us);
+        let own = in_view.filter(|(_, renewed)| *renewed == lease);
+        let mut marks: Vec<_> =
+            own.filter_map(|(at, _)| self.point(evidence.holder, *at)).collect();
+        marks.reverse();
+        marks.dedup_by(|next, kept| next.x - kept.x < RENEWAL_SPACING);
+        for at in &marks {
+            draw_renewal(scene, inside(*at, 1.0));
+        }
+        let first = *marks.first().filter(|_| lease == 0 && evidence.kind == EvidenceKind::Lock)?;
+        let last = self.point(evidence.holder, evidence.renewed)?;
+        let label = |scene: &mut Scene, from: Point, to: Point, text: &str| {
+            let (at, style) = (inside(from.lerp(to, 0.5), 18.0), self.text.muted().middle());
+            let rect = extent(at, text, style);
+            let is_clear = !self.taken.iter().any(|it| it.overlaps(rect));
+            (is_clear && rect.w < to.x - from.x + 20.0)
+                .then(|| try_fit(scene, scene.bounds(), at, &[text], style))?
+        };
+        let run_end = marks.iter().rfind(|it| it.x - first.x < row.w / 5.0)?;
+        label(scene, first, *run_end, tr!("renewals"));
+        let (ended, _) = evidence.ends.filter(|(_, state)| *state == State::Expired)?;
+        let end = self.point(evidence.holder, ended)?;
+        let length = scene::number::duration((ended - evidence.renewed).as_us());
+        label(scene, last, end, &tr!("{length} without renewal"))
+            .or_else(|| label(scene, last, end, &length))?;
+        let corners = [inside(last, 3.0), inside(last, 8.0), inside(end, 8.0), inside(end, 3.0)];
+        scene.path().polyline(corners).draw(Style::stroke(Token::Muted, 1.25));
+        Some(())
     }
 
     /// Divides the bar of a lease that is valid until `end`. Each part has a flag that is true if
@@ -140,10 +180,6 @@ impl Timeline<'_> {
         let way = Rect::around(tail, 3.0, 0.0).union(Rect::around(tip, 3.0, 0.0));
         let is_clear = is_free(scene, way) && !scene.hits.iter().any(|it| it.rect.overlaps(way));
         (is_clear && old.holder != new.holder && !self.picture.is_raft()).then_some(())?;
-        let at =
-            Point::new(way.x - 5.0, tail.y + (self.pitch - self.first_row.h).copysign(edge) / 2.0);
-        let text = tr!("the lock passes to {holder}", holder = marked(new.holder));
-        try_fit(scene, scene.bounds(), at, &[&text], self.text.end())?;
         draw_arrow(scene, &[tail, tip], Token::Green);
         Some(())
     }

@@ -1,124 +1,94 @@
-//! Places notes beside their objects, after all shapes have been drawn, so that no line crosses them.
+//! Collects the timeline's notes, and draws them after all shapes, so that no line crosses them.
 
-use crate::kit::parts::label::is_free;
+use scene::label::is_free;
+use scene::layout::{LabelRequest, place_labels};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, TextStyle};
 
 /// The distance between a note and its object.
 const GAP: f32 = 5.0;
 
-/// The side of its object on which a note goes.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Side {
-    /// Either side. Only early objects prefer the right.
-    Any,
-    PreferablyRight,
-    Right,
-}
-
 /// A text for the left or the right of an object.
 pub struct Note {
-    object: Rect,
+    pub object: Rect,
     /// The wordings, best first. A wording may have several lines.
-    wordings: Vec<String>,
-    style: TextStyle,
+    pub wordings: Vec<String>,
+    pub style: TextStyle,
     /// True if the picture can do without the note, as for one of many similar events.
-    is_optional: bool,
-    side: Side,
-    hit: Option<Hit>,
+    pub is_optional: bool,
+    /// The sides to try: -1 for the left, and 1 for the right.
+    pub sides: &'static [f32],
+    /// The object's hit region, which grows to include the note.
+    pub hit: Option<Hit>,
 }
 
 impl Note {
     /// Creates a note for the middle of `object`.
-    pub fn new(object: Rect, wordings: impl Into<Vec<String>>, style: TextStyle) -> Self {
+    pub fn new(
+        object: Rect,
+        wordings: impl Into<Vec<String>>,
+        style: TextStyle,
+        hit: Option<Hit>,
+    ) -> Self {
         Self {
             object,
             wordings: wordings.into(),
             style,
             is_optional: false,
-            side: Side::Any,
-            hit: None,
+            sides: &[-1.0, 1.0],
+            hit,
         }
-    }
-
-    /// Lets the picture omit the note if there is no room.
-    pub fn optional(self) -> Self {
-        Self { is_optional: true, ..self }
-    }
-
-    /// Puts the note on the right of its object if there is room.
-    pub fn preferably_right(self) -> Self {
-        Self { side: Side::PreferablyRight, ..self }
     }
 
     /// Creates an optional note that starts at a point.
     pub fn starting_at(at: Point, wordings: impl Into<Vec<String>>, style: TextStyle) -> Self {
         let object = Rect::around(at.offset(-GAP, 0.0), 0.0, 0.0);
-        Self { side: Side::Right, ..Self::new(object, wordings, style).optional() }
+        Self { is_optional: true, sides: &[1.0], ..Self::new(object, wordings, style, None) }
     }
 
-    /// Sets the object's hit region, which grows to include the note.
-    pub fn with_hit(self, hit: Hit) -> Self {
-        Self { hit: Some(hit), ..self }
-    }
-}
-
-/// The notes of a picture in order of importance, and the shapes that they must not cover.
-#[derive(Default)]
-pub struct Notes {
-    pending: Vec<Note>,
-    obstacles: Vec<Rect>,
-}
-
-impl Notes {
-    /// Adds a note.
-    pub fn add(&mut self, note: Note) {
-        self.pending.push(note);
-    }
-
-    /// Keeps all notes clear of `rect`.
-    pub fn avoid(&mut self, rect: Rect) {
-        self.obstacles.push(rect);
-    }
-
-    /// Draws the notes, the optional ones last.
-    pub fn draw(&self, scene: &mut Scene) {
-        let notes =
-            |is_optional| self.pending.iter().filter(move |it| it.is_optional == is_optional);
-        for note in notes(false).chain(notes(true)) {
-            let drawn = note.wordings.iter().find_map(|text| self.try_wording(scene, note, text));
-            if drawn.is_none() && !note.is_optional {
-                scene.report_dropped(&[&note.wordings[0]]);
-            }
-            if let Some(hit) = note.hit.clone() {
-                scene.add_hit(Hit { rect: drawn.map_or(hit.rect, |it| it.union(hit.rect)), ..hit });
-            }
-        }
-    }
-
-    /// Draws a wording beside its object, and returns its area.
-    fn try_wording(&self, scene: &mut Scene, note: &Note, text: &str) -> Option<Rect> {
-        let Note { object, style, .. } = *note;
-        let count = text.lines().count();
-        let w = text.lines().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
-        let h = count as f32 * style.font.line_height();
-        let mut sides = [(object.right() + GAP, style), (object.x - GAP - w, style.end())];
-        if note.side == Side::Any && object.x > scene.width / 3.0 {
-            sides.reverse();
-        }
-        let (rect, style) = sides
-            .map(|(x, style)| (Rect::new(x, object.center().y - h / 2.0, w, h), style))
-            .into_iter()
-            .take(if note.side == Side::Right { 1 } else { 2 })
-            .find(|&(rect, _)| {
-                let is_clear = !self.obstacles.iter().any(|it| it.overlaps(rect.inset(-2.0, 0.0)));
-                scene.bounds().covers(rect) && is_clear && is_free(scene, rect)
-            })?;
+    /// Draws the best wording that has room, and returns its area. Only a required note may go
+    /// elsewhere than directly beside its object.
+    fn draw(&self, scene: &mut Scene, taken: &[Rect]) -> Option<Rect> {
+        let (at, font) = (self.object.center(), self.style.font);
+        let choices =
+            self.wordings.iter().flat_map(|text| self.sides.iter().map(move |side| (text, *side)));
+        let mut places = choices.filter_map(|(text, side)| {
+            let width = text.lines().map(|line| text_width(line, font)).fold(0.0, f32::max);
+            let height = text.lines().count() as f32 * font.line_height();
+            let (gap, toward) = (self.object.w / 2.0 + GAP, Point::new(side, 0.0));
+            let rect = place_labels(
+                scene.bounds(),
+                &[LabelRequest { at, gap, toward, width, height }],
+                taken,
+            )[0]?;
+            let is_beside =
+                rect.center().distance(at.offset(side * (gap + width / 2.0), 0.0)) < 1.0;
+            is_free(scene, rect).then_some((text, rect, is_beside))
+        });
+        let beside = places.clone().find(|(.., is_beside)| *is_beside);
+        let (text, rect, _) =
+            beside.or_else(|| places.next_back().filter(|_| !self.is_optional))?;
+        let (x, style) =
+            if rect.x < at.x { (rect.right(), self.style.end()) } else { (rect.x, self.style) };
         for (index, line) in text.lines().enumerate() {
-            let row = rect.row(index, count, 0.0);
-            let x = if style == note.style { row.x } else { row.right() };
-            scene.text_middle(Point::new(x, row.center().y), line, style);
+            let y = rect.row(index, text.lines().count(), 0.0).center().y;
+            scene.text_middle(Point::new(x, y), line, style);
         }
         Some(rect)
+    }
+}
+
+/// Draws notes in order of importance, the optional ones last, and clear of the shapes in `taken`.
+pub fn draw(scene: &mut Scene, notes: &[Note], taken: &mut Vec<Rect>) {
+    let select = |is_optional| notes.iter().filter(move |it| it.is_optional == is_optional);
+    for note in select(false).chain(select(true)) {
+        let drawn = note.draw(scene, taken);
+        taken.extend(drawn);
+        if drawn.is_none() && !note.is_optional {
+            scene.report_dropped(&[&note.wordings[0]]);
+        }
+        if let Some(hit) = note.hit.clone() {
+            scene.add_hit(Hit { rect: drawn.map_or(hit.rect, |it| it.union(hit.rect)), ..hit });
+        }
     }
 }

@@ -1,0 +1,302 @@
+//! Puts the finding into words: the result, "Why?", the caption and the cure.
+
+use super::diagram::{Evidence, IN_TIME};
+use super::finding::{Finding, Hindrance, Safeguard};
+use super::params::Validator;
+use super::target::EvidenceTarget;
+use super::{cause, narration, pause};
+use crate::kit::cluster::ClusterAt;
+use crate::kit::cluster::explanation::{cure, raise_duration};
+use check::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
+use figure::names::node::marked;
+use figure::{Cause, Explanation, Headline, Outcome, Reason, Tone};
+use i18n::tr;
+use machine::Time;
+use scene::number::duration;
+
+/// The number of round trips for which a lease must last to be useful: one to obtain it, one to
+/// load the data, and two for requests and a renewal.
+const USEFUL_ROUND_TRIPS: u64 = 4;
+
+/// A finding, with the run that it refers to.
+pub struct LeaseOutcome<'a> {
+    at: ClusterAt<'a, Evidence>,
+    ledger: Ledger,
+    finding: Finding,
+}
+
+impl<'a> LeaseOutcome<'a> {
+    /// Decides the finding of a run.
+    pub fn of(at: ClusterAt<'a, Evidence>) -> Self {
+        let ledger = at.report.evidence();
+        Self { finding: Finding::of(at.params, &at.report, &ledger), at, ledger }
+    }
+
+    /// Describes a late action. With fencing, a read takes effect when the storage allows it.
+    fn late_headline(&self, index: usize) -> Headline {
+        let action = &self.ledger.actions[index];
+        let late = action.late.unwrap_or(Time::ZERO);
+        let (holder, delay) =
+            (marked(self.ledger.evidence[action.evidence].holder), duration(late.as_us()));
+        let title = match action.act.kind {
+            ActionKind::Write => tr!("Late write accepted"),
+            ActionKind::Read => tr!("Read on an expired lease"),
+            ActionKind::Load => tr!("Load on an expired lease"),
+        };
+        let sentence = match action.act.kind {
+            _ if late == Time::ZERO => tr!("{holder} acted just after its lease had ended."),
+            ActionKind::Write => {
+                tr!("The storage accepted {holder}'s write, although the lease had ended {delay} \
+                     earlier.")
+            }
+            ActionKind::Read if action.act.shared => {
+                tr!("The storage allowed {holder}'s read, although the lease had ended {delay} \
+                     earlier.")
+            }
+            ActionKind::Read => {
+                tr!("{holder} answered a read, although the lease had ended {delay} earlier.")
+            }
+            ActionKind::Load => {
+                tr!("{holder} loaded the data, although the lease had ended {delay} earlier.")
+            }
+        };
+        Headline::new(Tone::Violated, title, sentence)
+    }
+
+    /// Returns the reason why the late action with this index took effect.
+    fn late_reason(&self, index: usize) -> Option<Reason> {
+        let action = &self.ledger.actions[index];
+        let (lease, at) = (&self.ledger.evidence[action.evidence], action.at);
+        let (holder, late) = (marked(lease.holder), duration(action.late?.as_us()));
+        let has_fencing = self.at.params.checks == Validator::Storage;
+        let (text, cause) = if action.act.shared {
+            let text =
+                tr!("The storage handled {holder}'s request {late} after its lease had ended.");
+            let sentence = if has_fencing {
+                tr!(
+                    "The storage had no reason to reject it, because it had not seen a higher token \
+                 yet."
+                )
+            } else {
+                tr!(
+                    "The storage had no reason to reject it, because it knows nothing about leases."
+                )
+            };
+            (text, Cause::new(cause::accepted(lease, at, has_fencing), sentence))
+        } else {
+            let text = tr!("{holder} answered from its memory {late} after its lease had ended.");
+            let sentence = tr!("By its own clock, the lease was still valid.");
+            (text, Cause::new(cause::unaware(lease, at), sentence))
+        };
+        let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.evidence)];
+        let reason = Reason::new("late-action", text, targets.map(Into::into).into());
+        Some(reason.because(Some(cause.rests_on(at))))
+    }
+
+    /// Narrates a late action, after the pause in which its lease has ended, if there was one.
+    fn late_caption(&self, index: usize) -> String {
+        let (Self { at, ledger, .. }, action) = (self, &self.ledger.actions[index]);
+        let lease = &ledger.evidence[action.evidence];
+        let effect = narration::action_cue(at.params, &at.report, ledger, action).text;
+        let mut pauses = at
+            .report
+            .record
+            .outages(action.at + Time::us(1))
+            .into_iter()
+            .filter(|it| !it.is_crash && it.to <= action.at);
+        let Some(pause) =
+            pauses.find(|it| lease.end_time().is_some_and(|end| it.covers(lease.holder, end)))
+        else {
+            return effect;
+        };
+        let (holder, pause) = (marked(lease.holder), duration((pause.to - pause.from).as_us()));
+        figure::sentences(&tr!("{holder}'s pause of {pause} outlasts its lease."), &effect)
+    }
+
+    /// Returns the title and the sentence of a run without a test.
+    fn describe(&self, hindrance: Hindrance) -> (&'static str, String) {
+        let (params, replica) = (self.at.params, marked(pause::REPLICA));
+        match hindrance {
+            Hindrance::DownAtPause => (
+                tr!("A crash prevents the pause"),
+                tr!(
+                    "{replica} had crashed and was still down when its pause was due, so this run \
+                     skips the pause."
+                ),
+            ),
+            Hindrance::CrashInPause(elapsed) => (
+                tr!("A crash ends the pause"),
+                tr!(
+                    "{replica} crashed {elapsed} into its pause. The crash erased any write that \
+                     {replica} had not sent yet.",
+                    elapsed = duration(elapsed.as_us())
+                ),
+            ),
+            Hindrance::ShortLease => (
+                tr!("The lease is too short"),
+                tr!(
+                    "A lease lasts {lease}, but obtaining or renewing it takes {trip}. No replica \
+                     could serve a request.",
+                    lease = duration(params.lease.as_us()),
+                    trip = duration(params.network.latency.as_us() * 2)
+                ),
+            ),
+            Hindrance::NotReady => (
+                tr!("Paused before it could write"),
+                tr!("A replica needs the lock and the stored data before it can write. {replica} \
+                     was paused before it had both."),
+            ),
+            Hindrance::NoWriteInPause => (
+                tr!("The first write failed"),
+                tr!("The write that {replica}'s pause would have delayed never reached the \
+                     storage, so it could not be late."),
+            ),
+            Hindrance::NoWrite => (
+                tr!("Every write failed"),
+                tr!("No write has succeeded, so this run does not test late writes.").to_owned(),
+            ),
+            Hindrance::NoRequest => (
+                tr!("Every request failed"),
+                tr!("No request has taken effect, so none could be late.").to_owned(),
+            ),
+        }
+    }
+
+    fn describe_safeguard(&self, safeguard: Safeguard) -> String {
+        let params = self.at.params;
+        match safeguard {
+            Safeguard::ShortPause => tr!(
+                "{replica}'s pause of {pause} ends before its lease of {lease} expires. {replica} \
+                 keeps the lease, and no write is late.",
+                replica = marked(pause::REPLICA),
+                pause = duration(params.pause.as_us()),
+                lease = duration(params.lease.as_us())
+            ),
+            Safeguard::Majority if params.checks == Validator::Majority => {
+                tr!("In Raft, the term is the fencing token. Each read and write needs a \
+                     majority, which rejects a leader from an old term.")
+                .to_owned()
+            }
+            Safeguard::Majority => {
+                tr!("A majority rejects late writes, but a leader with a lease answers reads \
+                     alone. In this run, no leader has done so after the end of its lease.")
+                .to_owned()
+            }
+            Safeguard::None => {
+                tr!("No read or write took effect after its replica had lost the right to act. No \
+                     pause or delay has carried an action past the end of a lease.")
+                .to_owned()
+            }
+        }
+    }
+}
+
+impl Outcome for LeaseOutcome<'_> {
+    fn headline(&self) -> Headline {
+        let headline = match self.finding {
+            Finding::Late(index) => self.late_headline(index),
+            Finding::Rejected { token: epoch, .. } => {
+                let sentence = tr!(
+                    "The storage rejected fencing token {epoch}, because it had seen a higher \
+                         token."
+                );
+                return Headline::new(Tone::Holds, tr!("Late request rejected"), sentence)
+                    .explained_by("ascending");
+            }
+            Finding::TwoHolders { at, old, new } => {
+                let (at, first, second) =
+                    (duration(at.as_us()), marked(old.holder), marked(new.holder));
+                let sentence = tr!("At {at}, {first} and {second} both relied on a lease.");
+                return Headline::new(Tone::Violated, tr!("Two lease holders"), sentence)
+                    .explained_by("one-holder");
+            }
+            Finding::Unnoticed { lease, ended } => {
+                let holder = marked(lease.holder);
+                let ago = duration(self.at.report.now.saturating_sub(ended).as_us());
+                let (title, sentence) = match lease.kind {
+                    EvidenceKind::Votes => (
+                        tr!("The term has ended"),
+                        tr!("{holder}'s term ended {ago} ago, and {holder} has not noticed yet."),
+                    ),
+                    _ => (
+                        tr!("The lease has ended"),
+                        tr!("{holder}'s lease ended {ago} ago, and {holder} has not noticed yet."),
+                    ),
+                };
+                Headline::new(Tone::Waiting, title, sentence)
+            }
+            Finding::Untested(hindrance) => {
+                let (title, sentence) = self.describe(hindrance);
+                Headline::new(Tone::Measured, title, sentence)
+            }
+            Finding::Idle => {
+                let sentence = tr!("No replica has acted on a lease or a vote yet.");
+                Headline::new(Tone::Waiting, tr!("Waiting for an action"), sentence)
+            }
+            Finding::InTime(_) => {
+                let sentence =
+                    tr!("No replica has read or written after the end of its lease or term.");
+                Headline::new(Tone::Holds, tr!("No late action so far"), sentence)
+            }
+        };
+        headline.explained_by(IN_TIME.0)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        self.finding.moment(self.at.params, &self.at.report, &self.ledger)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let latest = vec![EvidenceTarget::Lease(self.ledger.evidence.len().checked_sub(1)?).into()];
+        let (old, at, event) = match self.finding {
+            Finding::Late(index) => return self.late_reason(index),
+            Finding::Rejected { at, token } => {
+                let text =
+                    tr!("Each new lease has a higher token, and every request carries its token. \
+                         The storage had already seen a higher token than {token}, so it knew \
+                         that this lease had ended.");
+                let reason =
+                    Reason::new("token-rejected", text, vec![EvidenceTarget::Refused.into()]);
+                return Some(reason.stating(cause::rejected((at, token))).rests_on(at));
+            }
+            Finding::InTime(safeguard) => {
+                let has_request = self.ledger.actions.len() > self.ledger.count(ActionKind::Load);
+                return has_request
+                    .then(|| Reason::new("in-time", self.describe_safeguard(safeguard), latest));
+            }
+            Finding::Untested(_) | Finding::Idle => return None,
+            Finding::TwoHolders { at, old, .. } => (old, at, at),
+            Finding::Unnoticed { lease, ended } => (lease, self.at.report.now, ended),
+        };
+        let text = tr!("Each replica decides by its own clock and messages whether it may still \
+                        act. The old holder had not noticed that its turn had ended.");
+        Some(
+            Reason::new("unnoticed-end", text, latest)
+                .stating(cause::unaware(&old, at))
+                .rests_on(event),
+        )
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let Finding::Untested(hindrance) = self.finding else { return None };
+        let params = self.at.params;
+        let lease = params.network.latency * 2 * USEFUL_ROUND_TRIPS;
+        let settings = [("lease", lease), ("len", lease * 3)]
+            .map(|(key, minimum)| raise_duration(params, key, minimum));
+        let cure = cure(tr!("Lengthen the lease"), settings.into_iter().flatten());
+        let (_, cause) = self.describe(hindrance);
+        Some(Explanation { cause, cure: cure.filter(|_| hindrance == Hindrance::ShortLease) })
+    }
+
+    fn caption(&self) -> String {
+        match self.finding {
+            Finding::Late(index) => self.late_caption(index),
+            Finding::Rejected { token, .. } => {
+                tr!("Each request carries the number of its lease, the fencing token. The storage \
+                     rejects token {token}, because it has seen a higher token.")
+            }
+            Finding::InTime(safeguard) => self.describe_safeguard(safeguard),
+            _ => self.headline().sentence,
+        }
+    }
+}
