@@ -10,7 +10,7 @@
 //! - `edit` changes the graph in response to menus and drags.
 //! - [`lattice`] defines guarantee vectors, and `compose` combines them over a graph.
 //! - `violations` checks a run against a vector, and `order` explains a missing order.
-//! - `result` measures each guarantee and writes the headline.
+//! - `result` measures each guarantee, and `finding` decides and words the main result.
 //! - `stages` arranges the graph as a row. `boxes` and `lanes` draw that row as the main picture.
 //! - `trips` finds the service that answered a request, and `narration` describes those trips.
 //! - `draw` lays out the views and draws the table of guarantees. `canvas` draws the editor.
@@ -21,6 +21,7 @@ pub mod lattice;
 
 mod chain;
 mod compose;
+mod finding;
 mod order;
 mod params;
 mod result;

@@ -280,7 +280,15 @@ impl Canvas<'_> {
             return Contents { text: tr!("crashed").to_owned(), ..Contents::default() };
         };
         let crashed = self.replicas().filter(Option::is_none).count();
-        let value = self.value(index, state);
+        // A linearizable store never returns the value of a replica that lags.
+        let newest = match (role, self.graph.standalone[usize::from(index)].0) {
+            (Role::Store(store), ServiceKind::Linearizable) => self
+                .replicas()
+                .flatten()
+                .max_by_key(|it| it.store(store.into()).raft().commit_index()),
+            _ => None,
+        };
+        let value = self.value(index, newest.unwrap_or(state));
         let (text, brief) = match (role, value) {
             (Role::Store(_), _) if crashed > 0 => (
                 tr!("{count} replica down" | "{count} replicas down" % crashed),

@@ -8,11 +8,12 @@ use super::canvas::Canvas;
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
 use super::edit::{TOOLS, Tool};
+use super::finding::ChainOutcome;
 use super::lattice::{Axis, CAUSAL};
 use super::params::{Params, chain};
 use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
-use super::{ENTRY, draw, narration, result, trips};
+use super::{ENTRY, draw, narration, trips};
 use crate::kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
     PropertyViolation, Run, sample,
@@ -20,8 +21,8 @@ use crate::kit::cluster::{
 use crate::kit::parts::text::series;
 use figure::curves::{Measure, Sample};
 use figure::{
-    Action, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, RunTarget,
-    TextAlternative, Verdict, VerdictStatus, sentences,
+    Action, Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative,
+    Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
@@ -227,11 +228,6 @@ impl ClusterDiagram for Guarantees {
         )
     }
 
-    fn reason(&self, params: &Params, report: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
-        let (graph, composed) = self.computed(params);
-        narration::reason(params, (graph, &composed[0]), self.findings.as_ref(), report)
-    }
-
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         self.rects = draw::draw(self, context, frame, scene);
     }
@@ -330,15 +326,8 @@ impl ClusterDiagram for Guarantees {
         verdicts
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        let composition = self.whole_chain(params);
-        result::headline(self, composition, report, report.now >= params.values.length)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(ChainOutcome::of(self, at))
     }
 
     fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {

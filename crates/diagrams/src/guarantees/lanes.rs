@@ -79,7 +79,7 @@ impl Lanes<'_> {
             (_, true) => (12.0, 118.0, 130.0, 48.0, 68.0),
             _ => (10.0, 102.0, 96.0, 28.0, 54.0),
         };
-        let area = scene.bounds().inset(margin, 4.0);
+        let area = scene.bounds().inset(margin, margin - 2.0);
         let [_, columns, clients] = area.columns([Fixed(names), Share(1.0), Fixed(clients)], 0.0);
         let stages = stages(graph, composed, (columns.w / STAGE_WIDTH_MIN) as usize);
         let (main, others) = self.divide_axes(&stages);
@@ -93,9 +93,8 @@ impl Lanes<'_> {
             (false, true) => 33.0,
             (false, false) => 25.0,
         } * others.len() as f32;
-        let [headline, _, top, _, lanes, thin_lanes] = area.rows(
+        let [_, top, _, lanes, thin_lanes] = area.rows(
             [
-                Fixed(if is_tall { 34.0 } else { 22.0 }),
                 Fixed(if scene.print { 6.0 } else { TRACK_HEIGHT }),
                 Fixed(height),
                 Fixed(TRACK_HEIGHT - 4.0),
@@ -111,7 +110,6 @@ impl Lanes<'_> {
             gap: gap.min(columns.w / stages.len() as f32 * 0.28),
             stages,
         };
-        self.draw_headline(headline, scene);
         // On a phone, the lanes' names would run across these stripes.
         for index in (0..layout.stages.len()).filter(|_| names > 0.0) {
             let column = Rect { h: (area.bottom() - top.y).max(0.0), ..layout.column(index) };
@@ -126,23 +124,6 @@ impl Lanes<'_> {
             }
         }
         self.draw_traveller(&layout, scene);
-    }
-
-    /// States how many of the stores' guarantees reach the clients.
-    fn draw_headline(&self, room: Rect, scene: &mut Scene) {
-        let composition = &self.canvas.composed[0];
-        let offered = composition.offered.0.iter().filter(|value| **value > 0).count();
-        let kept = result::count_kept(self.diagram, composition, self.report);
-        // The result counts all seven guarantees, so a second total would seem to contradict it.
-        let long = match kept {
-            _ if kept == offered => tr!("The store's guarantees all arrive intact").to_owned(),
-            0 => tr!("No guarantee of the store arrives intact").to_owned(),
-            _ => tr!("Only {count} guarantee reaches the client intact"
-                | "Only {count} guarantees reach the client intact" % kept),
-        };
-        let short = tr!("Intact guarantees: {kept}");
-        let style = TextStyle::new(if scene.is_narrow() { 15.0 } else { 17.0 });
-        scene.fit_text(room.centered(room.w, 22.0), &[&long, &short], style.bold().middle());
     }
 
     /// Returns the guarantees that get wide lanes, and the others. A lane is wide if the chain
@@ -234,20 +215,20 @@ impl Lanes<'_> {
             };
             previous_value = value;
             let tooltip = tr!("guarantee and its state" => "{name}. {change}.");
-            let mut texts = [change, phrase.clone(), short.clone()];
-            match (label, state, &group[0].services[..]) {
-                (FirstLabel::In(room), ..) => {
+            // The glyph and the position of a band show how and where its guarantee changes.
+            let needs_phrase = value > 0 || group[0].has_example(axis);
+            let mut texts =
+                vec![if needs_phrase { &phrase } else { &short }.clone(), short.clone()];
+            match label {
+                FirstLabel::In(room) => {
                     scene.fit_text(room, &[&phrase, &short], SMALL);
-                    texts = Default::default();
+                    texts = vec![String::new()];
                 }
-                (FirstLabel::Named, ..) => {
-                    let named = |value| tr!("{label}: {value}", label = name);
-                    texts = [named(&phrase), named(&short), name.to_owned()];
+                FirstLabel::Named => {
+                    let named = |value: &str| tr!("{label}: {value}", label = name);
+                    texts = vec![named(&texts[0]), named(&short), name.to_owned()];
                 }
-                (_, Preservation::Lost, &[service]) if !group[0].has_example(axis) => {
-                    texts[0] = tr!("Lost at {service}", service = self.canvas.graph.noun(service));
-                }
-                _ => {}
+                FirstLabel::Plain => {}
             }
             let band = draw_band(rect, state, is_last, scene);
             let band = Rect { w: band.w.min(label_end - x).max(0.0), ..band };
@@ -274,15 +255,19 @@ enum FirstLabel {
 fn label_band(
     band: Rect,
     state: Preservation,
-    texts: &[String; 3],
+    texts: &[String],
     style: TextStyle,
     scene: &mut Scene,
 ) {
     let style = if let Preservation::Lost = state { style.token(Token::Red) } else { style };
-    let spare = band.w - text_width(&texts[2], style.font);
+    let spare = band.w - text_width(&texts[texts.len() - 1], style.font);
     let indent = if spare > GLYPH_WIDTH { GLYPH_WIDTH } else { 4.0 };
     if spare > indent {
-        scene.fit_text(band.split_left(indent).1, &texts.each_ref().map(String::as_str), style);
+        scene.fit_text(
+            band.split_left(indent).1,
+            &texts.iter().map(String::as_str).collect::<Vec<_>>(),
+            style,
+        );
     }
     if spare > GLYPH_WIDTH || spare <= indent {
         state.draw(scene, Point::new(band.x + GLYPH_WIDTH / 2.0, band.center().y));

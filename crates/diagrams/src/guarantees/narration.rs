@@ -2,18 +2,16 @@
 //!
 //! A *trip* is the path of a request to the service that answers it, and back. A *cue* is one timed
 //! sentence. Each trip has a cue for its departure, and most have another for the reply.
-//! Every replica runs its own caches, so a sentence about a cache names the replica.
+//! Every replica runs its own caches. The sentences refer to those that the picture shows.
 
-use super::compose::{Composition, Graph};
-use super::lattice::{Axis, SEQUENTIAL};
-use super::order;
+use super::compose::Graph;
+use super::lattice::Axis;
 use super::params::Params;
 use super::target::ChainTarget;
 use super::trips::{self, Source, Trip};
-use super::violations::Findings;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterReport, Narrator};
-use crate::kit::parts::text::{key, series};
+use crate::kit::parts::text::key;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
@@ -50,20 +48,15 @@ pub fn narrate(
 }
 
 /// A trip, with the data that its sentences need.
-struct TripNarrator<'a> {
-    graph: &'a Graph,
-    report: &'a ClusterReport<'a>,
-    trip: &'a Trip<'a>,
+pub struct TripNarrator<'a> {
+    pub graph: &'a Graph,
+    pub report: &'a ClusterReport<'a>,
+    pub trip: &'a Trip<'a>,
 }
 
 impl TripNarrator<'_> {
     fn client(&self) -> String {
         self.report.name(self.trip.request.id.client)
-    }
-
-    /// Returns the name of the replica whose services handled the request.
-    fn home(&self) -> String {
-        self.report.name(self.report.home(self.trip.request.id.client))
     }
 
     /// Returns the fact of a cause at one of these services. `at` is the time of the reply.
@@ -103,10 +96,9 @@ impl TripNarrator<'_> {
             Some((cache, _))
                 if graph.services.writes_through && !graph.service(cache).has(Flag::Token) =>
             {
-                let (cache, home) = (graph.noun(cache), self.home());
+                let cache = graph.noun(cache);
                 let text = tr!(
-                    "{client} writes {value}, which updates {cache} at {home}, but not at other \
-                     replicas."
+                    "{client} writes {value}, which updates {cache}, but only on its own replica."
                 );
                 (CueKind::WriteThrough, text)
             }
@@ -131,14 +123,14 @@ impl TripNarrator<'_> {
     fn read(&self, timeout: Time) -> Cue {
         let Self { graph, trip, .. } = *self;
         let (client, key) = (self.client(), key(trip.request.op.key()));
-        let (service, home) = (graph.noun(trip.service), self.home());
+        let service = graph.noun(trip.service);
         let cue = |text| Cue::new(CueKind::Read, trip.request.invoked, text).until(trip.answered);
         let plain = cue(tr!("{client} reads {key}."));
         match self.passed_cache() {
             _ if trip.ended - trip.request.invoked >= timeout => plain,
             Some((index, _)) => {
                 let cache = graph.subject(index);
-                let text = tr!("{cache} at {home} passes the read on to {service}.");
+                let text = tr!("{cache} passes the read on to {service}.");
                 let miss = Cause::new(self.fact(FactKind::CacheMiss, index), text);
                 plain.because(Some(miss.rests_on(trip.answered)))
             }
@@ -178,18 +170,18 @@ impl TripNarrator<'_> {
     /// Returns the cue for the reply to a read that returned `value`.
     fn read_result(&self, value: Value) -> Cue {
         let Self { graph, report, trip } = *self;
-        let (request, service, home) = (trip.request, graph.subject(trip.service), self.home());
+        let (request, service) = (trip.request, graph.subject(trip.service));
         let value = assignment(request.op.key(), value);
         let newer = report.newer_value(request).filter(|_| request.stale.is_some());
         let kept = self.passed_cache().filter(|_| newer.is_none());
         let text = match (trip.source, kept) {
-            (Source::Cache, _) => tr!("{service} at {home} returns its copy, {value}."),
+            (Source::Cache, _) => tr!("{service} returns its copy, {value}."),
             (Source::Fallback, _) => {
-                tr!("{service} at {home} gets no value, and falls back on its old copy, {value}.")
+                tr!("{service} gets no value, and falls back on its old copy, {value}.")
             }
             (Source::Store, Some((cache, lifetime))) => {
                 let (cache, lifetime) = (graph.noun(cache), duration(lifetime.as_us()));
-                tr!("{service} returns {value}, and {cache} at {home} keeps it for up to \
+                tr!("{service} returns {value}, and {cache} keeps it for up to \
                      {lifetime}.")
             }
             (Source::Store, None) => tr!("{service} returns {value}."),
@@ -214,18 +206,66 @@ impl TripNarrator<'_> {
         }
     }
 
+    /// Returns the caption of an answered read. `is_store_fresh` is true if the store is never
+    /// stale.
+    pub fn read_caption(&self, is_store_fresh: bool) -> Option<String> {
+        let Self { graph, report, trip } = *self;
+        let Outcome::Read(read, _) = trip.request.outcome? else { return None };
+        let (client, service, key) =
+            (self.client(), graph.noun(trip.service), trip.request.op.key());
+        let value = assignment(key, read);
+        let newer = trip.request.stale.and_then(|_| report.newer_value(trip.request));
+        Some(match (trip.source, graph.service(trip.service).role, newer) {
+            (Source::Cache, Role::Cache(lifetime), Some((_, newer))) => {
+                let (lifetime, newer) = (duration(lifetime.as_us()), assignment(key, newer));
+                let text =
+                    tr!("{client} reads {value} after the write of {newer}, because {service} \
+                         keeps each value for {lifetime}.");
+                let store = match is_store_fresh {
+                    true => tr!("The store alone is never stale."),
+                    false => tr!("This store can be stale even without a cache."),
+                };
+                sentences(&text, store)
+            }
+            (Source::Store, _, None) if self.passed_cache().is_some() => {
+                tr!("No cache had a valid copy left, so {client} reads the latest value, {value}, \
+                     from {service}. The next read could be stale.")
+            }
+            (Source::Store, _, None) => {
+                tr!("No cache answers the read, so {client} gets the latest value, {value}, from \
+                     {service}.")
+            }
+            _ => self.read_result(read).text,
+        })
+    }
+
+    /// Answers "Why?" about a read that was stale by `age`.
+    pub fn stale_reason(&self, age: Time) -> Reason {
+        let client = self.client();
+        let text = if age == Time::ZERO {
+            tr!("{client} read a value that had been overwritten just before.")
+        } else {
+            let age = duration(age.as_us());
+            tr!("{client} read a value that had been overwritten {age} earlier.")
+        };
+        let targets =
+            [ChainTarget::Service(self.trip.service), ChainTarget::Row(Axis::Recency as u8)];
+        let reason = Reason::new("stale-read", text, targets.map(Into::into).to_vec());
+        reason.because(self.stale_cause()).because(self.other_replica_cause())
+    }
+
     /// Returns the recorded cause of a stale read.
     fn stale_cause(&self) -> Option<Cause> {
         let Self { graph, report, trip } = *self;
-        let (service, home) = (graph.subject(trip.service), self.home());
+        let service = graph.subject(trip.service);
         let (kind, text) = match trip.source {
             Source::Cache => (
                 FactKind::CacheHit,
-                tr!("{service} at {home} answered from its own copy, and did not ask the store."),
+                tr!("{service} answered from its own copy, and did not ask the store."),
             ),
             Source::Fallback => (
                 FactKind::CacheFallback,
-                tr!("{service} at {home} got no value, and fell back on its old copy."),
+                tr!("{service} got no value, and fell back on its old copy."),
             ),
             Source::Store => return report.cause(trip.request),
             Source::Error | Source::Unknown => return None,
@@ -246,9 +286,8 @@ impl TripNarrator<'_> {
             && matches!(write.op, Op::Write(..))
             && writer != report.home(trip.request.id.client);
         let text = tr!(
-            "The write {newer} went through {writer}, and each replica has its own caches.",
+            "The write {newer} went through another replica, and each replica has its own caches.",
             newer = assignment(write.op.key(), newer),
-            writer = report.name(writer),
         );
         let fact = self
             .fact(FactKind::OtherReplica, trip.service)
@@ -256,54 +295,4 @@ impl TripNarrator<'_> {
             .with("peers", writer);
         applies.then(|| Cause::new(fact, text).rests_on(write.invoked))
     }
-}
-
-/// Returns the reason for a missing order, or for the stalest read that bears on the result, or else
-/// for the guarantees that the chain keeps.
-pub fn reason(
-    params: &Params,
-    (graph, composition): (&Graph, &Composition),
-    findings: Option<&Findings>,
-    report: &ClusterReport<'_>,
-) -> Option<Reason> {
-    let witness = match findings.and_then(|findings| findings.reported(composition, report.now)) {
-        Some(
-            (axis @ Axis::Order, SEQUENTIAL, violation) | (axis @ Axis::Visibility, _, violation),
-        ) => {
-            return Some(order::reason(axis, violation, report));
-        }
-        None | Some((Axis::Recency, ..)) => None,
-        // A stale read explains another violation only if it takes part in it.
-        Some((.., violation)) => Some(&violation.ops),
-    };
-    let reads = (0..).zip(report.operations()).filter(|(index, operation)| {
-        operation.answered_by(report.now) && witness.is_none_or(|ops| ops.contains(index))
-    });
-    let stale_reads = reads.filter_map(|(_, read)| Some((read.stale?.lag, read)));
-    let stalest = stale_reads.max_by_key(|(age, _)| *age);
-    if let Some((age, read)) = stalest {
-        let trip = &Trip::of(read, graph, report, trips::client_delay(params))?;
-        let wording = TripNarrator { graph, report, trip };
-        let client = wording.client();
-        let text = if age == Time::ZERO {
-            tr!("{client} read a value that had been overwritten just before.")
-        } else {
-            let age = duration(age.as_us());
-            tr!("{client} read a value that had been overwritten {age} earlier.")
-        };
-        let targets = [ChainTarget::Service(trip.service), ChainTarget::Row(Axis::Recency as u8)];
-        let reason = Reason::new("stale-read", text, targets.map(Into::into).to_vec());
-        return Some(reason.because(wording.stale_cause()).because(wording.other_replica_cause()));
-    }
-    let mut weakened = Axis::ALL.to_vec();
-    weakened.retain(|axis| !axis.at_most(composition.offered[*axis], composition.vector[*axis]));
-    let guarantees = series(weakened.iter().map(|axis| axis.label().to_owned()).collect());
-    let scope = tr!("That is computed from its services, and is not a diagnosis of this run.");
-    let text = if weakened.is_empty() {
-        sentences(tr!("This chain weakens none of the store's guarantees."), scope)
-    } else {
-        sentences(&tr!("This chain weakens {guarantees}."), scope)
-    };
-    let targets = weakened.iter().map(|axis| ChainTarget::Row(*axis as u8).into()).collect();
-    report.has_answered_read().then(|| Reason::new("composition", text, targets))
 }

@@ -1,7 +1,6 @@
 //! Finds violations of a guarantee vector in the clients' history and the stores' logs.
 
 use super::compose::{Composition, TRANSACTION_OPS};
-use super::diagram::first_violation;
 use super::lattice::{Axis, CAUSAL, FRESH, LINEARIZABLE, Vector};
 use crate::kit::cluster::{ClusterReport, PropertyViolation};
 use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
@@ -26,21 +25,6 @@ pub struct Findings {
 }
 
 impl Findings {
-    /// Returns the violation that the result reports at `now`, with its axis and the value that
-    /// the axis should have had.
-    pub fn reported(
-        &self,
-        composition: &Composition,
-        now: Time,
-    ) -> Option<(Axis, u32, &PropertyViolation)> {
-        let claims =
-            [(&self.composed, composition.vector), (&self.upper_bound, composition.upper_bound)];
-        claims.into_iter().find_map(|(violations, vector)| {
-            first_violation(violations, now)
-                .map(|(axis, violation)| (axis, vector[axis], violation))
-        })
-    }
-
     pub fn of(
         report: &ClusterReport<'_>,
         composition: &Composition,

@@ -468,3 +468,24 @@ fn a_weaker_store_never_seems_to_keep_more_guarantees() {
     let ([strong, lanes], [weak, weak_lanes]) = (survivors("strong"), survivors("eventual"));
     assert!(weak <= strong && weak_lanes == lanes, "{weak} of {weak_lanes}, {strong} of {lanes}");
 }
+
+#[test]
+fn the_caption_follows_the_change_and_names_no_replica() {
+    use crate::agreeing_texts::after_change;
+    for (key, value, expected) in [
+        ("cache", "2.5s", "because the cache keeps each value for 2.5"),
+        ("cache", "100ms", "No cache had a valid copy left"),
+        ("cache", "0", "No cache answers the read"),
+        ("store", "eventual", "stale even without a cache"),
+    ] {
+        let text = after_change(ENTRY.id, key, value).report().caption.expect(key);
+        assert!(text.contains(expected), "{key}={value}: {text}");
+    }
+}
+
+#[test]
+fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
+    let mut figure = crate::agreeing_texts::after_change(ENTRY.id, "lat", "500ms");
+    let texts = crate::agreeing_texts::picture(&mut figure, "guarantees");
+    assert!(texts.contains("linearizable\nx = 2") && texts.contains("stale read"), "{texts}");
+}

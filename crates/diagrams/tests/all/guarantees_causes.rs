@@ -161,11 +161,11 @@ fn the_caches_of_two_replicas_are_told_apart() {
     let expected = [
         "The clients call a chain of 2 services.",
         "Client 1 writes x = 1.",
-        "Client 2 reads x. The cache at B passes the read on to the store.",
-        "The store returns x = 1, and the cache at B keeps it for up to 500 ms.",
-        "Client 1 writes x = 2, which updates the cache at A, but not at other replicas.",
+        "Client 2 reads x. The cache passes the read on to the store.",
+        "The store returns x = 1, and the cache keeps it for up to 500 ms.",
+        "Client 1 writes x = 2, which updates the cache, but only on its own replica.",
         "Client 2 reads x, and gets only as far as the cache.",
-        "The cache at B returns its copy, x = 1. That is stale: x = 2 is already written.",
+        "The cache returns its copy, x = 1. That is stale: x = 2 is already written.",
     ];
     assert_eq!(texts, expected);
     let causes = bounded_run(&ENTRY, TWO_REPLICAS).reason().expect("a reason").basis.causes;

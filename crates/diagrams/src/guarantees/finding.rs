@@ -1,0 +1,313 @@
+//! Decides what a run has shown about the chain's guarantees, and puts that into words.
+
+use super::compose::{Composition, Graph};
+use super::diagram::{
+    COMPOSED, Guarantees, OWN_WRITES, UPPER_BOUND, first_violation, request_counts, violated_by,
+};
+use super::lattice::{Axis, FRESH, LINEARIZABLE, SEQUENTIAL};
+use super::narration::TripNarrator;
+use super::target::ChainTarget;
+use super::trips::{self, Trip};
+use super::{order, result};
+use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
+use crate::kit::parts::text::series;
+use figure::{Explanation, Headline, Outcome, Reason, Tone, sentences};
+use i18n::tr;
+use machine::Time;
+use scene::number;
+
+/// The staleness of a read, and its index among the requests.
+type StaleRead = (Time, usize);
+
+/// The most serious loss that a run has shown up to some time.
+#[derive(Clone, Copy)]
+enum Finding<'a> {
+    /// The history is still being checked.
+    Unchecked,
+    /// The chain has violated a composed guarantee, or else one that each of its services offers.
+    Violated {
+        is_composed: bool,
+        axis: Axis,
+        violation: &'a PropertyViolation,
+        stale: Option<StaleRead>,
+    },
+    /// This number of guarantees reaches the clients intact.
+    Kept { count: usize, missed_own_write: bool, stale: Option<StaleRead> },
+    /// No read has returned a value.
+    NoRead,
+}
+
+/// A finding, with the run that it refers to.
+pub struct ChainOutcome<'a> {
+    at: ClusterAt<'a, Guarantees>,
+    graph: &'a Graph,
+    composition: &'a Composition,
+    finding: Finding<'a>,
+}
+
+impl<'a> Finding<'a> {
+    fn of(diagram: &'a Guarantees, composition: &Composition, report: &ClusterReport<'a>) -> Self {
+        let Some(findings) = &diagram.findings else { return Self::Unchecked };
+        for (is_composed, violations) in
+            [(true, &findings.composed), (false, &findings.upper_bound)]
+        {
+            if let Some((axis, violation)) = first_violation(violations, report.now) {
+                // A stale read explains another violation only if it takes part in it.
+                let stale = result::stalest(report, |op| {
+                    axis == Axis::Recency || violation.ops.contains(&op)
+                });
+                return Self::Violated { is_composed, axis, violation, stale };
+            }
+        }
+        if !report.has_answered_read() {
+            return Self::NoRead;
+        }
+        Self::Kept {
+            count: result::count_kept(diagram, composition, report),
+            missed_own_write: violated_by(&findings.own_writes, report.now).is_some(),
+            stale: result::stalest(report, |_| true),
+        }
+    }
+}
+
+impl<'a> ChainOutcome<'a> {
+    /// Decides the finding of a run.
+    pub fn of(diagram: &'a Guarantees, at: ClusterAt<'a, Guarantees>) -> Self {
+        let (graph, composed) = diagram.computed(at.params);
+        let composition = &composed[0];
+        Self { finding: Finding::of(diagram, composition, &at.report), at, graph, composition }
+    }
+
+    fn is_scripted(&self) -> bool {
+        self.at.params.values.clients.pace == Pace::Manual
+    }
+
+    /// Passes the narrator of a finished request to `describe`.
+    fn narrate<T>(
+        &self,
+        request: usize,
+        describe: impl FnOnce(&TripNarrator<'_>) -> T,
+    ) -> Option<T> {
+        let (graph, report) = (self.graph, &self.at.report);
+        let trip = &Trip::of(
+            &report.operations()[request],
+            graph,
+            report,
+            trips::client_delay(self.at.params),
+        )?;
+        Some(describe(&TripNarrator { graph, report, trip }))
+    }
+
+    fn violation_headline(
+        &self,
+        is_composed: bool,
+        axis: Axis,
+        at: Time,
+        stale: Option<StaleRead>,
+    ) -> Headline {
+        let (name, at) = (axis.label(), number::seconds(at.as_us(), 2));
+        if is_composed {
+            let sentence =
+                tr!("The rules predict a guarantee of {name}, but the chain violated it at {at} \
+                     s.");
+            return Headline::new(Tone::Violated, tr!("Composed guarantee violated"), sentence)
+                .explained_by(COMPOSED.0);
+        }
+        let bound = axis.text(self.composition.upper_bound[axis]);
+        let sentence = match (axis, stale) {
+            (Axis::Recency, Some((age, _))) if self.composition.upper_bound[axis] < FRESH => {
+                let age = number::duration(age.as_us());
+                tr!("A read was {age} stale, although no service alone allows more than {bound}.")
+            }
+            (Axis::Availability, _) => {
+                let (answered, ended) = request_counts(&self.at.report);
+                let failed = ended - answered;
+                tr!("The weakest service is {bound} available, but {failed} of {count} request \
+                     failed."
+                    | "The weakest service is {bound} available, but {failed} of {count} requests \
+                       failed."
+                        % ended)
+            }
+            _ => tr!("Every service offers a guarantee of {name}, but the chain violated it at \
+                      {at} s."),
+        };
+        Headline::new(Tone::Violated, tr!("Weaker than any one service"), sentence)
+            .explained_by(UPPER_BOUND.0)
+    }
+
+    fn kept_headline(
+        &self,
+        kept: usize,
+        missed_own_write: bool,
+        stale: Option<StaleRead>,
+    ) -> Headline {
+        let (composition, report) = (self.composition, &self.at.report);
+        let (answered, ended) = request_counts(report);
+        let total = Axis::ALL.len();
+        let offers = |axis| composition.offered[axis] > 0;
+        let not_offered = match (offers(Axis::Order), offers(Axis::Recency)) {
+            (true, true) => "",
+            (true, false) => tr!("The store does not guarantee recency at all."),
+            (false, true) => tr!("The store does not guarantee order at all."),
+            (false, false) => tr!("The store does not guarantee order or recency at all."),
+        };
+        let answers = tr!("It answered {answered} of {count} request."
+            | "It answered {answered} of {count} requests." % ended);
+        let offers_both = offers(Axis::Order) && offers(Axis::Recency);
+        let sentence =
+            match (stale.map(|(age, _)| (age, number::duration(age.as_us()))), offers_both) {
+                (Some((_, age)), _) if missed_own_write => {
+                    tr!("A client missed its own write, and reads were up to {age} stale.")
+                }
+                (Some((Time::ZERO, _)), true) => {
+                    tr!("A client read a value that had been overwritten just before.").to_owned()
+                }
+                (Some((_, age)), true) => {
+                    tr!("A client read a value that had been overwritten {age} earlier.")
+                }
+                (Some((_, age)), false) => sentences(not_offered, &tr!("A read was {age} stale.")),
+                (None, true) => {
+                    tr!("No read was stale, and {answered} of {count} request was answered."
+                        | "No read was stale, and {answered} of {count} requests were answered."
+                            % ended)
+                }
+                (None, false) => sentences(not_offered, &answers),
+            };
+        let title = tr!("{count} of {total} guarantees survives"
+            | "{count} of {total} guarantees survive" % kept);
+        // No store offers both visibility and the strongest order, so this is the best result.
+        if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
+            let loss = tr!("The chain loses none, but the store does not offer visibility.");
+            let sentence = sentences(loss, &answers);
+            return Headline::new(Tone::Holds, title, sentence).explained_by(COMPOSED.0);
+        }
+        let (tone, verdict) = if missed_own_write {
+            (Tone::Violated, OWN_WRITES.0)
+        } else if composition.offered[Axis::Order] == LINEARIZABLE
+            && report.violates_linearizability()
+        {
+            (Tone::Violated, "linearizable")
+        } else {
+            (Tone::Measured, COMPOSED.0)
+        };
+        Headline::new(tone, title, sentence).explained_by(verdict)
+    }
+
+    fn no_read_headline(&self) -> Headline {
+        let (answered, ended) = request_counts(&self.at.report);
+        let (tone, title, sentence) = match (self.moment(), ended - answered) {
+            (None, _) => (
+                Tone::Waiting,
+                tr!("Waiting for a read"),
+                tr!("No read has returned a value yet.").into(),
+            ),
+            (_, 0) => (
+                Tone::Measured,
+                tr!("Not tested"),
+                tr!("No read returned a value in this run.").into(),
+            ),
+            (_, failed) => {
+                let sentence =
+                    tr!("No read returned a value, and {failed} of {count} request failed."
+                        | "No read returned a value, and {failed} of {count} requests failed."
+                            % ended);
+                (Tone::Measured, tr!("No read succeeded"), sentence)
+            }
+        };
+        Headline::new(tone, title, sentence).explained_by(COMPOSED.0)
+    }
+
+    /// Lists the guarantees that the chain weakens.
+    fn composition_reason(&self) -> Option<Reason> {
+        let (composition, report) = (self.composition, &self.at.report);
+        let mut weakened = Axis::ALL.to_vec();
+        weakened
+            .retain(|axis| !axis.at_most(composition.offered[*axis], composition.vector[*axis]));
+        let guarantees = series(weakened.iter().map(|axis| axis.label().to_owned()).collect());
+        let scope = tr!("That is computed from its services, and is not a diagnosis of this run.");
+        let text = if weakened.is_empty() {
+            sentences(tr!("This chain weakens none of the store's guarantees."), scope)
+        } else {
+            sentences(&tr!("This chain weakens {guarantees}."), scope)
+        };
+        let targets = weakened.iter().map(|axis| ChainTarget::Row(*axis as u8).into()).collect();
+        report.has_answered_read().then(|| Reason::new("composition", text, targets))
+    }
+}
+
+impl Outcome for ChainOutcome<'_> {
+    fn headline(&self) -> Headline {
+        match self.finding {
+            Finding::Unchecked => {
+                let sentence = tr!("The history is still being checked.");
+                Headline::new(Tone::Waiting, tr!("No result yet"), sentence)
+            }
+            Finding::Violated { is_composed, axis, violation, stale } => {
+                self.violation_headline(is_composed, axis, violation.violated_at, stale)
+            }
+            Finding::Kept { count, missed_own_write, stale } => {
+                self.kept_headline(count, missed_own_write, stale)
+            }
+            Finding::NoRead => self.no_read_headline(),
+        }
+    }
+
+    /// The picture of a script shows one request, whereas steady traffic is measured to its end.
+    fn moment(&self) -> Option<Time> {
+        let (requests, length) = (self.at.report.operations(), self.at.params.values.length);
+        let at = match self.finding {
+            Finding::Unchecked => return None,
+            _ if !self.is_scripted() => length,
+            Finding::Violated { violation, .. } => violation.violated_at,
+            Finding::Kept { stale: Some((_, read)), .. } => requests[read].ended?,
+            Finding::Kept { .. } => requests.iter().map(|it| it.ended.unwrap_or(length)).max()?,
+            Finding::NoRead => length,
+        };
+        (at <= self.at.report.now).then_some(at)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let stale = match self.finding {
+            Finding::Violated { is_composed, axis, violation, stale } => {
+                let Composition { vector, upper_bound, .. } = self.composition;
+                let level = if is_composed { vector[axis] } else { upper_bound[axis] };
+                if matches!((axis, level), (Axis::Order, SEQUENTIAL) | (Axis::Visibility, _)) {
+                    return Some(order::reason(axis, violation, &self.at.report));
+                }
+                stale
+            }
+            Finding::Kept { stale, .. } => stale,
+            Finding::Unchecked | Finding::NoRead => return None,
+        };
+        match stale {
+            Some((age, read)) => self.narrate(read, |it| it.stale_reason(age)),
+            None => self.composition_reason(),
+        }
+    }
+
+    /// Failed requests matter only if they have left no stale read to show.
+    fn explanation(&self) -> Option<Explanation> {
+        let ClusterAt { params, run, report } = &self.at;
+        matches!(self.finding, Finding::Kept { stale: None, .. } | Finding::NoRead)
+            .then(|| explain_failures(*params, run, report))?
+    }
+
+    fn caption(&self) -> String {
+        let report = &self.at.report;
+        let (answered, ended) = request_counts(report);
+        let read = match self.finding {
+            _ if !self.is_scripted() => None,
+            Finding::Kept { stale: Some((_, read)), .. } => Some(read),
+            Finding::Kept { .. } if answered == ended => {
+                report.operations().iter().rposition(|it| it.answered_by(report.now))
+            }
+            _ => None,
+        };
+        let is_store_fresh = self.composition.offered[Axis::Recency] == FRESH;
+        read.and_then(|read| self.narrate(read, |it| it.read_caption(is_store_fresh))?)
+            .or_else(|| Some(self.explanation()?.cause))
+            .unwrap_or_else(|| self.headline().sentence)
+    }
+}
