@@ -11,8 +11,8 @@
 //! - `suspicions` calculates the false suspicions that lost and late renewals cause.
 //! - `transit` calculates the time that the messages of a renewal take.
 //! - `costs` collects these results and converts them into yearly costs.
-//! - `measure` defines the sliders' curves, and explains how latency and loss change the cost.
-//! - `reason` explains the result.
+//! - `measure` defines the sliders' curves.
+//! - `finding` decides and words the result, and `reason` answers "Why?".
 //! - `params` declares the parameters.
 //! - `trade_off` draws the main picture, `rankings` the comparisons, and `draw` the other views.
 //! - `target` lists the objects that a user can point at.
@@ -20,6 +20,7 @@
 mod costs;
 mod diagram;
 mod draw;
+mod finding;
 mod measure;
 mod params;
 mod rankings;

@@ -5,19 +5,17 @@
 
 use super::costs::{self, Cost, Costs};
 use super::draw::Charts;
+use super::finding::CostOutcome;
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
-use super::{ENTRY, measure, reason, suspicions};
-use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
-};
-use figure::curves::{Measure, Sample, Unit};
+use super::{ENTRY, measure, reason};
+use crate::kit::cluster::{ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator};
+use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::{
-    Action, Cue, CueKind, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason,
-    TextAlternative, Tone, Verdict,
+    Action, Cue, CueKind, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
@@ -76,15 +74,6 @@ impl ClusterDiagram for EvidenceCost {
 
     fn sample(params: &Params, _inputs: Vec<Input>, _events: u64) -> Sample {
         measure::sample(params)
-    }
-
-    fn explanation(
-        &self,
-        params: &Params,
-        _: &Run<Lock>,
-        _: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        measure::explanation(params, &self.costs)
     }
 
     /// The kind of evidence and the prices change what is shown, and not the run.
@@ -159,57 +148,8 @@ impl ClusterDiagram for EvidenceCost {
         metrics
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        _report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        let selected = self.costs.selected(params);
-        let lifetime = reason::lifetime(params);
-        if !selected.usable {
-            let sentence = tr!(
-                "With a lifetime of {lifetime}, the timeout can expire before a reply arrives."
-            );
-            return Headline::new(Tone::Violated, tr!("Too short for this latency"), sentence);
-        }
-        if params.network.loss == Ratio::ONE {
-            let sentence = tr!("Every renewal is lost, so a live node is suspected all the time.");
-            return Headline::new(Tone::Violated, tr!("No message arrives"), sentence);
-        }
-        let Some(total) = selected.total(params) else {
-            let sentence =
-                tr!("The run with a lifetime of {lifetime} never recovered from its crash.");
-            return Headline::new(Tone::Violated, tr!("Crash not detected"), sentence);
-        };
-        if let Some(suspected) = suspicions::excessive_share(params) {
-            let sentence = tr!(
-                "A live node is suspected {share} of the time. The cost of {cost} counts each \
-                 suspicion only once.",
-                share = Unit::Percent.format(suspected * 100.0),
-                cost = costs::dollars(total)
-            );
-            return Headline::new(Tone::Violated, tr!("Too many renewals are lost"), sentence);
-        }
-        let cost = tr!(
-            "A lifetime of {lifetime} costs about {cost} a year.",
-            cost = costs::dollars(total)
-        );
-        let Some((cheapest_seconds, _)) = self.costs.cheapest(params, params.kind) else {
-            return Headline::new(Tone::Measured, tr!("Yearly cost"), cost);
-        };
-        let relative_change = cheapest_seconds / params.lifetime.as_s_f64() - 1.0;
-        let title = match relative_change {
-            _ if self.costs.is_near_cheapest(params) => tr!("Near the lowest cost"),
-            ..0.0 => tr!("Lifetime too long"),
-            _ => tr!("Lifetime too short"),
-        };
-        let cheapest = tr!(
-            "The cheapest lifetime is {seconds}\u{a0}s.",
-            seconds = costs::format_rounded(cheapest_seconds)
-        );
-        Headline::new(Tone::Measured, title, figure::sentences(&cost, &cheapest))
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(CostOutcome::of(at.params, &self.costs))
     }
 
     /// Narrates the run of the views Cluster and Messages, which always uses a lease.
@@ -230,10 +170,6 @@ impl ClusterDiagram for EvidenceCost {
             .into_iter()
             .chain(parts.into_iter().flatten())
             .collect()
-    }
-
-    fn reason(&self, params: &Params, _: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
-        reason::reason(params, &self.costs)
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.

@@ -5,7 +5,7 @@ use super::costs::{self, Costs, dollars};
 use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::draw_selected;
-use crate::kit::bars::{draw_headline, label_style};
+use crate::kit::bars::label_style;
 use crate::kit::parts::label::{extent, try_fit};
 use crate::kit::state_diagram::draw_arrow;
 use i18n::{tr, translate};
@@ -117,40 +117,18 @@ fn position(row: Rect, lifetime: f64) -> Point {
 /// Draws the lifetimes of real systems on one axis, in two groups. The first includes the
 /// simulation.
 pub fn draw_systems(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) {
-    let headline = [
-        tr!("The sooner a failure must be noticed, the shorter the lifetime"),
-        tr!("Real lifetimes: from seconds to months"),
-    ];
     let (text, margin) = (label_style(scene), if area.is_narrow() { 8.0 } else { 18.0 });
-    let area = draw_headline(scene, area, &headline).inset(margin, 4.0);
+    let area = area.inset(margin, 8.0);
     let [leases, certificates, axis] =
         area.rows([Share(5.0), Share(4.0), Fixed(64.0)], area.h * 0.02);
     let groups = [
-        (
-            leases,
-            5,
-            &LEASES,
-            [
-                tr!("Leases and heartbeats, which must reveal a crash quickly"),
-                tr!("Leases and heartbeats: must reveal a crash"),
-                tr!("Leases and heartbeats"),
-            ],
-        ),
-        (
-            certificates,
-            4,
-            &CERTIFICATES,
-            [
-                tr!("Website certificates, which also expire but need not reveal a crash"),
-                tr!("Website certificates: need not reveal a crash"),
-                tr!("Website certificates"),
-            ],
-        ),
+        (leases, 5, &LEASES, tr!("Leases and heartbeats")),
+        (certificates, 4, &CERTIFICATES, tr!("Website certificates")),
     ];
     for (group, rows, systems, title) in groups {
         let heading = group.row(0, rows, 0.0).centered(group.w, text.font.line_height() + 6.0);
         scene.rect(heading, 4.0, Style::fill(Token::Gray).alpha(26));
-        scene.fit_text(heading.inset(6.0, 3.0), &title, text.bold());
+        scene.fit_text(heading.inset(6.0, 3.0), &[title], text.bold());
         for (lifetime, _) in TICKS {
             let x = position(group, lifetime).x;
             let grid = Style::stroke(Token::Line, 1.0);

@@ -23,9 +23,8 @@ pub fn draw(scene: &mut Scene, area: Rect, kind: EvidenceKind) {
         EvidenceKind::Lease => [tr!("Short lease"), tr!("Long lease")],
         _ => [tr!("Short lifetime"), tr!("Long lifetime")],
     };
-    let short_wait =
-        [tr!("crash, short wait for expiry"), tr!("crash, short wait"), tr!("short wait")];
-    let long_wait = [tr!("crash, long wait for expiry"), tr!("crash, long wait"), tr!("long wait")];
+    let short_wait = [tr!("crash, short wait"), tr!("short wait")];
+    let long_wait = [tr!("crash, long wait"), tr!("long wait")];
     let sketches = [(14_u8, tr!("many renewals"), short_wait), (2, tr!("few renewals"), long_wait)];
     let text = TextStyle::new(13.0);
     for (index, (renewals, left, waits)) in sketches.into_iter().enumerate() {

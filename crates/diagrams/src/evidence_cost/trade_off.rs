@@ -6,7 +6,8 @@
 //! user can drag another, which marks the selected lifetime.
 
 use super::costs::{self, Cost, Costs, dollars};
-use super::params::{EvidenceKind, Params};
+use super::finding::CostOutcome;
+use super::params::Params;
 use super::sketches;
 use super::target::CostTarget;
 use crate::kit::bars;
@@ -29,7 +30,7 @@ const FADE_LAYERS: u8 = 24;
 const GRAB_RADIUS: f32 = 18.0;
 /// The room for the dollar signs on the y axis.
 const CURRENCY_WIDTH: f32 = 8.0;
-/// The plot width above which the curves get their long labels.
+/// The plot width above which the selected point has its label at its side.
 const WIDE_PLOT: f32 = 480.0;
 /// The factor by which rounding may put a lifetime outside the measured range.
 const ROUNDING_TOLERANCE: f64 = 1.001;
@@ -74,12 +75,7 @@ impl DragHandle {
 
 /// Draws the picture, and returns its draggable point.
 pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> DragHandle {
-    let headline = match params.kind {
-        EvidenceKind::Lease => tr!("Short leases cost messages, and long leases cost downtime"),
-        _ => tr!("Short lifetimes cost messages, and long lifetimes cost downtime"),
-    };
-    let mut area =
-        bars::draw_headline(scene, area, &[headline, tr!("Too short and too long both cost more")]);
+    let mut area = area.split_top(if area.is_narrow() { 0.0 } else { 8.0 }).1;
     let has_sketches = bars::is_tall(scene) && !area.is_narrow();
     if has_sketches {
         let (strip, rest) = area.split_top(sketches::HEIGHT);
@@ -88,15 +84,12 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Dr
     }
     let footer_height = if bars::is_tall(scene) && area.is_narrow() { 38.0 } else { 21.0 };
     let (area, footer) = area.split_top((area.h - footer_height).max(0.0));
-    // The headline's margin serves as a part of the chart's.
-    let overlap = if has_sketches { 0.0 } else { 6.0 };
-    let area = Rect { y: area.y - overlap, h: area.h + overlap, ..area };
     let mut chart = Chart::new(params, costs, area.split_left(CURRENCY_WIDTH).1);
     chart.draw_prices(scene, footer.inset(8.0, 2.0));
     let curves = chart.draw_curves(scene);
     chart.draw_axes(scene);
     let at = chart.draw_points(scene);
-    chart.label_curves(scene, &curves, has_sketches);
+    chart.label_curves(scene, &curves);
     if costs.selected(params).usable {
         chart.label_unusable(scene);
     }
@@ -200,7 +193,7 @@ impl<'a> Chart<'a> {
         let most = attributes(&[&downtime, &crashes]);
         let prices = attributes(&[&messages, &most]);
         let style = TextStyle::new(13.0).muted().middle();
-        scene.fit_text(room, &[&tr!("Assumes {prices}"), &prices, &most, &downtime], style);
+        scene.fit_text(room, &[&prices, &most, &downtime], style);
     }
 
     /// Draws the cost of messages, and the cost of downtime on top of it. Returns the visible
@@ -261,23 +254,13 @@ impl<'a> Chart<'a> {
         if let Some((_, best)) = self.costs.cheapest(params, params.kind) {
             self.draw_minimum(scene, best);
         }
-        let note = match total {
-            Some(total) => tr!("{price} a year", price = dollars(total)),
-            None if params.network.loss == machine::Ratio::ONE => {
-                tr!("no message arrives").to_owned()
-            }
-            None if selected.usable => tr!("crash not detected").to_owned(),
-            None => tr!("too short for this latency").to_owned(),
-        };
+        let note = CostOutcome::of(params, self.costs).label();
         let lifetime = number::duration(selected.lifetime.as_us());
-        let (title, rise) = if self.plot.rect.w > WIDE_PLOT {
-            (tr!("Current setting: {lifetime}"), -2.0)
-        } else {
-            (tr!("Current: {lifetime}"), -14.0)
-        };
+        let title = tr!("Current: {lifetime}");
+        let rise = if self.plot.rect.w > WIDE_PLOT { -2.0 } else { -14.0 };
         let text = format!("{title}\n{note}");
         let callout_offset = if at.x > self.plot.rect.center().x { -18.0 } else { 18.0 };
-        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, rise));
+        self.draw_callout(scene, (&text, Token::Ink), at, Point::new(callout_offset, rise));
         draw_selected(scene, at, 9.0);
         let label = tr!("Selected lifetime: {details}", details = selected.description());
         let hit = Hit::new(CostTarget::Selected, label, Rect::around(at, 11.0, 11.0));
@@ -294,8 +277,8 @@ impl<'a> Chart<'a> {
         let title = tr!("Cheapest: {seconds} s");
         if lifetime > self.longest {
             let text = format!("{title}\n{}", tr!("beyond this axis"));
-            let at = self.point(lifetime, cost).offset(0.0, -60.0);
-            self.plot.draw_label(scene, (&text, Token::Ink), &[at], Point::new(0.0, -10.0));
+            let at = self.point(lifetime, cost);
+            self.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -10.0));
             return;
         }
         let at = self.point(lifetime, cost);
@@ -306,7 +289,7 @@ impl<'a> Chart<'a> {
         if lifetime <= SHORTEST {
             text = format!("{text}\n{}", tr!("shortest lifetime tried"));
         }
-        self.plot.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
+        self.draw_callout(scene, (&text, Token::Ink), at, Point::new(0.0, -22.0));
         draw_cheapest(scene, at);
         let label = tr!("Cheapest: {seconds} s, about {price} a year");
         let hit = Hit::new(CostTarget::Cheapest, label, Rect::around(at, 9.0, 9.0));
@@ -321,65 +304,105 @@ impl<'a> Chart<'a> {
             let seconds = scene::chart::format_short(lifetime.as_s_f64());
             let text = tr!("{seconds} s and less\ntoo short for this latency");
             let anchors = [0.7, 0.9, 0.5].map(|height| self.plot.point(0.0, height));
-            self.plot.draw_label(scene, (&text, Token::Muted), &anchors, Point::new(6.0, 0.0));
+            let mut fits = |text| {
+                self.plot
+                    .draw_label(scene, (text, Token::Muted), &anchors, Point::new(6.0, 0.0))
+                    .is_some()
+            };
+            if !fits(&text) && !fits(tr!("too short")) {
+                scene.report_dropped(&[&text]);
+            }
         }
     }
 
     /// Labels each cost in the area under its curve, or with a callout if that area is too low.
-    /// The labels are short if sketches explain the costs.
-    fn label_curves(
-        &mut self,
-        scene: &mut Scene,
-        [messages, total]: &[Vec<Point>; 2],
-        has_sketches: bool,
-    ) {
-        let (rect, is_wide) = (self.plot.rect, self.plot.rect.w > WIDE_PLOT && !has_sketches);
+    fn label_curves(&mut self, scene: &mut Scene, [messages, total]: &[Vec<Point>; 2]) {
+        let rect = self.plot.rect;
         let has_suspicion_cost = self.costs.selected(self.params).suspicion_cost(self.params) > 0.0
             || self.measured.iter().any(|(lifetime, [messages, _])| {
                 *messages < self.cost_max && self.suspicion_cost(*lifetime) > *messages
             });
-        let renewals = match (has_suspicion_cost, is_wide) {
-            (false, true) => tr!("Messages\nA short lifetime needs\nconstant renewals."),
-            (false, false) => tr!("Messages\nfor renewals"),
-            (true, true) => tr!("False suspicions and messages\nshort lifetimes cost more"),
-            (true, false) => tr!("False suspicions\nand messages"),
+        let renewals = match has_suspicion_cost {
+            false => tr!("Messages\nfor renewals"),
+            true => tr!("False suspicions\nand messages"),
         };
-        let crashes = if is_wide {
-            tr!("Downtime\nAfter a crash, others must\nwait out a long lifetime.")
-        } else {
-            tr!("Downtime\nafter crashes")
-        };
+        let crashes = tr!("Downtime\nafter crashes");
         // Late renewals make the curve start with a cliff, under which no label fits.
         let starts_at_top = messages.first().is_some_and(|start| start.y <= rect.y + 1.0);
         let has_cliff =
             starts_at_top && messages.get(CLIFF_SEGMENTS).is_some_and(|at| at.y > rect.center().y);
         if has_cliff {
             let at = messages[0].offset(0.0, rect.h / 5.0);
-            self.plot.draw_callout(scene, (renewals, Token::Blue), at, Point::new(24.0, 0.0));
+            self.draw_callout(scene, (renewals, Token::Blue), at, Point::new(24.0, 0.0));
         }
-        // Each label has the high end of its curve, and the x direction from there into the plot.
+        // Each label has the high end of its curve, the lower edge of its area there, and the x
+        // direction into the plot.
         let labels = [
-            ((renewals, Token::Blue), messages.first().filter(|_| !has_cliff), 1.0),
-            ((crashes, Token::Red), total.last(), -1.0),
+            ((renewals, Token::Blue), messages.first().filter(|_| !has_cliff), rect.bottom(), 1.0),
+            (
+                (crashes, Token::Red),
+                total.last(),
+                messages.last().map_or(rect.bottom(), |it| it.y),
+                -1.0,
+            ),
         ];
-        for (text, end, inward) in labels {
+        for ((text, token), end, floor, inward) in labels {
             let Some(end) = end.copied() else { continue };
-            let has_room_below = end.y < rect.center().y;
-            if has_room_below {
-                // A curve that leaves through the top has its label at the side of the plot.
-                let edge = if end.y > rect.y + 1.0 {
-                    end.x
-                } else {
-                    rect.center().x - inward * rect.w / 2.0
-                };
-                let anchors = [0.2, 0.15, 0.3, 0.5]
-                    .map(|height| Point::new(edge, rect.bottom() - height * rect.h));
-                let margin = if has_sketches { rect.w * 0.06 } else { rect.w * 0.025 };
-                self.plot.draw_label(scene, text, &anchors, Point::new(margin * inward, 0.0));
-            } else {
-                let inside = Point::new(end.x + 12.0 * inward, f32::midpoint(end.y, rect.bottom()));
-                self.plot.draw_callout(scene, text, inside, Point::new(0.0, -40.0));
+            // A curve that leaves through the top has its label at the side of the plot.
+            let edge =
+                if end.y > rect.y + 1.0 { end.x } else { rect.center().x - inward * rect.w / 2.0 };
+            let anchors =
+                [0.2, 0.15, 0.3].map(|height| Point::new(edge, rect.bottom() - height * rect.h));
+            let toward = Point::new(rect.w * 0.025 * inward, 0.0);
+            let mut fits =
+                |text| self.plot.draw_label(scene, (text, token), &anchors, toward).is_some();
+            if floor - end.y <= rect.h / 3.0 || !(fits(text) || fits(first_line(text))) {
+                let inside = Point::new(end.x + 4.0 * inward, f32::midpoint(end.y, floor));
+                self.draw_callout(scene, (text, token), inside, Point::new(0.0, -40.0));
             }
         }
     }
+
+    /// Draws a label with a line to its mark that crosses no other label. A crowded chart gets only
+    /// the label's first line, as a last resort without the line to its mark.
+    fn draw_callout(
+        &mut self,
+        scene: &mut Scene,
+        (text, token): (&str, Token),
+        at: Point,
+        toward: Point,
+    ) {
+        let (Point { x, y }, start) = (toward, scene.items.len());
+        let offsets = [1.0, 2.2, 4.0, 6.0].map(|far| {
+            [(x, y), (y, -x), (-y, x), (-x, -y)].map(|(x, y)| Point::new(x * far, y * far))
+        });
+        for text in [text, first_line(text)] {
+            for toward in offsets.as_flattened() {
+                let Some(rect) = self.plot.draw_label(scene, (text, token), &[at], *toward) else {
+                    continue;
+                };
+                let (label, end) = (scene.items.split_off(start), rect.nearest(at));
+                let mut way = (0..=16_u8).map(|step| at.lerp(end, f32::from(step) / 16.0));
+                if way.all(|point| scene::label::is_free(scene, Rect::around(point, 1.0, 1.0))) {
+                    scene.items.extend(label);
+                    return self.plot.draw_line(
+                        scene,
+                        &[at, end],
+                        Style::stroke(Token::Muted, 1.25),
+                    );
+                }
+                self.plot.occupied.pop();
+            }
+        }
+        let fits = |toward: &Point| {
+            self.plot.draw_label(scene, (first_line(text), token), &[at], *toward).is_some()
+        };
+        if !offsets.as_flattened().iter().any(fits) {
+            scene.report_dropped(&[text]);
+        }
+    }
+}
+
+fn first_line(text: &str) -> &str {
+    text.lines().next().unwrap_or(text)
 }

@@ -1,0 +1,234 @@
+//! Decides how the selected lifetime compares with the cheapest, and puts that into words.
+
+use super::costs::{self, Cost, Costs, dollars};
+use super::params::Params;
+use super::{reason, suspicions};
+use figure::curves::Unit;
+use figure::{Cure, Explanation, Headline, Outcome, Reason, Tone, sentences};
+use i18n::tr;
+use machine::{Ratio, Time};
+use scene::number::duration;
+
+/// The largest number of renewals per lifetime.
+const RENEWALS_MAX: u64 = 7;
+/// The longest lifetime that a link can set, in seconds.
+const LINK_LIFETIME_MAX: f64 = 600.0;
+
+/// The assessment of the selected lifetime. A `total` is its yearly cost in dollars.
+#[derive(Clone, Copy)]
+enum Finding {
+    /// The timeout can expire before a reply arrives.
+    Unusable,
+    /// The network loses every message.
+    NoMessages,
+    /// The run never recovered from its crash.
+    Undetected,
+    /// A live node is suspected for so large a share of the time that the cost understates the harm.
+    Suspected { total: f64, share: f64 },
+    /// The lifetime has a cost, and the cheapest one lasts `cheapest` seconds.
+    Priced { total: f64, cheapest: Option<(f64, Fit)> },
+}
+
+/// The position of the selected lifetime relative to the cheapest.
+#[derive(Clone, Copy)]
+enum Fit {
+    TooShort,
+    Near,
+    TooLong,
+}
+
+/// A finding, with the measurements that it refers to.
+pub struct CostOutcome<'a> {
+    params: &'a Params,
+    costs: &'a Costs,
+    finding: Finding,
+}
+
+impl<'a> CostOutcome<'a> {
+    /// Decides the finding, which is the same at every time of the run.
+    pub fn of(params: &'a Params, costs: &'a Costs) -> Self {
+        let selected = costs.selected(params);
+        let fit = |(seconds, _)| match seconds < params.lifetime.as_s_f64() {
+            _ if costs.is_near_cheapest(params) => (seconds, Fit::Near),
+            true => (seconds, Fit::TooLong),
+            false => (seconds, Fit::TooShort),
+        };
+        let finding = match selected.total(params) {
+            _ if !selected.usable => Finding::Unusable,
+            _ if params.network.loss == Ratio::ONE => Finding::NoMessages,
+            None => Finding::Undetected,
+            Some(total) => match suspicions::excessive_share(params) {
+                Some(share) => Finding::Suspected { total, share },
+                None => Finding::Priced {
+                    total,
+                    cheapest: costs.cheapest(params, params.kind).map(fit),
+                },
+            },
+        };
+        Self { params, costs, finding }
+    }
+
+    /// Returns the label of the selected point in the chart.
+    pub fn label(&self) -> String {
+        match self.finding {
+            Finding::Unusable => tr!("too short for this latency").to_owned(),
+            Finding::NoMessages => tr!("no message arrives").to_owned(),
+            Finding::Undetected => tr!("crash not detected").to_owned(),
+            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => {
+                tr!("{price} a year", price = dollars(total))
+            }
+        }
+    }
+}
+
+impl Outcome for CostOutcome<'_> {
+    fn headline(&self) -> Headline {
+        let lifetime = reason::lifetime(self.params);
+        let (title, sentence) = match self.finding {
+            Finding::Unusable => (
+                tr!("Too short for this latency"),
+                tr!("With a lifetime of {lifetime}, the timeout can expire before a reply \
+                     arrives."),
+            ),
+            Finding::NoMessages => (
+                tr!("No message arrives"),
+                tr!("Every renewal is lost, so a live node is suspected all the time.").to_owned(),
+            ),
+            Finding::Undetected => (
+                tr!("Crash not detected"),
+                tr!("The run with a lifetime of {lifetime} never recovered from its crash."),
+            ),
+            Finding::Suspected { total, share } => (
+                tr!("Too many renewals are lost"),
+                tr!(
+                    "A live node is suspected {share} of the time. The cost of {cost} counts each \
+                     suspicion only once.",
+                    share = Unit::Percent.format(share * 100.0),
+                    cost = dollars(total)
+                ),
+            ),
+            Finding::Priced { total, cheapest } => {
+                let cost = tr!(
+                    "A lifetime of {lifetime} costs about {cost} a year.",
+                    cost = dollars(total)
+                );
+                let Some((seconds, fit)) = cheapest else {
+                    return Headline::new(Tone::Measured, tr!("Yearly cost"), cost);
+                };
+                let title = match fit {
+                    Fit::TooShort => tr!("Lifetime too short"),
+                    Fit::Near => tr!("Near the lowest cost"),
+                    Fit::TooLong => tr!("Lifetime too long"),
+                };
+                let seconds = costs::format_rounded(seconds);
+                let cheapest = tr!("The cheapest lifetime is {seconds}\u{a0}s.");
+                return Headline::new(Tone::Measured, title, sentences(&cost, &cheapest));
+            }
+        };
+        Headline::new(Tone::Violated, title, sentence)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        Some(self.params.run_length())
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        reason::reason(self.params, self.costs)
+    }
+
+    /// Explains an unusable lifetime, or a cost of which false suspicions are a large part.
+    fn explanation(&self) -> Option<Explanation> {
+        let Self { params, costs, finding } = *self;
+        let selected = costs.selected(params);
+        if matches!(finding, Finding::Unusable) {
+            let cause = tr!(
+                "One round trip takes {trip}, so a lifetime of {lifetime} leaves too little time for \
+             the reply to a renewal.",
+                trip = duration(params.network.latency.as_us() * 2),
+                lifetime = duration(params.lifetime.as_us()),
+            );
+            return Some(Explanation { cause, cure: use_cheapest(params, costs) });
+        }
+        let (Finding::Suspected { total, .. } | Finding::Priced { total, .. }) = finding else {
+            return None;
+        };
+        let suspicion_cost = selected.suspicion_cost(params);
+        if suspicion_cost < total / 4.0 {
+            return None;
+        }
+        let mut lossless = params.clone();
+        lossless.network.loss = Ratio::ZERO;
+        if selected.suspicion_cost(&lossless) > suspicion_cost / 2.0 {
+            let cause = tr!(
+                "Message delays vary, so some renewals arrive too late. At ${price} each, false \
+             suspicions cost {cost} a year.",
+                price = params.suspicion_price,
+                cost = dollars(suspicion_cost),
+            );
+            let cure = use_cheapest(params, costs).filter(|_| !costs.is_near_cheapest(params));
+            return Some(Explanation { cause, cure });
+        }
+        let cause = tr!(
+            "At {loss} message loss, renewals fail and a live node is suspected. At ${price} each, \
+         these false suspicions cost {cost} a year.",
+            loss = Unit::Percent.format(params.network.loss.as_f64() * 100.0),
+            price = params.suspicion_price,
+            cost = dollars(suspicion_cost),
+        );
+        let cure = better_renewals(params, selected, total).map(|renewals| Cure {
+            label: tr!("Add renewals per lifetime"),
+            settings: vec![("renewals", renewals.to_string())],
+        });
+        Some(Explanation { cause, cure })
+    }
+
+    fn caption(&self) -> String {
+        let lifetime = reason::lifetime(self.params);
+        match (self.explanation(), self.finding) {
+            (Some(explanation), _) => explanation.cause,
+            (None, Finding::Priced { cheapest: Some((_, fit)), .. }) => match fit {
+                Fit::TooShort => {
+                    tr!("A lifetime of {lifetime} needs frequent renewals. A longer lifetime \
+                         would save more on renewals (blue) than it adds in downtime (red).")
+                }
+                Fit::Near => {
+                    tr!("At these prices, {lifetime} is close to the cheapest lifetime. Shorter \
+                         lifetimes cost more renewals (blue), and longer ones more downtime \
+                         (red).")
+                }
+                Fit::TooLong => {
+                    tr!("After a crash, the others wait out the lifetime of {lifetime}. A shorter \
+                         lifetime would save more downtime (red) than it costs in renewals \
+                         (blue).")
+                }
+            },
+            _ => self.headline().sentence,
+        }
+    }
+}
+
+/// Offers the cheapest lifetime, if a link can set it.
+fn use_cheapest(params: &Params, costs: &Costs) -> Option<Cure> {
+    let (_, Cost { lifetime, .. }) = costs.cheapest(params, params.kind)?;
+    (lifetime.as_s_f64() <= LINK_LIFETIME_MAX).then(|| Cure {
+        label: tr!("Use the cheapest lifetime"),
+        settings: vec![("life", format!("{}ms", lifetime.as_us() / 1_000))],
+    })
+}
+
+/// Returns the number of renewals per lifetime that would cost least, if it saves a tenth or more.
+fn better_renewals(params: &Params, selected: Cost, total: f64) -> Option<u64> {
+    let estimate = |renewals: u64| {
+        let changed = Params { renewals, ..params.clone() };
+        let rate = selected.rate * renewals as f64 / params.renewals as f64;
+        // A crash comes half an interval after a renewal, so more frequent renewals add at most
+        // half of the current interval to the downtime.
+        let downtime =
+            selected.downtime.map(|downtime| downtime + params.lifetime / (params.renewals * 2));
+        let usable = super::runs::is_usable(&changed, selected.kind);
+        Some((renewals, Cost { rate, downtime, usable, ..selected }.total(&changed)?))
+    };
+    let estimates = (params.renewals + 1..=RENEWALS_MAX).filter_map(estimate);
+    let (renewals, lowest_total) = estimates.min_by(|(_, a), (_, b)| a.total_cmp(b))?;
+    (lowest_total < total * 0.9).then_some(renewals)
+}
