@@ -12,6 +12,7 @@ pub mod param_groups;
 mod store;
 
 mod config;
+mod control_run;
 mod record;
 pub mod sample;
 mod search;
@@ -25,6 +26,7 @@ mod colored_values;
 mod detection;
 mod elections;
 pub mod explanation;
+mod finding;
 mod forgery;
 #[cfg(feature = "files")]
 mod history;
@@ -50,16 +52,19 @@ pub use adapter::{ClusterAdapter, entry};
 pub use analysis::HistoryAnalysis;
 pub use analysis::{ClientOperation, PropertyViolation, newest_value};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
+pub use control_run::{ControlRun, remove_message_interventions};
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
 pub use draw::{draw_partition_mark, message_style, pill_style};
+pub use finding::StoreFinding;
 pub use legend::LEGEND;
 pub use narration::Narrator;
+pub use reason::Fault;
 pub(crate) use reason::ids;
-pub use record::{Circumstance, Fault, Outage, Record, RecordWriter};
+pub use record::{Circumstance, Outage, Record, RecordWriter};
 pub use record::{EventKind, HISTORY_MAX};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
-pub use snapshot::{EndedMessage, leaders};
+pub use snapshot::EndedMessage;
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};
 pub use store::{Cluster, MessageKind, NEVER_WRITTEN, ObservableStore, Role, SHOWN_KEY, server};

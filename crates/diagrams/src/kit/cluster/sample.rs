@@ -74,7 +74,12 @@ pub fn request_measure() -> Measure {
             ),
         ),
     ];
-    Measure { remarks, ..Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE, CORRECT], vec![plot]) }
+    let workload = tr!(const "Other runs with steady traffic");
+    Measure {
+        workload,
+        remarks,
+        ..Measure::new(STEADY_TRAFFIC, vec![FAILED, STALE, CORRECT], vec![plot])
+    }
 }
 
 /// Returns the measure whose values [`shares_with_retries`] gives.
@@ -118,12 +123,11 @@ pub fn make_steady(servers: u64, params: &mut impl Parameters, inputs: &mut Vec<
 /// Lets clients that had only a script also send requests at a steady rate. It removes the
 /// interventions on single messages, because a message's id differs from run to run.
 pub fn add_steady_traffic(params: &mut impl Parameters, inputs: &mut Vec<Input>) {
-    use Intervention::{Delay, Deliver, Drop};
     if params.text("pace").is_some_and(|pace| pace == "manual") {
         let set = params.set_text("pace", "rate").and(params.set_text("rate", STEADY_RATE));
         figure::debug_assert_ok(&set);
     }
-    inputs.retain(|input| !matches!(input.intervention, Drop(_) | Delay { .. } | Deliver(_)));
+    super::remove_message_interventions(inputs);
 }
 
 /// Simulates a run and returns its clients' history, or `None` if the run exceeds `events` events.
