@@ -10,7 +10,7 @@
 //! - `chain` describes each mechanism: its threat, invariant, evidence and action.
 //! - `cards` draws its first three links, and `narration` narrates both runs.
 //! - `violation` names a violation, and `cause` finds the recorded action behind it.
-//! - `control_run` holds the control run.
+//! - `pair` holds the control run, and `finding` decides the result of either run.
 //! - `seed_search` searches many short runs for a small counterexample.
 //! - `measure` defines the sliders' curves.
 //! - `nemesis` injects the faults into the runs of the search and of the curves.
@@ -27,13 +27,14 @@ mod cause;
 mod chain;
 mod comparison;
 mod config;
-mod control_run;
 mod diagram;
 mod draw;
 mod evidence;
+mod finding;
 mod measure;
 mod narration;
 mod nemesis;
+mod pair;
 mod params;
 mod probe;
 mod replicas;
@@ -60,6 +61,7 @@ pub static ENTRY: Entry = Entry {
         const "Choose a mechanism, then click a replica in the selected run to crash or pause it. \
                Faults apply to both runs."
     ),
+    pictured: &["on"],
     controls: &["guard", "on", "f", "lat", "loss", "crash"],
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],

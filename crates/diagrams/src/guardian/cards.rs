@@ -8,7 +8,7 @@ use super::violation::Wording;
 use crate::kit::parts::symbols::arrow;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
-use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
 
 /// The index of the invariant's card.
 const INVARIANT: usize = 0;
@@ -23,8 +23,6 @@ pub const ACTION: usize = 4;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 const GAP: f32 = 24.0;
-/// The room for the verb on an arrow.
-const VERB_WIDTH: f32 = 64.0;
 
 /// Returns the height of the cards in a picture of this size.
 pub fn height(picture: Rect) -> f32 {
@@ -36,20 +34,14 @@ pub fn height(picture: Rect) -> f32 {
 }
 
 /// Draws the cards side by side, or as a list in a narrow picture.
-pub fn draw(guard: Guard, invariant: Wording, area: Rect, scene: &mut Scene) {
+pub fn draw(guard: Guard, [threat, invariant]: [Wording; 2], area: Rect, scene: &mut Scene) {
     let chain = chain::of(guard);
-    // Each card has its index, its title, its colour and the label of the arrow that leads to it.
     let cards = [
-        (THREAT, tr!("Threat"), Token::Red, ""),
-        (INVARIANT, tr!("Invariant"), Token::Blue, tr!("threat to invariant" => "risks")),
-        (MECHANISM, tr!("Mechanism"), Token::Muted, tr!("invariant to mechanism" => "needs")),
+        (THREAT, tr!("Threat"), Token::Red, threat),
+        (INVARIANT, tr!("Invariant"), Token::Blue, invariant),
+        (MECHANISM, tr!("Mechanism"), Token::Muted, [chain.labels[MECHANISM], chain.mechanism]),
     ];
-    for (position, (index, title, token, verb)) in cards.into_iter().enumerate() {
-        let keys = match index {
-            INVARIANT => invariant,
-            THREAT => [chain.labels[index], chain.threat],
-            _ => [chain.labels[index], chain.mechanism],
-        };
+    for (position, (index, title, token, keys)) in cards.into_iter().enumerate() {
         let [label, sentence] = keys.map(translate);
         let (rect, [heading, body], style) = if scene.is_narrow() {
             let rect = area.row(position, cards.len(), 0.0).inset(8.0, 0.0);
@@ -65,12 +57,8 @@ pub fn draw(guard: Guard, invariant: Wording, area: Rect, scene: &mut Scene) {
         scene.add_hit(Hit::new(GuardianTarget::Chain(index), sentence, rect));
         if position > 0 && !scene.is_narrow() {
             let at = Point::new(rect.x - GAP / 2.0, heading.center().y);
-            let room = Rect::around(at, VERB_WIDTH / 2.0, 8.0);
-            let word = scene.fit_text(room, &[verb], style.muted());
-            let [start, end] = [word.x - 6.0, word.right() + 6.0].map(|x| Point::new(x, at.y));
-            let (reach, line) = (rect.w * 0.17, Style::stroke(Token::Muted, 1.25));
-            scene.line(start.offset(-reach, 0.0), start, line);
-            arrow(scene, end, end.offset(reach, 0.0));
+            let reach = rect.w * 0.17;
+            arrow(scene, at.offset(-reach, 0.0), at.offset(reach, 0.0));
         }
     }
 }

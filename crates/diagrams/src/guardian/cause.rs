@@ -5,12 +5,14 @@
 
 use super::config::byzantine;
 use super::evidence::{Act, Attempt, Attempts};
+use super::finding::invariant_verdict;
+use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::violation;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 use figure::names::node::marked;
-use figure::{Cause, Fact, FactKind, Verdict};
+use figure::{Cause, Fact, FactKind, VerdictStatus};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::byzantine::max_faulty;
@@ -33,14 +35,12 @@ struct Case<'a> {
     since: Time,
 }
 
-/// Returns the recorded cause of a violated verdict, in the run with these parameters and attempts.
-pub fn find(
-    params: &Params,
-    verdict: &Verdict,
-    report: &ClusterReport<'_>,
-    attempts: &Attempts,
-) -> Option<ViolationCause> {
-    let case = Case { report, attempts, since: verdict.since? };
+/// Returns the recorded cause of the violation in the run of `pair` that has these parameters.
+pub fn find(params: &Params, report: &ClusterReport<'_>, pair: &Pair) -> Option<ViolationCause> {
+    let verdict = &invariant_verdict(params.guard, report);
+    let since = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated)?;
+    let attempts = pair.attempts(params.on);
+    let case = Case { report, attempts, since };
     let mut events = report.record.events.iter().take_while(|event| event.at <= case.since);
     // A lost disk can violate an invariant whether or not the run has the mechanism.
     if !attempts.covers(case.since) || events.any(|it| it.kind == EventKind::Restarted(true)) {

@@ -1,25 +1,27 @@
 //! The main picture: the same run without a safety mechanism (the *guard*) and with it.
 //!
-//! A headline and three cards name the finding, the threat, the invariant and the mechanism. Below
+//! Three cards name the threat, the invariant and the mechanism. Below
 //! them, each run has a panel with its verdict, its cluster, and one attempt's evidence and action.
 //! The user acts on the *main run*. The other panel shows the *control run*, in which the mechanism
-//! is toggled. A narrow picture has no headline, and only the main run's cluster.
+//! is toggled. A narrow picture has only the main run's cluster.
 
 use super::attempt::AttemptView;
 use super::cards;
 use super::config::Store;
-use super::control_run::{ControlRun, retarget};
-use super::diagram::{Guardian, invariant_verdict};
+use super::diagram::Guardian;
 use super::evidence::{Act, Attempt, Attempts};
+use super::finding::{Finding, invariant_verdict, moment};
+use super::pair::{Pair, retarget};
 use super::params::{Guard, Params};
-use super::replicas::{ClusterView, has_failed};
+use super::replicas::ClusterView;
 use super::target::GuardianTarget;
-use super::violation::{self, usual_invariant, violated_invariant};
+use super::violation;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{
     ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
 };
 use crate::kit::replica_row::ReplicaRow;
+use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome, Value};
@@ -34,26 +36,23 @@ const MARK_WIDTH: f32 = 18.0;
 /// Draws the picture into the whole scene. Returns the layout of the main run's replicas.
 pub fn draw(
     context: &DrawContext<'_, Guardian>,
-    control: &ControlRun,
+    pair: &mut Pair,
     scene: &mut Scene,
 ) -> Option<ReplicaRow> {
     let (params, now) = (context.params, context.monitor.snapshot().at);
-    let [headline, top, upper, lower] = layout(scene, params.on);
+    let [top, upper, lower] = layout(scene, params.on);
     let main = Some((&*context.monitor, context.run));
-    let other = control.computed_until(now);
+    let is_still =
+        scene.print || now == moment(params, context.monitor.report(context.run, now), pair);
+    let control = &pair.control;
+    let other = (control.run.now() == now).then_some((&control.monitor, &control.run));
     let runs = if params.on { [other, main] } else { [main, other] };
     let reports = runs.map(|run| run.map(|(monitor, run)| monitor.report(run, now)));
-    let violated_in =
-        |on: bool| violated_invariant(params.guard, reports[usize::from(on)].as_ref()?);
-    let invariant = violated_in(params.on).or_else(|| violated_in(!params.on));
-    let invariant = invariant.unwrap_or_else(|| usual_invariant(params.guard));
-    cards::draw(params.guard, invariant, top, scene);
-    if !scene.is_narrow() {
-        draw_headline(params.guard, &reports, headline, scene);
-    }
+    let main_first = [params.on, !params.on].map(|on| reports[usize::from(on)]);
+    cards::draw(params.guard, violation::subject(params.guard, &main_first), top, scene);
 
     // Both panels show the attempt that matters in the run without the mechanism.
-    let attempts = control.attempts();
+    let attempts = [false, true].map(|on| pair.attempts(on));
     let verdict = reports[0].map(|report| invariant_verdict(params.guard, &report));
     let follows_requests = params.clients.pace == Pace::Manual
         && verdict.as_ref().is_some_and(|verdict| verdict.id == "linearizable");
@@ -69,20 +68,22 @@ pub fn draw(
     let newest = newest_values(&reports).map(|value| value.filter(|_| value != revived));
     let mut row = None;
     for (index, on) in [false, true].into_iter().enumerate() {
-        let (area, attempts) = ([upper, lower][index], &attempts[index]);
+        let (area, attempts) = ([upper, lower][index], attempts[index]);
         scene.rect(area, 8.0, Style::stroke(Token::Line, 1.25));
         let Some((monitor, run)) = runs[index] else {
-            scene.fit_text(
-                area,
-                &[tr!("Computing this run…")],
-                TextStyle::new(13.0).muted().middle(),
-            );
+            let text = if control.run.end() < now {
+                tr!("This run is too long to compare.")
+            } else {
+                tr!("Computing this run…")
+            };
+            scene.fit_text(area, &[text], TextStyle::new(13.0).muted().middle());
             continue;
         };
         let first_hit = scene.hits.len();
         let (attempt, revived) = (shown[index], revived.filter(|_| !on));
-        let panel = Panel { params, on, monitor, run, attempts, attempt, newest, revived };
-        let drawn = panel.draw(area, scene);
+        let panel =
+            Panel { params, on, monitor, run, attempts, attempt, newest, revived, is_still };
+        let drawn = panel.draw(reports[1 - index].as_ref(), area, scene);
         if on == params.on {
             row = drawn;
         } else {
@@ -93,34 +94,18 @@ pub fn draw(
     row
 }
 
-/// Returns the areas of the headline, the cards and the two panels.
-fn layout(scene: &Scene, is_main_run_lower: bool) -> [Rect; 4] {
+/// Returns the areas of the cards and the two panels.
+fn layout(scene: &Scene, is_main_run_lower: bool) -> [Rect; 3] {
     let is_roomy = scene.height >= ROOMY_HEIGHT;
     let cards = Fixed(cards::height(scene.bounds()));
     if !scene.is_narrow() {
-        let spans = [Fixed(if is_roomy { 24.0 } else { 20.0 }), cards, Share(1.0), Share(1.0)];
-        return scene.bounds().inset(8.0, 3.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
+        let spans = [cards, Share(1.0), Share(1.0)];
+        return scene.bounds().inset(8.0, 5.0).rows(spans, if is_roomy { 9.0 } else { 5.0 });
     }
     let (main, other) = (Share(1.0), Fixed(if is_roomy { 120.0 } else { 96.0 }));
     let [upper, lower] = if is_main_run_lower { [other, main] } else { [main, other] };
     let area = scene.bounds().inset(3.0, 2.0);
-    let [cards, upper, lower] = area.rows([cards, upper, lower], if is_roomy { 7.0 } else { 4.0 });
-    [Rect { h: 0.0, ..area }, cards, upper, lower]
-}
-
-/// States the violation that the runs have shown, or else their subject.
-fn draw_headline(guard: Guard, reports: &Reports<'_>, room: Rect, scene: &mut Scene) {
-    let violations = reports.map(|report| {
-        let verdict = invariant_verdict(guard, report.as_ref()?);
-        let text = violation::describe(&verdict, report.as_ref()?);
-        (verdict.status == VerdictStatus::Violated).then_some(text)
-    });
-    let [long, short] = [guard.label(), tr!("the mechanism")].map(|mechanism| match violations {
-        [_, Some(violation)] => tr!("Even with {mechanism}: {violation}"),
-        [Some(violation), None] => tr!("Without {mechanism}: {violation}"),
-        [None, None] => tr!("The same run, without and with {mechanism}"),
-    });
-    scene.fit_text(room, &[&long, &short], TextStyle::new(17.0).bold().middle());
+    area.rows([cards, upper, lower], if is_roomy { 7.0 } else { 4.0 })
 }
 
 /// The reports on the run without the mechanism and on the run with it, once they are computed.
@@ -162,11 +147,18 @@ pub struct Panel<'a> {
     pub newest: [Option<Value>; 2],
     /// The deleted value that has come back in this run.
     pub revived: Option<Value>,
+    /// True in print and at the finding's moment, where unrelated messages would freeze halfway.
+    pub is_still: bool,
 }
 
 impl Panel<'_> {
     /// Draws the run. Returns the layout of the replicas, if they are drawn.
-    fn draw(&self, area: Rect, scene: &mut Scene) -> Option<ReplicaRow> {
+    fn draw(
+        &self,
+        other: Option<&ClusterReport<'_>>,
+        area: Rect,
+        scene: &mut Scene,
+    ) -> Option<ReplicaRow> {
         let now = self.monitor.snapshot().at;
         let (is_narrow, is_roomy) = (scene.is_narrow(), scene.height >= ROOMY_HEIGHT);
         let inner =
@@ -185,14 +177,15 @@ impl Panel<'_> {
             (cluster, attempt, header.split_left(title_end + MARK_WIDTH + 6.0 - header.x).1)
         };
         let report = self.monitor.report(self.run, now);
-        let verdict = invariant_verdict(self.params.guard, &report);
-        self.draw_verdict((&verdict, &report), verdict_area, style, scene);
+        let guard = self.params.guard;
+        let (finding, verdict) =
+            Finding::of(guard, &report, &|| Some(invariant_verdict(guard, other?)));
+        self.draw_verdict((finding, &verdict), verdict_area, style, scene);
         let attempt = match self.attempt {
             _ if !self.attempts.covers(now) => Err(tr!("Not recorded this late")),
             attempt => attempt.ok_or(tr!("None is needed yet")),
         };
-        let (guard, servers) = (self.params.guard, report.servers());
-        AttemptView { guard, servers, attempt, now }.draw(attempt_area, scene);
+        AttemptView { guard, servers: report.servers(), attempt, now }.draw(attempt_area, scene);
         let view = ClusterView { panel: self, report: &report, verdict: &verdict };
         (!is_narrow || self.on == self.params.on).then(|| view.draw(cluster, scene))
     }
@@ -227,30 +220,23 @@ impl Panel<'_> {
     /// Draws the verdict on the invariant into `room`, after its mark.
     fn draw_verdict(
         &self,
-        (verdict, report): (&Verdict, &ClusterReport<'_>),
+        (finding, verdict): (Finding<'_>, &Verdict),
         room: Rect,
         style: TextStyle,
         scene: &mut Scene,
     ) {
-        // A wide picture describes the violation in its headline.
-        let (violated, style) = if scene.is_narrow() {
-            let violation = violation::describe(verdict, report);
-            (tr!("Invariant violated: {violation}"), style)
-        } else {
-            (String::new(), style.end())
-        };
-        let (wordings, mark, token) = match verdict.status {
-            VerdictStatus::Violated => (
-                [&violated, tr!("Invariant violated"), tr!("Violated")],
-                Some(Shape::Cross),
-                Token::Red,
-            ),
-            VerdictStatus::Holds if !verdict.waiting => (
-                [self.caveat(report), tr!("Invariant holds"), tr!("Holds")],
-                Some(Shape::Check),
-                Token::Blue,
-            ),
-            _ => ([tr!("Not tested yet"), tr!("Not tested"), ""], None, Token::Muted),
+        let style = if scene.is_narrow() { style } else { style.end() };
+        let holds =
+            |long| ([long, tr!("Invariant holds"), tr!("Holds")], Some(Shape::Check), Token::Blue);
+        let untested = |long| ([long, tr!("Not tested"), ""], None, Token::Muted);
+        let (wordings, mark, token) = match finding {
+            Finding::Violated(_) => {
+                ([tr!("Invariant violated"), tr!("Violated"), ""], Some(Shape::Cross), Token::Red)
+            }
+            Finding::Holds(Some(_)) => holds(tr!("Invariant holds, but a request failed")),
+            Finding::Holds(None) => holds(self.caveat()),
+            Finding::Unanswered(_) => untested(tr!("No read succeeded")),
+            Finding::Untested => untested(tr!("Not tested yet")),
         };
         let rect = scene.fit_text(room, &wordings, style.token(token));
         let at = Point::new(rect.x - 10.0, room.center().y);
@@ -263,14 +249,13 @@ impl Panel<'_> {
     }
 
     /// Returns the long form of "Invariant holds", or an empty text if there is nothing to add.
-    fn caveat(&self, report: &ClusterReport<'_>) -> &'static str {
+    fn caveat(&self) -> &'static str {
+        let report = self.monitor.report(self.run, self.monitor.snapshot().at);
         let operations = report.operations();
         let begun = &operations[..operations.partition_point(|it| it.invoked <= report.now)];
         let mut writes =
             begun.iter().rev().filter(|it| self.attempts.stamp(it.id, report.now).is_some());
-        if begun.iter().any(|operation| has_failed(operation, report.now)) {
-            tr!("Invariant holds, but a request failed")
-        } else if self.params.guard == Guard::CommitWait
+        if self.params.guard == Guard::CommitWait
             && let (Some(later), Some(earlier)) = (writes.next(), writes.next())
             && !earlier.answered_by(later.invoked)
         {

@@ -6,21 +6,19 @@
 //! a small counterexample.
 
 use super::cards::MECHANISM;
-use super::cause::{self, ViolationCause};
+use super::cause;
 use super::chain;
 use super::comparison;
 use super::config::{Store, cluster_config};
-use super::control_run::ControlRun;
 use super::draw::Picture;
-use super::evidence::Attempts;
+use super::finding::{MainFinding, invariant_verdict};
 use super::measure;
 use super::narration::{self, NarratedRun};
+use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
-use super::violation;
 use super::{ENTRY, ViewId};
-use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
@@ -32,16 +30,16 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;
 use figure::{
-    Action, ActionId, ColoredValue, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason,
-    ValueRole, Verdict, VerdictStatus,
+    Action, ActionId, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, ValueRole,
+    Verdict, VerdictStatus,
 };
 use i18n::tr;
-use machine::{Ratio, Time};
+use machine::Ratio;
 use params::{Parameters, Warning};
 use protocols::store::any::OneOfFive::First;
-use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
-use scene::{Point, Scene, Style, Target, Token, number};
+use scene::{Point, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
+use std::cell::RefCell;
 
 /// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;
@@ -51,36 +49,22 @@ const MANY_SEEDS: u64 = 2_000;
 pub struct Guardian {
     /// The interventions in the main run.
     inputs: Vec<Input>,
-    now: Time,
-    control_run: Option<ControlRun>,
+    pair: RefCell<Option<Pair>>,
     search: Option<SeedSearch>,
     /// The layout of the replicas, if the main picture was drawn last.
     row: Option<ReplicaRow>,
 }
 
-/// Returns the verdict that shows whether the mechanism was needed. A store that does not promise
-/// linearizability has one invariant for this. Any other store is judged by linearizability, unless
-/// it has violated only an invariant.
-pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
-    let relevant = report.invariants().find(|verdict| match guard.invariant_id() {
-        Some(id) => verdict.id == id,
-        None => verdict.status == VerdictStatus::Violated && !report.violates_linearizability(),
-    });
-    let verdict = relevant.unwrap_or_else(|| report.linearizability());
-    // Linearizability is `waiting` until the clients test it. Elections alone test three of the
-    // mechanisms, so these use one of Raft's invariants until then.
-    let invariant = match guard {
-        Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
-        Guard::OwnTerm | Guard::Membership if verdict.waiting => LEADER_COMPLETENESS.id,
-        // The rejection of an old token tests fencing, even if no read has returned a value.
-        Guard::Fencing if verdict.waiting && !report.evidence().refused.is_empty() => {
-            let explanation =
-                tr!("The storage has rejected a request with an old token.").to_owned();
-            return Verdict { waiting: false, explanation, ..verdict };
-        }
-        _ => return verdict,
-    };
-    report.invariants().find(|candidate| candidate.id == invariant).unwrap_or(verdict)
+/// Returns the verdicts that the diagram lists.
+pub fn verdicts(guard: Guard, report: &ClusterReport<'_>) -> Vec<Verdict> {
+    // A store with its own invariant does not promise linearizability.
+    if guard.invariant_id().is_some() {
+        let availability = (guard != Guard::Pbft).then(|| report.availability());
+        return report.invariants().chain(availability).collect();
+    }
+    let mut verdicts = report.verdicts();
+    verdicts.retain(|verdict| verdict.id != CONVERGED.0);
+    verdicts
 }
 
 impl Guardian {
@@ -107,23 +91,6 @@ impl Guardian {
             && self
                 .smallest_size(params)
                 .is_some_and(|smallest| seed_search::size(&self.inputs) < smallest)
-    }
-
-    /// Returns the recorded cause of the violation in the run in which the mechanism is `on`.
-    fn cause(
-        &self,
-        params: &Params,
-        inputs: &[Input],
-        (on, report): (bool, &ClusterReport<'_>),
-    ) -> Option<ViolationCause> {
-        let verdict = invariant_verdict(params.guard, report);
-        let since = verdict.since.filter(|_| verdict.status == VerdictStatus::Violated)?;
-        let own = Params { on, ..params.clone() };
-        let attempts = match self.control_run.as_ref().filter(|run| run.is_for(params, inputs)) {
-            Some(control_run) => &control_run.attempts()[usize::from(on)],
-            None => &Attempts::of(&own, inputs, since),
-        };
-        cause::find(&own, &verdict, report, attempts)
     }
 
     /// Returns the menu item that opens the smallest counterexample.
@@ -180,40 +147,16 @@ impl ClusterDiagram for Guardian {
         measure::prepare_sampled_run(shown, params, inputs);
     }
 
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<figure::Explanation> {
-        explain_failures(params, run, report)
-            .map(|failures| violation::explain(params.guard, report, failures))
-            .or_else(|| report.explain_outranked_forgery())
-    }
-
     /// The auxiliary runs detect changed parameters themselves.
     fn on_new_run(&mut self) {}
 
     fn sync_to_playhead(&mut self, run: &Run<Store>) {
-        self.now = run.playhead().now();
         self.inputs = run.inputs().to_vec();
-        if let Some(control_run) = &mut self.control_run {
-            control_run.seek(self.now);
-        }
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
-        let is_current = |control_run: &ControlRun| control_run.is_for(params, &self.inputs);
-        if !self.control_run.as_ref().is_some_and(is_current) {
-            self.control_run = Some(ControlRun::new(params, &self.inputs));
-        }
-        if let Some(control_run) = &mut self.control_run {
-            let working = control_run.work(events);
-            // The control run is drawn while it is computed, so it always needs a snapshot.
-            control_run.seek(self.now);
-            if working {
-                return true;
-            }
+        if Pair::cached(&self.pair, params, &self.inputs).work(events) {
+            return true;
         }
         if self.search(params).is_none() {
             self.search = Some(SeedSearch::new(params.guard));
@@ -222,62 +165,22 @@ impl ClusterDiagram for Guardian {
     }
 
     fn draw(&mut self, context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
-        // Discards an outdated control run.
-        self.control_run.take_if(|control_run| !control_run.is_for(context.params, &self.inputs));
-        let control_run =
-            self.control_run.get_or_insert_with(|| ControlRun::new(context.params, &self.inputs));
-        control_run.catch_up(self.now);
+        let pair = &mut *Pair::cached(&self.pair, context.params, context.run.inputs());
+        let now = context.run.now();
+        pair.is_narrated = true;
+        pair.control.catch_up(now);
+        pair.control.seek(now);
         if ViewId::of(frame) == Some(ViewId::Comparison) {
             scene.rect(scene.bounds(), 0.0, Style::fill(Token::Surface));
-            self.row = comparison::draw(&context, control_run, scene);
+            self.row = comparison::draw(&context, pair, scene);
         } else {
             self.row = None;
-            Picture { context, control_run, now: self.now }.draw(frame, scene);
+            Picture { context, pair, now }.draw(frame, scene);
         }
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        let verdict = invariant_verdict(params.guard, report);
-        let (mechanism, on) = (params.guard.label(), params.on);
-        let at = number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
-        let [violated, holds, untested] =
-            [tr!("Invariant violated"), tr!("Invariant holds so far"), tr!("Not tested yet")];
-        let (title, sentence) = match verdict.status {
-            VerdictStatus::Violated if verdict.id == "linearizable" => {
-                (violated, report.headline().sentence)
-            }
-            VerdictStatus::Violated if on => {
-                (violated, tr!("With {mechanism}, the run violated the invariant at {at} s."))
-            }
-            VerdictStatus::Violated => {
-                (violated, tr!("Without {mechanism}, the run violated the invariant at {at} s."))
-            }
-            VerdictStatus::Holds if !verdict.waiting && on => {
-                (holds, tr!("With {mechanism}, no violation has occurred in {at} s."))
-            }
-            VerdictStatus::Holds if !verdict.waiting => {
-                (holds, tr!("Without {mechanism}, no violation has occurred in {at} s."))
-            }
-            _ if on => (untested, tr!("With {mechanism}, the run has no result after {at} s.")),
-            _ => (untested, tr!("Without {mechanism}, the run has no result after {at} s.")),
-        };
-        let headline = Headline::of(&verdict, title, sentence);
-        // Raft's log invariants are listed as one verdict while all of them hold.
-        let headline = match verdicts.iter().find(|listed| listed.id == verdict.id) {
-            None => headline.explained_by("log-safety"),
-            // No listed verdict covers the rejection of an old token.
-            Some(listed) if listed.waiting && !verdict.waiting => {
-                Headline { verdict: None, ..headline }
-            }
-            Some(_) => headline,
-        };
-        report.unless_forgery_untested(headline)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(MainFinding::new(at, &self.pair))
     }
 
     /// A loop around some, but not all, of the replicas partitions them from the rest.
@@ -294,7 +197,10 @@ impl ClusterDiagram for Guardian {
         _run: &Run<Self::Store>,
         target: &Target,
     ) -> Option<String> {
-        self.control_run.as_ref()?.describe(target)
+        let GuardianTarget::InControlRun(inner) = target.decode()? else { return None };
+        let pair = self.pair.borrow();
+        let control = &pair.as_ref()?.control;
+        control.monitor.describe(&control.run, &inner)
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {
@@ -309,44 +215,26 @@ impl ClusterDiagram for Guardian {
     }
 
     fn time_jumps(&self, target: &Target) -> Vec<TimeJump> {
-        let step = self.control_run.as_ref().and_then(|control_run| control_run.bisection.step());
+        let pair = self.pair.borrow();
+        let step = pair.as_ref().and_then(|pair| pair.bisection.step());
         step.filter(|_| target.decode() == Some(GuardianTarget::PreventedStep))
             .map_or_else(Vec::new, |(at, _)| vec![(*at, tr!("Go to this step"))])
     }
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
-        let (params, run, report) = (at.params, at.run, &at.report);
-        let inputs = run.inputs();
-        let control_run = self.control_run.as_ref().filter(|run| run.is_for(params, inputs));
-        let other = control_run.map(|control_run| control_run.report(report.now));
+        let ClusterAt { params, run, report } = at;
+        let pair = Pair::cached(&self.pair, params, run.inputs());
+        let other = pair.control.report(report.now);
         let narrated = |on, run, report| {
-            let cause = self.cause(params, inputs, (on, report));
+            let cause = cause::find(&Params { on, ..params.clone() }, report, &pair);
             NarratedRun::new([on, on == params.on], run, report, cause)
         };
-        let control = other.as_ref().map(|(run, report)| narrated(!params.on, *run, report));
-        narration::narrate(params.guard, &narrated(params.on, run, report), control.as_ref())
-    }
-
-    fn reason(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        headline: &Headline,
-    ) -> Option<Reason> {
-        let cause = self.cause(params, &self.inputs, (params.on, report));
-        narration::reason(params, report, headline, cause.map(|it| it.cause))
+        let control = pair.is_narrated.then(|| narrated(!params.on, &pair.control.run, &other));
+        narration::narrate(params.guard, &narrated(params.on, run, &report), control.as_ref())
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
-        let (params, report) = (at.params, &at.report);
-        // A store with its own invariant does not promise linearizability.
-        if params.guard.invariant_id().is_some() {
-            let availability = (params.guard != Guard::Pbft).then(|| report.availability());
-            return report.invariants().chain(availability).collect();
-        }
-        let mut verdicts = report.verdicts();
-        verdicts.retain(|verdict| verdict.id != CONVERGED.0);
-        verdicts
+        verdicts(at.params.guard, &at.report)
     }
 
     fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
@@ -410,7 +298,8 @@ impl ClusterDiagram for Guardian {
     }
 
     fn recolor_values(&self, report: &ClusterReport<'_>, values: &mut Vec<ColoredValue>) {
-        let control = self.control_run.as_ref().map(|run| run.report(report.now).1);
+        let pair = self.pair.borrow();
+        let control = pair.as_ref().map(|pair| pair.control.report(report.now));
         let [own, _] = comparison::newest_values(&[Some(*report), control]);
         values.retain(|value| own.is_some() || value.role != ValueRole::Newest);
     }

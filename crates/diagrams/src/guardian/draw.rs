@@ -1,18 +1,19 @@
 //! Lays out the views other than the main picture, and draws the two runs' histories.
 
 use super::attempt::draw_slot;
-use super::control_run::ControlRun;
-use super::diagram::{Guardian, invariant_verdict};
+use super::diagram::Guardian;
 use super::evidence::Worth;
+use super::finding::{Finding, invariant_verdict};
+use super::pair::{Pair, retarget};
 use super::params::Guard;
 use super::target::GuardianTarget;
-use super::violation::usual_invariant;
+use super::violation::subject;
 use super::{ViewId, cards};
 use crate::kit::cluster::DrawContext;
 use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 use crate::kit::parts::label::first_fit;
 use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
-use figure::{Frame, LegendSymbol, Verdict, VerdictStatus};
+use figure::{Frame, LegendSymbol, Verdict};
 use i18n::tr;
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
@@ -48,7 +49,7 @@ pub struct Picture<'a> {
     /// The main run and the views that all cluster diagrams share.
     pub context: DrawContext<'a, Guardian>,
     /// The control run.
-    pub control_run: &'a mut ControlRun,
+    pub pair: &'a mut Pair,
     /// The time at the playhead.
     pub now: Time,
 }
@@ -67,7 +68,8 @@ impl Picture<'_> {
                 let (top, rest) = bounds.split_top(cards::height(bounds) + 12.0);
                 let (left, right) = rest.split_left((bounds.w * CLUSTER_SHARE).round());
                 let guard = self.context.params.guard;
-                cards::draw(guard, usual_invariant(guard), top.inset(8.0, 6.0), scene);
+                let report = self.context.monitor.report(self.context.run, self.now);
+                cards::draw(guard, subject(guard, &[Some(report)]), top.inset(8.0, 6.0), scene);
                 self.draw_both_runs(right, frame.zoom, scene);
                 scene.line(Point::new(right.x, right.y), Point::new(right.x, bounds.h), HAIRLINE);
                 (CLUSTER, left)
@@ -85,14 +87,18 @@ impl Picture<'_> {
         let view = if params.guard == Guard::Pbft { MESSAGES } else { HISTORY };
         let (top, bottom) = runs.split_top((runs.h / 2.0).round());
         for (on, area) in [(false, top), (true, bottom)] {
-            let verdict = if on == params.on {
+            let (control, first_hit) = (&mut self.pair.control, scene.hits.len());
+            let [own, other] = if on == params.on {
                 monitor.draw_view(run, (view, area, zoom), scene);
-                invariant_verdict(params.guard, &monitor.report(run, self.now))
+                [monitor.report(run, self.now), control.report(self.now)]
             } else {
-                self.control_run.draw((view, area, zoom), scene);
-                self.control_run.verdict(self.now)
+                control.monitor.draw_view(&control.run, (view, area, zoom), scene);
+                retarget(&mut scene.hits[first_hit..]);
+                [control.report(self.now), monitor.report(run, self.now)]
             };
-            draw_verdict(scene, area, on, &verdict);
+            let (finding, verdict) =
+                Finding::of(params.guard, &own, &|| Some(invariant_verdict(params.guard, &other)));
+            draw_verdict(scene, area, on, finding, &verdict);
         }
         scene.line(Point::new(area.x, bottom.y), Point::new(area.right(), bottom.y), HAIRLINE);
         self.draw_prevented_step(footer, scene);
@@ -100,7 +106,7 @@ impl Picture<'_> {
 
     /// Describes the step that the mechanism would have prevented, once it has happened.
     fn draw_prevented_step(&self, area: Rect, scene: &mut Scene) {
-        let step = self.control_run.bisection.step();
+        let step = self.pair.bisection.step();
         let Some((time, description)) = step.filter(|(time, _)| *time <= self.now) else { return };
         let time = number::seconds(time.as_us(), 3);
         let text = tr!("The mechanism would have prevented the step at {time} s: {description}.");
@@ -114,20 +120,18 @@ impl Picture<'_> {
 }
 
 /// Names a run and its verdict, beside the heading of its view.
-fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, verdict: &Verdict) {
+fn draw_verdict(scene: &mut Scene, area: Rect, on: bool, finding: Finding<'_>, verdict: &Verdict) {
     let name = if on { tr!("With the mechanism") } else { tr!("Without the mechanism") };
-    let is_tested = verdict.status != VerdictStatus::Unknown && !verdict.waiting;
-    let holds = verdict.status == VerdictStatus::Holds;
-    let result = match (is_tested, holds) {
-        (false, _) => tr!("not tested yet"),
-        (true, true) => tr!("the invariant holds"),
-        (true, false) => tr!("the invariant is violated"),
+    let (result, holds) = match finding {
+        Finding::Untested | Finding::Unanswered(_) => (tr!("not tested yet"), None),
+        Finding::Holds(_) => (tr!("the invariant holds"), Some(true)),
+        Finding::Violated(_) => (tr!("the invariant is violated"), Some(false)),
     };
     let at = Point::new(area.x + HEADING_WIDTH + 16.0, area.y + 17.0);
     let texts = [&*tr!("{label}: {value}", label = name, value = result), name];
     let Some(rect) = first_fit(scene, area, at, &texts, TEXT.bold()) else { return };
     let mark_center = at.offset(-11.0, 0.0);
-    if is_tested {
+    if let Some(holds) = holds {
         check_or_cross(scene, mark_center, holds);
     }
     let rect = rect.union(Rect::around(mark_center, 6.0, 6.0));

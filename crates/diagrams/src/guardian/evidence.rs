@@ -202,8 +202,8 @@ pub struct Attempts {
 }
 
 impl Attempts {
-    /// Replays the run with these parameters and interventions, up to the time `until`.
-    pub fn of(params: &Params, inputs: &[Input], until: Time) -> Self {
+    /// Replays the run with these parameters and interventions.
+    pub fn of(params: &Params, inputs: &[Input]) -> Self {
         let run = cluster_config(params).run(inputs.to_vec(), sim::Limits::default().events);
         let (setup, guard) = (run.setup(), params.guard);
         let collector: Box<dyn Collector> = match guard {
@@ -216,10 +216,7 @@ impl Attempts {
         };
         let mut replay = Replay { attempts: Self::default(), collector };
         let mut world = World::new(setup, &mut replay);
-        while !replay.attempts.is_cut_short
-            && world.now() <= until
-            && world.next(setup, params.length, &mut replay)
-        {
+        while !replay.attempts.is_cut_short && world.next(setup, params.length, &mut replay) {
             replay.attempts.is_cut_short = world.events() >= EVIDENCE_EVENTS_MAX;
         }
         replay.attempts

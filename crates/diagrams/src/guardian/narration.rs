@@ -1,29 +1,23 @@
-//! Narrates two runs together, and answers "Why?".
+//! Narrates two runs together.
 //!
 //! The main run and the control run get the same faults, but only one has the safety mechanism (the
 //! *guard*). A *cue* is one timed sentence. A cue that both runs share appears once, and any other
 //! cue names its run. Only the main run has marks on the playback bar.
 
-use super::cards::MECHANISM;
 use super::cause::ViolationCause;
-use super::chain;
 use super::config::Store;
-use super::diagram::invariant_verdict;
-use super::params::{Guard, Params};
-use super::target::GuardianTarget;
+use super::finding::invariant_verdict;
+use super::params::Guard;
 use super::violation;
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
 use crate::kit::request_cues;
 use figure::names::node::marked;
-use figure::{
-    Cause, Cue, CueKind, Fact, FactKind, Headline, Reason, Tone, VerdictStatus, sentences,
-};
-use i18n::{tr, translate};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, VerdictStatus};
+use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
-use scene::number::duration;
 
 /// One of the two runs.
 pub struct NarratedRun<'a> {
@@ -277,49 +271,4 @@ fn responses(main: Request<'_>, control: Option<Request<'_>>) -> Vec<Cue> {
     let ranked = |cue: Cue| if cue.kind == CueKind::ReadResult { cue.optional() } else { cue };
     let own = own.map(|cue| main_run.attribute(ranked(cue)));
     own.into_iter().chain(other.map(|cue| control_run.attribute(ranked(cue)))).collect()
-}
-
-/// Returns the plain answer to "Why?", given the recorded cause of the main run's violation.
-pub fn reason(
-    params: &Params,
-    report: &ClusterReport<'_>,
-    headline: &Headline,
-    cause: Option<Cause>,
-) -> Option<Reason> {
-    let verdict = invariant_verdict(params.guard, report);
-    let mechanism = translate(chain::of(params.guard).mechanism);
-    let targets = [GuardianTarget::verdict(params.on), GuardianTarget::Chain(MECHANISM)];
-    let reason = |kind, text: &str| Reason::new(kind, text, targets.clone().map(Into::into).into());
-    Some(match headline.tone {
-        Tone::Violated => {
-            if let Some(reason) = report.reason(headline) {
-                return Some(reason.because(cause));
-            }
-            let text = tr!(
-                "The run violated an invariant at {at}: {violation}.",
-                at = duration(verdict.since.unwrap_or(report.now).as_us()),
-                violation = violation::describe(&verdict, report),
-            );
-            // Naming the missing mechanism blames it, which needs a recorded action.
-            let is_to_blame = cause.as_ref().is_some_and(|it| !it.basis.events.is_empty());
-            let mut reason = reason("violation", &text).because(cause);
-            if is_to_blame && !params.on {
-                let lack = tr!("The run lacks this mechanism: {mechanism}");
-                reason.text = sentences(&reason.text, &lack);
-            }
-            reason
-        }
-        Tone::Holds if params.on => reason(
-            "holds-with-mechanism",
-            &tr!("The run has kept the invariant so far. It has this mechanism: {mechanism}"),
-        ),
-        Tone::Holds => reason(
-            "holds-without-mechanism",
-            tr!(
-                "The run lacks the mechanism, but has kept the invariant so far. It breaks only if \
-                 the threat occurs at the wrong moment."
-            ),
-        ),
-        _ => return None,
-    })
 }

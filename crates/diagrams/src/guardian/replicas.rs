@@ -24,7 +24,7 @@ use crate::kit::target::ClusterTarget;
 use figure::names::node::marked;
 use figure::{RunTarget, Verdict, VerdictStatus};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet};
 use protocols::store::any::OneOfFive::{First, Fourth};
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::FORGED;
@@ -35,7 +35,11 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 const TAG_HEIGHT: f32 = 15.0;
 /// The height of the gap below the replicas from which messages get labels.
-const LABELLED_GAP: f32 = 24.0;
+const LABELLED_GAP: f32 = 39.0;
+/// The height of that gap from which a partition has a label below the messages.
+const PARTITION_GAP: f32 = 31.0;
+/// The largest number of messages in flight that are legible with labels.
+const LABELLED_MAX: usize = 4;
 /// The radius from which a replica has room for `x = 1` instead of `1`.
 const ASSIGNMENT_RADIUS: f32 = 21.0;
 /// The width from which a tag calls one of two leaders a rival.
@@ -46,11 +50,6 @@ const CLIENT_WIDTH: f32 = 196.0;
 const NARROW_CLIENT_WIDTH: f32 = 140.0;
 /// The same on a phone, where two clients leave room for the note that invites a click.
 const PHONE_CLIENT_WIDTH: f32 = 124.0;
-
-/// Returns true if a request had been refused or had timed out by `now`.
-pub fn has_failed(operation: &ClientOperation, now: Time) -> bool {
-    matches!(operation.ended_by(now), Some(Outcome::Refused | Outcome::Unknown))
-}
 
 /// The cluster of one run at the playhead.
 pub struct ClusterView<'a> {
@@ -73,7 +72,9 @@ impl ClusterView<'_> {
             ..95.0 => (6.0, 20.0),
             // Three requests need the line that gives their order.
             ..125.0 if client_ids.len() > 2 && !scene.is_narrow() => (15.0, 34.0),
-            ..125.0 => (20.0, 22.0),
+            ..110.0 => (20.0, 22.0),
+            ..125.0 => (PARTITION_GAP, 22.0),
+            ..145.0 => (PARTITION_GAP, 34.0),
             _ => (LABELLED_GAP, 36.0),
         };
         let spans = [Fixed(TAG_HEIGHT), Share(1.0), Fixed(gap), Fixed(clients_height)];
@@ -93,11 +94,13 @@ impl ClusterView<'_> {
             *rect = if is_idle { rect.centered(74.0, 22.0) } else { *rect };
             !(is_idle && scene.print)
         });
-        let lane = gap.center().y;
+        let label_height = if gap.h >= PARTITION_GAP { TAG_HEIGHT + 1.0 } else { 0.0 };
+        let lane = gap.y + (gap.h - label_height) / 2.0;
         // Each partition adds one hit region, which gives its position.
         let first_hit = scene.hits.len();
         let sides = tags.union(circles);
-        let failed_links = ReplicaRow { area: sides, ..row }.draw_partitions(monitor, scene);
+        let span = Rect { h: sides.h + gap.h - label_height - 2.0, ..sides };
+        let failed_links = ReplicaRow { area: span, ..row }.draw_partitions(monitor, scene);
         let partitions: Vec<_> =
             scene.hits[first_hit..].iter().map(|hit| hit.rect.center().x).collect();
         shade_sides(Rect { h: sides.h + 3.0, ..sides }, &partitions, scene);
@@ -105,7 +108,6 @@ impl ClusterView<'_> {
         traffic.draw_client_links(scene);
         let failed_links: Vec<_> =
             failed_links.iter().map(|link| draw_failed_link(&row, *link, lane, scene)).collect();
-        let flights = if scene.print { Vec::new() } else { traffic.draw_paths(scene) };
         snapshot.all_servers().iter().for_each(|id| self.draw_replica(&row, id, scene));
         self.draw_clients(&clients, scene);
         // The threat's card also names the fault, so a crowded picture can do without these labels.
@@ -113,10 +115,11 @@ impl ClusterView<'_> {
         for at in failed_links.into_iter().flatten() {
             try_fit(scene, circles, at, &[tr!("link down")], red);
         }
-        if let Some(x) = partitions.first().filter(|_| gap.h >= TAG_HEIGHT) {
-            try_fit(scene, area, Point::new(*x, lane + 1.0), &[tr!("partition")], red);
+        if let Some(x) = partitions.first().filter(|_| label_height > 0.0) {
+            try_fit(scene, area, Point::new(*x, gap.bottom() - 9.0), &[tr!("partition")], red);
         }
-        if gap.h >= LABELLED_GAP {
+        let flights = if self.panel.is_still { Vec::new() } else { traffic.draw_paths(scene) };
+        if gap.h >= LABELLED_GAP && flights.len() <= LABELLED_MAX {
             traffic.draw_labels(run, &flights, scene);
         }
         row
@@ -217,7 +220,8 @@ impl ClusterView<'_> {
         let is_red =
             is_byzantine || is_wrong_leader || is_dissenter || self.is_revived(server.value);
         let style = if is_red { TEXT.token(Token::Red) } else { TEXT };
-        scene.fit_text(room, &[&tag, &with_role(&brief), role, short_role], style);
+        let fault = if is_wrong_leader && !violation::is_split(self.verdict) { &*fact } else { "" };
+        scene.fit_text(room, &[&tag, &with_role(&brief), fault, role, short_role], style);
         (tag, symbol)
     }
 

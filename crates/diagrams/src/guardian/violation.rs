@@ -4,24 +4,23 @@
 //! card, the panels and the narration then all name the violated one.
 
 use super::chain;
-use super::diagram::invariant_verdict;
+use super::finding::invariant_verdict;
 use super::params::Guard;
 use crate::kit::cluster::{ClusterReport, EventKind};
-use figure::{Explanation, Verdict, VerdictStatus, sentences};
+use figure::{Verdict, VerdictStatus};
 use i18n::tr;
-use machine::NodeId;
+use machine::{NodeId, Time};
 use protocols::store::lazy::invariants::{CAUSAL_ORDER, LASTING_DELETIONS, TIMESTAMP_ORDER};
 use protocols::store::raft::invariants::{
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
 };
 use protocols::store::register::invariants::NOTHING_FORGED;
-use scene::number::seconds;
 
-/// An invariant as a short label and as a sentence. Both are the keys of messages.
+/// A threat or an invariant as a short label and as a sentence. Both are the keys of messages.
 pub type Wording = [&'static str; 2];
 
 /// Returns the invariant that a mechanism's example shows.
-pub fn usual_invariant(guard: Guard) -> Wording {
+fn usual_invariant(guard: Guard) -> Wording {
     let chain = chain::of(guard);
     [chain.labels[0], chain.invariant]
 }
@@ -30,9 +29,44 @@ fn is_about_equal_logs(id: &str) -> bool {
     [LEADER_APPEND_ONLY.id, LOG_MATCHING.id, STATE_MACHINE_SAFETY.id].contains(&id)
 }
 
+/// Returns the threat and the invariant of the first of these runs that has a violation, or else
+/// those of the mechanism's example.
+pub fn subject(guard: Guard, reports: &[Option<ClusterReport<'_>>]) -> [Wording; 2] {
+    let chain = chain::of(guard);
+    let threat = [chain.labels[1], chain.threat];
+    let violated = reports.iter().flatten().find_map(|report| {
+        let verdict = invariant_verdict(guard, report);
+        let invariant = violated_invariant(guard, &verdict, report)?;
+        Some([unusual_threat(guard, report, verdict.since?).unwrap_or(threat), invariant])
+    });
+    violated.unwrap_or([threat, usual_invariant(guard)])
+}
+
+/// Returns the threat behind a violation at `since` that did not need the example's fault.
+fn unusual_threat(guard: Guard, report: &ClusterReport<'_>, since: Time) -> Option<Wording> {
+    let (mut changes, mut events) =
+        (report.record.connectivity_changes.iter(), report.record.events.iter());
+    match guard {
+        Guard::Majority if !changes.any(|it| it.at <= since && it.is_partitioned) => Some([
+            tr!(const "Servers compete to lead"),
+            tr!(const "A server starts an election without having heard from the others."),
+        ]),
+        Guard::Fencing if !events.any(|it| it.at <= since && it.kind == EventKind::Paused) => {
+            Some([
+                tr!(const "A lease expires unnoticed"),
+                tr!(const "A holder still acts after its lease has expired."),
+            ])
+        }
+        _ => None,
+    }
+}
+
 /// Returns the invariant that the run has violated, if it has violated one.
-pub fn violated_invariant(guard: Guard, report: &ClusterReport<'_>) -> Option<Wording> {
-    let verdict = invariant_verdict(guard, report);
+fn violated_invariant(
+    guard: Guard,
+    verdict: &Verdict,
+    report: &ClusterReport<'_>,
+) -> Option<Wording> {
     // The usual invariant of these mechanisms does not mention reads.
     let is_about_log = matches!(guard, Guard::Vote | Guard::OwnTerm);
     let is_about_retries = matches!(guard, Guard::Session | Guard::StoredSession);
@@ -87,21 +121,7 @@ pub fn wrong_leader(verdict: &Verdict, report: &ClusterReport<'_>) -> Option<Nod
     Some(events.rfind(|it| it.at == at && matches!(it.kind, EventKind::BecameLeader(_)))?.node)
 }
 
-/// Returns the time of a violation in the logs, in seconds.
-fn time_in_logs(verdict: &Verdict) -> Option<String> {
-    let is_in_logs = verdict.id == LEADER_COMPLETENESS.id || is_about_equal_logs(verdict.id);
-    let at = verdict.since.filter(|_| is_in_logs && verdict.status == VerdictStatus::Violated)?;
-    Some(seconds(at.as_us(), 2))
-}
-
-/// Replaces the explanation of failed requests if the run has a violation in the logs, because
-/// that violation is the result on screen. The cure stays.
-pub fn explain(guard: Guard, report: &ClusterReport<'_>, failures: Explanation) -> Explanation {
-    let verdict = invariant_verdict(guard, report);
-    let Some(at) = time_in_logs(&verdict) else { return failures };
-    let violation =
-        tr!("Violation at {at} s: {violation}.", violation = describe(&verdict, report));
-    let hint =
-        tr!("Not every log entry sets x, so a replica can look empty. The logs are under Inspect.");
-    Explanation { cause: sentences(&violation, hint), ..failures }
+/// Returns true if a verdict is about the logs, which the main picture does not show.
+pub fn is_in_logs(verdict: &Verdict) -> bool {
+    verdict.id == LEADER_COMPLETENESS.id || is_about_equal_logs(verdict.id)
 }

@@ -14,6 +14,8 @@ use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
 /// The largest numbers of messages that are drawn, and of those that get a label.
 const MESSAGES_MAX: usize = 40;
 const LABELS_MAX: usize = 8;
+/// The number of messages in flight above which only one from each sender is drawn.
+const TRAILS_MAX: usize = 20;
 /// The number of straight segments in an arc.
 const SEGMENTS: u8 = 20;
 
@@ -118,7 +120,7 @@ impl RowTraffic<'_> {
     }
 
     /// Draws the paths of the messages in flight and of those that were just lost. Returns the
-    /// messages in flight, for [`Self::draw_labels`].
+    /// messages in flight, for [`Self::draw_labels`]. No dot or cross covers an earlier text.
     pub fn draw_paths(&self, scene: &mut Scene) -> Vec<Flight> {
         let snapshot = self.monitor.snapshot();
         let latest = snapshot.ended_messages.iter().rev().take(MESSAGES_MAX);
@@ -133,9 +135,11 @@ impl RowTraffic<'_> {
             let share = self.loss_share(message.ends);
             route.draw(scene, share, Style::stroke(Token::Muted, 1.0).dashed());
             let at = route.point(share);
-            scene.circle(at, 7.0, Style::fill(Token::Surface));
-            lost_at(at, scene);
             let (target, rect) = (RunTarget::Message(message.id), Rect::around(at, 7.0, 7.0));
+            if is_free(scene, rect) {
+                scene.circle(at, 7.0, Style::fill(Token::Surface));
+                lost_at(at, scene);
+            }
             scene.add_hit(Hit::pointer_only(target, tr!("message lost"), rect).symbol("lost"));
         }
         let mut flights = Vec::new();
@@ -143,15 +147,21 @@ impl RowTraffic<'_> {
             .in_flight
             .iter()
             .filter(|message| self.is_shown(message.kind, message.ends, message.sent));
+        let is_crowded = shown.clone().count() > TRAILS_MAX;
         for message in shown.take(MESSAGES_MAX) {
             let Some(route) = self.route(message.ends) else { continue };
             // The progress of a message that will be lost ends at 0.5. Scale it to its cross.
             let scale =
                 if message.will_be_lost { 2.0 * self.loss_share(message.ends) } else { 1.0 };
             let share = (message.progress(snapshot.at) * scale).min(1.0);
+            if is_crowded && flights.iter().any(|it: &Flight| it.route.ends.0 == route.ends.0) {
+                continue;
+            }
             let (token, _) = pill_style(message.kind);
             route.draw(scene, share, Style::stroke(token, 1.25));
-            scene.circle(route.point(share), 3.5, Style::fill(token));
+            if is_free(scene, Rect::around(route.point(share), 3.5, 3.5)) {
+                scene.circle(route.point(share), 3.5, Style::fill(token));
+            }
             flights.push(Flight { id: message.id, kind: message.kind, route, share });
         }
         // Only the first flights get labels.

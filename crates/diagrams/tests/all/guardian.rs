@@ -133,6 +133,8 @@ fn the_card_names_the_invariant_that_the_run_has_violated() {
     figure.seek(election.and_then(|verdict| verdict.since).expect("two leaders in a term"));
     let texts = picture(&mut figure, "comparison");
     assert!(texts.contains("One leader per") && !texts.contains("Reads see every"), "{texts}");
+    // This counterexample needs no fault, and its election tests both runs.
+    assert!(!texts.contains("partition") && texts.contains("Invariant holds"), "{texts}");
 }
 
 #[test]
@@ -240,6 +242,19 @@ fn a_run_with_the_mechanism_never_acts_on_too_little_evidence() {
             let shown = attempts(&mut figure);
             let action = shown.rsplit(" | ").next().expect("an action");
             assert!(!action.contains("anyway"), "{mechanism} at {ms} ms: {shown}");
+        }
+    }
+}
+
+#[test]
+fn the_caption_follows_the_switch_in_every_example() {
+    for example in &lessons::of(ENTRY.id).examples {
+        for (before, on, start) in [("off", "on", "With "), ("on", "off", "Without ")] {
+            let mut figure = run(&format!("{}&on={before}", example.link));
+            crate::controls::apply(&mut figure, &("on", on.to_owned()));
+            let caption = figure.report().caption.expect("a caption");
+            let fits = caption.chars().count() <= crate::controls::CAUSE_MAX;
+            assert!(caption.starts_with(start) && fits, "{}: {caption}", example.id);
         }
     }
 }

@@ -314,21 +314,24 @@ fn the_control_runs_trace_confirms_its_causes() {
     for link in example_links(&ENTRY).into_iter().chain(random) {
         let separator = if link.contains('?') { '&' } else { '?' };
         let links = ["off", "on"].map(|on| format!("{link}{separator}on={on}"));
-        let figures = links.each_ref().map(|link| both_runs(link));
-        let traces = figures.each_ref().map(|figure| {
-            let mut trace = Vec::new();
-            figure.trace(&mut |event| trace.push(event.clone()));
-            trace
-        });
-        for (main, figure) in figures.iter().enumerate() {
-            for Cue { at, text, basis, .. } in figure.narration().cues {
+        for (link, other) in links.iter().zip(["on", "off"]) {
+            let main = both_runs(link);
+            let control =
+                bounded_run(&ENTRY, &crate::paired_runs::control_link(&main, &[("on", other)]));
+            let figures = [main, control];
+            let traces = figures.each_ref().map(|figure| {
+                let mut trace = Vec::new();
+                figure.trace(&mut |event| trace.push(event.clone()));
+                trace
+            });
+            for Cue { at, text, basis, .. } in figures[0].narration().cues {
                 for cause in &basis.causes {
                     let is_control = cause.field("run") == Some("control");
-                    let run = if is_control { 1 - main } else { main };
+                    let run = usize::from(is_control);
                     let claim = Claim { figure: &figures[run], trace: &traces[run], at, cause };
                     checked.extend(is_control.then_some(cause.kind.id()));
                     if confirms(&claim).or_else(|| own(&claim)) != Some(true) {
-                        problems.push(format!("{} at {at} s: {cause}: {text}", links[main]));
+                        problems.push(format!("{link} at {at} s: {cause}: {text}"));
                     }
                 }
             }

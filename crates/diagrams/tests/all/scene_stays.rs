@@ -12,6 +12,16 @@ fn moved(mut figure: Figure, moves: &[(&str, &str)]) -> Figure {
     figure
 }
 
+/// Opens the scene of `cap` with requests that wait for a second replica, so that latency matters.
+fn cap_with_quorums() -> Figure {
+    let mut figure = crate::helpers::run(
+        "cap?copies=5&pace=manual&values=ordered&clients=2&part=none&sync=0&lat=40ms&len=3s\
+         &homes=ends&ev=ic1-1@0.6,pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2",
+    );
+    figure.seek(Time::ms(1_420));
+    figure
+}
+
 fn title(figure: &Figure) -> String {
     figure.report().headline.title
 }
@@ -25,7 +35,7 @@ fn reopened(figure: &Figure) -> Figure {
 #[test]
 fn a_slower_network_stretches_the_stale_read() {
     for latency in ["60ms", "100ms", "140ms"] {
-        let figure = moved(opening("cap"), &[("lat", latency)]);
+        let figure = moved(cap_with_quorums(), &[("lat", latency)]);
         assert_eq!(title(&figure), "Not linearizable", "{latency}");
         assert_eq!(figure.report().explanation, None, "{latency}");
         let steps = figure.interventions();
@@ -40,9 +50,11 @@ fn a_slower_network_stretches_the_stale_read() {
 
 #[test]
 fn a_much_slower_network_shows_timeouts_and_its_cure_returns_the_stale_read() {
-    let mut figure = moved(opening("cap"), &[("lat", "300ms")]);
+    let mut figure = moved(cap_with_quorums(), &[("lat", "300ms")]);
     assert_eq!(title(&figure), "Not available");
-    assert_eq!(figure.report().earlier_outcome, Some(opening("cap").now()));
+    // A setting without effect moves the playhead to the moment of the undisturbed run.
+    let undisturbed = moved(cap_with_quorums(), &[("tries", "3")]);
+    assert_eq!(figure.report().earlier_outcome, Some(undisturbed.now()));
     let explanation = figure.report().explanation.expect("a cause");
     let cause = explanation.cause.replace('\u{a0}', " ");
     assert!(cause.contains("takes 600 ms, but a client waits only 400 ms"), "{cause}");
@@ -77,16 +89,16 @@ fn moving_a_slider_back_restores_the_script_and_the_playhead() {
 
 #[test]
 fn only_a_control_stretches_a_script() {
-    let script = opening("cap").link(false).ev;
-    let mut programmatic = opening("cap");
+    let script = cap_with_quorums().link(false).ev;
+    let mut programmatic = cap_with_quorums();
     programmatic.set_param("lat", "140ms").expect("a valid value");
     assert_eq!(programmatic.link(false).ev, script);
-    assert_ne!(moved(opening("cap"), &[("lat", "140ms")]).link(false).ev, script);
+    assert_ne!(moved(cap_with_quorums(), &[("lat", "140ms")]).link(false).ev, script);
 }
 
 #[test]
 fn a_readers_intervention_becomes_a_step_of_the_script() {
-    let mut figure = opening("cap");
+    let mut figure = cap_with_quorums();
     figure.apply_action(&Action::Intervene("xA".to_owned())).expect("a crash");
     let steps = moved(figure, &[("lat", "140ms")]).interventions();
     let codes: Vec<_> = steps.iter().map(|step| step.code.as_str()).collect();
@@ -128,8 +140,8 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
             assert_ne!(reopened(&figure).report().headline.tone, Tone::Holds, "{value}");
         }
     }
-    let fenced = moved(opening("evidence"), &[("check", "storage"), ("loss", "13%")]);
-    assert_eq!(title(&fenced), "Example not tested");
+    let fenced = moved(opening("evidence"), &[("check", "storage"), ("lat", "250ms")]);
+    assert_eq!(title(&fenced), "Paused before it could write");
     // A pause that is shorter than the lease is a test, which the store passes.
     let harmless = moved(opening("evidence"), &[("pause", "200ms")]);
     assert_eq!(harmless.report().headline.tone, Tone::Holds);
@@ -139,8 +151,12 @@ fn a_fault_that_prevents_the_experiment_gets_no_tick() {
 fn the_caption_narrates_the_outcome_and_not_a_later_fault() {
     for rate in ["30", "45", "60"] {
         let figure = moved(opening("guardian"), &[("crash", rate)]);
-        let narration = figure.narration();
-        assert_eq!(narration.cue_at(figure.now()).expect("a cue").name, "stale read", "{rate}");
+        let caption = figure.report().caption.expect("a caption");
+        assert_eq!(title(&figure), "Invariant violated", "{rate}");
+        assert!(
+            caption.starts_with("Without majority quorums") && !caption.contains("crash"),
+            "{rate}: {caption}"
+        );
     }
 }
 
@@ -149,7 +165,7 @@ fn the_readers_read_stays_on_every_network() {
     let mut figure = opening("latency");
     for network in ["zone", "continents", "region", "planet"] {
         figure = moved(figure, &[("net", network)]);
-        assert!(title(&figure).starts_with("Your reads take"), "{network}");
+        assert!(title(&figure).ends_with("the target"), "{network}");
     }
     assert_eq!(figure.link(true), opening("latency").link(true));
 }

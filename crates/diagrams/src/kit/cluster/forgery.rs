@@ -18,7 +18,7 @@ impl ClusterReport<'_> {
     }
 
     /// Returns the reason why the run's forgery is not tested, or `None` if it is or there is none.
-    pub(super) fn untested_forgery(&self) -> Option<&'static str> {
+    pub fn untested_forgery(&self) -> Option<&'static str> {
         match self.last_forgery() {
             None => self.has_forger.then(|| {
                 tr!("No read has had to choose between a forged value and a real one so far.")

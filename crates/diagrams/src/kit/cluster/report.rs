@@ -43,6 +43,10 @@ pub struct ClusterReport<'a> {
     pub(super) has_key_owners: bool,
     /// The time that a client waits for a response before it retries or gives up.
     pub(super) timeout: Time,
+    /// The delays of the links.
+    pub(super) network: &'a sim::Network,
+    /// The end of the run.
+    pub(super) end: Time,
     /// The record of the run.
     pub record: &'a Record,
     /// The results of checking the history.
@@ -51,7 +55,7 @@ pub struct ClusterReport<'a> {
     pub now: Time,
 }
 
-impl ClusterReport<'_> {
+impl<'a> ClusterReport<'a> {
     /// Returns a client's home replica.
     pub fn home(&self, client: NodeId) -> NodeId {
         self.homes[client.index()]
@@ -158,7 +162,7 @@ impl ClusterReport<'_> {
     }
 
     /// Returns all client operations of the run, in order of invocation.
-    pub fn operations(&self) -> &[ClientOperation] {
+    pub fn operations(&self) -> &'a [ClientOperation] {
         self.analysis.operations()
     }
 

@@ -1,0 +1,328 @@
+//! The result of a run without or with the mechanism, and its wordings.
+
+use super::cards::MECHANISM;
+use super::diagram::Guardian;
+use super::pair::Pair;
+use super::params::{Guard, Params};
+use super::target::GuardianTarget;
+use super::{cause, chain, violation};
+use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFinding};
+use crate::kit::parts::client::latest_operation;
+use figure::run::Run as _;
+use figure::{
+    Cause, Explanation, Headline, Outcome, Reason, Tone, Verdict, VerdictStatus, sentences,
+};
+use i18n::{tr, translate};
+use machine::Time;
+use protocols::store::client::Op;
+use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
+use scene::number;
+use std::cell::{RefCell, RefMut};
+
+/// Returns the verdict that shows whether the mechanism was needed. A store that does not promise
+/// linearizability has one invariant for this. Any other store is judged by linearizability, unless
+/// it has violated only an invariant.
+pub fn invariant_verdict(guard: Guard, report: &ClusterReport<'_>) -> Verdict {
+    let relevant = report.invariants().find(|verdict| match guard.invariant_id() {
+        Some(id) => verdict.id == id,
+        None => verdict.status == VerdictStatus::Violated && !report.violates_linearizability(),
+    });
+    let verdict = relevant.unwrap_or_else(|| report.linearizability());
+    // Linearizability is `waiting` until the clients test it. Elections alone test three of the
+    // mechanisms, so these use one of Raft's invariants until then.
+    let invariant = match guard {
+        Guard::Vote if verdict.waiting => ELECTION_SAFETY.id,
+        Guard::OwnTerm | Guard::Membership if verdict.waiting => LEADER_COMPLETENESS.id,
+        // The rejection of an old token tests fencing, even if no read has returned a value.
+        Guard::Fencing if verdict.waiting && !report.evidence().refused.is_empty() => {
+            let explanation =
+                tr!("The storage has rejected a request with an old token.").to_owned();
+            return Verdict { waiting: false, explanation, ..verdict };
+        }
+        _ => return verdict,
+    };
+    report.invariants().find(|candidate| candidate.id == invariant).unwrap_or(verdict)
+}
+
+/// The result of one run up to some time.
+#[derive(Clone, Copy)]
+pub enum Finding<'a> {
+    /// The run violated the invariant at this time.
+    Violated(Time),
+    /// The run has been tested, and has kept the invariant. It has its last failed request, if any.
+    Holds(Option<&'a ClientOperation>),
+    /// No read has tested the invariant, and this read has failed.
+    Unanswered(&'a ClientOperation),
+    /// Nothing has tested the invariant yet.
+    Untested,
+}
+
+impl<'a> Finding<'a> {
+    /// Returns the finding and the verdict behind it. `other` is the verdict of the paired run.
+    pub fn of(
+        guard: Guard,
+        report: &ClusterReport<'a>,
+        other: &dyn Fn() -> Option<Verdict>,
+    ) -> (Self, Verdict) {
+        let mut verdict = invariant_verdict(guard, report);
+        // Faults that break an invariant of the other run have tested it in this run too.
+        if verdict.waiting
+            && guard.invariant_id().is_none()
+            && let Some(broken) = other().filter(|it| it.status == VerdictStatus::Violated)
+            && let Some(own) = report.invariants().find(|it| it.id == broken.id)
+        {
+            verdict = Verdict { waiting: false, ..own };
+        }
+        let has_failed = |it: &&ClientOperation| {
+            it.ended_by(report.now).is_some() && !it.answered_by(report.now)
+        };
+        let mut failed = report.operations().iter().rev().filter(has_failed);
+        let finding = match verdict.status {
+            VerdictStatus::Violated => Self::Violated(verdict.since.unwrap_or(report.now)),
+            VerdictStatus::Holds if !verdict.waiting => Self::Holds(failed.next()),
+            VerdictStatus::Holds if verdict.id == "linearizable" => failed
+                .find(|it| matches!(it.op, Op::Read(_)))
+                .map_or(Self::Untested, Self::Unanswered),
+            _ => Self::Untested,
+        };
+        (finding, verdict)
+    }
+}
+
+/// Returns the time at which both panels show the result of the whole `main` run.
+pub fn moment(params: &Params, mut main: ClusterReport<'_>, pair: &mut Pair) -> Time {
+    main.now = params.length;
+    let own = invariant_verdict(params.guard, &main);
+    if params.clients.pace != Pace::Manual {
+        // PBFT's decisions stay in the picture, and the run with the mechanism makes them later.
+        return own.since.filter(|_| params.guard != Guard::Pbft).unwrap_or(params.length);
+    }
+    pair.control.catch_up(params.length);
+    let other = pair.control.report(params.length);
+    let verdict = if own.since.is_some() { own } else { invariant_verdict(params.guard, &other) };
+    let last_start = match verdict.since {
+        // A later request would replace the wrong read in its client's box.
+        Some(at) if verdict.id == "linearizable" => at,
+        // A later election would replace the wrong leader.
+        Some(at) if params.guard.invariant_id().is_none() => return at,
+        _ => Time::MAX,
+    };
+    let requests = main.operations().iter().chain(other.operations());
+    let ends =
+        requests.filter(|it| it.invoked <= last_start).map(|it| it.ended.unwrap_or(params.length));
+    ends.max().max(verdict.since).unwrap_or(params.length)
+}
+
+/// The finding of the main run, with the data that its wordings need.
+pub struct MainFinding<'a> {
+    at: ClusterAt<'a, Guardian>,
+    pair: &'a RefCell<Option<Pair>>,
+    finding: Finding<'a>,
+    verdict: Verdict,
+}
+
+impl<'a> MainFinding<'a> {
+    /// Decides the result of the main run.
+    pub fn new(at: ClusterAt<'a, Guardian>, pair: &'a RefCell<Option<Pair>>) -> Self {
+        let (params, now) = (at.params, at.report.now);
+        let (finding, verdict) = Finding::of(params.guard, &at.report, &|| {
+            let mut pair = Pair::cached(pair, params, at.run.inputs());
+            pair.control.catch_up(now);
+            Some(invariant_verdict(params.guard, &pair.control.report(now)))
+        });
+        Self { at, pair, finding, verdict }
+    }
+
+    fn pair(&self) -> RefMut<'a, Pair> {
+        Pair::cached(self.pair, self.at.params, self.at.run.inputs())
+    }
+
+    /// Returns the recorded action behind the violation.
+    fn cause(&self) -> Option<Cause> {
+        Some(cause::find(self.at.params, &self.at.report, &self.pair())?.cause)
+    }
+
+    /// Returns a sentence about a failed request.
+    fn failure(&self, request: &ClientOperation) -> String {
+        let client = self.at.report.name(request.id.client);
+        match request.op {
+            Op::Read(_) => tr!("{client}'s read failed."),
+            Op::Write(..) => tr!("{client}'s write failed."),
+        }
+    }
+
+    fn violation_caption(&self) -> String {
+        let (params, report) = (self.at.params, &self.at.report);
+        let mechanism = params.guard.label();
+        let violation = if violation::is_split(&self.verdict) {
+            tr!("one term had two leaders")
+        } else {
+            violation::describe(&self.verdict, report)
+        };
+        let event = if params.on {
+            tr!("Even with {mechanism}, {violation}.")
+        } else {
+            tr!("Without {mechanism}, {violation}.")
+        };
+        let of_read =
+            || report.cause(report.operations().iter().find(|it| it.ended == self.verdict.since)?);
+        match self.cause() {
+            Some(cause) => sentences(&event, &cause.sentence),
+            None if violation::is_in_logs(&self.verdict) => {
+                sentences(&event, tr!("Not every log entry sets x, so a replica can look empty."))
+            }
+            None => sentences(&event, &of_read().map(|it| it.sentence).unwrap_or_default()),
+        }
+    }
+}
+
+impl Outcome for MainFinding<'_> {
+    fn headline(&self) -> Headline {
+        let (params, report, verdict) = (self.at.params, &self.at.report, &self.verdict);
+        let (mechanism, on) = (params.guard.label(), params.on);
+        let at = number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
+        let (tone, title) = match self.finding {
+            Finding::Violated(_) => (Tone::Violated, tr!("Invariant violated")),
+            Finding::Holds(_) => (Tone::Holds, tr!("Invariant holds so far")),
+            Finding::Unanswered(_) => (Tone::Measured, tr!("No read succeeded")),
+            Finding::Untested => (Tone::Waiting, tr!("Not tested yet")),
+        };
+        let sentence = match self.finding {
+            Finding::Violated(_) if verdict.id == "linearizable" => {
+                StoreFinding::of(report).headline(report).sentence
+            }
+            Finding::Violated(_) if on => {
+                tr!("With {mechanism}, the run violated the invariant at {at} s.")
+            }
+            Finding::Violated(_) => {
+                tr!("Without {mechanism}, the run violated the invariant at {at} s.")
+            }
+            Finding::Holds(_) if on => {
+                tr!("With {mechanism}, no violation has occurred in {at} s.")
+            }
+            Finding::Holds(_) => tr!("Without {mechanism}, no violation has occurred in {at} s."),
+            Finding::Unanswered(read) => sentences(
+                &self.failure(read),
+                tr!("Only a read that returns a value can test the invariant."),
+            ),
+            Finding::Untested if on => tr!("With {mechanism}, the run has no result after {at} s."),
+            Finding::Untested => tr!("Without {mechanism}, the run has no result after {at} s."),
+        };
+        let listed = super::diagram::verdicts(params.guard, report);
+        let verdict = match listed.iter().find(|listed| listed.id == verdict.id) {
+            // Raft's log invariants are listed as one verdict while all of them hold.
+            None => Some("log-safety"),
+            // No listed verdict covers the rejection of an old token.
+            Some(listed) => (!listed.waiting || verdict.waiting).then_some(verdict.id),
+        };
+        report.unless_forgery_untested(Headline { verdict, ..Headline::new(tone, title, sentence) })
+    }
+
+    fn moment(&self) -> Option<Time> {
+        Some(moment(self.at.params, self.at.report, &mut self.pair()))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let (params, report) = (self.at.params, &self.at.report);
+        let mechanism = translate(chain::of(params.guard).mechanism);
+        let targets = [GuardianTarget::verdict(params.on), GuardianTarget::Chain(MECHANISM)];
+        let reason =
+            |kind, text: &str| Reason::new(kind, text, targets.clone().map(Into::into).into());
+        Some(match self.finding {
+            Finding::Violated(at) => {
+                let cause = self.cause();
+                if self.verdict.id == "linearizable"
+                    && let Some(reason) = StoreFinding::of(report).reason(report)
+                {
+                    return Some(reason.because(cause));
+                }
+                let text = tr!(
+                    "The run violated an invariant at {at}: {violation}.",
+                    at = number::duration(at.as_us()),
+                    violation = violation::describe(&self.verdict, report),
+                );
+                // Naming the missing mechanism blames it, which needs a recorded action.
+                let is_to_blame = cause.as_ref().is_some_and(|it| !it.basis.events.is_empty());
+                let mut reason = reason("violation", &text).because(cause);
+                if is_to_blame && !params.on {
+                    let lack = tr!("The run lacks this mechanism: {mechanism}");
+                    reason.text = sentences(&reason.text, &lack);
+                }
+                reason
+            }
+            Finding::Untested => return None,
+            Finding::Holds(_) if report.untested_forgery().is_some() => return None,
+            Finding::Holds(_) if params.on => reason(
+                "holds-with-mechanism",
+                &tr!("The run has kept the invariant so far. It has this mechanism: {mechanism}"),
+            ),
+            Finding::Holds(_) => reason(
+                "holds-without-mechanism",
+                tr!(
+                    "The run lacks the mechanism, but has kept the invariant so far. It breaks only \
+                     if the threat occurs at the wrong moment."
+                ),
+            ),
+            Finding::Unanswered(read) => {
+                reason("unanswered", &self.failure(read)).because(report.cause(read))
+            }
+        })
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let ClusterAt { params, run, report } = &self.at;
+        match self.finding {
+            Finding::Violated(_) => None,
+            // With the mechanism, the invariant would hold without the failed request too.
+            Finding::Holds(_) if params.on => report.explain_outranked_forgery(),
+            _ => explain_failures(*params, run, report)
+                .or_else(|| report.explain_outranked_forgery()),
+        }
+    }
+
+    fn caption(&self) -> String {
+        let (params, report) = (self.at.params, &self.at.report);
+        let (mechanism, rule) =
+            (params.guard.label(), translate(chain::of(params.guard).mechanism));
+        let is_other_read_wrong = || {
+            let control = &mut self.pair().control;
+            control.catch_up(report.now);
+            control.report(report.now).violates_linearizability()
+        };
+        match self.finding {
+            Finding::Violated(_) => self.violation_caption(),
+            Finding::Holds(failed) if report.untested_forgery().is_none() => {
+                // A client's box shows only its latest request.
+                let latest = |it: &ClientOperation| {
+                    latest_operation(report.operations(), it.id.client, report.now).map(|it| it.id)
+                };
+                let failed = failed.filter(|it| latest(it) == Some(it.id));
+                let failure = failed.map(|it| self.failure(it)).unwrap_or_default();
+                let text = if params.on {
+                    sentences(&tr!("With {mechanism}, the invariant holds."), rule)
+                } else {
+                    tr!(
+                        "Without {mechanism}, nothing guards the invariant, but this run has not violated it."
+                    )
+                };
+                sentences(&text, &failure)
+            }
+            _ => match self.explanation() {
+                Some(explanation) => explanation.cause,
+                None if params.on
+                    && self.verdict.id == "linearizable"
+                    && self.verdict.waiting
+                    && is_other_read_wrong() =>
+                {
+                    sentences(
+                        &tr!("With {mechanism}, the read returns no value instead of a wrong one."),
+                        rule,
+                    )
+                }
+                None => self.headline().sentence,
+            },
+        }
+    }
+}

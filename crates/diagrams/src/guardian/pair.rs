@@ -1,0 +1,82 @@
+//! The main run's companion: the control run, in which the mechanism is toggled.
+
+use super::bisection::Bisection;
+use super::config::{Store, cluster_config};
+use super::evidence::Attempts;
+use super::params::Params;
+use super::target::GuardianTarget;
+use crate::kit::cluster::ControlRun;
+use figure::run::Run as _;
+use scene::Hit;
+use sim::Input;
+use std::cell::{OnceCell, RefCell, RefMut};
+
+/// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
+/// its radio button and the links of the chain keep their own targets.
+pub fn retarget(hits: &mut [Hit]) {
+    use GuardianTarget::{Chain, InControlRun, Switch, VerdictWith, VerdictWithout};
+    for hit in hits {
+        if !matches!(hit.target.decode(), Some(VerdictWith | VerdictWithout | Switch | Chain(_))) {
+            hit.target = InControlRun(std::mem::take(&mut hit.target)).into();
+        }
+    }
+}
+
+/// The control run, with the evidence of both runs.
+pub struct Pair {
+    /// The control run.
+    pub control: ControlRun<Store>,
+    /// True once a picture or the auxiliary work has used the control run, which is then narrated.
+    pub is_narrated: bool,
+    /// The search for the step that the mechanism would have prevented in the run that lacks it.
+    pub bisection: Bisection,
+    main_params: Params,
+    /// The parameters and interventions of the runs without and with the mechanism.
+    scenarios: [(Params, Vec<Input>); 2],
+    attempts: [OnceCell<Attempts>; 2],
+}
+
+impl Pair {
+    /// Returns the pair of a main run from `cache`, where it replaces an outdated one.
+    pub fn cached<'a>(
+        cache: &'a RefCell<Option<Self>>,
+        params: &Params,
+        inputs: &[Input],
+    ) -> RefMut<'a, Self> {
+        RefMut::map(cache.borrow_mut(), |cached| {
+            cached.take_if(|old| old.main_params != *params || !old.control.is_for(inputs));
+            cached.get_or_insert_with(|| Self::new(params, inputs))
+        })
+    }
+
+    fn new(params: &Params, inputs: &[Input]) -> Self {
+        let events = sim::Limits::default().events;
+        let main = cluster_config(params).run(inputs.to_vec(), events);
+        let mut toggled = Params { on: !params.on, ..params.clone() };
+        let control = ControlRun::new(main.setup(), cluster_config(&toggled), events);
+        toggled.faults = control.faults.clone();
+        let (main, other) =
+            ((params.clone(), inputs.to_vec()), (toggled, control.run.inputs().to_vec()));
+        Self {
+            control,
+            is_narrated: false,
+            bisection: Bisection::default(),
+            main_params: params.clone(),
+            scenarios: if params.on { [other, main] } else { [main, other] },
+            attempts: Default::default(),
+        }
+    }
+
+    /// Advances the control run, and then the bisection. Returns true while work remains.
+    pub fn work(&mut self, events: u32) -> bool {
+        let (params, inputs) = &self.scenarios[0];
+        self.is_narrated = true;
+        self.control.work(events) || self.bisection.work(params, inputs)
+    }
+
+    /// Returns the attempts of the run in which the mechanism is `on`, replayed on first use.
+    pub fn attempts(&self, on: bool) -> &Attempts {
+        let (params, inputs) = &self.scenarios[usize::from(on)];
+        self.attempts[usize::from(on)].get_or_init(|| Attempts::of(params, inputs))
+    }
+}
