@@ -7,6 +7,7 @@
 //!
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - `finding` decides the result.
 //! - `params` declares the parameters.
 //! - `measure` defines the median read, for the result and for the sliders' curves.
 //! - `costs` measures every way of reading and writing, and checks its guarantee.
@@ -23,8 +24,8 @@ mod bars;
 mod costs;
 mod curve;
 mod diagram;
+mod finding;
 mod guarantee;
-mod headline;
 mod journey;
 mod measure;
 mod names;
@@ -59,6 +60,8 @@ pub static ENTRY: Entry = Entry {
                click a region."
     ),
     charted: Some("scale"),
+    page_has_chart: false,
+    pictured: &["level"],
     controls: &["level", "sla", "net", "scale", "loss", "crash"],
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,

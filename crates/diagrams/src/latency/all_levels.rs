@@ -90,12 +90,18 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     });
     let footer = if params.values.latency_target().is_some() { FOOTER_HEIGHT } else { 4.0 };
     let inner = area.inset(if narrow { 10.0 } else { 16.0 }, 2.0);
-    let [header, body, _] = inner.rows([Fixed(48.0), Share(1.0), Fixed(footer)], 0.0);
+    let [header, body, _] = inner.rows([Fixed(24.0), Share(1.0), Fixed(footer)], 0.0);
     let [texts, tracks] = body.columns([Share(if narrow { 1.15 } else { 1.9 }), Share(1.0)], 10.0);
     let has_prediction = rows.iter().flatten().any(|bar| bar.source == Source::Formula);
-    let median = tr!("Median from {region}", region = params.texts.sites().own_region_name());
-    let wordings =
-        if has_prediction { [tr!("~ marks a prediction"), ""] } else { [&*median, tr!("Median")] };
+    let median = tr!(
+        "Median from {region}, without faults",
+        region = params.texts.sites().own_region_name()
+    );
+    let wordings = if has_prediction {
+        [tr!("~ marks a prediction"), ""]
+    } else {
+        [&*median, tr!("Without faults")]
+    };
     draw_header(header, [(texts, &[tr!("The request waits for")]), (tracks, &wordings)], scene);
     let scale = Scale::new(tracks, &rows.each_ref().map(|bars| bars[0]), params);
     let lists = rows.each_ref().map(|bars| match narrow {
@@ -145,21 +151,11 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     scale
 }
 
-/// Draws the headline, and below it the heading of each column.
-fn draw_header(area: Rect, columns: [(Rect, &[&str]); 2], scene: &mut Scene) {
-    let (headline, line) = area.split_top(28.0);
-    let wordings = [
-        tr!("A request is only as fast as the replicas that it waits for"),
-        tr!("The wait depends on who must answer"),
-    ];
-    let size = if area.is_narrow() { 16.0 } else { 17.0 };
-    scene.fit_text(headline, &wordings, TextStyle::new(size).bold());
+/// Draws the heading of each column.
+fn draw_header(line: Rect, columns: [(Rect, &[&str]); 2], scene: &mut Scene) {
+    let style = TextStyle::new(13.0).muted();
     for (column, heading) in columns {
-        scene.fit_text(
-            Rect { y: line.y, h: line.h, ..column },
-            heading,
-            TextStyle::new(13.0).muted(),
-        );
+        scene.fit_text(Rect { y: line.y, h: line.h, ..column }, heading, style);
     }
 }
 

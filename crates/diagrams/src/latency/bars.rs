@@ -7,7 +7,6 @@ use super::costs::{Costs, Strategy};
 use super::names;
 use super::params::{ConsistencyLevel, Params};
 use super::target::LatencyTarget;
-use crate::kit::parts::label::try_fit;
 use crate::kit::parts::pill::pill;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::text::attributes;
@@ -62,8 +61,12 @@ pub enum Source {
     Auxiliary,
     /// The run on screen.
     Shown,
-    /// Most reads in the run on screen failed, so the level has no latency.
+    /// A control run, which has the faults of the run on screen.
+    Control,
+    /// Most reads failed, so the level has no latency.
     Failed,
+    /// The level has no result under the faults of the run on screen.
+    Pending,
 }
 
 /// The latency of one strategy.
@@ -104,6 +107,14 @@ impl Bar {
             Source::Formula => ("predicted", tr!("predicted from the round-trip times")),
             Source::Auxiliary => ("measured", tr!("measured in a run without faults")),
             Source::Shown => ("measured", tr!("measured in this run")),
+            Source::Control => ("measured", tr!("measured under the same faults")),
+            Source::Pending => {
+                return Hit::new(
+                    target,
+                    tr!("{label}: {value}", label = name, value = tr!("No result yet")),
+                    rect,
+                );
+            }
             Source::Failed => {
                 return Hit::new(target, tr!("{name}: most reads failed in this run"), rect);
             }
@@ -162,9 +173,12 @@ impl Scale {
     /// else by the line at the time `light`.
     pub fn draw(&self, bar: &Bar, cell: Rect, light: Option<Time>, scene: &mut Scene) {
         let (start, text) = (Point::new(self.area.x, cell.center().y), TextStyle::new(13.0).bold());
-        if bar.source == Source::Failed {
-            let room = Rect { y: cell.y, h: cell.h, ..self.area };
-            scene.fit_text(room, &[tr!("Most reads fail")], text.token(Token::Red));
+        if let Source::Failed | Source::Pending = bar.source {
+            let (label, token) = match bar.source {
+                Source::Failed => (tr!("failed"), Token::Red),
+                _ => (tr!("No result yet"), Token::Muted),
+            };
+            scene.fit_text(Rect { y: cell.y, h: cell.h, ..self.area }, &[label], text.token(token));
             return;
         }
         let is_fast_enough = self.target.is_some_and(|target| bar.latency <= target);
@@ -193,7 +207,7 @@ impl Scale {
         scene.text_middle(Point { x, ..start }, value, text);
     }
 
-    /// Labels the target's line below the last row, and the two sides of the line if there is room.
+    /// Labels the target's line below the last row.
     pub fn label_target(&self, column: Rect, scene: &mut Scene) {
         let Some(target) = self.target else { return };
         let (x, footer) =
@@ -205,9 +219,6 @@ impl Scale {
         let Some(rect) = pill(scene, at, &text, Token::Ink, false) else {
             return scene.report_dropped(&[&text]);
         };
-        let style = TextStyle::new(13.0).muted();
-        try_fit(scene, footer, at.offset(-reach - GAP, 0.0), &[tr!("fast enough")], style.end());
-        try_fit(scene, scene.bounds(), at.offset(reach + GAP, 0.0), &[tr!("too slow")], style);
         let hit = Hit::pointer_only(
             LatencyTarget::Target,
             tr!("The latency target. Drag it to change it."),

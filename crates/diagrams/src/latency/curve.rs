@@ -6,6 +6,7 @@
 
 use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
+use super::journey::Trace;
 use super::measure::Median;
 use super::names;
 use super::params::{ConsistencyLevel, Params};
@@ -14,13 +15,13 @@ use super::target::LatencyTarget;
 use i18n::tr;
 
 use ConsistencyLevel as L;
-use machine::Time;
+use machine::{Ratio, Time};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
 /// The levels that share each row. A row shows the selected level, or else its first.
-const ROWS: [&[ConsistencyLevel]; 5] = [
+pub const ROWS: [&[ConsistencyLevel]; 5] = [
     &[L::Eventual],
     &[L::Causal, L::MonotonicReads, L::ReadYourWrites, L::Prefix, L::Snapshot, L::Sequential],
     &[L::Bounded],
@@ -55,8 +56,8 @@ pub struct Curve<'a> {
     pub race: Option<&'a Race>,
     /// The time of the playhead.
     pub now: Time,
-    /// True if the main run has faults, which the runs of the other levels lack.
-    pub has_faults: bool,
+    /// The control run of each other row, if the main run has faults.
+    pub rows: &'a [(ConsistencyLevel, Trace)],
 }
 
 impl Curve<'_> {
@@ -72,8 +73,8 @@ impl Curve<'_> {
         let [header, body, footer] =
             inner.rows([Fixed(22.0), Share(1.0), Fixed(FOOTER_HEIGHT)], 0.0);
         let [names_width, notes_width] = match narrow {
-            true => [134.0, 0.0],
-            false => [if scene.print { 186.0 } else { 208.0 }, 228.0],
+            true => [146.0, 0.0],
+            false => [if scene.print { 186.0 } else { 208.0 }, 120.0],
         };
         let [names, notes, tracks] =
             body.columns([Fixed(names_width), Fixed(notes_width), Share(1.0)], 8.0);
@@ -82,7 +83,7 @@ impl Curve<'_> {
             |row: &&[L]| if row.contains(&settings.level) { settings.level } else { row[0] };
         let levels: Vec<L> = rows.iter().map(shown).collect();
         let bars: Vec<Bar> = levels.iter().map(|level| self.bar(*level)).collect();
-        self.draw_header(&bars, header, [names, notes, tracks], scene);
+        self.draw_header(&bars, header, tracks, scene);
         let scale = Scale::new(tracks, &bars, self.params);
         let light = self.params.texts.sites().light_round_trip();
         let light = light.filter(|it| *it > Time::ZERO && settings.latency_target().is_none());
@@ -90,8 +91,8 @@ impl Curve<'_> {
             let [cell, name, note] = [body, names, notes].map(|it| it.row(index, bars.len(), 0.0));
             self.draw_texts(level, name, note, scene);
             let asks_leader = matches!(level, L::Primary | L::Lease | L::ReadIndex | L::Log);
-            // Faults affect only the chosen level's bar, and can move its leader to another region.
-            let may_have_moved = level == settings.level && settings.has_random_faults();
+            // Faults can move the leader to another region.
+            let may_have_moved = settings.has_random_faults();
             scale.draw(bar, cell, light.filter(|_| asks_leader && !may_have_moved), scene);
             scene.add_hit(bar.hit(self.params, cell));
         }
@@ -111,7 +112,7 @@ impl Curve<'_> {
         scene: &mut Scene,
     ) {
         let (is_selected, has_own_column) = (level == self.params.values.level, note.w > 0.0);
-        if !scene.print && has_own_column {
+        if !scene.print {
             let button = Point::new(name.x + 6.0, name.center().y);
             scene.circle(button, 5.5, Style::stroke(Token::Muted, 1.25));
             if is_selected {
@@ -127,45 +128,42 @@ impl Curve<'_> {
         let line = |room: Rect| room.centered(room.w, 15.0);
         scene.fit_text(line(name), &[names::title(level), short], style);
         let explanations = names::explanations(Strategy::Read(level));
-        scene.fit_text(line(note), &explanations[usize::from(!has_own_column)..], NOTE);
+        scene.fit_text(line(note), &explanations[1..], NOTE);
     }
 
-    /// Draws the headings of the `columns`, or a caveat about the bars.
-    fn draw_header(&self, bars: &[Bar], area: Rect, columns: [Rect; 3], scene: &mut Scene) {
+    /// Draws the heading of the bars, which start at the left edge of `tracks`.
+    fn draw_header(&self, bars: &[Bar], area: Rect, tracks: Rect, scene: &mut Scene) {
         let [left, right] = [area.x, area.right()].map(|x| Point::new(x, area.bottom() - 1.0));
         scene.line(left, right, Style::stroke(Token::Line, 1.0));
-        if self.has_faults {
-            scene.fit_text(area, &[tr!("Median read (faults in the bold row only)")], NOTE);
-        } else if bars.iter().any(|bar| bar.source == Source::Formula) {
-            scene.fit_text(area, &[tr!("Median read (~ marks a prediction)")], NOTE);
+        let heading = if bars.iter().any(|bar| bar.source == Source::Formula) {
+            tr!("~ marks a prediction")
+        } else if self.rows.is_empty() {
+            tr!("Median wait")
+        } else if self.params.values.network.loss > Ratio::ZERO {
+            tr!("Wait; losses differ by row")
         } else {
-            let wait = tr!(
-                "Median wait in {region}",
-                region = self.params.texts.sites().own_region_name()
-            );
-            let headings = [
-                [tr!("Consistency level"), ""],
-                [tr!("Guarantee"), ""],
-                [&*wait, tr!("Median wait")],
-            ];
-            for (column, heading) in columns.iter().zip(headings).filter(|(it, _)| it.w > 0.0) {
-                scene.fit_text(Rect { y: area.y, h: area.h, ..*column }, &heading, NOTE);
-            }
-        }
+            tr!("Median wait, with faults")
+        };
+        scene.fit_text(
+            Rect { y: area.y, h: area.h, ..tracks },
+            &[heading, tr!("Median wait")],
+            NOTE,
+        );
     }
 
     /// Returns a level's bar. The run on screen measures the selected level.
     fn bar(&self, level: ConsistencyLevel) -> Bar {
         let (strategy, settings) = (Strategy::Read(level), &self.params.values);
-        let is_selected = level == settings.level;
         let measured = |latency, source| Bar { strategy, latency, source, elapsed: None };
-        let bar = match self.median.filter(|_| is_selected) {
-            Some(Median::Answered(median)) => measured(median, Source::Shown),
+        let (median, source) = match self.rows.iter().find(|(own, _)| *own == level) {
+            Some((_, trace)) => (Median::of_trace(trace, self.now), Source::Control),
+            None => (self.median.filter(|_| level == settings.level), Source::Shown),
+        };
+        let bar = match median {
+            Some(Median::Answered(median)) => measured(median, source),
             Some(Median::Failed) => measured(Time::ZERO, Source::Failed),
-            // The title promises faults in the selected row, and auxiliary runs have none.
-            None if is_selected && settings.has_random_faults() => {
-                Bar::predicted(strategy, self.params)
-            }
+            // Auxiliary runs and predictions have no faults.
+            None if !self.rows.is_empty() => measured(Time::ZERO, Source::Pending),
             None => Bar::of(strategy, self.params, self.costs),
         };
         let mut racers = self.race.into_iter().flat_map(|race| &race.reads);

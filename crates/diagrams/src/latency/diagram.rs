@@ -7,12 +7,13 @@
 use super::bars::Scale;
 use super::costs::{Costs, Strategy};
 use super::curve::Curve;
+use super::finding::Reads;
 use super::measure::{self, Median};
 use super::params::{AckPolicy, ConsistencyLevel, LOCAL_WRITES, Params, Settings};
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
-use super::{ENTRY, ViewId, all_levels, guarantee, narration, reason, replay, text_alternative};
+use super::{ENTRY, ViewId, all_levels, guarantee, narration, replay, text_alternative};
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{
     ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
@@ -28,8 +29,7 @@ use figure::diagram::Preserved;
 use figure::metric::us;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, TextAlternative,
-    Verdict, VerdictStatus,
+    Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
 };
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio, Time};
@@ -210,15 +210,6 @@ impl ClusterDiagram for Latency {
         params.values.uncertainty = shown.values.uncertainty;
     }
 
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        measure::explanation(params, run, report)
-    }
-
     fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
         // The clock uncertainty affects only an auxiliary run, and the target only the picture.
         let mut reverted = after.clone();
@@ -235,24 +226,6 @@ impl ClusterDiagram for Latency {
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let (params, run) = (at.params, at.run);
         narration::narrate(params, run, &at.report, &self.races.get(params, run).races)
-    }
-
-    fn reason_from_run(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-        _: &Headline,
-    ) -> Option<Reason> {
-        let sites = params.texts.sites();
-        let median = median_read(sites, report)?;
-        let is_median = |read: &&ClientOperation| {
-            read.answered_by(report.now) && read.ended == Some(read.invoked + median)
-        };
-        let read = own_reads(sites, report).find(is_median)?;
-        let traced = self.races.get(params, run);
-        let journey = traced.reads.iter().find(|journey| journey.id == read.id);
-        Some(reason::reason(params, report, median, journey))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -276,10 +249,7 @@ impl ClusterDiagram for Latency {
                 let race = traced.races.iter().rfind(|race| race.start() <= now);
                 let (map_area, chart) = area.split_top((area.h - Curve::height(area)).max(0.0));
                 let median = Median::of(params.texts.sites(), &report);
-                let has_faults = params.values.has_random_faults()
-                    || report.was_partitioned()
-                    || report.has_crash_or_pause();
-                let curve = Curve { params, costs, median, race, now, has_faults };
+                let curve = Curve { params, costs, median, race, now, rows: &traced.rows };
                 self.scale = Some(curve.draw(chart, scene));
                 let newest = newest_value(report.operations(), now);
                 Track { params, run, monitor, map: &self.map, race, newest }.draw(map_area, scene);
@@ -306,14 +276,8 @@ impl ClusterDiagram for Latency {
         Some(Action::Set(format!("sla={milliseconds}ms")))
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        verdicts: &[Verdict],
-        _: &[Metric],
-    ) -> Headline {
-        super::headline::headline(params, report, verdicts)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(Reads::new(at, &self.races))
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {

@@ -12,7 +12,7 @@ use protocols::store::{levels, raft, register};
 use sim::{Observer, SimEvent, World};
 
 /// The largest number of events that are traced. Later reads have no journey.
-const EVENTS_MAX: u32 = 40_000;
+pub const EVENTS_MAX: u64 = 40_000;
 
 /// One message of a journey.
 #[derive(Clone)]
@@ -56,13 +56,11 @@ pub struct Journey {
     pub is_timed_out: bool,
     /// True if a later write than that of `value` had finished before the read began.
     pub is_stale: bool,
-    /// The number of crashes and changes of connectivity before the read ended.
-    pub faults: usize,
-    /// The number of those faults that preceded the request.
-    pub earlier_faults: usize,
     /// The messages that the response waited for, in time order. Without a response, they are the
     /// messages that carried the request.
     pub hops: Vec<Hop>,
+    /// The lost messages of earlier attempts.
+    pub lost: Vec<Hop>,
 }
 
 impl Journey {
@@ -116,22 +114,44 @@ impl Journey {
     pub fn starting_at(&self, start: Time) -> Self {
         let moved = |time: Time| start + (time - self.invoked);
         let hop = |hop: &Hop| Hop { sent: moved(hop.sent), ended: moved(hop.ended), ..hop.clone() };
-        let hops = self.hops.iter().map(hop).collect();
-        Self { invoked: start, ended: moved(self.ended), hops, ..*self }
+        let [hops, lost] = [&self.hops, &self.lost].map(|hops| hops.iter().map(hop).collect());
+        Self { invoked: start, ended: moved(self.ended), hops, lost, ..*self }
     }
 }
 
-/// Simulates `run` again until `end`, and returns the reads of `client` in time order.
-pub fn trace(run: &Run<Store>, client: NodeId, end: Time) -> Vec<Journey> {
-    let mut tracer = Tracer { client: Some(client), ..Tracer::default() };
-    let observer: &mut dyn Observer<Cluster<Store>> = &mut tracer;
-    let mut world = World::new(run.setup(), observer);
-    for _ in 0..EVENTS_MAX {
-        if !world.next(run.setup(), end, observer) {
-            break;
-        }
+/// The traced part of a run.
+#[derive(Default)]
+pub struct Trace {
+    /// The finished reads of one client, in time order.
+    pub reads: Vec<Journey>,
+    /// The times at which a crash, a pause or a partition began or ended.
+    faults: Vec<Time>,
+    /// The time at which the trace ends.
+    pub end: Time,
+}
+
+impl Trace {
+    /// Simulates `run` again, and traces the reads of `client`.
+    pub fn of(run: &Run<Store>, client: NodeId) -> Self {
+        let mut tracer = Tracer { client: Some(client), ..Tracer::default() };
+        let observer: &mut dyn Observer<Cluster<Store>> = &mut tracer;
+        let mut world = World::new(run.setup(), observer);
+        while world.events() < EVENTS_MAX && world.next(run.setup(), run.end(), observer) {}
+        Self { end: world.now(), ..tracer.trace }
     }
-    tracer.journeys
+
+    /// Counts the faults that had begun or ended by the time `at`.
+    pub fn faults_by(&self, at: Time) -> usize {
+        self.faults.partition_point(|fault| *fault <= at)
+    }
+
+    /// Returns true if each message of a read would face the same faults if it began at `start`.
+    pub fn can_move(&self, read: &Journey, start: Time) -> bool {
+        let stays = |at: Time| self.faults_by(at) == self.faults_by(start + (at - read.invoked));
+        stays(read.invoked)
+            && start + read.latency() <= self.end
+            && read.hops.iter().all(|hop| stays(hop.sent) && stays(hop.ended))
+    }
 }
 
 /// Returns true if a message answers a read with a value that has been written.
@@ -181,10 +201,7 @@ struct Tracer {
     /// The index of the response to the pending read.
     response: Option<usize>,
     writes: Vec<Write>,
-    faults: usize,
-    /// The value of `faults` at the start of the pending read.
-    earlier_faults: usize,
-    journeys: Vec<Journey>,
+    trace: Trace,
 }
 
 impl Tracer {
@@ -195,7 +212,6 @@ impl Tracer {
             }
             ClientNote::Invoked(id, Op::Read(key)) if Some(id.client) == self.client => {
                 self.messages.clear();
-                self.earlier_faults = self.faults;
                 self.pending = Some((id, key, at));
                 (self.arrival, self.response) = (None, None);
             }
@@ -211,8 +227,10 @@ impl Tracer {
                 };
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
                 let is_stale = value.is_some_and(|value| self.was_overwritten(key, value, invoked));
-                let (faults, hops) = (self.faults, self.hops());
-                self.journeys.push(Journey {
+                let hops = self.hops();
+                let mut lost = self.carriers();
+                lost.retain(|it| it.is_lost && hops.first().is_some_and(|hop| it.sent < hop.sent));
+                self.trace.reads.push(Journey {
                     id,
                     key,
                     invoked,
@@ -221,9 +239,8 @@ impl Tracer {
                     is_refused: outcome == Outcome::Refused,
                     is_timed_out: self.response.is_none(),
                     is_stale,
-                    faults,
-                    earlier_faults: self.earlier_faults,
                     hops,
+                    lost,
                 });
             }
             ClientNote::Invoked(..) => {}
@@ -240,11 +257,15 @@ impl Tracer {
         writes().any(|write| written < write.invoked && write.acknowledged < time)
     }
 
+    /// Returns the messages that have carried the pending read.
+    fn carriers(&self) -> Vec<Hop> {
+        self.messages.iter().filter(|it| it.hop.carries_read).map(|it| it.hop.clone()).collect()
+    }
+
     /// Returns the pending read's messages, by following the causes back from its response.
     fn hops(&self) -> Vec<Hop> {
         if self.response.is_none() {
-            let own = self.messages.iter().filter(|message| message.hop.carries_read);
-            return own.map(|message| message.hop.clone()).collect();
+            return self.carriers();
         }
         let chain = std::iter::successors(self.response, |index| self.messages[*index].cause);
         let mut hops: Vec<Hop> = chain.map(|index| self.messages[index].hop.clone()).collect();
@@ -296,7 +317,11 @@ impl Observer<Cluster<Store>> for Tracer {
             }
             // The messages that a timer's handler sends have no message as their cause.
             SimEvent::TimedOut(..) => self.arrival = None,
-            SimEvent::Crashed(_) | SimEvent::ConnectivityChanged(_) => self.faults += 1,
+            SimEvent::Crashed(_)
+            | SimEvent::Restarted(..)
+            | SimEvent::Paused(_)
+            | SimEvent::Resumed(_)
+            | SimEvent::ConnectivityChanged(_) => self.trace.faults.push(at),
             _ => {}
         }
     }

@@ -3,14 +3,13 @@
 //! A failed read counts as slower than every answered read. Otherwise, a store would look faster
 //! by failing its slow reads.
 
-use super::diagram::Store;
-use super::params::{AckPolicy, ConsistencyLevel, Params};
+use super::journey::Trace;
+use super::params::Params;
+use crate::kit::cluster::ClusterReport;
 use crate::kit::cluster::sample::{request_measure, request_shares};
-use crate::kit::cluster::{ClusterReport, EventKind, Run, explanation, leaders};
 use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
 use check::{History, OpStatus, RegisterOp};
-use figure::Explanation;
 use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::{Ratio, Time};
@@ -34,15 +33,21 @@ impl Median {
             .iter()
             .filter(|operation| operation.id.client == sites.own_client());
         let reads = own.filter(|operation| matches!(operation.op, Op::Read(_)));
-        Self::among(reads.filter_map(|read| {
+        Self::among(&mut reads.filter_map(|read| {
             let ended = read.ended.filter(|ended| *ended <= report.now)?;
             let latency_if_answered = read.answered_by(ended).then(|| ended - read.invoked);
             Some(latency_if_answered)
         }))
     }
 
+    /// Returns the median of the reads that have ended by `now`, unless the trace ends earlier.
+    pub fn of_trace(trace: &Trace, now: Time) -> Option<Self> {
+        let ended = trace.reads.iter().filter(|read| read.ended <= now && now <= trace.end);
+        Self::among(&mut ended.map(|read| read.value.map(|_| read.latency())))
+    }
+
     /// Returns the median of `latencies`, in which `None` stands for a failed read.
-    fn among(latencies: impl Iterator<Item = Option<Time>>) -> Option<Self> {
+    fn among(latencies: &mut dyn Iterator<Item = Option<Time>>) -> Option<Self> {
         let mut times: Vec<Time> = latencies.map(|latency| latency.unwrap_or(Time::MAX)).collect();
         machine::sort(&mut times);
         let median = percentile(&times, Ratio::percent(50))?;
@@ -102,7 +107,7 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
     let latencies = reads
         .filter(|op| op.end != OpStatus::Pending)
         .map(|op| op.ended.filter(|_| op.end == OpStatus::Ok).map(|ended| ended - op.invoked));
-    let median = Median::among(latencies.clone());
+    let median = Median::among(&mut latencies.clone());
     let latency = median.map(|median| median.latency().unwrap_or(params.values.clients.timeout));
     let in_time = params.values.latency_target().and_then(|target| {
         let count = latencies.clone().flatten().filter(|latency| *latency <= target).count();
@@ -110,44 +115,4 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
     });
     let shares = request_shares(history);
     [latency.map(Time::as_ms_f64)].into_iter().chain(shares).chain([in_time]).collect()
-}
-
-/// Explains a leader in another region, failed requests, or the freshness of the weakest level.
-pub fn explanation(
-    params: &Params,
-    run: &Run<Store>,
-    report: &ClusterReport<'_>,
-) -> Option<Explanation> {
-    let (settings, sites) = (&params.values, params.texts.sites());
-    let new_leader = leaders(run).iter().find(|leader| leader.index() != sites.leader);
-    let failures = explanation::explain_failures(params, run, report);
-    // The initial leader must have crashed while it was still the leader.
-    let has_crashed = report.record.events.iter().any(|event| {
-        (event.node.index(), &event.kind) == (sites.leader, &EventKind::Crashed)
-            && event.at <= report.now
-            && report.leader_before(event.at) == Some(event.node)
-    });
-    let cause = match (new_leader.filter(|_| has_crashed && settings.faults.crashes > 0), failures)
-    {
-        (Some(leader), _) => tr!(
-            "After a crash, the leader is in {new} instead of {old}. A read that needs the leader \
-             now travels a different distance.",
-            new = sites.region_name(leader.index()),
-            old = sites.region_name(sites.leader),
-        ),
-        // The usual cure, a quicker restart, is not offered: it does not shorten the elections for
-        // which reads wait.
-        (None, Some(failures)) if settings.faults.crashes > 0 => failures.cause,
-        (None, Some(failures)) => return Some(failures),
-        _ if settings.level == ConsistencyLevel::Eventual
-            && settings.has_leader()
-            && settings.acknowledge == AckPolicy::Majority =>
-        {
-            tr!("Eventual reads can return uncommitted writes, which can make fewer of them stale \
-                 than causal reads. But such a write can still be lost.")
-            .to_owned()
-        }
-        _ => return None,
-    };
-    Some(Explanation { cause, cure: None })
 }

@@ -187,7 +187,7 @@ fn describe_hop(
 }
 
 /// Returns the cue for the end of a read. A failed read of the run on screen has its cause.
-fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_>) -> Cue {
+pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_>) -> Cue {
     let read = &racer.read;
     let (name, time) = (racer.name(), duration(read.latency().as_us()));
     let cue = |kind, text| Cue::new(kind, read.ended, text);

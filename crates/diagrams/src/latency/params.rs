@@ -126,7 +126,7 @@ params! {
             "rate" = rate(5);
             "reads" = percent(50);
             "timeout" = secs(2);
-            "tries" = 1, hide;
+            "tries" = 1;
         };
         /// The length of the run.
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run \

@@ -1,15 +1,16 @@
 //! Pairs reads of the run on screen with reads of a control run at the opposite level.
 //!
-//! The *control run* has the same settings and interventions, but a weak consistency level if the
+//! The *control run* has the same settings and faults, but a weak consistency level if the
 //! selected level is strong, and a strong level otherwise. A *race* pairs a read with the control
 //! read that starts nearest in time, which is shifted so that both start together.
 
+use super::curve::ROWS;
 use super::diagram::{Latency, Store};
-use super::journey::{self, Journey};
+use super::journey::{EVENTS_MAX, Journey, Trace};
 use super::params::{ConsistencyLevel, Params, WritePath};
-use crate::kit::cluster::param_groups::Pace;
+use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClusterDiagram, Run};
+use crate::kit::cluster::{ClusterDiagram, ControlRun, Run};
 use figure::run::Run as _;
 use i18n::tr;
 use machine::Time;
@@ -98,6 +99,8 @@ pub struct Traced {
     pub reads: Vec<Journey>,
     /// The races, in time order.
     pub races: Vec<Race>,
+    /// The control run of each other row of the picture, if the run has faults.
+    pub rows: Vec<(ConsistencyLevel, Trace)>,
 }
 
 impl Races {
@@ -106,40 +109,61 @@ impl Races {
         let mut cached = self.0.borrow_mut();
         cached.take_if(|old| old.inputs != run.inputs());
         Rc::clone(cached.get_or_insert_with(|| {
-            let client = params.texts.sites().own_client();
-            let reads = journey::trace(run, client, params.values.length);
-            let races = races(params, run, &reads);
-            Rc::new(Traced { inputs: run.inputs().to_vec(), reads, races })
+            let (settings, inputs) = (&params.values, run.inputs().to_vec());
+            let main = Trace::of(run, params.texts.sites().own_client());
+            let is_fault = |it: &Input| !matches!(it.intervention, Intervention::Command { .. });
+            let has_faults = settings.has_random_faults()
+                || settings.faults.partition != Partition::None
+                || inputs.iter().any(is_fault);
+            let rival = rival(settings.level);
+            let mut rows = vec![(rival, control(params, run, rival))];
+            let races = races(params, run, &main, &rows[0].1);
+            rows.truncate(has_faults.into());
+            for row in ROWS {
+                if has_faults && !row.contains(&settings.level) && row[0] != rival {
+                    rows.push((row[0], control(params, run, row[0])));
+                }
+            }
+            Rc::new(Traced { inputs, reads: main.reads, races, rows })
         }))
     }
+}
+
+/// Returns the level that races the `selected` one.
+fn rival(selected: ConsistencyLevel) -> ConsistencyLevel {
+    let [weak, strong] = levels(selected);
+    if selected == strong { weak } else { strong }
+}
+
+/// Traces the control run at `level`.
+fn control(params: &Params, main: &Run<Store>, level: ConsistencyLevel) -> Trace {
+    let mut control = params.clone();
+    control.values.level = level;
+    if params.values.lazy_level().is_none() {
+        // A local control read must not return a write that the store on screen has refused.
+        control.values.writes = WritePath::Raft;
+    }
+    let control = ControlRun::new(main.setup(), Latency::config(&control), EVENTS_MAX);
+    Trace::of(&control.run, params.texts.sites().own_client())
 }
 
 /// Returns a race for each read that the reader requested. Steady traffic adds the first read
 /// after each fault, the first stale read and the first failed read, unless the previous race is
 /// still running or has only just ended.
-fn races(params: &Params, run: &Run<Store>, reads: &[Journey]) -> Vec<Race> {
+fn races(params: &Params, run: &Run<Store>, main: &Trace, control: &Trace) -> Vec<Race> {
     let (client, settings) = (params.texts.sites().own_client(), &params.values);
-    let [weak, strong] = levels(settings.level);
-    let is_control_weak = settings.level == strong;
-    let control_level = if is_control_weak { weak } else { strong };
-    let mut control_params = params.clone();
-    control_params.values.level = control_level;
-    // A local control read must not return a write that the store on screen has refused.
-    control_params.values.writes = WritePath::Raft;
-    let control_run =
-        Latency::config(&control_params).run(run.inputs().to_vec(), run.setup().limits.events);
-    let control_reads = journey::trace(&control_run, client, settings.length);
+    let is_control_weak = settings.level == levels(settings.level)[1];
     let mut races = Vec::new();
     let mut seen_kinds = Vec::new();
     let mut next_start = Time::ZERO;
-    for read in reads {
+    for read in &main.reads {
         let starts_read = |input: &Input| {
             input.at == read.invoked
                 && matches!(input.intervention, Intervention::Command { node, .. } if node == client)
         };
         let is_requested =
             settings.clients.pace == Pace::Manual || run.inputs().iter().any(starts_read);
-        let kind = (read.faults, read.is_stale, read.value.is_some());
+        let kind = (main.faults_by(read.ended), read.is_stale, read.value.is_some());
         let is_new = seen_kinds.len() < STEADY_RACES_MAX && !seen_kinds.contains(&kind);
         let is_example = is_new && read.invoked >= next_start;
         if !is_requested && !is_example {
@@ -148,10 +172,10 @@ fn races(params: &Params, run: &Run<Store>, reads: &[Journey]) -> Vec<Race> {
         let distance =
             |control_read: &&Journey| control_read.invoked.as_us().abs_diff(read.invoked.as_us());
         // A control read from before a partition would appear to cross it.
-        let comparable = control_reads.iter().filter(|it| it.earlier_faults == read.earlier_faults);
+        let comparable = control.reads.iter().filter(|it| control.can_move(it, read.invoked));
         let Some(control_read) = comparable.min_by_key(distance) else { continue };
         let control_read = RacingRead {
-            level: control_level,
+            level: rival(settings.level),
             is_simultaneous: control_read.invoked == read.invoked,
             read: control_read.starting_at(read.invoked),
         };

@@ -71,7 +71,7 @@ fn cause(params: &Params, report: &ClusterReport<'_>, read: &Journey) -> Option<
 }
 
 /// Returns the condition on which the level answers any read.
-fn rule(settings: &Settings) -> String {
+pub fn rule(settings: &Settings) -> String {
     let text = match settings.level {
         L::ReadIndex => tr!(
             "At this level, the leader answers once a majority has confirmed that no newer leader \

@@ -45,6 +45,7 @@ pub fn action(params: &Params, run: &Run<Store>, item: &MenuItem) -> Option<Acti
         return None;
     }
     let ev = names.write_inputs(&inputs);
-    let length = settings.length.max(read + settings.clients.timeout + MARGIN);
+    let length =
+        settings.length.max(read + settings.clients.timeout * settings.clients.tries + MARGIN);
     Some(Action::Set(format!("len={}ms&ev={ev}&t={start}", length.as_us().div_ceil(1_000))))
 }

@@ -4,16 +4,15 @@
 //! Each *racer* has a stopwatch next to the map. On the map, it leaves a trail along its *hops*,
 //! which are the messages that it waits for.
 
-use super::costs::Strategy;
 use super::diagram::Store;
-use super::journey::{Hop, Journey};
+use super::journey::Hop;
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
 use crate::kit::geography::{Map, Pins, Projection, ROUTE};
-use crate::kit::parts::label::try_fit;
+use crate::kit::parts::label::{is_free, try_fit};
 use crate::kit::parts::replica::{self, Look};
 use i18n::tr;
 
@@ -26,8 +25,6 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
 
 /// Regions that are all within this distance of the first are too close together for a map.
 const MAP_SPREAD_MIN: f32 = 50.0;
-/// The height that the headline, the stopwatches and the map need together.
-const HEADLINE_ROOM_MIN: f32 = 200.0;
 /// The distance between a link and the lane for each of its directions.
 const LANE_OFFSET: f32 = 3.5;
 
@@ -51,16 +48,6 @@ impl Track<'_> {
     /// Draws the stopwatches and the map into `area`.
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let narrow = area.is_narrow();
-        // On a phone, the map needs the headline's room.
-        let (headline, area) = area.split_top(if area.h < HEADLINE_ROOM_MIN { 0.0 } else { 30.0 });
-        if headline.h > 0.0 {
-            let (margin, size) = if narrow { (10.0, 16.0) } else { (16.0, 17.0) };
-            scene.fit_text(
-                headline.inset(margin, 2.0),
-                &self.finding(),
-                TextStyle::new(size).bold(),
-            );
-        }
         let [stopwatches, map_area] = match narrow {
             true => area.rows([Fixed(52.0), Share(1.0)], 0.0),
             false => area.columns([Fixed(206.0), Share(1.0)], 0.0),
@@ -93,42 +80,6 @@ impl Track<'_> {
             }
         }
         self.draw_writes(&pins, scene);
-    }
-
-    /// Returns the wordings of the headline, which compares the two reads of the race. Before the
-    /// first race, it compares the closed forms.
-    fn finding(&self) -> [&'static str; 2] {
-        let (settings, sites) = (&self.params.values, self.params.texts.sites());
-        let reads = self.race.map(|race| race.reads.each_ref().map(|racer| &racer.read));
-        let [weak, strong] = match reads {
-            Some([_, strong]) if strong.value.is_none() => {
-                return [tr!("Here, the stronger read fails"); 2];
-            }
-            Some([weak, _]) if weak.value.is_none() => {
-                return [tr!("Here, the weaker read fails"); 2];
-            }
-            Some(reads) => reads.map(Journey::latency),
-            None => race::levels(settings.level).map(|level| {
-                Strategy::Read(level).predicted_latency(settings, sites, sites.own_client_index)
-            }),
-        };
-        // Such a read needs only its request and its response.
-        let is_direct = |[_, strong]: [&Journey; 2]| strong.is_complete() && strong.hops.len() == 2;
-        if reads.map_or(strong <= weak, is_direct) {
-            [
-                tr!("Here, the stronger read needs no extra round trip"),
-                tr!("No extra round trip is needed here"),
-            ]
-        } else if strong <= weak {
-            [tr!("The stronger read is no slower here"); 2]
-        } else if settings.level == ConsistencyLevel::Primary {
-            [tr!("Asking the leader takes longer"); 2]
-        } else {
-            [
-                tr!("Fast reads can be stale. Reads that are never stale take longer."),
-                tr!("A read that is never stale takes longer"),
-            ]
-        }
     }
 
     fn now(&self) -> Time {
@@ -246,7 +197,9 @@ impl Track<'_> {
 
     /// Draws the path of a read so far. Each direction of a link has a lane of its own.
     fn draw_trail(&self, racer: &RacingRead, pins: &Pins<'_>, scene: &mut Scene) {
-        for hop in racer.read.hops.iter().filter(|hop| hop.sent < self.now()) {
+        for hop in
+            racer.read.lost.iter().chain(&racer.read.hops).filter(|hop| hop.sent < self.now())
+        {
             let (from, to) = (pins.of(hop.from), pins.of(hop.to));
             let scale = LANE_OFFSET / from.distance(to).max(1.0);
             let in_lane = |at: Point| at.offset((from.y - to.y) * scale, (to.x - from.x) * scale);
@@ -310,7 +263,9 @@ impl Track<'_> {
             {
                 let at = pins.of(from).lerp(pins.of(to), flight.progress(self.now()));
                 let label = ClusterMonitor::message_label(self.run, flight.id);
-                traveller(scene, at, &[&label], Token::Blue, false);
+                if is_free(scene, Rect::around(at, 6.0, 6.0)) {
+                    traveller(scene, at, &[&label], Token::Blue, false);
+                }
             }
         }
     }

@@ -68,15 +68,15 @@ fn a_partition_on_the_latency_map_replays_the_read() {
     let mut figure = opening("latency");
     press(&mut figure, ActionId::Partition);
     assert_eq!(figure.report().headline.title, "Your read fails");
-    let failure =
-        "The linearizable read fails after 2 s. The partition blocked the request from C to A.";
+    let failure = "The linearizable read fails after 1.2 s. After a retry: C knew no leader. Its \
+                   side of the partition (C) is not a majority.";
     assert_eq!(caption(&figure), failure);
     for view in ["curve", "map"] {
         assert!(!picture(&mut figure, view).contains("295 ms"), "{view}");
     }
-    assert!(picture(&mut figure, "curve").contains("faults in the bold row only"));
+    assert!(!picture(&mut figure, "curve").contains("226 ms"), "the lease read fails too");
     press(&mut figure, ActionId::Heal);
-    assert_eq!(figure.report().headline.title.replace('\u{a0}', " "), "Your reads take 295 ms");
+    assert_eq!(figure.report().headline.title, "Your read misses the target");
     assert_eq!(caption(&figure), "The linearizable read returns x = 2 after 295 ms.");
 }
 
@@ -147,7 +147,7 @@ fn frontier_has_only_the_averaged_latencies() {
     let mut figure = opening("frontier");
     assert_eq!(caption(&figure), "The slowest read of this run starts in Singapore.");
     let map = picture(&mut figure, "map");
-    assert!(map.contains("Singapore waited for Virginia") && !map.contains(" took "), "{map}");
+    assert!(map.contains("from Singapore: usual round trips"), "{map}");
 }
 
 #[test]
@@ -176,20 +176,21 @@ fn a_lease_that_its_holder_cannot_use_is_marked() {
 #[test]
 fn a_caption_names_its_subject() {
     let figure = after_change("pacelc", "p", "available");
-    assert!(caption(&figure).starts_with("The read from Seattle is stale"));
+    assert!(figure.report().caption.expect("a caption").starts_with("Replicas keep answering"));
     assert_eq!(
-        explanation(&after_change("layers", "loss", "off")),
-        "You now assume reliable links. The limits “slow or crashed” and “CAP” no longer apply."
+        after_change("layers", "loss", "off").report().caption.expect("a caption"),
+        "Without message loss, “CAP theorem” does not apply. It would mean: During a partition, a \
+         store cannot be both consistent and available."
     );
 }
 
 #[test]
 fn a_violation_that_the_replicas_do_not_show_points_to_the_logs() {
     let mut figure = after_change("guardian", "loss", "50%");
-    let cause = explanation(&figure);
+    let cause = figure.report().caption.expect("a caption");
     assert!(cause.contains("lacked a committed entry. Not every log entry sets x"), "{cause}");
     let texts = picture(&mut figure, "comparison");
-    for expected in ["a leader lacked a committed entry", "lacked an entry", "wins term"] {
+    for expected in ["Leaders have all committed entries", "lacked an entry", "wins term"] {
         assert!(texts.contains(expected), "{expected}: {texts}");
     }
 }
@@ -210,15 +211,15 @@ fn a_phone_draws_the_lost_packet_that_stalls_a_stream() {
 
 #[test]
 fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
-    let mut figure = after_change("evidence", "crash", "60");
+    let mut figure = run("evidence?pause=2s&pace=manual&len=3s&ev=xA@0.5,rA@1");
     assert!(explanation(&figure).ends_with("skips the pause."));
     assert!(picture(&mut figure, "lifecycle").contains("crashed"));
-    let figure = after_change("evidence", "crash", "24");
-    assert!(explanation(&figure).contains("The crash ended the pause"));
+    let figure = run("evidence?pause=2s&pace=manual&len=3s&ev=xA@1,rA@1.5");
+    assert!(explanation(&figure).contains("crashed 200 ms into its pause"));
 }
 
 #[test]
 fn a_caption_before_the_first_crash_names_that_crash() {
-    let text = caption(&after_change("quorums", "crash", "33"));
-    assert!(text.ends_with("The first crash comes after this answer: D is still up."), "{text}");
+    let text = caption(&after_change("quorums", "crash", "30"));
+    assert!(text.ends_with("The first crash comes after this answer: A is still up."), "{text}");
 }

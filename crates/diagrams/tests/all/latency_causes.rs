@@ -7,7 +7,6 @@ use crate::random_runs::bounded_run;
 use diagrams::latency::ENTRY;
 use figure::TraceKind::{Arrived, Client, Lost, Sent, Timeout};
 use figure::{Figure, TraceEvent};
-use params::Link;
 use std::cell::RefCell;
 
 const SCRIPT: &str = "pace=manual&values=ordered&len=3s&ev=ic1-1@0.6,ic1-1@1,ic3-0@1.1";
@@ -27,12 +26,11 @@ fn with_trace<T>(claim: &Claim<'_>, check: impl FnOnce(&[TraceEvent]) -> T) -> T
     if claim.figure.param_value("level").as_deref() == Some(level) {
         return check(claim.trace);
     }
-    let mut link = Link { fingerprint: None, ..claim.figure.link(false) };
-    link.pairs.retain(|(key, _)| key != "level" && key != "writes");
-    link.pairs.push(("level".to_owned(), level.to_owned()));
+    let link =
+        crate::paired_runs::control_link(claim.figure, &[("level", level), ("writes", "raft")]);
     CONTROL.with_borrow_mut(|(cached, trace)| {
-        if *cached != link.to_string() {
-            (*cached, *trace) = (link.to_string(), Vec::new());
+        if *cached != link {
+            (*cached, *trace) = (link, Vec::new());
             bounded_run(&ENTRY, cached).trace(&mut |event| trace.push(event.clone()));
         }
         check(trace)

@@ -1,0 +1,277 @@
+//! The result, which is the latency of the reads of the reader's own client, and its wordings.
+
+use super::diagram::{Latency, is_scripted, own_reads};
+use super::journey::Journey;
+use super::measure::Median;
+use super::narration::result_cue;
+use super::params::ConsistencyLevel;
+use super::race::Races;
+use super::target::LatencyTarget;
+use super::{guarantee, reason};
+use crate::kit::cluster::explanation::{explain_failure, explain_failures};
+use crate::kit::cluster::{ClientOperation, ClusterAt, EventKind};
+use figure::{Explanation, Headline, Outcome, Reason, Tone, sentences};
+use i18n::tr;
+use machine::Time;
+use scene::number::duration;
+
+/// The least number of reads whose median the result reports if faults make reads differ.
+const MEDIAN_READS_MIN: usize = 3;
+
+/// The result of the reader's finished reads.
+#[derive(Clone, Copy)]
+enum Finding {
+    /// No read has finished.
+    NoRead,
+    /// Too few reads have finished for a median under random faults.
+    TooFew,
+    /// The only read of a script, or else the median read, took this time.
+    Answered(Time),
+    /// Most reads have failed.
+    Failed,
+}
+
+/// The finding, with the data that its wordings need.
+pub struct Reads<'a> {
+    at: ClusterAt<'a, Latency>,
+    races: &'a Races,
+    finding: Finding,
+    /// The numbers of the finished, the stale and the failed reads.
+    counts: [usize; 3],
+    /// True if the result is about a script's only read, and claims no median.
+    is_single: bool,
+}
+
+impl<'a> Reads<'a> {
+    /// Decides the result at the time of the report.
+    pub fn new(at: ClusterAt<'a, Latency>, races: &'a Races) -> Self {
+        let (params, report) = (at.params, &at.report);
+        let [mut count, mut stale, mut failed] = [0; 3];
+        for read in own_reads(params.texts.sites(), report) {
+            count += 1;
+            stale += usize::from(read.stale.is_some());
+            failed += usize::from(!read.answered_by(report.now));
+        }
+        let is_single = count == 1 && is_scripted(params);
+        let is_chance = !is_single && count < MEDIAN_READS_MIN && params.values.has_random_faults();
+        let finding = match Median::of(params.texts.sites(), report) {
+            None => Finding::NoRead,
+            Some(Median::Failed) => Finding::Failed,
+            Some(_) if is_chance => Finding::TooFew,
+            Some(Median::Answered(latency)) => Finding::Answered(latency),
+        };
+        Self { at, races, finding, counts: [count, stale, failed], is_single }
+    }
+
+    /// Returns a read that shows the finding.
+    fn read(&self) -> Option<&ClientOperation> {
+        let report = &self.at.report;
+        own_reads(self.at.params.texts.sites(), report).find(|read| match self.finding {
+            Finding::Answered(time) => {
+                read.answered_by(report.now) && read.ended == Some(read.invoked + time)
+            }
+            Finding::Failed => !read.answered_by(report.now),
+            Finding::NoRead | Finding::TooFew => false,
+        })
+    }
+
+    /// Returns the title and the sentence for reads that take `latency`.
+    fn answered(&self, latency: Time) -> (String, String) {
+        let (params, [count, stale, failed]) = (self.at.params, self.counts);
+        let (region, time) = (params.texts.sites().own_region_name(), duration(latency.as_us()));
+        if self.is_single {
+            let sentence = match stale {
+                0 => tr!("The read from {region} took {time}, and missed no finished write."),
+                _ => tr!("The read from {region} took {time}, and returned a stale value."),
+            };
+            let title = match params.values.latency_target() {
+                Some(target) if latency <= target => tr!("Your read meets the target").to_owned(),
+                Some(_) => tr!("Your read misses the target").to_owned(),
+                None => tr!("Your read takes {time}"),
+            };
+            return (title, sentence);
+        }
+        let counts = tr!("At this level: {count} read, {stale} stale, {failed} failed."
+            | "At this level: {count} reads, {stale} stale, {failed} failed." % count);
+        let sentence = match params.values.level {
+            ConsistencyLevel::Eventual if params.values.has_leader() => sentences(
+                &sentences(tr!("This is the median."), &counts),
+                tr!("Reads can see uncommitted writes."),
+            ),
+            _ => sentences(&tr!("This is the median from {region}."), &counts),
+        };
+        (tr!("Your reads take {time}"), sentence)
+    }
+
+    /// Explains a leader that a random crash has moved to another region.
+    fn moved_leader(&self) -> Option<Explanation> {
+        use ConsistencyLevel::{Lease, Log, Primary, ReadIndex};
+        let (params, report) = (self.at.params, &self.at.report);
+        let (sites, ended) = (params.texts.sites(), self.read()?.ended?);
+        let leader = report.leader_before(ended).filter(|it| it.index() != sites.leader)?;
+        // The initial leader must have crashed while it was still the leader.
+        let has_crashed = report.record.events.iter().any(|event| {
+            (event.node.index(), &event.kind) == (sites.leader, &EventKind::Crashed)
+                && event.at <= ended
+                && report.leader_before(event.at) == Some(event.node)
+        });
+        let cause = tr!(
+            "After a crash, the leader is in {new} instead of {old}. A read that needs the leader \
+             now travels a different distance.",
+            new = sites.region_name(leader.index()),
+            old = sites.region_name(sites.leader),
+        );
+        let asks_leader = matches!(params.values.level, Primary | Lease | ReadIndex | Log);
+        (asks_leader && has_crashed && params.values.faults.crashes > 0)
+            .then_some(Explanation { cause, cure: None })
+    }
+
+    /// Returns a sentence about an answered read: its retry, a crash on its route, or its trips.
+    fn delay(&self, read: &Journey) -> String {
+        let sites = self.at.params.texts.sites();
+        let trips = read.round_trips(read.ended).into_iter();
+        let count: u64 = trips
+            .filter(|([a, b], ..)| sites.is_between_regions((*a, *b)))
+            .map(|(_, count, _)| count)
+            .sum();
+        // The route stays on the map, where it would seem to lead through a crashed replica.
+        let report = &self.at.report;
+        let crash = report.record.events.iter().find(|event| {
+            let last = read.hops.iter().rfind(|hop| hop.from == event.node);
+            event.kind == EventKind::Crashed
+                && last.is_some_and(|hop| (hop.sent..=report.now).contains(&event.at))
+        });
+        if let Some(crash) = crash {
+            return tr!(
+                "{region} replied, then crashed.",
+                region = sites.region_name_of(crash.node)
+            );
+        }
+        match read.hops.first().filter(|hop| hop.from == read.id.client) {
+            Some(request) if request.sent > read.invoked => tr!("It needed a retry.").to_owned(),
+            Some(_) if count > 0 => tr!("It needed {count} remote round trip."
+                | "It needed {count} remote round trips." % count),
+            _ => String::new(),
+        }
+    }
+}
+
+impl Outcome for Reads<'_> {
+    fn headline(&self) -> Headline {
+        let (params, report, [count, _, failed]) = (self.at.params, &self.at.report, self.counts);
+        let region = params.texts.sites().own_region_name();
+        let checked = |title: &str, sentence: String| {
+            let promise = guarantee::verdict(&params.values, report);
+            Headline::new(Tone::Measured, title, sentence)
+                .explained_by(promise.map_or("linearizable", |it| it.id))
+        };
+        let (title, sentence) = match self.finding {
+            Finding::Answered(latency) => {
+                let (title, sentence) = self.answered(latency);
+                return checked(&title, sentence);
+            }
+            Finding::Failed if self.is_single => {
+                let sentence = tr!("The read from {region} was refused or timed out.");
+                return checked(tr!("Your read fails"), sentence);
+            }
+            Finding::Failed => (
+                if failed == count {
+                    tr!("No read succeeded")
+                } else {
+                    tr!("Most of your reads fail")
+                },
+                tr!("Your only read from {region} failed, so there is no median latency."
+                    | "Of your {count} reads from {region}, {failed} failed, so there is no median \
+                       latency."
+                        % count),
+            ),
+            Finding::TooFew => (
+                tr!("Too few data"),
+                tr!("Only {count} read from {region} finished, which is too few for a median \
+                     under faults."
+                    | "Only {count} reads from {region} finished, which is too few for a median \
+                       under faults."
+                        % count),
+            ),
+            Finding::NoRead if report.now >= params.values.length => (
+                tr!("Too few data"),
+                tr!("The run ended before a read from {region} had finished."),
+            ),
+            Finding::NoRead => {
+                let sentence = tr!("No read from {region} has finished at the chosen level.");
+                return Headline::new(Tone::Waiting, tr!("Waiting for a read"), sentence);
+            }
+        };
+        Headline::new(Tone::Measured, title, sentence)
+    }
+
+    /// A script rests when its last read has ended at every level in the picture.
+    fn moment(&self) -> Option<Time> {
+        let params = self.at.params;
+        let last_end = || {
+            let traced = self.races.get(params, self.at.run);
+            let mut end =
+                traced.reads.last()?.ended.max(traced.races.last()?.by_arrival()[1].read.ended);
+            for (_, row) in &traced.rows {
+                end = end.max(row.reads.last()?.ended);
+            }
+            Some(end)
+        };
+        is_scripted(params).then(last_end).flatten().or(Some(params.values.length))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let (params, report, read) = (self.at.params, &self.at.report, self.read()?);
+        let Finding::Answered(latency) = self.finding else {
+            let target = LatencyTarget::Strategy(params.values.level.id()).into();
+            let reason = Reason::new("failed-read", reason::rule(&params.values), vec![target]);
+            return Some(reason.because(report.cause(read)));
+        };
+        let traced = self.races.get(params, self.at.run);
+        Some(reason::reason(
+            params,
+            report,
+            latency,
+            traced.reads.iter().find(|it| it.id == read.id),
+        ))
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let ClusterAt { params, run, report } = &self.at;
+        if let Finding::Answered(_) = self.finding {
+            return self.moved_leader();
+        }
+        let mut explanation = match self.read() {
+            Some(read) => explain_failure(*params, run, report, read)?,
+            None => explain_failures(*params, run, report)?,
+        };
+        // A quicker restart does not shorten the elections for which reads wait.
+        explanation.cure.take_if(|_| params.values.faults.crashes > 0);
+        Some(explanation)
+    }
+
+    fn caption(&self) -> String {
+        let (params, report) = (self.at.params, &self.at.report);
+        let traced = self.races.get(params, self.at.run);
+        let race = traced.races.iter().rfind(|race| race.by_arrival()[1].read.ended <= report.now);
+        if let Some(race) = race.filter(|_| self.is_single) {
+            let index = usize::from(race.reads[1].level == params.values.level);
+            let (own, rival) = (&race.reads[index], &race.reads[1 - index]);
+            let text = result_cue(own, params, report).text;
+            if let Finding::Failed = self.finding {
+                return self.explanation().map_or(text, |it| it.cause);
+            }
+            let text = sentences(&text, &self.delay(&own.read));
+            return sentences(&text, &result_cue(rival, params, report).text);
+        }
+        match (self.explanation(), self.finding) {
+            (Some(explanation), _) => explanation.cause,
+            (None, Finding::Answered(latency)) => tr!(
+                "At this level, the median read from {region} takes {time}.",
+                region = params.texts.sites().own_region_name(),
+                time = duration(latency.as_us())
+            ),
+            (None, _) => self.headline().sentence,
+        }
+    }
+}
