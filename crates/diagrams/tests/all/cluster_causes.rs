@@ -136,9 +136,9 @@ impl<'a> Case<'a> {
     fn network(&self, kind: &str) -> Option<bool> {
         let (past, node) = (self.past, self.node);
         let is_lost = |it: &TraceEvent| match it.loss_reason {
-            Some(LossReason::Cut) => kind.ends_with("blocked"),
             Some(LossReason::Down) => kind.ends_with("down"),
             _ if kind.ends_with("down") => past.until(it.at).is_in_state(ends(it).1, Crash),
+            Some(LossReason::Cut) => kind.ends_with("blocked"),
             _ => kind.ends_with("lost"),
         };
         let losses = || self.during.of_kind(Lost).filter(|it| is_lost(it));
@@ -152,9 +152,17 @@ impl<'a> Case<'a> {
                 losses().any(|it| it.at == self.at && is_hop(it))
             }
             "peers-blocked" | "messages-lost" => self.all_peers(|peer| {
-                losses().any(|it| [(node, peer), (peer, node)].contains(&ends(it)))
+                // An election is blocked even if no message is lost during the request.
+                let is_apart = past.side(node).is_some_and(|side| !side.contains(peer));
+                kind == "peers-blocked"
+                    && is_apart
+                    && (self.lacks_leader_facts() || self.knows_no_leader())
+                    || losses().any(|it| [(node, peer), (peer, node)].contains(&ends(it)))
             }),
-            "peers-down" => self.all_peers(|peer| losses().any(|it| ends(it) == (node, peer))),
+            "peers-down" => self.all_peers(|peer| {
+                past.is_in_state(peer, Crash) || losses().any(|it| ends(it) == (node, peer))
+            }),
+            "peers-slow" => self.all_peers(|peer| self.is_slow(peer)),
             "peers-paused" => self.all_peers(is_paused),
             "server-paused" => {
                 is_paused(node) && self.during.of_kind(Arrived).any(|it| is_at(it, node))
@@ -174,6 +182,21 @@ impl<'a> Case<'a> {
             }
             "too-few-replies" => self.was_asked() && self.all_peers(|peer| self.awaits(peer)),
             _ => return None,
+        })
+    }
+
+    /// Returns true if three round trips to `peer` can outlast the wait for a write or a reply.
+    fn is_slow(&self, peer: &str) -> bool {
+        let write = self.claim.cause.field("newer").and_then(|value| self.past.write_of(value));
+        let asked = self.during.of_kind(Sent).find(|it| ends(it) == (self.node, peer));
+        let waited = self.at - write.or(asked).map_or(self.at, |it| it.at);
+        let whole = Past(self.claim.trace);
+        whole.of_kind(Sent).filter(|it| ends(it).1 == peer).any(|sent| {
+            let id = |it: &TraceEvent| it.message.as_ref().map(|message| message.id);
+            let end =
+                whole.since(sent.at).0.iter().find(|it| it.kind != Sent && id(it) == id(sent));
+            // A lost message ends halfway.
+            end.is_none_or(|it| (it.at - sent.at) * if it.kind == Lost { 12 } else { 6 } >= waited)
         })
     }
 

@@ -411,7 +411,7 @@ impl Server for Dynamo {
 
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
         let pending = state.pending.iter().find(|pending| pending.op == id && !pending.answered)?;
-        Some(Obstacle::TooFewReplies(pending.contacted.minus(pending.responders)))
+        Some(self.missing_replies(pending))
     }
 
     fn crash(&self, state: State) -> Disk {

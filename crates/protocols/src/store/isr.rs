@@ -204,7 +204,7 @@ impl Server for IsrLog {
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
         let awaited = state.leadership.as_ref()?.awaited_followers(&state.disk, id)?;
         Some(if self.can_commit(state.disk.metadata.in_sync) {
-            Obstacle::TooFewReplies(awaited.without(state.me))
+            Obstacle::TooFewReplies(awaited.without(state.me), 0)
         } else {
             Obstacle::TooFewInSync
         })

@@ -439,7 +439,9 @@ impl<S: StateMachine> Server for Raft<S> {
     }
 
     fn obstacle(&self, state: &State<S>, id: OpId) -> Option<Obstacle> {
-        self.awaited_followers(state, id).map(Obstacle::TooFewReplies)
+        let silent = self.awaited_followers(state, id)?;
+        let spare = self.voters(state).len().saturating_sub(self.quorum_in(state.members()));
+        Some(Obstacle::TooFewReplies(silent, spare as u8))
     }
 
     fn crash(&self, state: State<S>) -> Disk<S> {

@@ -44,8 +44,9 @@ pub enum Obstacle {
     SteppedDown,
     /// The leader accepts no writes while it transfers its leadership.
     Transfer,
-    /// The server has too few replies, and waits for these servers.
-    TooFewReplies(NodeSet),
+    /// The server has too few replies, and waits for these servers. It can do without this number
+    /// of them.
+    TooFewReplies(NodeSet, u8),
     /// The coordinator suspects these servers, and the others are too few for a quorum.
     Suspects(NodeSet),
     /// The server suspects this master of the record.

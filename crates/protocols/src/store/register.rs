@@ -57,6 +57,9 @@ pub struct Abd {
     /// True if a Byzantine server raises its forged version above the version that it stores.
     /// Otherwise, a single write can outrank the forgery forever: see [`FORGED`].
     pub adaptive_forgery: bool,
+    /// True if each phase contacts only one quorum: the servers whose ids are nearest to the
+    /// coordinator's. A retry still contacts all servers.
+    pub thrifty: bool,
 }
 
 /// The policy for when a read writes its value back before it responds.
@@ -88,6 +91,7 @@ impl Abd {
             tolerates: 0,
             signed: false,
             adaptive_forgery: false,
+            thrifty: false,
         }
     }
 
@@ -271,6 +275,8 @@ struct PendingOp {
     /// The value to write, or `None` for a read.
     write: Option<Value>,
     phase: Phase,
+    /// The servers that this phase has contacted, including the coordinator.
+    contacted: NodeSet,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -374,13 +380,22 @@ impl Server for Abd {
     }
 
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
-        let phase = &state.pending.iter().find(|pending| pending.op == id)?.phase;
+        let PendingOp { phase, contacted, .. } = state.pending.iter().find(|it| it.op == id)?;
         let responders = phase.responders();
-        Some(if matches!(phase, Phase::Query(_)) && self.reads.is_quorum(responders) {
-            Obstacle::Inconclusive
-        } else {
-            Obstacle::TooFewReplies(NodeSet::first(self.servers.into()).minus(responders))
-        })
+        let quorums = match phase {
+            Phase::Query(_) if self.reads.is_quorum(responders) => {
+                return Some(Obstacle::Inconclusive);
+            }
+            Phase::Query(_) => &self.reads,
+            Phase::Store(..) => &self.writes,
+        };
+        let all = contacted.union(responders);
+        let silent = all.minus(responders);
+        // The count is exact if all servers are equal. Otherwise it describes one minimal quorum.
+        let needed = silent.iter().fold(all, |set, node| {
+            if quorums.is_quorum(set.without(node)) { set.without(node) } else { set }
+        });
+        Some(Obstacle::TooFewReplies(silent, all.minus(needed).len() as u8))
     }
 
     fn crash(&self, state: State) -> Disk {

@@ -113,7 +113,7 @@ pub trait ClusterDiagram: Default + 'static {
         headline: &Headline,
     ) -> Option<Reason> {
         let _ = params;
-        report.reason(headline)
+        headline.verdict.and(super::StoreFinding::of(report).reason(report))
     }
 
     /// Returns the same answer as [`Self::reason`]. A diagram overrides this method instead if its
@@ -148,7 +148,7 @@ pub trait ClusterDiagram: Default + 'static {
         metrics: &[Metric],
     ) -> Headline {
         let _ = (params, verdicts, metrics);
-        report.headline()
+        super::StoreFinding::of(report).headline(report)
     }
 
     /// Decides the finding of the run. See [`Diagram::outcome`].

@@ -1,12 +1,14 @@
-//! Explains the failed requests that latency, message loss or random crashes have caused.
+//! Explains a failed request that latency, message loss or random crashes have caused.
 //!
 //! The store diagrams share their parameter groups, so settings are looked up by their link keys.
 //! An explanation has a cause and may have a *cure*: a button that changes some settings.
 
-use super::analysis::connectivity_at;
+use super::analysis::{ClientOperation, connectivity_at};
 use super::config::{Run, latency};
 use super::elections::Elections;
-use super::record::{Circumstance, EventKind, Fault};
+use super::finding::StoreFinding;
+use super::reason::Fault;
+use super::record::{Circumstance, EventKind, Failure};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use figure::{Cure, Explanation};
@@ -15,60 +17,18 @@ use machine::Time;
 use params::{Kind, Parameters, Spec};
 use protocols::store::reason::Obstacle;
 use scene::number::duration;
-use sim::LossReason;
 
 /// The number of attempts that cures most failures from lost messages.
 const MANY_ATTEMPTS: u64 = 5;
 /// The downtime that is shorter than a client's timeout.
 const SHORT_DOWNTIME: Time = Time::ms(50);
+/// The time after the end of a fault during which it may still cause elections and suspicions.
+const AFTERMATH: Time = Time::s(1);
+/// The largest number of round trips that a request needs.
+const ROUND_TRIPS_MAX: u64 = 4;
 
 /// The multiple to which a suggested duration is rounded up, in microseconds.
 const ROUNDING_US: u64 = 100_000;
-
-/// The numbers of a run's failed requests, by their recorded circumstance.
-#[derive(Default)]
-struct Failures {
-    /// A message was still in flight, or replies were outstanding although no fault had hit them.
-    slow: usize,
-    /// The coordinator suspected replicas before any fault.
-    falsely_suspected: usize,
-    /// The replica knew no leader.
-    leaderless: usize,
-    /// The network lost a message at random.
-    lost: usize,
-    /// A replica that the request needed was down.
-    crashed: usize,
-}
-
-impl Failures {
-    fn of(report: &ClusterReport<'_>) -> Self {
-        let (record, mut failures) = (report.record, Self::default());
-        for request in report.operations() {
-            let ended = request.ended.filter(|ended| *ended <= report.now);
-            let Some(failure) = ended.and_then(|at| record.failure(request.id, at)) else {
-                continue;
-            };
-            let is_calm = record.first_fault.is_none_or(|fault| failure.at < fault);
-            *match failure.circumstance {
-                Circumstance::InFlight(_)
-                | Circumstance::Obstacle(Obstacle::TooFewReplies(_), None) => &mut failures.slow,
-                Circumstance::Obstacle(Obstacle::Suspects(_), _) if is_calm => {
-                    &mut failures.falsely_suspected
-                }
-                Circumstance::Obstacle(Obstacle::NoLeader(_), _) => &mut failures.leaderless,
-                Circumstance::Lost(_, reason)
-                | Circumstance::Obstacle(_, Some((Fault::Lost(reason), _))) => match reason {
-                    LossReason::Random => &mut failures.lost,
-                    LossReason::Down => &mut failures.crashed,
-                    _ => continue,
-                },
-                Circumstance::Crashed => &mut failures.crashed,
-                _ => continue,
-            } += 1;
-        }
-        failures
-    }
-}
 
 /// Returns the description and the value of the parameter with this key, if the diagram has it.
 fn setting<P: Parameters>(params: &P, key: &str) -> Option<(&'static Spec, u64)> {
@@ -87,64 +47,131 @@ pub fn raise_duration(
     Some((spec.id, spec.text(raised)))
 }
 
-/// Explains a run's failed requests by a setting, if the record shows that it made requests fail.
-/// It tries slow votes, slow requests, message loss and random crashes, in that order.
+/// Explains the failure that [`StoreFinding`] names, or else the last one.
 pub fn explain_failures<S: ObservableStore>(
     params: &impl Parameters,
     run: &Run<S>,
     report: &ClusterReport<'_>,
 ) -> Option<Explanation> {
-    let failures = Failures::of(report);
-    let round_trip = latency(run) * 2;
-    let loss = setting(params, "loss").filter(|(_, loss)| *loss > 0);
-    let slow_votes =
-        || explain_slow_votes(params, round_trip, report).filter(|_| failures.leaderless > 0);
-    // A request needs up to four round trips. With loss, only a clear excess counts as the cause.
-    let needed = round_trip * if loss.is_some() { 2 } else { 4 };
-    let slow_requests = || {
-        let cause = describe_slowness(&failures, (round_trip, needed), report.timeout)?;
-        let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
-        Some(Explanation { cause, cure: cure(tr!("Raise the request timeout"), settings) })
+    let request = match StoreFinding::of(report) {
+        StoreFinding::NotAvailable(it) | StoreFinding::ReadLost(it) => it,
+        _ => report.last_ended(&|it| !it.answered_by(report.now))?,
     };
-    if let Some(explanation) = slow_votes().or_else(slow_requests) {
-        return Some(explanation);
-    }
-    if let Some((spec, loss)) = loss.filter(|_| failures.lost > 0) {
-        let cause = tr!(
-            "The network loses {share} of all messages, so some requests time out or are refused.",
-            share = spec.display(loss),
-        );
-        let attempts = setting(params, "tries").filter(|(_, tries)| *tries < MANY_ATTEMPTS);
-        let settings = attempts.map(|(spec, _)| (spec.id, spec.text(MANY_ATTEMPTS)));
-        return Some(Explanation { cause, cure: cure(tr!("Allow more attempts"), settings) });
-    }
-    explain_crashes(params, &failures)
+    explain_failure(params, run, report, &report.operations()[request])
 }
 
-/// Describes how a slow network made requests fail, if it did. A request may take `needed`.
-fn describe_slowness(
-    failures: &Failures,
-    (round_trip, needed): (Time, Time),
-    timeout: Time,
-) -> Option<String> {
+/// Explains a failed request by the latency, the random crashes or the message loss, if one of
+/// these settings is to blame.
+pub fn explain_failure<S: ObservableStore>(
+    params: &impl Parameters,
+    run: &Run<S>,
+    report: &ClusterReport<'_>,
+    request: &ClientOperation,
+) -> Option<Explanation> {
+    let failure = report.record.failure(request.id, request.ended?)?;
+    let (blamed, round_trip) = (report.blame(request, failure), latency(run) * 2);
+    // No setting helps against these faults.
+    if blamed.iter().any(|it| it.suffices && matches!(it.fault, Fault::Partition | Fault::Pause)) {
+        return None;
+    }
+    let mut faults: Vec<Fault> = blamed.iter().map(|it| it.fault).collect();
+    if faults.is_empty() {
+        faults = indirect_faults(report, failure, round_trip);
+    }
+    let active =
+        |key, fault| setting(params, key).filter(|(_, it)| *it > 0 && faults.contains(&fault));
+    let slowness = || match failure.circumstance {
+        Circumstance::Obstacle(
+            Obstacle::NoLeader(_) | Obstacle::NotLeader | Obstacle::SteppedDown,
+            _,
+        ) => explain_slow_votes(params, round_trip, report),
+        _ if faults.contains(&Fault::Latency) => {
+            let cause = describe_slowness(failure, round_trip, report.timeout)?;
+            let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
+            Some(Explanation { cause, cure: cure(tr!("Raise the request timeout"), settings) })
+        }
+        _ => None,
+    };
+    slowness()
+        .or_else(|| Some(explain_crashes(params, active("crash", Fault::Crash)?.0, failure)))
+        .or_else(|| Some(explain_loss(params, active("loss", Fault::Loss)?, failure)))
+}
+
+/// Returns the faults that can have led to a failure which none has hit directly, for example by
+/// deposing a leader. Random faults count only if no partition or pause was recent.
+fn indirect_faults(report: &ClusterReport<'_>, failure: Failure, round_trip: Time) -> Vec<Fault> {
+    let (is_late, is_disturbed) = match failure.circumstance {
+        Circumstance::Obstacle(Obstacle::TooFewReplies(..) | Obstacle::Suspects(_), _) => {
+            (true, true)
+        }
+        Circumstance::Obstacle(
+            Obstacle::NoLeader(_)
+            | Obstacle::NotLeader
+            | Obstacle::SteppedDown
+            | Obstacle::NoLease
+            | Obstacle::SuspectsMaster(_),
+            _,
+        ) => (false, true),
+        _ => (false, false),
+    };
+    let is_recent = |at: Time| at > Time::ZERO && at + AFTERMATH > failure.at;
+    let (network, outages) =
+        (connectivity_at(report.record, failure.at), report.record.outages(failure.at));
+    let had = |is_crash| outages.iter().any(|it| it.is_crash == is_crash && is_recent(it.to));
+    let is_random =
+        is_disturbed && !network.is_partitioned && !is_recent(network.at) && !had(false);
+    let had_fault = report.record.first_fault.is_some_and(|at| at < failure.at);
+    let faults = [
+        (Fault::Latency, is_late && (is_random && !had(true) || round_trip >= report.timeout)),
+        (Fault::Crash, is_random && had(true)),
+        (Fault::Loss, is_random && had_fault && !had(true)),
+    ];
+    faults.into_iter().filter_map(|(fault, applies)| applies.then_some(fault)).collect()
+}
+
+/// Explains a request that fails because the network loses messages.
+fn explain_loss(
+    params: &impl Parameters,
+    (spec, loss): (&'static Spec, u64),
+    failure: Failure,
+) -> Explanation {
+    let cause = tr!(
+        "The network loses {share} of all messages, so some requests time out or are refused.",
+        share = spec.display(loss),
+    );
+    // A retry repeats a lost request or answer, but not always the messages of a quorum.
+    let attempts = setting(params, "tries").filter(|(_, tries)| {
+        *tries < MANY_ATTEMPTS && matches!(failure.circumstance, Circumstance::Lost(..))
+    });
+    let cure = match attempts {
+        Some((tries, _)) => {
+            cure(tr!("Allow more attempts"), [(tries.id, tries.text(MANY_ATTEMPTS))])
+        }
+        None => cure(tr!("Remove the message loss"), [(spec.id, spec.text(0))]),
+    };
+    Explanation { cause, cure }
+}
+
+/// Describes how a slow network made a request fail, unless the timeout leaves ample time.
+fn describe_slowness(failure: Failure, round_trip: Time, timeout: Time) -> Option<String> {
     let (trip, wait) = (duration(round_trip.as_us()), duration(timeout.as_us()));
-    if round_trip >= timeout && failures.slow + failures.falsely_suspected > 0 {
+    if round_trip >= timeout {
         Some(tr!(
             "A round trip now takes {trip}, but a client waits only {wait} for each attempt. \
              A slow network looks like a partition."
         ))
-    } else if needed < timeout {
+    } else if round_trip * ROUND_TRIPS_MAX < timeout {
         None
-    } else if failures.falsely_suspected > failures.slow {
+    } else if matches!(failure.circumstance, Circumstance::Obstacle(Obstacle::Suspects(_), _)) {
         Some(tr!(
             "A round trip now takes {trip}. Coordinators suspect healthy replicas before their \
              replies arrive, and refuse requests."
         ))
     } else {
-        (failures.slow > 0).then(|| {
-            tr!("The slowest requests need several round trips of {trip}, but a client waits only \
-                 {wait} for each attempt.")
-        })
+        Some(tr!(
+            "The slowest requests need several round trips of {trip}, but a client waits only \
+                 {wait} for each attempt."
+        ))
     }
 }
 
@@ -208,17 +235,21 @@ fn explain_slow_votes(
 }
 
 /// Explains requests that fail because random crashes have hit their replicas.
-fn explain_crashes(params: &impl Parameters, failures: &Failures) -> Option<Explanation> {
-    let (_, crash_rate) = setting(params, "crash")?;
-    if crash_rate == 0 || failures.crashed == 0 {
-        return None;
-    }
+fn explain_crashes(params: &impl Parameters, rate: &'static Spec, failure: Failure) -> Explanation {
     let cause = tr!(
         "Replicas now crash and restart. A request can fail if a replica that it needs is down."
     )
     .to_owned();
     let downtime = setting(params, "down")
         .filter(|(spec, down)| spec.kind == Kind::Duration && *down > SHORT_DOWNTIME.as_us());
-    let settings = downtime.map(|(spec, _)| (spec.id, spec.text(SHORT_DOWNTIME.as_us())));
-    Some(Explanation { cause, cure: cure(tr!("Restart replicas sooner"), settings) })
+    // A quick restart helps only if a retry then finds the replica running.
+    let is_retried = setting(params, "tries").is_some_and(|(_, tries)| tries > 1)
+        && matches!(failure.circumstance, Circumstance::Lost(..));
+    let cure = match downtime.filter(|_| is_retried) {
+        Some((spec, _)) => {
+            cure(tr!("Restart replicas sooner"), [(spec.id, spec.text(SHORT_DOWNTIME.as_us()))])
+        }
+        None => cure(tr!("Stop the crashes"), [(rate.id, rate.text(0))]),
+    };
+    Explanation { cause, cure }
 }

@@ -12,6 +12,7 @@ use super::menu;
 use super::report::ClusterReport;
 use super::snapshot::Snapshot;
 use super::store::ObservableStore;
+use figure::run::Run as _;
 use figure::{Action, MenuItem, TextAlternative};
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -134,6 +135,8 @@ impl ClusterMonitor {
             has_forger: store.has_forger(),
             has_key_owners: store.has_key_owners(),
             timeout: run.setup().machine.workload.timeout,
+            network: &run.setup().network,
+            end: run.known_end().unwrap_or(Time::MAX),
             record: &run.record().record,
             analysis: &self.analysis,
             now,

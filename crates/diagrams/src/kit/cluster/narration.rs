@@ -198,17 +198,29 @@ impl<'a> Narrator<'a> {
 
     /// Returns the cue for the response to a request, with its cause. A successful write has none.
     pub fn response(&self, operation: &ClientOperation) -> Option<Cue> {
+        Some(self.report.response(operation)?.because(self.report.cause(operation)))
+    }
+
+    /// Returns the name of a process as pictures show it: `B` or `Client 2`.
+    pub fn name(&self, node: NodeId) -> String {
+        self.report.name(node)
+    }
+}
+
+impl ClusterReport<'_> {
+    /// Returns the cue for the response to a request, without its cause.
+    pub(super) fn response(&self, operation: &ClientOperation) -> Option<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.ended?);
         let (kind, text, name) = match (operation.op, operation.outcome?) {
             (Op::Read(key), Outcome::Read(value, _)) => {
                 let value = text::assignment(key, value);
-                if self.report.newer_value(operation).is_some() {
+                if self.newer_value(operation).is_some() {
                     (
                         CueKind::StaleRead,
                         tr!("{client} gets the old value {value}."),
                         tr!("stale read"),
                     )
-                } else if self.report.is_forged(operation) {
+                } else if self.is_forged(operation) {
                     (CueKind::ForgedRead, tr!("{client} gets {value}."), tr!("forged read"))
                 } else {
                     (CueKind::ReadResult, tr!("{client} gets {value}."), "")
@@ -230,12 +242,7 @@ impl<'a> Narrator<'a> {
             ),
             _ => return None,
         };
-        Some(Cue::new(kind, at, text).because(self.report.cause(operation)).named(name).outcome())
-    }
-
-    /// Returns the name of a process as pictures show it: `B` or `Client 2`.
-    pub fn name(&self, node: NodeId) -> String {
-        self.report.name(node)
+        Some(Cue::new(kind, at, text).named(name).outcome())
     }
 }
 

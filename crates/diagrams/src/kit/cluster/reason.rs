@@ -4,15 +4,18 @@
 //! the objects of the picture that the sentence refers to. The fact of a cause has the field `at`,
 //! which is the time of the event that it rests on.
 
+mod blame;
 mod failure;
 mod read;
+
+pub use blame::Fault;
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
 use crate::kit::parts::text::{list, name};
-use figure::{Cause, Fact, FactKind, Headline, Reason, RunTarget, Tone, sentences};
+use figure::{Cause, Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome, Value};
@@ -29,15 +32,6 @@ pub(crate) fn ids(servers: NodeSet) -> String {
 /// Creates a cause that rests on an event at the time `at`.
 fn recorded(fact: Fact, at: Time, sentence: String) -> Cause {
     Cause::new(fact.with("at", at), sentence).rests_on(at)
-}
-
-/// Appends the cause behind a cause, if there is one.
-fn joined(mut cause: Cause, background: Option<Cause>) -> Cause {
-    if let Some(background) = background {
-        cause.sentence = sentences(&cause.sentence, &background.sentence);
-        cause.basis.extend(background.basis);
-    }
-    cause
 }
 
 impl ClusterReport<'_> {
@@ -127,51 +121,21 @@ impl ClusterReport<'_> {
     /// Returns the recorded cause of a failed request, or of a read's old or forged value.
     /// A request without a recorded cause has none.
     pub fn cause(&self, operation: &ClientOperation) -> Option<Cause> {
-        match operation.outcome? {
-            Outcome::Written => None,
-            Outcome::Read(..) => self.read_cause(operation),
-            Outcome::Refused | Outcome::Unknown => self.failure_cause(operation),
-        }
+        self.causes(operation).into_iter().reduce(|mut cause, background| {
+            cause.sentence = sentences(&cause.sentence, &background.sentence);
+            cause.basis.extend(background.basis);
+            cause
+        })
     }
 
-    /// Returns the plain answer to "Why?" about a result on linearizability or availability.
-    pub fn reason(&self, headline: &Headline) -> Option<Reason> {
-        let operations = self.operations();
-        match (headline.verdict?, headline.tone) {
-            ("linearizable", Tone::Violated) => {
-                let violation = self.linearizability_violation()?;
-                let mut witness = violation.ops.iter().map(|op| *op as usize);
-                let forged = witness.find(|op| self.is_forged(&operations[*op]));
-                self.stale_read_reason(
-                    forged.or_else(|| Some(violation.ordered_pair(operations)?.1))?,
-                )
-            }
-            ("available", Tone::Violated) => {
-                let outages = self.record.outages(self.now);
-                // CAP's availability is only about requests to replicas that do not fail.
-                let counts = |op: &ClientOperation, ended| {
-                    let home = self.home(op.id.client);
-                    let mut crashes = outages.iter().filter(|it| it.is_crash && it.node == home);
-                    !op.lost_in_network && !crashes.any(|it| it.from <= ended && it.to > op.invoked)
-                };
-                let has_failed = |op: &ClientOperation| {
-                    matches!(op.ended_by(self.now), Some(Outcome::Refused | Outcome::Unknown))
-                        && op.ended.is_some_and(|ended| counts(op, ended))
-                };
-                self.failure_reason(operations.iter().rposition(has_failed)?)
-            }
-            ("linearizable", Tone::Holds) => {
-                let is_read =
-                    |op: &ClientOperation| matches!(op.ended_by(self.now), Some(Outcome::Read(..)));
-                let text = tr!(
-                    "Every read so far returned the value of the latest finished write, or of a \
-                     write in progress. One copy of the data could have given the same answers."
-                );
-                let targets = self.operation_targets(operations.iter().rposition(is_read)?);
-                Some(Reason::new("linearizable", text, targets))
-            }
-            _ => None,
-        }
+    /// Returns the parts of [`Self::cause`]: the direct cause, and then the faults behind it.
+    pub(super) fn causes(&self, operation: &ClientOperation) -> Vec<Cause> {
+        let causes = match operation.outcome {
+            None | Some(Outcome::Written) => None,
+            Some(Outcome::Read(..)) => self.read_causes(operation),
+            Some(Outcome::Refused | Outcome::Unknown) => self.failure_causes(operation),
+        };
+        causes.unwrap_or_default()
     }
 
     /// Returns the reason why the read with this index returned an old or forged value.

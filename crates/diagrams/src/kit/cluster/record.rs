@@ -18,7 +18,7 @@ use protocols::store::raft::AdminNote;
 use protocols::store::reason::Reason;
 use protocols::store::register::Forgery;
 
-pub use requests::{Circumstance, Failure, Fault, Hop, Origin};
+pub use requests::{Circumstance, Failure, Hop, Origin, Silence};
 pub use writer::{HISTORY_MAX, RecordWriter};
 
 /// The data that checks and views need from a cluster's run, in time order.

@@ -12,10 +12,19 @@ use super::StepContext;
 use super::small_list::SmallList;
 use super::state::{Fallback, PendingRequest, RequestKind, Session};
 use super::version::{ConflictResolution, Dot, Versions};
-use super::{Completion, Note, PeerMessage, Timer, Timestamps};
+use super::{Completion, Dynamo, Note, PeerMessage, Timer, Timestamps};
 use crate::store::client::{Key, Op, OpId, Outcome, Value};
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet, Time};
+
+impl Dynamo {
+    /// Returns the replies that an unanswered request lacks.
+    pub(super) fn missing_replies(&self, pending: &PendingRequest) -> Obstacle {
+        let required = if matches!(pending.kind, RequestKind::Write(_)) { self.w } else { self.r };
+        let spare = (pending.contacted.len() as u8).saturating_sub(required);
+        Obstacle::TooFewReplies(pending.contacted.minus(pending.responders), spare)
+    }
+}
 
 impl StepContext<'_> {
     /// Handles a client's request or its retry.
@@ -358,8 +367,7 @@ impl StepContext<'_> {
         let key = pending.key;
         debug_assert!(self.pending_index(pending.op).is_err(), "a finished request is not pending");
         if !pending.answered {
-            let silent = pending.contacted.minus(pending.responders);
-            self.out.explain(Reason::Failed(pending.op, Obstacle::TooFewReplies(silent)));
+            self.out.explain(Reason::Failed(pending.op, self.server.missing_replies(&pending)));
         }
         match pending.kind {
             RequestKind::Read { merged, up_to_date } => {

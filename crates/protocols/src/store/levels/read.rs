@@ -142,10 +142,10 @@ impl Levels {
     /// Returns the condition for which a queued read is waiting.
     pub(super) fn read_obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {
         let read = state.reads.iter().find(|read| read.id == id)?;
-        let raft = &state.raft;
+        let (raft, spare) = (&state.raft, self.raft.servers - self.raft.quorum() as u8);
         Some(match self.level {
             _ if raft.is_leader() && raft.commit_index() < read.min_position => {
-                Obstacle::TooFewReplies(raft.lacking(read.min_position).without(raft.me()))
+                Obstacle::TooFewReplies(raft.lacking(read.min_position).without(raft.me()), spare)
             }
             _ if self.position(state) < read.min_position => Obstacle::Behind,
             Level::Lease => Obstacle::NoLease,
@@ -153,7 +153,10 @@ impl Levels {
                 let rounds = (0..).map(NodeId).zip(&state.acked_rounds);
                 let confirmed = rounds.filter(|(_, round)| **round >= read.confirmation);
                 let others = NodeSet::first(self.raft.servers.into()).without(raft.me());
-                Obstacle::TooFewReplies(others.minus(confirmed.map(|(node, _)| node).collect()))
+                Obstacle::TooFewReplies(
+                    others.minus(confirmed.map(|(node, _)| node).collect()),
+                    spare,
+                )
             }
             _ => Obstacle::Unconfirmed,
         })

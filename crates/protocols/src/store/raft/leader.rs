@@ -361,7 +361,7 @@ impl<S: StateMachine> Raft<S> {
         }
     }
 
-    fn voters(&self, state: &State<S>) -> NodeSet {
+    pub(super) fn voters(&self, state: &State<S>) -> NodeSet {
         let members = state.members();
         (0..self.servers).map(NodeId).filter(|server| members.is_voter(*server)).collect()
     }

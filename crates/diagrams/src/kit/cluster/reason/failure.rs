@@ -1,25 +1,63 @@
 //! Puts the recorded circumstance of a failed request into words.
 
-use super::{ids, joined, recorded};
-use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
-use crate::kit::cluster::record::{Circumstance, Failure, Fault, Hop};
+use super::blame::{Blame, Fault};
+use super::{ids, recorded};
+use crate::kit::cluster::analysis::ClientOperation;
+use crate::kit::cluster::record::{Circumstance, Failure, Hop};
 use crate::kit::cluster::report::ClusterReport;
 use crate::kit::cluster::text;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::reason::Obstacle;
+use scene::number::duration;
 use sim::LossReason;
 
 impl ClusterReport<'_> {
-    /// Returns the recorded cause of a request that was refused or timed out.
-    pub(super) fn failure_cause(&self, request: &ClientOperation) -> Option<Cause> {
+    /// Returns the recorded causes of a request that was refused or timed out.
+    pub(super) fn failure_causes(&self, request: &ClientOperation) -> Option<Vec<Cause>> {
         let failure = self.record.failure(request.id, request.ended?)?;
         let mut cause = self.describe_failure(request, failure);
         if failure.is_retried {
             cause.sentence = tr!("After a retry: {cause}", cause = cause.sentence);
         }
-        Some(cause)
+        let (mut causes, mut blamed) = (vec![cause], self.blame(request, failure));
+        match failure.circumstance {
+            Circumstance::Obstacle(Obstacle::NoLeader(votes), _) => {
+                if let Some(minority) = self.minority_cause(failure.node, failure.at, votes) {
+                    causes.push(minority);
+                    blamed.retain(|it| it.fault == Fault::Pause);
+                }
+            }
+            Circumstance::Obstacle(..) => {}
+            // The event on the request's path is itself the first fault.
+            _ => _ = blamed.remove(0),
+        }
+        causes.extend(blamed.into_iter().map(|it| self.describe_fault(request, failure, it)));
+        Some(causes)
+    }
+
+    fn describe_fault(&self, request: &ClientOperation, failure: Failure, blame: Blame) -> Cause {
+        let (peers, count) = (self.group(blame.peers), blame.peers.len());
+        let (kind, sentence) = match blame.fault {
+            Fault::Partition => {
+                (FactKind::PeersBlocked, tr!("The partition blocked messages to or from {peers}."))
+            }
+            Fault::Crash => {
+                (FactKind::PeersDown, tr!("{peers} was down." | "{peers} were down." % count))
+            }
+            Fault::Pause => {
+                (FactKind::PeersPaused, tr!("{peers} was paused." | "{peers} were paused." % count))
+            }
+            Fault::Loss => (FactKind::MessagesLost, tr!("Messages to or from {peers} were lost.")),
+            Fault::Latency => {
+                let delay = blame.peers.iter().map(|peer| self.delay(failure.node, peer)).min();
+                let trip = duration(delay.map_or(0, |it| it.as_us() * 2));
+                (FactKind::PeersSlow, tr!("A round trip of {trip} was too slow."))
+            }
+        };
+        let fact = self.request_fact(kind, request, failure.node).with("peers", ids(blame.peers));
+        recorded(fact, failure.at, sentence)
     }
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
@@ -59,12 +97,12 @@ impl ClusterReport<'_> {
             }
             Circumstance::Lost(hop, reason) => {
                 let sentence = describe_loss(&name, &self.name(hop.to), hop.is_answer, reason);
-                about_hop(
-                    [FactKind::RequestBlocked, FactKind::ReceiverDown, FactKind::RequestLost]
-                        [class(reason)],
-                    hop,
-                    sentence,
-                )
+                let kind = match reason {
+                    LossReason::Cut => FactKind::RequestBlocked,
+                    LossReason::Down => FactKind::ReceiverDown,
+                    _ => FactKind::RequestLost,
+                };
+                about_hop(kind, hop, sentence)
             }
             // A client's home forwards the request if it knows another holder.
             Circumstance::Obstacle(Obstacle::NoLease, _)
@@ -73,24 +111,13 @@ impl ClusterReport<'_> {
                 let sentence = tr!("{name} held no valid lease, and knew no other holder.");
                 state((FactKind::NoLease, sentence), nobody)
             }
-            Circumstance::Obstacle(obstacle, fault) => {
+            Circumstance::Obstacle(obstacle, _) => {
                 let peers = match obstacle {
-                    Obstacle::TooFewReplies(peers) | Obstacle::Suspects(peers) => peers,
+                    Obstacle::TooFewReplies(peers, _) | Obstacle::Suspects(peers) => peers,
                     Obstacle::SuspectsMaster(master) => NodeSet::from_iter([master]),
                     _ => nobody,
                 };
-                let cause = state(describe_obstacle(obstacle, &name, &self.group(peers)), peers);
-                // Chance explains nothing if other faults have silenced some of the servers.
-                let fault = fault.filter(|&(fault, hit)| {
-                    hit == peers || !matches!(fault, Fault::Lost(reason) if class(reason) == 2)
-                });
-                let background = match obstacle {
-                    Obstacle::NoLeader(votes) => self.minority_cause(node, at, votes),
-                    _ => fault.map(|(fault, peers)| {
-                        state(describe_fault(fault, &self.group(peers), peers.len()), peers)
-                    }),
-                };
-                joined(cause, background)
+                state(describe_obstacle(obstacle, &name, &self.group(peers)), peers)
             }
         }
     }
@@ -98,35 +125,38 @@ impl ClusterReport<'_> {
     /// Returns a cause if the running servers that `node` can reach at the time `at` are no
     /// majority, and the `votes` that an election needs are one.
     pub fn minority_cause(&self, node: NodeId, at: Time, votes: u8) -> Option<Cause> {
-        let (network, running) =
-            (connectivity_at(self.record, at), self.reachable_servers(node, at));
-        let count = running.len();
-        let is_majority = |count: usize| 2 * count > self.servers();
-        // Under a one-way fault, a server can hear from servers that are not on its side.
-        if !is_majority(votes.into()) || is_majority(count) || network.one_way.is_some() {
+        let (blamed, running) =
+            (self.blame_election(node, at, votes), self.reachable_servers(node, at));
+        if 2 * running.len() > self.servers() {
             return None;
         }
-        let (side, names) = (self.side_of(node, at), self.group(running));
-        let sentence = if side == running {
+        let find = |fault| blamed.iter().find(|it| it.fault == fault);
+        let others = |blame: &Blame| NodeSet::first(self.servers()).minus(blame.peers);
+        let side = |partition| {
+            let names = self.group(others(partition));
             tr!("Its side of the partition ({names}) is not a majority.")
-        } else if side.len() < self.servers() {
-            tr!("Only {names} is running on its side, which is not a majority."
-                | "Only {names} are running on its side, which is not a majority." % count)
-        } else {
+        };
+        let survivors = |crash| {
+            let (names, count) = (self.group(others(crash)), others(crash).len());
             tr!("Only {names} is running, which is not a majority."
                 | "Only {names} are running, which is not a majority." % count)
         };
+        let (faults, sentence) = match (find(Fault::Partition), find(Fault::Crash)) {
+            (None, None) => return None,
+            (Some(partition), None) => ("partition", side(partition)),
+            (None, Some(crash)) => ("crash", survivors(crash)),
+            (Some(partition), Some(crash)) if partition.suffices && crash.suffices => {
+                ("partition,crash", figure::sentences(&side(partition), &survivors(crash)))
+            }
+            (Some(_), Some(_)) => {
+                let (names, count) = (self.group(running), running.len());
+                let sentence = tr!("Only {names} is running on its side, which is not a majority."
+                    | "Only {names} are running on its side, which is not a majority." % count);
+                ("partition,crash", sentence)
+            }
+        };
         let fact = Fact::new(FactKind::NoMajority).with("node", node).with("peers", ids(running));
-        Some(recorded(fact, at, sentence))
-    }
-}
-
-/// Returns 0 for a blocked link, 1 for a crashed receiver and 2 for any other loss.
-fn class(reason: LossReason) -> usize {
-    match reason {
-        LossReason::Cut => 0,
-        LossReason::Down => 1,
-        _ => 2,
+        Some(recorded(fact.with("faults", faults), at, sentence))
     }
 }
 
@@ -138,22 +168,6 @@ fn describe_loss(from: &str, to: &str, is_answer: bool, reason: LossReason) -> S
         (LossReason::Down, false) => tr!("{to} was down, and did not receive the request."),
         (_, false) => tr!("The request from {from} to {to} was lost ({why})."),
         (_, true) => tr!("The answer from {from} to {to} was lost ({why})."),
-    }
-}
-
-/// Returns the kind and the sentence of the fault that kept `count` servers from replying.
-fn describe_fault(fault: Fault, peers: &str, count: usize) -> (FactKind, String) {
-    match fault {
-        Fault::Lost(LossReason::Cut) => {
-            (FactKind::PeersBlocked, tr!("The partition blocked messages to or from {peers}."))
-        }
-        Fault::Lost(LossReason::Down) => {
-            (FactKind::PeersDown, tr!("{peers} was down." | "{peers} were down." % count))
-        }
-        Fault::Lost(_) => (FactKind::MessagesLost, tr!("Messages to or from {peers} were lost.")),
-        Fault::Paused => {
-            (FactKind::PeersPaused, tr!("{peers} was paused." | "{peers} were paused." % count))
-        }
     }
 }
 
@@ -173,7 +187,7 @@ fn describe_obstacle(obstacle: Obstacle, name: &str, peers: &str) -> (FactKind, 
             FactKind::Transfer,
             tr!("{name} accepted no writes while it transferred its leadership."),
         ),
-        Obstacle::TooFewReplies(_) => (
+        Obstacle::TooFewReplies(..) => (
             FactKind::TooFewReplies,
             tr!("{name} had too few replies, and was waiting for {peers}."),
         ),

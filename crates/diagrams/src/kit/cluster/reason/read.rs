@@ -1,7 +1,7 @@
 //! Explains the value that a read returned, from its recorded origin and the reasons that the
 //! servers reported for the writes.
 
-use super::{ids, joined, recorded};
+use super::{ids, recorded};
 use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
 use crate::kit::cluster::record::{Connectivity, EventKind, Origin, RecordedEvent};
 use crate::kit::cluster::report::ClusterReport;
@@ -38,15 +38,15 @@ impl ClusterReport<'_> {
         self.record.origin(read.id, read.ended?)
     }
 
-    /// Returns the recorded cause of a read's value, if that value is old or forged.
-    pub(super) fn read_cause(&self, read: &ClientOperation) -> Option<Cause> {
+    /// Returns the recorded causes of a read's value, if that value is old or forged.
+    pub(super) fn read_causes(&self, read: &ClientOperation) -> Option<Vec<Cause>> {
         let (Op::Read(key), Outcome::Read(old, siblings)) = (read.op, read.outcome?) else {
             return None;
         };
         let origin = self.origin(read)?;
         let state = |kind, sentence: &str| {
             let fact = self.request_fact(kind, read, origin.node).with("value", old);
-            Some(recorded(fact, origin.at, sentence.to_owned()))
+            Some(vec![recorded(fact, origin.at, sentence.to_owned())])
         };
         if origin.source == Source::Forged {
             return state(FactKind::Forged, tr!("A Byzantine replica forged this value."));
@@ -66,7 +66,57 @@ impl ClusterReport<'_> {
         let write_of = |value| self.operations().iter().find(|it| it.op == Op::Write(key, value));
         let new_write = write_of(new).filter(|_| siblings <= SIBLINGS_MAX)?;
         let case = OldRead { read, origin, old, new, old_write: write_of(old), new_write };
-        self.overwrite_cause(case).or_else(|| self.missed_write_cause(case, replicas))
+        let overwrite = self.overwrite_cause(case);
+        // No timestamp helps a write that cannot arrive.
+        let is_missing =
+            self.timestamp(new).is_some() || overwrite.is_none() && self.is_never_replaced(case);
+        let Some(since) = self.separation(case, replicas).filter(|_| is_missing) else {
+            return Some(vec![
+                overwrite.unwrap_or_else(|| self.missed_write_cause(case, replicas)),
+            ]);
+        };
+        let mut causes = self.partition_causes(case, replicas, since);
+        // The partition also explains a low timestamp, unless the old write precedes the partition.
+        causes.extend(overwrite.filter(|_| case.old_write.is_some_and(|it| it.answered_by(since))));
+        Some(causes)
+    }
+
+    /// Returns the start of a partition that has kept the new write from `replicas` throughout.
+    fn separation(&self, case: OldRead<'_>, replicas: NodeSet) -> Option<Time> {
+        let OldRead { origin, new_write, .. } = case;
+        let writer = self.home(new_write.id.client);
+        let separates = |network: &Connectivity| {
+            let side = network.components.iter().find(|side| side.contains(writer));
+            network.one_way.is_none() && side.is_some_and(|it| it.intersection(replicas).is_empty())
+        };
+        let first = connectivity_at(self.record, new_write.invoked);
+        let mut changes = self.record.connectivity_changes.iter();
+        let was_separated = separates(first)
+            && changes.all(|it| it.at <= first.at || it.at > origin.at || separates(it));
+        was_separated.then_some(first.at)
+    }
+
+    /// Blames the partition, and also the latency if the write could not have arrived in time.
+    fn partition_causes(&self, case: OldRead<'_>, replicas: NodeSet, since: Time) -> Vec<Cause> {
+        let OldRead { read, origin, new_write, .. } = case;
+        let (names, new) = (self.group(replicas), text::assignment(read.op.key(), case.new));
+        let state = |kind, sentence| {
+            recorded(self.values_fact(kind, case).with("peers", ids(replicas)), origin.at, sentence)
+        };
+        let blocked = tr!("The write {new} could not cross the partition.");
+        let mut causes = vec![
+            state(FactKind::MissedWrite, tr!("The answer came from {names}.")),
+            state(FactKind::Partitioned, blocked).rests_on(since),
+        ];
+        let writer = self.home(new_write.id.client);
+        let sent = new_write.invoked + self.delay(new_write.id.client, writer);
+        let delay = replicas.iter().map(|it| self.delay(writer, it)).min();
+        if let Some(delay) = delay.filter(|delay| sent + *delay > origin.at) {
+            let delay = scene::number::duration(delay.as_us());
+            let sentence = tr!("With {delay} of latency, it would also have come too late.");
+            causes.push(state(FactKind::PeersSlow, sentence));
+        }
+        causes
     }
 
     /// Returns a cause if the old value has won against the new one, or if the new one is lost.
@@ -91,30 +141,17 @@ impl ClusterReport<'_> {
 
     /// Returns the cause that the answering replicas lacked the new value. If the record leaves
     /// open whether they had replaced it, the cause only names them.
-    fn missed_write_cause(&self, case: OldRead<'_>, replicas: NodeSet) -> Option<Cause> {
-        let OldRead { read, origin, new_write, .. } = case;
+    fn missed_write_cause(&self, case: OldRead<'_>, replicas: NodeSet) -> Cause {
+        let OldRead { read, origin, .. } = case;
         let (names, new) = (self.group(replicas), text::assignment(read.op.key(), case.new));
         let state = |kind, sentence| {
             recorded(self.values_fact(kind, case).with("peers", ids(replicas)), origin.at, sentence)
         };
         let answered_by = || state(FactKind::AnsweredBy, tr!("The answer came from {names}."));
         if !self.is_never_replaced(case) {
-            return Some(answered_by());
+            return answered_by();
         }
-        let writer = self.home(new_write.id.client);
-        let separates = |network: &Connectivity| {
-            let side = network.components.iter().find(|side| side.contains(writer));
-            network.one_way.is_none() && side.is_some_and(|it| it.intersection(replicas).is_empty())
-        };
-        let first = connectivity_at(self.record, new_write.invoked);
-        let mut changes = self.record.connectivity_changes.iter();
-        let was_separated = separates(first)
-            && changes.all(|it| it.at <= first.at || it.at > origin.at || separates(it));
-        Some(if was_separated {
-            let cause = state(FactKind::MissedWrite, tr!("The answer came from {names}."));
-            let sentence = tr!("The write {new} could not cross the partition.");
-            joined(cause, Some(state(FactKind::Partitioned, sentence).rests_on(first.at)))
-        } else if matches!(read.outcome, Some(Outcome::Read(_, 2..))) {
+        if matches!(read.outcome, Some(Outcome::Read(_, 2..))) {
             // A sibling of the old value may be a later write, which has replaced the new value.
             answered_by()
         } else if matches!(origin.source, Source::Replies(_)) {
@@ -126,7 +163,7 @@ impl ClusterReport<'_> {
                 FactKind::MissedWrite,
                 tr!("The answer came from {names}, which had not applied {new}."),
             )
-        })
+        }
     }
 
     /// Returns true if no replica can have replaced the new value with the old one.

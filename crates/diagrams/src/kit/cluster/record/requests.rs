@@ -20,7 +20,7 @@ pub struct Failure {
     pub node: NodeId,
     /// The event.
     pub circumstance: Circumstance,
-    /// True if the client had retried the request when it failed.
+    /// True if the client had retried the request before this event.
     pub is_retried: bool,
 }
 
@@ -28,13 +28,18 @@ impl Failure {
     pub(super) fn new(at: Time, node: NodeId, circumstance: Circumstance) -> Self {
         Self { at, node, circumstance, is_retried: false }
     }
+
+    /// Returns true if a working link has lost a message on the path.
+    fn is_chance(&self) -> bool {
+        matches!(self.circumstance, Circumstance::Lost(_, reason) if !matches!(reason, LossReason::Cut | LossReason::Down))
+    }
 }
 
 /// An event that kept a request from succeeding.
 #[derive(Clone, Copy, Debug)]
 pub enum Circumstance {
-    /// The server reported an obstacle. If it lacked replies, a fault may explain some of them.
-    Obstacle(Obstacle, Option<(Fault, NodeSet)>),
+    /// The server reported an obstacle. If it lacked replies, faults may explain some of them.
+    Obstacle(Obstacle, Silence),
     /// A message on the path was lost.
     Lost(Hop, LossReason),
     /// A message on the path was still in flight when the client gave up.
@@ -45,13 +50,17 @@ pub enum Circumstance {
     Paused,
 }
 
-/// A fault that kept a server from replying.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Fault {
-    /// A message to or from the server was lost.
-    Lost(LossReason),
-    /// The server was paused.
-    Paused,
+/// The servers whose replies a request lacks, by their fault. A server may have several.
+#[derive(Clone, Copy, Debug, Default)]
+pub struct Silence {
+    /// A blocked link stopped a message to or from these servers.
+    pub blocked: NodeSet,
+    /// These servers were down when a message should have reached them.
+    pub down: NodeSet,
+    /// These servers were paused.
+    pub paused: NodeSet,
+    /// A working link lost a message to or from these servers.
+    pub lost: NodeSet,
 }
 
 /// The receiver and the direction of a message on the path of a request.
@@ -85,33 +94,46 @@ struct Path {
     latest: Option<Failure>,
     /// The latest obstacle that a server has reported.
     obstacle: Option<Failure>,
+    /// The latest circumstance other than chance in which an earlier attempt has ended.
+    setback: Option<Failure>,
     origin: Option<(Value, Origin)>,
-    /// The latest loss between each holder and each other server.
-    losses: Vec<(NodeId, NodeId, LossReason)>,
+    /// The latest loss between each holder and each other server, with true if it was down.
+    losses: Vec<(NodeId, NodeId, LossReason, bool)>,
 }
 
 impl Path {
-    /// Adds the fault of the first silent server that has one, with all that share it.
+    /// Adds the faults of the silent servers to an obstacle.
     fn blocked_by(
         &self,
         obstacle: Obstacle,
         (at, node): (Time, NodeId),
         paused: NodeSet,
     ) -> Failure {
-        let fault_of = |peer| {
-            let loss = self.losses.iter().find(|loss| (loss.0, loss.1) == (node, peer));
-            loss.map(|loss| Fault::Lost(loss.2)).or(paused.contains(peer).then_some(Fault::Paused))
-        };
         let silent =
-            if let Obstacle::TooFewReplies(set) = obstacle { set } else { NodeSet::default() };
-        let fault = silent.iter().find_map(fault_of).map(|fault| {
-            (fault, silent.iter().filter(|peer| fault_of(*peer) == Some(fault)).collect())
-        });
-        Failure::new(at, node, Circumstance::Obstacle(obstacle, fault))
+            if let Obstacle::TooFewReplies(set, _) = obstacle { set } else { NodeSet::default() };
+        let mut silence = Silence { paused: paused.intersection(silent), ..Silence::default() };
+        let losses = self.losses.iter().filter(|loss| loss.0 == node && silent.contains(loss.1));
+        for &(_, peer, reason, is_down) in losses {
+            if is_down {
+                silence.down.insert(peer);
+            }
+            match reason {
+                LossReason::Cut => _ = silence.blocked.insert(peer),
+                LossReason::Down => {}
+                _ => _ = silence.lost.insert(peer),
+            }
+        }
+        self.event(at, node, Circumstance::Obstacle(obstacle, silence))
     }
 
+    fn event(&self, at: Time, node: NodeId, circumstance: Circumstance) -> Failure {
+        Failure { at, node, circumstance, is_retried: self.is_retried }
+    }
+
+    /// Records the failure. A lost retry is not to blame if an earlier attempt failed anyway.
     fn fail(&self, ended: Time, failure: Failure, record: &mut Record) {
-        record.failures.push((ended, self.id, Failure { is_retried: self.is_retried, ..failure }));
+        let setback = self.setback.filter(|_| failure.is_chance());
+        record.failures.push((ended, self.id, setback.unwrap_or(failure)));
     }
 }
 
@@ -144,6 +166,7 @@ impl Tracker {
                 holder: None,
                 latest: None,
                 obstacle: None,
+                setback: None,
                 origin: None,
                 losses: Vec::new(),
             });
@@ -155,11 +178,13 @@ impl Tracker {
                 record.origins.extend(origin.map(|(_, origin)| (at, id, origin)));
             }
             (Outcome::Written, ..) | (_, None, None) => {}
-            (_, Some(failure), _) => path.fail(at, failure, record),
-            (_, None, Some(node)) if self.paused.contains(node) => {
-                path.fail(at, Failure::new(at, node, Circumstance::Paused), record);
+            (_, Some(failure), holder) if holder.is_none() || !failure.is_chance() => {
+                path.fail(at, failure, record);
             }
-            (_, None, Some(_)) => self.timed_out = Some(path),
+            (_, _, Some(node)) if self.paused.contains(node) => {
+                path.fail(at, path.event(at, node, Circumstance::Paused), record);
+            }
+            _ => self.timed_out = Some(path),
         }
     }
 
@@ -170,11 +195,12 @@ impl Tracker {
         obstacle: &dyn Fn(NodeId, OpId) -> Option<Obstacle>,
         record: &mut Record,
     ) {
-        if let Some(path) = self.timed_out.take()
-            && let Some(node) = path.holder
-            && let Some(obstacle) = obstacle(node, path.id)
-        {
-            path.fail(at, path.blocked_by(obstacle, (at, node), self.paused), record);
+        let Some(path) = self.timed_out.take() else { return };
+        let waiting = path.holder.and_then(|node| {
+            Some(path.blocked_by(obstacle(node, path.id)?, (at, node), self.paused))
+        });
+        if let Some(failure) = waiting.or(path.latest) {
+            path.fail(at, failure, record);
         }
     }
 
@@ -209,6 +235,10 @@ impl Tracker {
     pub fn on_attempt(&mut self, at: Time, id: OpId) {
         if let Some(path) = self.path(id) {
             path.is_retried = at > path.invoked;
+            let has_ended = |it: &Failure| {
+                !it.is_chance() && !matches!(it.circumstance, Circumstance::InFlight(_))
+            };
+            path.setback = path.latest.filter(has_ended).or(path.setback);
         }
     }
 
@@ -221,8 +251,14 @@ impl Tracker {
 
     /// Notes that a message on the path of a request was sent or lost.
     pub fn on_hop(&mut self, id: OpId, event: Failure) {
-        if let Some(path) = self.path(id) {
-            path.latest = Some(event);
+        let Some(path) = self.path(id) else { return };
+        // The answer of a server that has reported an obstacle is a refusal, whatever happens to it.
+        let is_refusal = matches!(event.circumstance, Circumstance::InFlight(hop) | Circumstance::Lost(hop, _) if hop.is_answer)
+            && path.latest.is_some_and(|it| {
+                it.node == event.node && matches!(it.circumstance, Circumstance::Obstacle(..))
+            });
+        if !is_refusal {
+            path.latest = Some(Failure { is_retried: path.is_retried, ..event });
         }
     }
 
@@ -233,7 +269,7 @@ impl Tracker {
         }
     }
 
-    /// Notes that a response without success is under way. It passes on the latest obstacle.
+    /// Notes that a response without success is under way or lost. It passes on the latest obstacle.
     pub fn on_failure_response(&mut self, id: OpId) {
         if let Some(path) = self.path(id) {
             (path.holder, path.latest) = (None, path.obstacle);
@@ -247,7 +283,12 @@ impl Tracker {
                 // A peer is not to blame for a message that found the holder down.
                 if path.holder == Some(holder) && (reason != LossReason::Down || peer == ends[1]) {
                     path.losses.retain(|loss| (loss.0, loss.1) != (holder, peer));
-                    path.losses.push((holder, peer, reason));
+                    path.losses.push((
+                        holder,
+                        peer,
+                        reason,
+                        peer == ends[1] && self.down.contains(peer),
+                    ));
                 }
             }
         }
@@ -257,7 +298,7 @@ impl Tracker {
         self.paused.remove(node);
         self.down.insert(node);
         for path in self.paths.iter_mut().filter(|path| path.holder == Some(node)) {
-            path.latest.get_or_insert(Failure::new(at, node, Circumstance::Crashed));
+            path.latest = path.latest.or(Some(path.event(at, node, Circumstance::Crashed)));
         }
     }
 

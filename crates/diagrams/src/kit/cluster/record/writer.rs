@@ -165,7 +165,7 @@ impl<S: ObservableStore> RecordWriter<S> {
             requests.on_attempt(at, *id);
         }
         let id = match &flight.msg {
-            WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) if loss.is_none() => {
+            WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) => {
                 return requests.on_failure_response(*id);
             }
             WireMessage::Request(id, ..) | WireMessage::Response(id, ..) => Some(*id),

@@ -1,0 +1,306 @@
+//! The main result of a store's run. It is decided once, and every text only puts it into words.
+
+use super::analysis::ClientOperation;
+use super::config::Run;
+use super::explanation::explain_failures;
+use super::report::ClusterReport;
+use super::store::ObservableStore;
+use super::text;
+use figure::{Explanation, Headline, Reason, Tone, VerdictStatus, sentences};
+use i18n::tr;
+use machine::Time;
+use params::Parameters;
+use protocols::store::client::{Op, Outcome};
+use scene::number;
+
+/// The largest number of characters in a caption.
+const CAPTION_MAX: usize = 145;
+
+/// The number of one-way delays after which the messages of a finished request have arrived.
+const SETTLING_DELAYS: u64 = 3;
+
+/// The main result of a store's run up to some time. Each `usize` is an index into
+/// [`ClusterReport::operations`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StoreFinding {
+    /// The history is not linearizable.
+    NotLinearizable {
+        /// The time of the violation.
+        at: Time,
+        /// The read that returned an old or forged value, if one read is to blame.
+        read: Option<usize>,
+        /// The operation that had finished before that read began, and contradicts it.
+        earlier: Option<usize>,
+    },
+    /// A running replica has failed to answer this request, which is the latest of its kind.
+    NotAvailable(usize),
+    /// The history is linearizable, and this is the latest read that returned a value.
+    Linearizable(usize),
+    /// No read has returned a value. This one was lost, or its replica was down, which does not
+    /// count against availability.
+    ReadLost(usize),
+    /// No read has ended.
+    NoRead,
+    /// The history has not been checked up to this time.
+    Unchecked,
+}
+
+impl StoreFinding {
+    /// Decides the result. A violation of linearizability precedes one of availability.
+    pub fn of(report: &ClusterReport<'_>) -> Self {
+        let operations = report.operations();
+        if let Some(violation) = report.linearizability_violation() {
+            let mut witness = violation.ops.iter().map(|op| *op as usize);
+            let (earlier, read) = match witness.find(|op| report.is_forged(&operations[*op])) {
+                Some(forged) => (None, Some(forged)),
+                None => violation.ordered_pair(operations).unzip(),
+            };
+            return Self::NotLinearizable { at: violation.violated_at, read, earlier };
+        }
+        if let Some(request) = report.last_failure_at_live_replica() {
+            return Self::NotAvailable(request);
+        }
+        if report.linearizability().status != VerdictStatus::Holds {
+            return Self::Unchecked;
+        }
+        let answered = report.last_ended(&|it| matches!(it.outcome, Some(Outcome::Read(..))));
+        let lost = || report.last_ended(&|it| matches!(it.op, Op::Read(_))).map(Self::ReadLost);
+        answered.map(Self::Linearizable).or_else(lost).unwrap_or(Self::NoRead)
+    }
+
+    /// Returns the index of the request that the finding is about.
+    pub fn request(self) -> Option<usize> {
+        match self {
+            Self::NotLinearizable { read, .. } => read,
+            Self::NotAvailable(it) | Self::Linearizable(it) | Self::ReadLost(it) => Some(it),
+            Self::NoRead | Self::Unchecked => None,
+        }
+    }
+
+    /// Returns the result.
+    pub fn headline(self, report: &ClusterReport<'_>) -> Headline {
+        let (linearizable, total) = (report.linearizability(), report.total());
+        // The picture also shows the requests that were lost on the way to their replica.
+        let (answered, ended) = (total.answered, total.ended() + total.lost_in_network);
+        let (tone, title, sentence) = match self {
+            Self::NotLinearizable { at, read, earlier } => {
+                let stale = earlier.zip(read).and_then(|pair| describe_stale_read(report, pair));
+                let sentence = stale.unwrap_or_else(|| {
+                    let at = number::seconds(at.as_us(), 2);
+                    tr!(
+                        "From {at} s on, no order of the operations explains what the clients read."
+                    )
+                });
+                (Tone::Violated, tr!("Not linearizable"), sentence)
+            }
+            Self::NotAvailable(_) => {
+                // A history without an answer is linearizable, but says nothing about the store.
+                let is_tested = linearizable.status == VerdictStatus::Holds && answered > 0;
+                let failed = ended - answered;
+                let sentence =
+                    describe_failures((failed, ended), failed > total.refused, is_tested);
+                return Headline::new(Tone::Violated, tr!("Not available"), sentence)
+                    .explained_by("available");
+            }
+            Self::Linearizable(_) => {
+                let sentence =
+                    tr!("The store answered {answered} of {count} request, with no stale read."
+                        | "The store answered {answered} of {count} requests, with no stale read."
+                            % ended);
+                (Tone::Holds, tr!("Linearizable so far"), sentence)
+            }
+            Self::ReadLost(_) => {
+                (Tone::Measured, tr!("The read got no answer"), linearizable.explanation)
+            }
+            Self::NoRead => (Tone::Waiting, tr!("Waiting for a read"), linearizable.explanation),
+            Self::Unchecked => (Tone::Waiting, tr!("No result yet"), linearizable.explanation),
+        };
+        Headline::new(tone, title, sentence).explained_by(linearizable.id)
+    }
+
+    /// Returns the answer to "Why?".
+    pub fn reason(self, report: &ClusterReport<'_>) -> Option<Reason> {
+        let request = self.request()?;
+        let targets = report.operation_targets(request);
+        match self {
+            Self::NotLinearizable { .. } => report.stale_read_reason(request),
+            Self::NotAvailable(_) => report.failure_reason(request),
+            Self::Linearizable(_) => {
+                let text = tr!(
+                    "Every read so far returned the value of the latest finished write, or of a \
+                     write in progress. One copy of the data could have given the same answers."
+                );
+                Some(Reason::new("linearizable", text, targets))
+            }
+            Self::ReadLost(_) => {
+                let text =
+                    tr!("No store can answer a client that has lost contact with its replica.");
+                let cause = report.cause(&report.operations()[request]);
+                Some(Reason::new("request-timed-out", text, targets).because(cause))
+            }
+            Self::NoRead | Self::Unchecked => None,
+        }
+    }
+
+    /// Returns the time at which the picture shows the finding completely.
+    pub fn moment(self, report: &ClusterReport<'_>) -> Option<Time> {
+        let decided = match self {
+            Self::NotLinearizable { at, .. } => at,
+            _ => report.operations()[self.request()?].ended?,
+        };
+        Some(report.settled_after(decided))
+    }
+
+    /// Returns the caption at the finding's moment: the response to its request, and the cause.
+    pub fn caption(self, report: &ClusterReport<'_>) -> String {
+        let response = self.request().and_then(|it| report.caption(&report.operations()[it]));
+        match (self, response) {
+            (Self::Linearizable(read), Some(response)) => {
+                // The read seems stale if it returns the older of the last two writes.
+                let writes =
+                    report.operations()[..read].iter().filter(|it| matches!(it.op, Op::Write(..)));
+                let note = if writes
+                    .rev()
+                    .take(2)
+                    .any(|it| it.ended_by(report.now) == Some(Outcome::Unknown))
+                {
+                    tr!("No read is stale: a write that timed out may take effect late, or never.")
+                } else {
+                    tr!("No read has missed a finished write.")
+                };
+                sentences(&response, note)
+            }
+            (_, response) => response.unwrap_or_else(|| self.headline(report).sentence),
+        }
+    }
+
+    /// Returns the setting that made a request fail. Failures do not explain a stale read.
+    pub fn explanation<S: ObservableStore>(
+        self,
+        params: &impl Parameters,
+        run: &Run<S>,
+        report: &ClusterReport<'_>,
+    ) -> Option<Explanation> {
+        match self {
+            Self::NotLinearizable { .. } => None,
+            _ => explain_failures(params, run, report),
+        }
+    }
+}
+
+impl ClusterReport<'_> {
+    /// Returns the index of the selected operation that was the last to end by `now`.
+    pub fn last_ended(&self, is_selected: &dyn Fn(&ClientOperation) -> bool) -> Option<usize> {
+        let all = self.operations().iter().enumerate();
+        let ended = all.filter(|(_, it)| it.ended_by(self.now).is_some() && is_selected(it));
+        ended.max_by_key(|(_, it)| it.ended).map(|(index, _)| index)
+    }
+
+    /// Returns the index of the last failure that counts against availability.
+    fn last_failure_at_live_replica(&self) -> Option<usize> {
+        let last = self.failures_at_live_replicas().into_iter().max_by_key(|it| it.ended)?;
+        self.operations().iter().rposition(|it| it.id == last.id)
+    }
+
+    /// Returns the time at which the messages around an event at `at` have arrived. It precedes
+    /// the next request, response, fault, repair or new leader, and does not depend on `now`.
+    pub fn settled_after(&self, at: Time) -> Time {
+        use super::record::EventKind::{
+            BecameLeader, ConnectivityChanged, Crashed, Paused, Restarted, Resumed,
+        };
+        let latency = self.network.delays.iter().map(sim::Delay::typical).max();
+        let settled = (at + latency.unwrap_or(Time::ZERO) * SETTLING_DELAYS).min(self.end);
+        let request = self.record.history.iter().map(|(time, _)| *time).find(|time| *time > at);
+        let change = self.record.events.iter().find(|it| {
+            it.at > at
+                && matches!(
+                    it.kind,
+                    BecameLeader(_)
+                        | ConnectivityChanged
+                        | Crashed
+                        | Paused
+                        | Restarted(_)
+                        | Resumed
+                )
+        });
+        let next = request.into_iter().chain(change.map(|it| it.at));
+        next.map(|time| time.saturating_sub(Time::ms(1))).fold(settled, Time::min).max(at)
+    }
+
+    /// Describes the response to a request with its causes, briefly enough for a caption. A
+    /// successful write has no caption.
+    pub fn caption(&self, request: &ClientOperation) -> Option<String> {
+        let (response, causes) = (self.response(request)?.text, self.causes(request));
+        // The faults matter more than the first cause, which is their effect at a replica.
+        let mut wordings = (0..=causes.len()).map(|skipped| {
+            causes[skipped..]
+                .iter()
+                .fold(response.clone(), |text, it| sentences(&text, &it.sentence))
+        });
+        wordings.find(|text| {
+            let mut plain = text.clone();
+            scene::id_marks::unmark(&mut plain);
+            plain.chars().count() <= CAPTION_MAX
+        })
+    }
+}
+
+/// Describes the read `later`, which contradicts the finished operation `earlier`.
+fn describe_stale_read(
+    report: &ClusterReport<'_>,
+    (earlier, later): (usize, usize),
+) -> Option<String> {
+    let (earlier, later) = (&report.operations()[earlier], &report.operations()[later]);
+    let (Op::Read(key), Outcome::Read(old, _)) = (later.op, later.outcome?) else { return None };
+    let (is_write, new) = match (earlier.op, earlier.outcome?) {
+        (Op::Write(_, new), _) if new != old => (true, new),
+        (_, Outcome::Read(new, _)) if new != old => (false, new),
+        _ => return None,
+    };
+    let (client, gap) = (report.name(later.id.client), later.invoked - earlier.ended?);
+    let (old, new) = (text::assignment(key, old), text::assignment(key, new));
+    let duration = number::duration(gap.as_us());
+    Some(match (is_write, gap == Time::ZERO) {
+        (true, false) => {
+            tr!("{client} read {old}, although the write {new} had finished {duration} earlier.")
+        }
+        (true, true) => {
+            tr!("{client} read {old}, although the write {new} had finished just before.")
+        }
+        (false, false) => {
+            tr!("{client} read {old}, although a read of {new} had finished {duration} earlier.")
+        }
+        (false, true) => {
+            tr!("{client} read {old}, although a read of {new} had finished just before.")
+        }
+    })
+}
+
+/// Counts the requests that have `failed` among those that have `ended`.
+fn describe_failures(
+    (failed, ended): (u32, u32),
+    has_timeouts: bool,
+    is_linearizable: bool,
+) -> String {
+    match (has_timeouts, is_linearizable) {
+        (false, _) if ended == 1 => tr!("The first request was refused.").to_owned(),
+        (true, _) if ended == 1 => tr!("The first request was refused or timed out.").to_owned(),
+        (false, false) => tr!("{count} of {ended} requests was refused."
+            | "{count} of {ended} requests were refused." % failed),
+        (true, false) => tr!("{count} of {ended} requests was refused or timed out."
+            | "{count} of {ended} requests were refused or timed out." % failed),
+        (false, true) => {
+            tr!("{count} of {ended} requests was refused, but the history is still linearizable."
+                | "{count} of {ended} requests were refused, but the history is still \
+                   linearizable."
+                    % failed)
+        }
+        (true, true) => {
+            tr!("{count} of {ended} requests was refused or timed out, but the history is still \
+             linearizable."
+                | "{count} of {ended} requests were refused or timed out, but the history is \
+                   still linearizable."
+                    % failed)
+        }
+    }
+}
