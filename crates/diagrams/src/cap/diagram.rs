@@ -2,26 +2,22 @@
 //! that complete its tasks.
 
 use super::compare::{self, OtherRun};
-use super::finding::finding;
+use super::finding::CapOutcome;
 use super::params::{Conflict, Homes, Mode, Params};
 use super::{ENTRY, ViewId};
-use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, NetworkModel, Run,
-    raft_admin, shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
+    shared_view,
 };
-use figure::{Entry, Explanation, Frame, Headline, MenuItem, Metric, Verdict, sentences};
+use figure::{Entry, Frame, MenuItem, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::Warning;
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
-use scene::{Scene, Style, Target, TextStyle, Token, number};
+use scene::{Scene, Style, Target, Token, number};
 use sim::{Intervention, NodeNames};
-
-/// The smallest height of a main picture that states its finding.
-const FINDING_HEIGHT_MIN: f32 = 350.0;
 
 /// The CAP diagram.
 #[derive(Default)]
@@ -52,41 +48,13 @@ impl ClusterDiagram for Cap {
                 scene.rect(bounds, 0.0, Style::fill(Token::Surface));
                 compare::draw(&mut self.other, &mut context, area, scene);
             }
-            Some(ViewId::Cluster) if bounds.h >= FINDING_HEIGHT_MIN => {
-                scene.rect(bounds, 0.0, Style::fill(Token::Surface));
-                let style = TextStyle::new(if scene.is_narrow() { 14.0 } else { 17.0 }).bold();
-                let (header, body) = area.split_top(style.font.line_height() + 6.0);
-                let wordings = finding(context.monitor, context.run, context.params.mode);
-                scene.fit_text_top(header, &wordings, style);
-                context.monitor.draw_with_history(context.run, (body, frame.zoom), scene);
-            }
             // The other views have the same indices as the shared views.
             _ => context.monitor.draw(context.run, frame, scene),
         }
     }
 
-    fn headline(
-        &self,
-        _params: &Params,
-        report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        report.headline()
-    }
-
-    /// The choice is named "available", so the explanation says that it has limits.
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        let mut explanation = explain_failures(params, run, report)?;
-        if params.mode == Mode::Ap {
-            explanation.cause = sentences(&explanation.cause, tr!("Even AP then fails."));
-        }
-        Some(explanation)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(CapOutcome::of(at))
     }
 
     fn server_commands(run: &Run<Store>, target: &Target) -> Option<Vec<MenuItem>> {

@@ -1,48 +1,59 @@
-//! The finding above a picture of a store: how the store has treated its clients so far.
+//! The result of the CAP diagram: the store's finding, and the choice that a partition has forced.
 
-use super::params::Mode;
-use crate::kit::cluster::{ClientOperation, ClusterMonitor, Run};
-use figure::run::Run as _;
-use figure::{FactKind, VerdictStatus};
+use super::diagram::Cap;
+use crate::kit::cluster::{ClusterAt, Fault, StoreFinding};
+use figure::{Explanation, FactKind, Headline, Outcome, Reason, sentences};
 use i18n::tr;
-use protocols::store::any::Store;
-use protocols::store::client::Outcome;
+use machine::Time;
 
-/// Returns the wordings of the finding at the playhead, longest first.
-pub fn finding(monitor: &ClusterMonitor, run: &Run<Store>, mode: Mode) -> [&'static str; 2] {
-    let (report, now) = (monitor.report(run, run.now()), run.now());
-    let has_failure = report.availability().status == VerdictStatus::Violated;
-    let mut in_minority = monitor.minority_operations(run);
-    let missed_write = |read: &ClientOperation| {
-        let cause = read.stale.and_then(|_| report.cause(read));
-        cause
-            .is_some_and(|it| it.basis.causes.iter().any(|fact| fact.kind == FactKind::MissedWrite))
-    };
-    match (report.violates_linearizability(), has_failure) {
-        (false, false) => {
-            [tr!("No read is stale and no request has failed so far"), tr!("No failure so far")]
-        }
-        (false, true)
-            if mode == Mode::Cp
-                && in_minority.any(|it| it.ended_by(now) == Some(Outcome::Refused)) =>
-        {
-            [
-                tr!("The minority may have missed a write, so it refuses"),
-                tr!("The minority refuses to answer"),
-            ]
-        }
-        (false, true) => {
-            [tr!("No read gets an old value, but a request fails"), tr!("A request fails")]
-        }
-        (true, false) if in_minority.any(|it| it.answered_by(now) && missed_write(it)) => [
-            tr!("The minority missed a write, but it still answers"),
-            tr!("The minority returns an old value"),
-        ],
-        (true, false) => {
-            [tr!("No request fails, but a read gets an old value"), tr!("A read gets an old value")]
-        }
-        (true, true) => {
-            [tr!("A request fails, and a read gets an old value"), tr!("Both kinds of failure")]
-        }
+/// The finding of a run, with the context that puts it into words.
+pub struct CapOutcome<'a> {
+    at: ClusterAt<'a, Cap>,
+    finding: StoreFinding,
+}
+
+impl<'a> CapOutcome<'a> {
+    pub fn of(at: ClusterAt<'a, Cap>) -> Self {
+        Self { finding: StoreFinding::of(&at.report), at }
+    }
+
+    /// Returns the alternative that the store had, if a partition has caused the finding.
+    fn alternative(&self, reason: &Reason) -> Option<&'static str> {
+        let report = &self.at.report;
+        let StoreFinding::NotAvailable(index) = self.finding else {
+            let is_forced = reason.basis.causes.iter().any(|it| it.kind == FactKind::Partitioned);
+            return is_forced.then(|| tr!("The only alternative was not to answer."));
+        };
+        let request = &report.operations()[index];
+        let blamed = report.blame(request, report.record.failure(request.id, request.ended?)?);
+        let is_forced = blamed.iter().any(|it| it.fault == Fault::Partition);
+        is_forced.then(|| tr!("Answering would have risked a stale read."))
+    }
+}
+
+impl Outcome for CapOutcome<'_> {
+    fn headline(&self) -> Headline {
+        self.finding.headline(&self.at.report)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        self.finding.moment(&self.at.report)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let mut reason = self.finding.reason(&self.at.report)?;
+        reason.text = sentences(&reason.text, self.alternative(&reason).unwrap_or_default());
+        Some(reason)
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        self.finding.explanation(self.at.params, self.at.run, &self.at.report)
+    }
+
+    fn caption(&self) -> String {
+        // A failure is only the background of a read that has succeeded.
+        let is_failure = !matches!(self.finding, StoreFinding::Linearizable(_));
+        let explanation = self.explanation().filter(|_| is_failure);
+        explanation.map_or_else(|| self.finding.caption(&self.at.report), |it| it.cause)
     }
 }

@@ -36,7 +36,7 @@ fn the_opening_is_labelled_at_every_size() {
     for size in [(902.0, 460.0), (698.0, 340.0), (368.0, 330.0)] {
         let scene = draw(&mut opening(), "cluster", size);
         for fragment in
-            ["Majority", "Minority", "partition", "x = 2", "stale read", "210 ms later", "lost"]
+            ["Majority", "Minority", "partition", "x = 2", "stale read", "292 ms later", "lost"]
         {
             assert!(shows(&scene, fragment), "{fragment} at {size:?}");
         }
@@ -55,8 +55,8 @@ fn the_violation_stays_in_view() {
 fn the_comparison_follows_interventions() {
     let mut cap = opening();
     let scene = draw(&mut cap, "compare", (902.0, 460.0));
-    assert!(shows(&scene, "The minority may have missed a write, so it refuses"));
-    assert!(shows(&scene, "The minority missed a write, but it still answers"));
+    assert!(shows(&scene, "Not available"));
+    assert!(shows(&scene, "Not linearizable"));
     assert!(shows(&scene, "expected x = 2"));
     cap.seek(Time::ms(900));
     cap.apply_action(&Action::Intervene("h".to_owned())).expect("healing");
@@ -66,16 +66,16 @@ fn the_comparison_follows_interventions() {
 }
 
 #[test]
-fn the_finding_follows_the_run() {
-    let mut cap = opening();
-    for (ms, finding) in [
-        (1_200, "No read is stale and no request has failed so far"),
-        (1_420, "The minority missed a write, but it still answers"),
-        // There is no minority after the heal.
-        (2_900, "No request fails, but a read gets an old value"),
-    ] {
-        cap.seek(Time::ms(ms));
-        assert!(shows(&draw(&mut cap, "cluster", PAGE), finding), "{ms} ms");
+fn the_opening_survives_faults_with_any_seed() {
+    for seed in 1..=8 {
+        for (id, value) in [("lat", "500ms"), ("loss", "15%"), ("crash", "30")] {
+            let mut cap = opening();
+            for (id, value) in [("seed", seed.to_string().as_str()), (id, value)] {
+                assert_eq!(cap.adjust(id, value).warning, None);
+                while cap.work(10_000) {}
+            }
+            assert_eq!(cap.report().headline.title, "Not linearizable", "{}", cap.link(true));
+        }
     }
 }
 

@@ -4,10 +4,10 @@ use crate::first_screen::{SIZES, draw, picture_problems};
 use crate::helpers::{
     assert_none, finish, open, opening, selected, subject_example, visible_controls,
 };
-use figure::curves::{Curves, grid};
+use figure::curves::{ChartView, Curves, grid};
 use figure::{Entry, Figure, VerdictStatus};
 use params::Spec;
-use scene::Rect;
+use scene::{Point, Rect};
 use seeds::{all_seeds, cases};
 
 /// The charts that do improve with more faults, for some entry of the diagram's first menu: the
@@ -130,12 +130,19 @@ fn a_fault_that_breaks_the_adversarys_tie_is_explained() {
 
 #[test]
 fn a_run_in_which_the_threat_never_arose_is_not_counted_as_safe() {
-    let mut fenced = opening("evidence");
+    // Without retries, heavy loss almost always prevents the late write.
+    let fragile = || {
+        open(
+            "evidence?clock=monotonic&buffer=200ms&pause=2s&pace=manual&jitter=0%&\
+              timeout=3s&len=4s&ev=ic1-1@0.7,ic3-1@2,ic3-0@3.5,iD-0@3.6,ic3-0@3.9",
+        )
+    };
+    let mut fenced = fragile();
     fenced.adjust("check", "storage");
     let guardian = |guard| open(&format!("guardian?guard={guard}"));
     // The released share of violations, and its value wherever a run is tested.
     for (mut figure, released, share) in [
-        (opening("evidence"), "late", 100.0),
+        (fragile(), "late", 100.0),
         (fenced, "late", 0.0),
         (guardian("dedup"), "with", 0.0),
         (guardian("read-index"), "with", 0.0),
@@ -190,16 +197,35 @@ fn the_latency_slider_of_pacelc_charts_the_read_latency() {
 
 #[test]
 fn stale_reads_that_fall_with_latency_are_explained() {
-    for (id, choice, is_explained) in
-        [("cap", None, true), ("guarantees", None, true), ("cap", Some("cp"), false)]
-    {
+    for (id, choice, is_explained) in [
+        ("cap", None, false),
+        ("cap", Some(("w", "2")), true),
+        ("guarantees", None, true),
+        ("cap", Some(("mode", "cp")), false),
+    ] {
         let mut figure = opening(id);
-        if let Some(mode) = choice {
-            figure.adjust("mode", mode);
+        if let Some((key, value)) = choice {
+            figure.adjust(key, value);
         }
         let note = curve_of(&mut figure, "lat").view(PANEL.0, PANEL.1).expect("a chart").note;
         assert_eq!(note.contains("slow writes finish later"), is_explained, "{id}: {note}");
     }
+}
+
+/// Returns the labels that lie on one of the chart's lines.
+fn crossed_labels(view: &ChartView) -> impl Iterator<Item = &str> {
+    let point = |text: &str| {
+        let (x, y) = text.split_once(' ')?;
+        Some(Point::new(x.parse().ok()?, y.parse().ok()?))
+    };
+    let mut points = Vec::new();
+    for line in view.series.iter().filter(|it| it.fill == 0.0).flat_map(|it| it.path.split('M')) {
+        for ends in line.split('L').filter_map(point).collect::<Vec<_>>().windows(2) {
+            points.extend((0..=20_u8).map(|step| ends[0].lerp(ends[1], f32::from(step) / 20.0)));
+        }
+    }
+    let labels = view.labels.iter();
+    labels.filter(move |it| points.iter().any(|at| it.bounds().contains(*at))).map(|it| &*it.text)
 }
 
 /// Checks that the bands add up to 100 %, and that the small chart names all that it shows.
@@ -227,7 +253,12 @@ fn small_chart_problems(curves: &Curves) -> Vec<String> {
             problems.push(format!("the label {name:?} is missing"));
         }
     }
-    let area = Rect::new(0.0, 0.0, PANEL.0, PANEL.1).inset(-1.0, -1.0);
+    if view.labels.iter().filter(|label| label.bounds().right() < view.left).count() < 2 {
+        problems.push("the y axis has no scale".to_owned());
+    }
+    problems.extend(crossed_labels(&view).map(|text| format!("a line crosses {text:?}")));
+    // The highest value of the y axis reaches into the margin above the plot.
+    let area = Rect::new(0.0, -7.0, PANEL.0, PANEL.1 + 7.0).inset(-1.0, -1.0);
     let outside = view.labels.iter().filter(|label| !area.covers(label.bounds()));
     problems.extend(outside.map(|label| format!("{:?} is cut off", label.text)));
     if !(1..=NOTE_MAX).contains(&view.note.chars().count()) {

@@ -89,7 +89,8 @@ fn report_problems(report: &Report) -> Vec<String> {
 /// Checks that no write is acknowledged before it could have reached another replica and returned.
 fn latency_problem(figure: &Figure) -> Option<String> {
     let needs_another_replica = match figure.entry().id {
-        "cap" | "evidence" => true,
+        "evidence" => true,
+        "cap" => figure.param_value("mode")? == "cp" || figure.param_value("w")? != "1",
         "quorums" => figure.param_value("w")? != "1",
         _ => false,
     };

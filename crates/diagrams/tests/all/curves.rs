@@ -116,13 +116,15 @@ fn slow_votes_are_explained_and_a_longer_election_timeout_fixes_them() {
         assert_eq!(figure.adjust(id, &value).warning, None);
     }
     assert!(means(&mut figure)[0] < 10.0);
+    while figure.work(10_000) {}
+    assert_eq!(figure.report().explanation, None);
 }
 
 #[test]
 fn an_available_store_that_fails_at_high_latency_explains_the_cause() {
-    let report = adjusted("cap", &[("lat", "500ms")]).report();
+    let report = adjusted("cap", &[("r", "2"), ("w", "2"), ("lat", "500ms")]).report();
     let explanation = report.explanation.expect("a cause");
-    assert!(explanation.cause.contains("1 s, but a client waits only 400 ms"), "{explanation:?}");
+    assert!(explanation.cause.contains("1 s, but a client waits only 200 ms"), "{explanation:?}");
     assert_eq!(report.headline.title, "Not available");
     assert!(!report.headline.sentence.contains("linearizable"), "{:?}", report.headline);
 }

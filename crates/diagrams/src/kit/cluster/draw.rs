@@ -85,7 +85,7 @@ impl ViewInput<'_> {
     }
 
     /// Draws the cluster above the strip of its clients' operations, and returns its layout.
-    pub fn draw_with_history(&self, area: Rect, scene: &mut Scene) -> Layout {
+    fn draw_with_history(&self, area: Rect, scene: &mut Scene) -> Layout {
         let clients = self.snapshot.nodes.len() - self.snapshot.servers;
         let height = if clients > 0 { strip::height(clients, area.h) } else { 0.0 };
         let (top, bottom) = area.split_top(area.h - height);

@@ -23,6 +23,9 @@ const MESSAGES_MAX: usize = 200;
 /// With more messages in flight, not counting the routine ones, none has a label or a trail.
 const LABELLED_MAX: usize = 12;
 
+/// In a larger cluster, searching the texts for each symbol would take too long.
+const SEARCHED_MAX: usize = 15;
+
 /// Half the height of a pill, with a margin.
 const PILL_REACH: f32 = 12.0;
 
@@ -180,7 +183,7 @@ impl LargeCluster<'_> {
         for &(at, kind) in &symbols {
             let covers = |center: &Point| center.distance(at) < self.layout.radius - 1.0;
             if !pills.iter().any(|(.., rect)| rect.contains(at))
-                && (symbols.len() > LABELLED_MAX
+                && (snapshot.servers > SEARCHED_MAX
                     || label::is_free(scene, Rect::around(at, 4.0, 4.0)))
                 && !self.layout.positions[..snapshot.servers].iter().any(covers)
             {
