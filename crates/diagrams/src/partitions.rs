@@ -12,7 +12,7 @@
 //!   and processes. `report` compares the two (`check::analysis::quality`).
 //! - `measure` defines the sliders' curves, and explains how a slider changes the suspicions.
 //! - `heartbeats` logs every heartbeat, and `cause` finds the causes of a suspicion in that log.
-//! - `narration` narrates the run, and `reason` explains its result.
+//! - `finding` decides the result, `outcome` puts it into words, and `narration` narrates the run.
 //! - `table` measures every detector under every kind of fault.
 //! - `belief` computes the probability that a silent process is up.
 //! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
@@ -21,13 +21,14 @@
 mod belief;
 mod cause;
 mod cluster;
+mod finding;
 mod ground_truth;
 mod heartbeats;
 mod measure;
 mod narration;
+mod outcome;
 mod params;
 mod preset;
-mod reason;
 mod record;
 mod report;
 mod run;
@@ -57,6 +58,8 @@ pub static ENTRY: Entry = Entry {
     )),
     hint: tr!(const "Choose a kind of fault, or click a link or a node to make it fail."),
     charted: Some("to"),
+    page_has_chart: false,
+    pictured: &["kind"],
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,

@@ -90,7 +90,14 @@ impl Diagnosis {
         if !silence.has_heard {
             origins.extend(started.map(|started| (Origin::MonitorRestarted, started)));
         }
-        diagnosis.silence = Some(at - silence.since);
+        let length = at - silence.since;
+        // A node's clock ticks 32 times per heartbeat, which blurs the end of a timeout. After a
+        // start or a pause, the detector has timed only a part of the silence.
+        let is_timeout = length.as_us().abs_diff(params.timeout.as_us()) <= interval.as_us() / 16;
+        diagnosis.silence = match params.method() {
+            Method::Fixed => is_timeout.then_some(params.timeout),
+            _ => silence.has_heard.then_some(length),
+        };
         diagnosis
     }
 
@@ -103,11 +110,6 @@ impl Diagnosis {
     ) -> Option<Self> {
         let change = record.last_change(pair, params.method(), now)?;
         change.note.suspects.then(|| Self::of(params, record, change))
-    }
-
-    /// Returns the time at which the suspicion began.
-    pub fn began(&self) -> Time {
-        self.change.at
     }
 
     /// Returns each cause with its sentence.

@@ -5,7 +5,9 @@
 use super::ENTRY;
 use super::cluster::Msg;
 use super::draw::Picture;
+use super::finding::Finding;
 use super::ground_truth::{FaultKind, GroundTruth};
+use super::outcome::DetectorOutcome;
 use super::params::{DetectorPanel, Params};
 use super::report::ReportInput;
 use super::run::{self, Run};
@@ -18,8 +20,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, me
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::run::Run as _;
 use figure::{
-    Account, Action, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem, Metric,
-    Objects, Reason, RunTarget, ServerPair, TextAlternative, Verdict,
+    Account, Action, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects, RunTarget,
+    ServerPair, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -82,14 +84,13 @@ impl Diagram for Partitions {
         }))
     }
 
-    /// Applies a preset, and keeps the 99th percentile above a median that has moved past it.
+    /// Applies a preset, and moves the 99th percentile in proportion to the median.
     fn propagate_change(before: &Params, after: &mut Params) {
         preset::follow_change(before, after);
-        let median_passed_p99 = before.p50 < before.p99 && after.p50 > after.p99;
-        if after.p99 == before.p99 && median_passed_p99 {
-            // Keep the ratio of the two, up to the largest value that a link allows.
-            let scaled = after.p50 * before.p99.as_us() / before.p50.as_us();
-            after.p99 = scaled.min(Time::s(60));
+        if after.p50 != before.p50 && after.p99 == before.p99 && before.p50 < before.p99 {
+            // The ratio is rounded to a whole percentage, so that rounding errors cannot add up.
+            let percent = (before.p99 * 100 + before.p50 / 2).as_us() / before.p50.as_us();
+            after.p99 = ((after.p50 * percent + Time::us(50)) / 100).min(Time::s(60));
         }
     }
 
@@ -137,7 +138,9 @@ impl Diagram for Partitions {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        let input = report_input(at);
+        let end = at.run.known_end().unwrap_or(at.params.length);
+        Box::new(DetectorOutcome { finding: Finding::of(&input), input, end })
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -146,26 +149,6 @@ impl Diagram for Partitions {
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         Box::new(Query { diagram: self, at })
-    }
-}
-
-impl figure::Outcome for Query<'_, Partitions> {
-    fn headline(&self) -> Headline {
-        let verdicts = &self.verdicts();
-        report_input(self.at).headline(verdicts)
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        report_input(self.at).reason()
-    }
-
-    fn explanation(&self) -> Option<Explanation> {
-        let at = self.at;
-        measure::explanation(at.params, ground_truth(at.run), at.now)
-    }
-
-    fn moment(&self) -> Option<Time> {
-        None
     }
 }
 

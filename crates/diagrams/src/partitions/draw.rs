@@ -84,7 +84,7 @@ impl Picture<'_> {
         } else if self.run.playhead().paused(node) {
             (Look::Hollow, "paused", &[tr!("paused"), tr!("node" => "idle")])
         } else {
-            (Look::Hollow, "process", &[tr!("node" => "is up"), tr!("node" => "up")])
+            (Look::Hollow, "process", &[tr!("node" => "up")])
         };
         let name = node.to_string();
         let rect = Replica { name: &name, details, look }.draw(scene, at, radius);

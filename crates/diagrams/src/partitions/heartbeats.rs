@@ -153,6 +153,17 @@ impl HeartbeatLog {
         self.between(from, to).iter().rfind(is_arrival).map(|entry| (entry.sent, entry.at))
     }
 
+    /// Returns the times at which the pair's heartbeats arrived in a period.
+    pub fn arrivals(
+        &self,
+        pair: (NodeId, NodeId),
+        from: Time,
+        to: Time,
+    ) -> impl Iterator<Item = Time> {
+        let is_arrival = move |entry: &&Entry| entry.pair == pair && entry.stage == Stage::Arrived;
+        self.between(from, to).iter().filter(is_arrival).map(|entry| entry.at)
+    }
+
     /// Returns true if a heartbeat of a Raft leader reached `node` in a period.
     pub fn has_heard_leader(&self, node: NodeId, from: Time, to: Time) -> bool {
         let mut entries = self.between(from, to).iter();

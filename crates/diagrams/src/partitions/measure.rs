@@ -6,7 +6,7 @@ use super::cause::{Diagnosis, Origin};
 use super::ground_truth::{GroundTruth, LinkState};
 use super::heartbeats::Loss;
 use super::params::{HeartbeatChoice, Params};
-use super::record::Record;
+use super::record::{Record, SuspicionChange};
 use super::run;
 use check::analysis::statistics::mean;
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
@@ -22,8 +22,6 @@ use sim::{Input, Intervention, World};
 const LONGEST: Time = Time::s(600);
 /// The accepted probability that every heartbeat within a cure's timeout is lost.
 const RARE: f64 = 1e-5;
-/// The number of false suspicions that are searched for a cause that the settings explain.
-const DIAGNOSES_MAX: usize = 32;
 /// A cure's timeout is rounded up to a multiple of this many microseconds.
 const TIMEOUT_STEP_US: u64 = 50_000;
 
@@ -80,7 +78,8 @@ pub fn measure(params: &Params) -> Measure {
         },
     ];
     let series = vec![suspected, detection, trusted];
-    Measure { remarks, ..Measure::new(tr!(const "With one real crash"), series, plots) }
+    let workload = tr!(const "Other runs with one real crash");
+    Measure { workload, remarks, ..Measure::new(tr!(const "With one real crash"), series, plots) }
 }
 
 /// Returns the sentence under the timeout's chart, which depends on the detector's use of it.
@@ -107,13 +106,7 @@ fn timeout_note(method: Method) -> &'static str {
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-    // Remove interventions on single messages, because a message's id differs from run to run.
-    inputs.retain(|input| {
-        !matches!(
-            input.intervention,
-            Intervention::Drop(_) | Intervention::Delay { .. } | Intervention::Deliver(_)
-        )
-    });
+    crate::kit::cluster::remove_message_interventions(inputs);
     let manual = inputs.iter().rfind(|input| matches!(input.intervention, Intervention::Crash(_)));
     let has_scheduled_crash = params.crash_at > Time::ZERO;
     if manual.is_none() && !has_scheduled_crash {
@@ -162,27 +155,22 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     vec![suspected, mean(&times).filter(|_| is_known), suspected.map(|share| 100.0 - share)]
 }
 
-/// Explains false suspicions over healthy links, or a partition that no node notices.
-pub fn explanation(params: &Params, truth: GroundTruth<'_>, now: Time) -> Option<Explanation> {
-    let (method, record) = (params.method(), truth.record);
-    let is_fixed = method == Method::Fixed;
-    let Some(first) = record.first_false_alarm[method as usize] else {
-        return unnoticed(params, record, now).filter(|_| is_fixed);
-    };
-    let changes = record.changes_between(first, Time::MAX).iter();
-    let mistakes = changes.filter(|change| {
-        let (by, of) = change.pair();
-        change.note.method == method
-            && change.note.suspects
-            && truth.link_state((of, by), change.at) == LinkState::Good
-            && !record.down(change.at).contains(of)
-    });
-    let cause = mistakes.take(DIAGNOSES_MAX).find_map(|change| {
-        let (origin, at) = *Diagnosis::of(params, record, change).origins.first()?;
-        let (by, of) = change.pair();
-        (truth.link_state((of, by), at) == LinkState::Good)
-            .then(|| setting_behind(params, origin))?
-    })?;
+/// Explains a false suspicion by a setting, unless a fault of its link has a part in it.
+pub fn explain_mistake(
+    params: &Params,
+    truth: GroundTruth<'_>,
+    change: &SuspicionChange,
+) -> Option<Explanation> {
+    let Diagnosis { origins, silence, .. } = Diagnosis::of(params, truth.record, change);
+    // Without loss, a silence has no origin only if a late heartbeat was overtaken by the next ones.
+    let is_reordered = silence.is_some() && params.background_loss == Ratio::ZERO;
+    let (origin, at) =
+        origins.first().copied().or(is_reordered.then_some((Origin::Late(1), change.at)))?;
+    let (by, of) = change.pair();
+    let is_healthy = |at| truth.link_state((of, by), at) == LinkState::Good;
+    let cause =
+        setting_behind(params, origin).filter(|_| is_healthy(at) && is_healthy(change.at))?;
+    let is_fixed = params.method() == Method::Fixed;
     let label = if is_fixed { tr!("Raise the timeout") } else { tr!("Use a long fixed timeout") };
     Some(Explanation { cause, cure: cure(label, safe_timeout(params)) })
 }
@@ -210,14 +198,13 @@ fn setting_behind(params: &Params, origin: Origin) -> Option<String> {
 }
 
 /// Explains a partition that ends before the timeout expires.
-fn unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
+pub fn explain_unnoticed(params: &Params, record: &Record, now: Time) -> Option<Explanation> {
     let observed = params.fault_duration.min(now.saturating_sub(params.fault_start));
     let is_partitioned = params.has_fault()
         && params.loss == Ratio::ONE
         && record.heartbeats.has_failed_link(params.fault_start, params.fault_start + observed);
     let silence = if params.flap { params.duty.of(params.period).min(observed) } else { observed };
-    let is_quiet = record.quality(params.nodes as usize, Method::Fixed, now).mistakes == 0;
-    if !is_partitioned || !is_quiet || params.timeout <= silence {
+    if !is_partitioned || params.method() != Method::Fixed || params.timeout <= silence {
         return None;
     }
     let cause = tr!(

@@ -7,15 +7,14 @@
 use super::cause::{Diagnosis, has_heartbeats, pair_fact};
 use super::ground_truth::{FaultKind, LinkState};
 use super::params::HeartbeatChoice;
-use super::record::{ProcessEventKind, SuspicionChange};
+use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use super::text;
 use crate::kit::parts::text::list;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{Ratio, Time};
 use protocols::detector::estimate::Method;
-use protocols::store::raft::Term;
 use scene::number::duration;
 use sim::{Input, Intervention};
 
@@ -214,7 +213,11 @@ impl ReportInput<'_> {
     }
 
     fn reaction(&self, change: &SuspicionChange) -> Cue {
-        let cue = if change.note.suspects { self.suspicion(change) } else { self.trust(change) };
+        let cue = if change.note.suspects {
+            self.suspicion(change, CAUSES_MAX)
+        } else {
+            self.trust(change)
+        };
         cue.until(change.at + self.params.heartbeat * 2).outcome()
     }
 
@@ -229,17 +232,14 @@ impl ReportInput<'_> {
         Cue::new(CueKind::Trust, at, tr!("Node {by} stops suspecting {of}."))
     }
 
-    fn suspicion(&self, change: &SuspicionChange) -> Cue {
+    /// Returns the cue for the start of a suspicion, with at most `causes_max` of its causes.
+    pub fn suspicion(&self, change: &SuspicionChange, causes_max: usize) -> Cue {
         let (params, at, suspect) = (self.params, change.at, change.note.node);
         let (by, of) = text::ids(change.pair());
         let diagnosis = Diagnosis::of(params, self.record, change);
         let belief = match diagnosis.silence {
             Some(silence) => {
-                // A node's clock ticks 32 times per heartbeat, which blurs the end of a timeout.
-                let blur = silence.as_us().abs_diff(params.timeout.as_us());
-                let is_timeout =
-                    params.method() == Method::Fixed && blur <= params.heartbeat.as_us() / 16;
-                let silence = duration(if is_timeout { params.timeout } else { silence }.as_us());
+                let silence = duration(silence.as_us());
                 tr!("After {silence} of silence, {by} suspects that {of} has crashed.")
             }
             None => tr!("Node {by} suspects that {of} has crashed."),
@@ -252,7 +252,7 @@ impl ReportInput<'_> {
             (CueKind::FalseSuspicion, tr!("But {of} is up."))
         };
         let cue = Cue::new(kind, at, sentences(&belief, &truth)).named(tr!("{by} suspects {of}"));
-        let causes = diagnosis.causes().into_iter().take(CAUSES_MAX);
+        let causes = diagnosis.causes().into_iter().take(causes_max);
         causes.fold(cue, |cue, cause| cue.because(Some(cause)))
     }
 
@@ -278,52 +278,49 @@ impl ReportInput<'_> {
         })
     }
 
-    /// Returns the cues for Raft's leaders, each with the first election since the previous one.
+    /// Returns the cues for Raft's leaders.
     fn leaders(&self) -> Vec<Cue> {
-        let mut cues = Vec::new();
-        // The first node that has started an election since the last leader was elected, and when.
-        let mut first_election = None;
-        for event in &self.record.events {
-            let (at, node) = (event.at, event.node);
-            match event.kind {
-                ProcessEventKind::StartedElection(_) => {
-                    first_election = first_election.or(Some((node, at)));
-                }
-                ProcessEventKind::BecameLeader(_) if cues.len() == LEADERS_MAX => {
-                    let text = tr!("The elections continue, and Raft elects yet another leader.");
-                    cues.push(Cue::new(CueKind::ElectionsContinue, at, text).until(self.now));
-                    break;
-                }
-                ProcessEventKind::BecameLeader(term) => {
-                    let cue = self.leader((node, at), term, first_election.take());
-                    cues.push(if cues.len() < LEADERS_REQUIRED { cue } else { cue.optional() });
-                }
-                _ => {}
+        let cue = |(index, won): (usize, &ProcessEvent)| match index {
+            ..LEADERS_REQUIRED => self.leader(won),
+            LEADERS_MAX => {
+                let text = tr!("The elections continue, and Raft elects yet another leader.");
+                Some(Cue::new(CueKind::ElectionsContinue, won.at, text).until(self.now))
             }
-        }
-        cues
+            _ => self.leader(won).map(Cue::optional),
+        };
+        self.won_elections().into_iter().enumerate().take(LEADERS_MAX + 1).filter_map(cue).collect()
     }
 
-    /// Returns the cue for a new leader, after the `election` that some node started at some time.
-    fn leader(
-        &self,
-        (node, at): (NodeId, Time),
-        term: Term,
-        election: Option<(NodeId, Time)>,
-    ) -> Cue {
-        let node = text::id(node);
-        let cue = |text| Cue::new(CueKind::LeaderElected, at, text).named(tr!("{node} leads"));
-        let outcome = tr!("Now {node} leads term {term}.");
-        let Some((candidate, started)) = election else { return cue(outcome) };
-        let (first, waiting_since) =
-            (text::id(candidate), started.saturating_sub(self.params.election));
-        if self.record.heartbeats.has_heard_leader(candidate, waiting_since, started) {
-            let start = tr!("Node {first} started an election.");
-            return cue(sentences(&start, &outcome)).rests_on(started);
-        }
-        let start = tr!("Node {first} heard no Raft leader and started an election.");
-        let silence =
-            Fact::new(FactKind::LeaderNotHeard).with("node", candidate).with("at", started);
-        cue(sentences(&start, &outcome)).stating(silence).rests_on(started)
+    /// Returns the cue for an election that a node has `won`. It starts from the first election
+    /// since the previous leader's, which may be that of another node.
+    pub fn leader(&self, won: &ProcessEvent) -> Option<Cue> {
+        use ProcessEventKind::{BecameLeader, StartedElection, SteppedDown};
+        let (BecameLeader(term), node) = (&won.kind, text::id(won.node)) else { return None };
+        let earlier = self.record.events_until(won.at.saturating_sub(Time::us(1)));
+        let since = earlier.rsplit(|it| matches!(it.kind, BecameLeader(_))).next()?;
+        let cue = |text| Cue::new(CueKind::LeaderElected, won.at, text).named(tr!("{node} leads"));
+        let Some(start) = since.iter().find(|it| matches!(it.kind, StartedElection(_))) else {
+            return Some(cue(tr!("Now {node} leads term {term}.")));
+        };
+        let first = text::id(start.node);
+        let deposed =
+            since.iter().find(|it| it.kind == SteppedDown && it.informant == Some(start.node));
+        let outcome = match deposed.map(|it| text::id(it.node)) {
+            _ if start.node == won.node => tr!("Now {node} leads term {term}."),
+            Some(leader) => tr!(
+                "Its higher term deposed {leader}, but {first} did not win. Node {node} won its \
+                 own election in term {term}."
+            ),
+            None => tr!("It did not win. Node {node} won its own election in term {term}."),
+        };
+        let waiting_since = start.at.saturating_sub(self.params.election);
+        let cue = if self.record.heartbeats.has_heard_leader(start.node, waiting_since, start.at) {
+            cue(sentences(&tr!("Node {first} started an election."), &outcome))
+        } else {
+            let text = tr!("Node {first} heard no Raft leader and started an election.");
+            let silence = Fact::new(FactKind::LeaderNotHeard).with("node", start.node);
+            cue(sentences(&text, &outcome)).stating(silence.with("at", start.at))
+        };
+        Some(cue.rests_on(start.at))
     }
 }

@@ -89,6 +89,8 @@ pub struct ProcessEvent {
     pub node: NodeId,
     /// The kind of event.
     pub kind: ProcessEventKind,
+    /// The sender of the message that caused the event, or `None` if it had another cause.
+    pub informant: Option<NodeId>,
 }
 
 /// The kind of a [`ProcessEvent`].
@@ -341,7 +343,7 @@ impl RecordWriter {
     }
 
     fn add_event(&mut self, at: Time, node: NodeId, kind: ProcessEventKind) {
-        self.record.events.push(ProcessEvent { at, node, kind });
+        self.record.events.push(ProcessEvent { at, node, kind, informant: self.informant });
     }
 
     fn add_change(&mut self, at: Time, by: NodeId, note: monitor::Note) {

@@ -11,7 +11,7 @@ use super::text;
 use check::analysis::quality::{DetectorTrace, QualityOfService, is_suspected_at};
 use check::analysis::statistics::mean;
 use figure::metric::us;
-use figure::{Claim, Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus, sentences};
+use figure::{Claim, Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::detector::estimate::Method;
@@ -42,122 +42,14 @@ impl ReportInput<'_> {
         verdicts
     }
 
-    /// Returns the main result: Raft's leadership if Raft runs, and else the detector's accuracy.
-    /// A question that is still open at the end of the run is reported as a measurement.
-    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
-        let headline = self.headline_so_far(verdicts);
-        let is_final = headline.tone == Tone::Waiting && self.now >= self.params.length;
-        Headline { tone: if is_final { Tone::Measured } else { headline.tone }, ..headline }
-    }
-
-    fn headline_so_far(&self, verdicts: &[Verdict]) -> Headline {
-        let [complete, accurate, rest @ ..] = verdicts else { return Headline::default() };
-        if let Some(leader) = rest.first() {
-            let title = match leader.status {
-                VerdictStatus::Holds => tr!("Raft keeps its leader"),
-                VerdictStatus::Violated if self.has_had_two_leaders() => {
-                    tr!("Raft has changed its leader")
-                }
-                VerdictStatus::Violated => tr!("Raft has re-elected its leader"),
-                VerdictStatus::Unknown => tr!("Raft has no leader yet"),
-            };
-            return Headline::of(leader, title, &leader.explanation);
-        }
-        let (down, suspects) = (self.truth.down(self.now), self.suspects());
-        let up = NodeSet::first(self.nodes()).minus(down);
-        if let Some((by, of)) = self.false_suspicion() {
-            let others = suspects[by.index()].minus(down).len() - 1;
-            let is_shown = [(by, of), (of, by)].contains(&self.params.pair());
-            let (by, of) = text::ids((by, of));
-            let mut sentence = tr!("Node {by} believes that {of} has crashed, but {of} is up.");
-            if others > 0 {
-                let more = tr!("It also suspects {count} other live node in the cluster."
-                    | "It also suspects {count} other live nodes in the cluster." % others);
-                sentence = sentences(&sentence, &more);
-            }
-            // The title names a pair that the main picture does not show.
-            let title = if is_shown {
-                tr!("A live node is suspected").to_owned()
-            } else {
-                tr!("Node {by} wrongly suspects {of}")
-            };
-            return Headline::of(accurate, title, sentence);
-        }
-        if let Some((by, of)) = self.unnoticed_restart().map(text::ids) {
-            let sentence = tr!(
-                "Node {by} began to suspect {of} while {of} was down, and still suspects it after \
-                 its restart."
-            );
-            return Headline::new(Tone::Waiting, tr!("A restart is not yet noticed"), sentence)
-                .explained_by(accurate.id);
-        }
-        if complete.status == VerdictStatus::Holds {
-            let (live, all) = (up.iter().count(), self.nodes());
-            let sentence = tr!("Every live node ({live} of {all}) suspects every crashed node.");
-            return Headline::of(complete, tr!("The crash is detected"), sentence);
-        }
-        if !down.is_empty() {
-            return Headline::of(
-                complete,
-                tr!("A crash is not yet detected"),
-                &complete.explanation,
-            );
-        }
-        let QualityOfService { mistakes, falsely_suspected, .. } =
-            self.record.quality(self.nodes(), self.params.method(), self.now);
-        if mistakes == 0 {
-            let sentence = if falsely_suspected == Time::ZERO {
-                tr!("No live node has been suspected so far.")
-            } else {
-                tr!("Every suspicion began while its node was down, and ended after the restart.")
-            };
-            return Headline::of(accurate, tr!("No false suspicions"), sentence);
-        }
-        let title = tr!("{count} false suspicion" | "{count} false suspicions" % mistakes);
-        let sentence = tr!(
-            "Among all {nodes} nodes, live ones were suspected {count} time, but none is now."
-                | "Among all {nodes} nodes, live ones were suspected {count} times, but none is \
-                   now."
-                    % mistakes,
-            nodes = self.nodes()
-        );
-        Headline::new(Tone::Measured, title, sentence).explained_by(accurate.id)
-    }
-
-    /// Returns a pair whose current suspicion began while the suspect was up.
-    pub fn false_suspicion(&self) -> Option<(NodeId, NodeId)> {
-        self.suspicion_of_live_node(|pair| !self.predates_restart(pair))
-    }
-
-    /// Returns a pair whose suspicion began while the suspect was down, and outlasts its restart.
-    pub fn unnoticed_restart(&self) -> Option<(NodeId, NodeId)> {
-        self.suspicion_of_live_node(|pair| self.predates_restart(pair))
-    }
-
     /// Returns the time at which the current suspicion of a pair began.
     fn suspected_since(&self, pair: (NodeId, NodeId)) -> Option<Time> {
         self.record.last_change(pair, self.params.method(), self.now).map(|change| change.at)
     }
 
     /// Returns true if the current suspicion of a pair began while the suspect was down.
-    fn predates_restart(&self, (by, of): (NodeId, NodeId)) -> bool {
+    pub fn predates_restart(&self, (by, of): (NodeId, NodeId)) -> bool {
         self.suspected_since((by, of)).is_some_and(|at| self.truth.down(at).contains(of))
-    }
-
-    /// Returns the first pair of live nodes that has a suspicion and passes `filter`. The monitored
-    /// node of the main picture comes before other suspects.
-    fn suspicion_of_live_node(
-        &self,
-        filter: impl Fn((NodeId, NodeId)) -> bool,
-    ) -> Option<(NodeId, NodeId)> {
-        let (down, suspects) = (self.truth.down(self.now), self.suspects());
-        NodeSet::first(self.nodes()).minus(down).iter().find_map(|by| {
-            let live = suspects[by.index()].minus(down).iter();
-            let wrong: NodeSet = live.filter(|&of| filter((by, of))).collect();
-            let (_, monitored) = self.params.pair();
-            let first = wrong.iter().next()?;
-            Some((by, if wrong.contains(monitored) { monitored } else { first }))
-        })
     }
 
     /// Returns the metrics.
@@ -184,7 +76,8 @@ impl ReportInput<'_> {
         suspects(self.record, self.nodes(), self.params.method(), self.now)
     }
 
-    fn completeness_verdict(&self) -> Verdict {
+    /// Checks that every live node suspects every crashed node.
+    pub fn completeness_verdict(&self) -> Verdict {
         let (id, complete_label) = COMPLETE;
         let down = self.truth.down(self.now);
         let suspects = self.suspects();
@@ -212,7 +105,8 @@ impl ReportInput<'_> {
         Verdict::new(id, label, status, reason)
     }
 
-    fn accuracy_verdict(&self) -> Verdict {
+    /// Checks that no live node suspects another live node.
+    pub fn accuracy_verdict(&self) -> Verdict {
         let (down, suspects) = (self.truth.down(self.now), self.suspects());
         let up = NodeSet::first(self.nodes()).minus(down);
         let wrong = up
@@ -258,7 +152,7 @@ impl ReportInput<'_> {
     }
 
     /// Checks that Raft has kept its first leader.
-    fn leader_verdict(&self) -> Verdict {
+    pub fn leader_verdict(&self) -> Verdict {
         let (id, stable_label) = STABLE_LEADER;
         let leaders = self.won_elections();
         // The second leader is the one that violates the claim.
@@ -290,14 +184,9 @@ impl ReportInput<'_> {
     }
 
     /// Returns the events up to the playhead in which a node became the leader.
-    fn won_elections(&self) -> Vec<&ProcessEvent> {
+    pub fn won_elections(&self) -> Vec<&ProcessEvent> {
         let events = self.record.events_until(self.now).iter();
         events.filter(|event| matches!(event.kind, ProcessEventKind::BecameLeader(_))).collect()
-    }
-
-    /// Returns true if at least two different nodes have been the leader.
-    fn has_had_two_leaders(&self) -> bool {
-        self.won_elections().windows(2).any(|pair| pair[0].node != pair[1].node)
     }
 
     /// Counts the elections that started between `from` and the playhead.

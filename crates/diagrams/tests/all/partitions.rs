@@ -1,9 +1,10 @@
 //! The sliders of the `partitions` diagram.
 
 use crate::first_screen::{SIZES, draw};
-use crate::helpers::{amount, open, opening};
+use crate::helpers::{amount, open, opening, run};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
-use figure::Tone;
+use figure::{Action, CueKind, FactKind, Tone};
+use scene::{Item, Style, Token};
 
 const HEALTHY: &str = "partitions?kind=healthy&det=fixed&hb=250ms&len=10s";
 
@@ -77,12 +78,7 @@ fn a_crash_of_the_monitoring_node_is_labelled_and_noticed() {
 fn every_size_has_the_timeout_curve_and_all_nodes() {
     let mut figure = opening("partitions");
     for size in SIZES {
-        let mut scene = draw(&mut figure, 0, size);
-        // A narrow picture leaves the other nodes to the tab "Suspicions".
-        if scene.is_narrow() {
-            let tab = draw(&mut figure, 2, size).hits;
-            scene.hits.extend(tab.into_iter().filter(|hit| hit.symbol == "process"));
-        }
+        let scene = draw(&mut figure, 0, size);
         for target in ["d:0", "c:AB", "c:BA", "n:A", "n:B", "n:C", "n:D", "n:E"] {
             assert!(
                 scene.hits.iter().any(|hit| hit.target.as_str() == target),
@@ -99,4 +95,60 @@ fn a_timeout_that_a_partition_has_started_does_not_count_as_detection() {
         let detection = means(&format!("{link}&to={timeout}ms"))[1];
         assert!((timeout - 50.0..timeout + 250.0).contains(&detection), "{timeout}: {detection}");
     }
+}
+
+#[test]
+fn the_slow_messages_follow_the_latency_by_any_route() {
+    let mut figure = opening("partitions");
+    for latency in ["7ms", "123us", "500ms", "200ms"] {
+        figure.set_param("p50", latency).expect("a valid latency");
+    }
+    assert_eq!(figure.link(false), opening("partitions").link(false));
+    // Pasted samples give both values, and one of them may equal the old value.
+    figure.apply_action(&Action::Set("p50=10ms&p99=220ms".to_owned())).expect("valid values");
+    assert_eq!(figure.param_value("p99").as_deref(), Some("220ms"));
+}
+
+#[test]
+fn a_restart_is_no_heartbeat_and_does_not_lengthen_the_timeout() {
+    let mut figure = run(&format!("{HEALTHY}&to=750ms&ev=oBA@0,xA@2,rA@3"));
+    let is_heartbeat =
+        |it: &Item| matches!(it, Item::Circle { style, .. } if *style == Style::fill(Token::Green));
+    assert!(draw(&mut run(HEALTHY), 0, SIZES[0]).items.iter().any(is_heartbeat));
+    assert!(!draw(&mut figure, 0, SIZES[0]).items.iter().any(is_heartbeat));
+    for cue in figure.narration().cues.iter().filter(|it| it.text.starts_with("After")) {
+        assert!(cue.text.starts_with("After 750 ms"), "{}", cue.text);
+    }
+}
+
+#[test]
+fn past_mistakes_are_blamed_on_the_flapping_link() {
+    let cause = &run("partitions?way=both&flap=on").reason().expect("a reason").basis.causes[0];
+    assert_eq!(
+        (cause.kind, cause.field("reason")),
+        (FactKind::HeartbeatsLost, Some("failed-link"))
+    );
+}
+
+#[test]
+fn a_candidate_that_deposes_the_leader_is_told_apart_from_the_winner() {
+    let cues = run("partitions?raft=on&len=5s").narration().cues;
+    let text = &cues.iter().rfind(|it| it.kind == CueKind::LeaderElected).expect("a leader").text;
+    assert!(text.contains("deposed C, but A did not win. Node E won"), "{text}");
+}
+
+#[test]
+fn the_timers_of_the_opening_suit_its_latency() {
+    let opening = &lessons::of("partitions").first_example().link;
+    for detector in ["fixed", "add", "phi", "phi-exp", "swim"] {
+        let figure = adjusted(opening, &format!("kind=healthy&det={detector}"));
+        assert_eq!(figure.report().headline.tone, Tone::Holds, "{detector}");
+    }
+}
+
+#[test]
+fn a_correct_suspicion_becomes_wrong_when_its_node_restarts_unheard() {
+    let scene = draw(&mut run(&format!("{HEALTHY}&ev=xB@1,oBA@2,rB@7")), 0, (902.0, 460.0));
+    let items = format!("{:?}", scene.items);
+    assert!(items.contains("crashed (correct)") && items.contains("crashed (wrong)"));
 }

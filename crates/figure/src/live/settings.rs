@@ -63,6 +63,13 @@ impl Figure {
             parse_warning = parse_warning.or(params.set_text(id, text).err());
         }
         params.propagate_change(&**before);
+        // Among several values, one that equals the old value is given too, and must not be derived.
+        for (id, text) in pairs.iter().filter(|_| pairs.len() > 1) {
+            let mut probe = before.clone();
+            if probe.set_text(id, text).is_ok() && *probe == **before {
+                parse_warning = parse_warning.or(params.set_text(id, text).err());
+            }
+        }
         let warnings_after = params.normalize();
         let warnings_before = before.clone().normalize();
         let new_warning = warnings_after.into_iter().find(|it| !warnings_before.contains(it));

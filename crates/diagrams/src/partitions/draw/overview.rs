@@ -5,6 +5,7 @@
 //! show the true state of `of` and its link, the suspicion level, and `by`'s belief about `of`.
 
 use super::{CRASHED, Picture, UP, WRONG, cards, wire};
+use crate::kit::lanes::draw_axis;
 use crate::kit::parts::label::try_fit;
 use crate::partitions::ground_truth::{FaultKind, LinkState};
 use crate::partitions::params::HeartbeatChoice;
@@ -47,15 +48,11 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let (margin, names_width, size) =
         if is_narrow { (8.0, 62.0, 13.0) } else { (16.0, 106.0, 14.0) };
     let (gap, bar_height) = (canvas.h / 15.0 - 12.0, (canvas.h * 0.08).max(30.0));
-    let rows = [Fixed(54.0), Fixed((canvas.h * 0.18).max(64.0)), Share(1.0)];
-    let [header, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
-    let [title, cards] = header.rows([Share(1.0), Fixed(26.0)], 7.0);
+    let wire_height =
+        (canvas.h * 0.2).max(64.0) + if is_narrow { wire::OTHERS_HEIGHT } else { 0.0 };
+    let rows = [Fixed(28.0), Fixed(wire_height), Share(1.0)];
+    let [cards, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
     let (by, of) = text::ids(params.pair());
-    let claim = match params.method() {
-        Method::Swim => tr!("{by} asks other nodes before it suspects {of}"),
-        _ => tr!("To {by}, a broken link looks like a crash"),
-    };
-    scene.fit_text(title, &[&claim], TextStyle::new(size + 3.0).bold());
     cards::draw(FaultKind::of(params), cards, scene);
     wire::draw(picture, wire, scene);
 
@@ -85,7 +82,7 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     timeline.draw_truth(truth, scene);
     timeline.draw_level(level, belief.y, scene);
     timeline.draw_belief(belief, scene);
-    timeline.draw_axis(scene);
+    draw_axis(scene, &timeline.scale, canvas, None);
 }
 
 impl Timeline<'_> {
@@ -143,8 +140,8 @@ impl Timeline<'_> {
         }
         for (state, period) in periods {
             let Some(rect) = self.period_rect(row, period) else { continue };
-            let (style, [long, short], words) = describe_truth(state, (by, of));
-            self.draw_period(rect, style, &[&long, &short, words[0], words[1]], scene);
+            let (style, long, words) = describe_truth(state, of);
+            self.draw_period(rect, style, &[&long, words[0], words[1]], scene);
         }
         let target = RunTarget::Link(ServerPair(by.min(of), by.max(of)));
         let (from, to) = text::ids((of, by));
@@ -183,10 +180,7 @@ impl Timeline<'_> {
         let crash_xs: Vec<f32> = crashes.map(|at| self.scale.x(at)).collect();
         let spans_crash = |a: &Point, b: &Point| crash_xs.iter().any(|x| (a.x..b.x).contains(x));
         let pieces = points.chunk_by(|a, b| !(spans_crash(a, b) || is_clipped(a) && is_clipped(b)));
-        // The right end of the curve above the threshold. Higher means a smaller y.
-        let mut peak_x = row.x;
         for piece in pieces.filter(|piece| piece.len() > 1) {
-            peak_x = piece.iter().rfind(|point| point.y <= threshold_y).map_or(peak_x, |it| it.x);
             scene.path().polyline(piece.iter().copied()).draw(Style::stroke(Token::Ink, 1.5));
             let tip = piece[piece.len() - 1];
             // A point some way back gives the arrowhead a steady direction.
@@ -208,14 +202,10 @@ impl Timeline<'_> {
                 Style::stroke(Token::Ink, 1.25).dotted(),
             );
             scene.circle(crossing, 4.0, Style::fill(Token::Ink));
-            // A crossing near the right edge leaves no room for this remark.
-            let at = Point::new(peak_x.max(room.right()) + 10.0, room.center().y - 1.0);
-            let notes = [tr!("silent for too long"), tr!("too long")];
-            try_fit(scene, row.inset(0.0, -4.0), at, &notes, style.bold());
         }
         if method == Method::Fixed {
             let y = (y(0.43 * THRESHOLD) - 18.0).max(threshold_y + 4.0);
-            self.draw_heartbeats(&points, Rect { y, h: 16.0, ..row }, scene);
+            self.draw_heartbeats(row.bottom(), &points, Rect { y, h: 16.0, ..row }, scene);
         }
         let ends = [row.x, row.right()].map(|x| Point::new(x, threshold_y));
         scene.line(ends[0], ends[1], Style::stroke(Token::Muted, 1.25).dashed());
@@ -223,22 +213,59 @@ impl Timeline<'_> {
         scene.add_hit(Hit::pointer_only(target, tr!("Suspicion level"), row));
     }
 
-    /// Marks each drop of the `curve` as a heartbeat, and explains them in `line` if it is free.
-    fn draw_heartbeats(&self, curve: &[Point], line: Rect, scene: &mut Scene) {
-        let drops = || curve.windows(2).filter(|it| it[1].y > it[0].y + 2.0).map(|it| it[1]);
-        let is_sparse = drops().zip(drops().skip(1)).all(|(a, b)| b.x - a.x > 5.0);
-        for at in drops().filter(|_| is_sparse) {
+    /// Marks the heartbeats that arrived at the height `y`, and names them in `line` if the `curve`
+    /// leaves it free.
+    fn draw_heartbeats(&self, y: f32, curve: &[Point], line: Rect, scene: &mut Scene) {
+        let (picture, from) = (self.picture, Time::us(self.scale.from_us));
+        let arrivals =
+            picture.truth.record.heartbeats.arrivals(picture.params.pair(), from, picture.now());
+        let is_sparse = self.scale.x((from + picture.params.heartbeat).as_us()) - line.x > 5.0;
+        let mut marks = arrivals.map(|at| Point::new(self.scale.x(at.as_us()), y)).peekable();
+        let has_heartbeats = marks.peek().is_some();
+        for at in marks.take_while(|_| is_sparse) {
             scene.circle(at, (line.w / 200.0).clamp(2.0, 3.0), Style::fill(Token::Green));
         }
         let (_, line) = line.split_left(line.w * 0.07);
         let obstacle = curve.iter().find(|at| at.x >= line.x && at.y < line.bottom());
         let room = Rect { w: obstacle.map_or(line.w, |at| at.x - line.x - 2.0), ..line };
-        let (_, of) = text::ids(self.picture.params.pair());
-        let notes =
-            [tr!("each heartbeat resets the timer"), &tr!("{of}'s heartbeats"), tr!("heartbeats")];
         // A curve that keeps rising leaves no room for this remark.
-        if drops().next().is_some() {
-            try_fit(scene, room, Point::new(line.x, line.center().y), &notes, self.text.muted());
+        if has_heartbeats {
+            try_fit(
+                scene,
+                room,
+                Point::new(line.x, line.center().y),
+                &[tr!("heartbeats")],
+                self.text.muted(),
+            );
+        }
+    }
+
+    /// Draws a suspicion, which is wrong during the suspect's `up_periods` and correct between them.
+    fn draw_suspicion(
+        &self,
+        row: Rect,
+        (from, to): Period,
+        up_periods: &[(Time, Option<Time>)],
+        scene: &mut Scene,
+    ) {
+        let node = text::id(self.picture.params.pair().1);
+        let part = |start: Time, end: Time| self.period_rect(row, (start.max(from), end.min(to)));
+        for (index, &(start, crash)) in up_periods.iter().enumerate() {
+            let (crash, restart) =
+                (crash.unwrap_or(to), up_periods.get(index + 1).map_or(to, |it| it.0));
+            if let Some(rect) = part(start, crash) {
+                let labels =
+                    [&*tr!("{node} has crashed (wrong)"), tr!("crashed (wrong)"), tr!("crashed")];
+                if !self.draw_period(rect, WRONG, &labels, scene) && rect.w >= CROSS_WIDTH {
+                    let cross = Style::stroke(Token::Surface, 2.0);
+                    scene.mark(rect.center(), Shape::Cross, 4.0, cross);
+                }
+            }
+            if let Some(rect) = part(crash, restart) {
+                let [long, short] =
+                    [tr!("{node} has crashed (correct)"), tr!("{node} has crashed")];
+                self.draw_period(rect, CRASHED, &[&long, &short, tr!("crashed")], scene);
+            }
         }
     }
 
@@ -250,7 +277,7 @@ impl Timeline<'_> {
         let outputs = record.outputs((by, of), self.picture.params.method(), now);
         let up_periods = record.up_periods(of);
         let (monitor, node) = text::ids((by, of));
-        let (up, crashed) = (tr!("{node} is up"), tr!("{node} has crashed"));
+        let up = tr!("{node} is up");
         let own_periods = record.up_periods(by);
         for (index, &(start, crash)) in own_periods.iter().enumerate() {
             let end = crash.unwrap_or(now).min(now);
@@ -271,88 +298,32 @@ impl Timeline<'_> {
                     self.draw_period(rect, UP, &[&up, tr!("node" => "up")], scene);
                     continue;
                 }
-                // The suspicion is wrong for as long as it overlaps an up period of the suspect.
-                let overlaps = up_periods.iter().map(|(started, crashed_at)| {
-                    crashed_at.unwrap_or(to).min(to).saturating_sub(from.max(*started)).as_us()
-                });
-                let wrong_us: u64 = overlaps.sum();
-                let is_mostly_correct = 2 * wrong_us < (to - from).as_us();
-                if is_mostly_correct {
-                    self.draw_period(
-                        rect,
-                        CRASHED,
-                        &[&tr!("{node} has crashed (correct)"), &crashed, tr!("crashed")],
-                        scene,
-                    );
-                    continue;
-                }
-                let labels =
-                    [&*tr!("{node} has crashed (wrong)"), tr!("crashed (wrong)"), tr!("crashed")];
-                if !self.draw_period(rect, WRONG, &labels, scene) && rect.w >= CROSS_WIDTH {
-                    scene.mark(
-                        rect.center(),
-                        Shape::Cross,
-                        4.0,
-                        Style::stroke(Token::Surface, 2.0),
-                    );
-                }
+                self.draw_suspicion(row, (from, to), &up_periods, scene);
             }
         }
         let target = DetectorTarget::Suspicion(ServerPair(by, of));
         scene.add_hit(Hit::pointer_only(target, tr!("{monitor}'s view of {node}"), row));
     }
-
-    fn draw_axis(&self, scene: &mut Scene) {
-        let rect = self.scale.rect;
-        let (y, line) = (rect.bottom() + 1.0, Style::stroke(Token::Muted, 1.0));
-        let style = TextStyle::new(13.0).middle().muted();
-        scene.line(Point::new(rect.x, y), Point::new(rect.right(), y), line);
-        scene.time_axis = Some((self.scale.from_us, self.scale.to_us));
-        let (tick_spacing, tick_length, label_drop) = (72.0, 4.0, 17.0);
-        for tick in self.scale.ticks(tick_spacing) {
-            scene.line(Point::new(tick.x, y), Point::new(tick.x, y + tick_length), line);
-            let half = text_width(&tick.label, style.font) / 2.0 + 2.0;
-            let x = tick.x.max(half).min(scene.width - half);
-            scene.text(Point::new(x, y + label_drop), tick.label, style);
-        }
-    }
 }
 
 /// Returns the style of a period in which `of` is up with this state of its link, or is down. The
-/// period's wordings follow, longest first: two sentences, and two phrases for a short period.
-fn describe_truth(
-    state: Option<FaultKind>,
-    pair: (NodeId, NodeId),
-) -> (Style, [String; 2], [&'static str; 2]) {
-    let (by, node) = text::ids(pair);
+/// period's wordings follow, longest first.
+fn describe_truth(state: Option<FaultKind>, of: NodeId) -> (Style, String, [&'static str; 2]) {
+    let node = text::id(of);
     match state {
-        None => (
-            CRASHED,
-            [tr!("{node} has crashed"), String::new()],
-            [tr!("crashed"), tr!("node" => "down")],
-        ),
-        Some(FaultKind::Healthy) => (
-            UP,
-            [tr!("{node} is up, and the link works"), tr!("{node} is up, link works")],
-            [tr!("link works"), tr!("link" => "works")],
-        ),
-        Some(FaultKind::Degraded) => {
-            let long = tr!("{node} is up, but its messages are late or lost");
-            let short = tr!("{node} is up, but the link is poor");
-            (
-                Style::fill(Token::Yellow).alpha(110),
-                [long, short],
-                [tr!("poor link"), tr!("link" => "poor")],
-            )
+        None => (CRASHED, tr!("{node} has crashed"), [tr!("crashed"), tr!("node" => "down")]),
+        Some(FaultKind::Healthy) => {
+            (UP, String::new(), [tr!("link works"), tr!("link" => "works")])
         }
-        Some(kind) => {
-            let long = tr!("{node} is up, but its messages to {by} are lost");
-            let short = tr!("{node} is up, but the link fails");
-            (
-                Style::fill(kind.colour()).alpha(45),
-                [long, short],
-                [tr!("link fails"), tr!("link" => "fails")],
-            )
-        }
+        Some(FaultKind::Degraded) => (
+            Style::fill(Token::Yellow).alpha(110),
+            tr!("{node} is up, but the link is poor"),
+            [tr!("poor link"), tr!("link" => "poor")],
+        ),
+        Some(kind) => (
+            Style::fill(kind.colour()).alpha(45),
+            tr!("{node} is up, but the link fails"),
+            [tr!("link fails"), tr!("link" => "fails")],
+        ),
     }
 }

@@ -8,11 +8,12 @@ use crate::kit::parts::traveller::progress;
 use crate::partitions::cluster::Msg;
 use crate::partitions::ground_truth::LinkState;
 use crate::partitions::params::HeartbeatChoice;
+use crate::partitions::report::ReportInput;
 use crate::partitions::target::DetectorTarget;
 use crate::partitions::text;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use protocols::detector::estimate::Method;
 use protocols::detector::monitor;
 use scene::layout::Span::{Fixed, Share};
@@ -22,12 +23,15 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 const DIRECTION_OFFSET: f32 = 6.0;
 /// The height of a line of text.
 const LINE: f32 = 16.0;
+/// The height of the row that the other nodes have in a narrow picture.
+pub const OTHERS_HEIGHT: f32 = 26.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 
 /// Draws the other nodes, the monitoring node and the monitored node, from the left of `area`. A
-/// narrow picture leaves the other nodes to the table of suspicions.
+/// narrow picture has the other nodes in a row below.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
+    let (area, below) = area.split_top(area.h - if area.is_narrow() { OTHERS_HEIGHT } else { 0.0 });
     let (slot, others_width) = if area.is_narrow() { (84.0, 0.0) } else { (110.0, 190.0) };
     let columns = [Fixed(others_width), Fixed(slot), Share(1.0), Fixed(slot)];
     let [others, left, _, right] = area.columns(columns, 0.0);
@@ -55,14 +59,20 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         draw_direction(picture, nodes, ends, Rect { y: label_y, h: LINE, ..link }, scene);
         draw_messages(picture, nodes, ends, scene);
     }
-    if !area.is_narrow() {
-        draw_others(
-            picture,
-            suspects[by.index()],
-            (others, left.offset(-radius - 3.0, 0.0)),
-            scene,
-        );
-    }
+    let [body, status] = if area.is_narrow() {
+        let width = (picture.params.nodes - 2) as f32 * OTHERS_HEIGHT;
+        below.inset(0.0, 1.0).columns([Fixed(width), Share(1.0)], 6.0)
+    } else {
+        others.rows([Share(1.0), Fixed(LINE)], 2.0)
+    };
+    draw_others(picture, body, (!area.is_narrow()).then(|| left.offset(-radius - 3.0, 0.0)), scene);
+    name_other_suspects(picture, &suspects, status, scene);
+}
+
+/// Returns the state of a link. A change at the very end of the run is not on the timeline, and
+/// does not count.
+fn link_state(picture: &Picture<'_>, link: (NodeId, NodeId)) -> LinkState {
+    picture.truth.link_state(link, picture.now().min(picture.params.length - Time::us(1)))
 }
 
 fn link_label(pair: (NodeId, NodeId)) -> String {
@@ -94,26 +104,20 @@ fn draw_opinion(
     ));
 }
 
-/// Draws the rest of the cluster, and names those that the monitoring node wrongly `suspects`. If
-/// it hears none of them, a broken arrow points to its `edge`.
-fn draw_others(
-    picture: &Picture<'_>,
-    suspects: NodeSet,
-    (area, edge): (Rect, Point),
-    scene: &mut Scene,
-) {
+/// Draws the rest of the cluster. If the monitoring node is beside it and hears none of its nodes,
+/// a broken arrow points to that node's `edge`.
+fn draw_others(picture: &Picture<'_>, body: Rect, edge: Option<Point>, scene: &mut Scene) {
     let ((by, of), down) = (picture.params.pair(), picture.truth.down(picture.now()));
     let others =
         NodeSet::first(picture.params.nodes as usize).minus([by, of].into_iter().collect());
-    let victims = if down.contains(by) { NodeSet::default() } else { suspects.minus(down) };
-    let victims: NodeSet = others.iter().filter(|node| victims.contains(*node)).collect();
-    let [body, status] = area.rows([Share(1.0), Fixed(LINE)], 2.0);
     let count = others.iter().count();
     // More than four nodes take two rows.
-    let columns = if count > 4 { count.div_ceil(2) } else { count };
-    let grid = Rect { x: body.x, ..body.centered(columns as f32 * 34.0, 48.0) };
-    let is_cut = |node| picture.truth.link_state((node, by), picture.now()) == LinkState::Dead;
-    if let Some(node) = others.minus(down).iter().next().filter(|_| others.iter().all(is_cut)) {
+    let columns = if count > 4 && edge.is_some() { count.div_ceil(2) } else { count };
+    let grid =
+        Rect { x: body.x, ..body.centered(body.w.min(columns as f32 * 34.0), body.h.min(48.0)) };
+    let is_cut = |node| link_state(picture, (node, by)) == LinkState::Dead;
+    let unheard = others.minus(down).iter().next().filter(|_| others.iter().all(is_cut));
+    if let Some((node, edge)) = unheard.zip(edge) {
         let from = Point::new(grid.right() + 4.0, edge.y);
         let room = Rect::around(from.lerp(edge, 0.5).offset(0.0, -LINE), 24.0, LINE / 2.0);
         draw_direction(picture, (node, by), (from, edge), room, scene);
@@ -133,17 +137,28 @@ fn draw_others(
         let hit = Hit::pointer_only(RunTarget::Process(&name), label, rect);
         scene.add_hit(hit.symbol(symbol));
     }
+}
+
+/// Names the other live nodes that the monitoring node suspects. If the result is about another
+/// node's suspicion that the picture would not show, it names that node's suspects instead.
+fn name_other_suspects(picture: &Picture<'_>, suspects: &[NodeSet], room: Rect, scene: &mut Scene) {
+    let (&Picture { params, truth, .. }, now) = (picture, picture.now());
+    let (monitor, monitored) = params.pair();
+    let input = ReportInput { params, record: truth.record, truth, now };
+    let reported = input.suspicion_of_live_node().filter(|it| it.pair() != (monitored, monitor));
+    let by = reported.map_or(monitor, |it| it.by);
+    let live = suspects[by.index()].minus(truth.down(now));
+    let victims = if by == monitor { live.without(monitored) } else { live };
     if victims.is_empty() {
-        scene.fit_text(status, &[tr!("the other nodes")], TextStyle::new(13.0).muted());
-    } else {
-        let (names, count) = (list(picture.params.names(), victims), victims.iter().count());
-        let by = text::id(by);
-        let long = match suspects.contains(of) {
-            true => tr!("{by} also suspects {names}"),
-            false => tr!("{by} suspects {names}"),
-        };
-        scene.fit_text(status, &[&long, &tr!("{count} suspected")], TextStyle::new(13.0));
+        return;
     }
+    let (by, names, count) = (text::id(by), list(params.names(), victims), victims.len());
+    let long = if victims == live {
+        tr!("{by} suspects {names}")
+    } else {
+        tr!("{by} also suspects {names}")
+    };
+    scene.fit_text(room, &[&long, &tr!("{count} suspected")], TextStyle::new(13.0));
 }
 
 /// Draws and labels one direction of the link. A broken one ends halfway, where its messages are
@@ -156,7 +171,7 @@ fn draw_direction(
     scene: &mut Scene,
 ) {
     let ((sender, receiver), params, now) = (nodes, picture.params, picture.now());
-    let (state, line) = (picture.truth.link_state(nodes, now), Style::stroke(Token::Ink, 1.5));
+    let (state, line) = (link_state(picture, nodes), Style::stroke(Token::Ink, 1.5));
     // SWIM sends probes, and a ring sends heartbeats over only some of the links.
     let has_heartbeats = params.method() != Method::Swim && params.topology == HeartbeatChoice::All;
     let down = picture.truth.down(now);

@@ -1,0 +1,235 @@
+//! Puts a finding into words. In a pair of nodes, `by` monitors `of`.
+
+use super::cause::Diagnosis;
+use super::finding::Finding;
+use super::ground_truth::LinkState;
+use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
+use super::report::ReportInput;
+use super::target::DetectorTarget;
+use super::{measure, text};
+use crate::kit::remarks;
+use figure::{
+    Explanation, Fact, FactKind, Headline, Outcome, Reason, RunTarget, ServerPair, Tone, sentences,
+};
+use i18n::tr;
+use machine::{NodeId, Time};
+use scene::Target;
+use scene::number::duration;
+
+/// A finding with its run.
+pub struct DetectorOutcome<'a> {
+    /// The run up to the time of the finding.
+    pub input: ReportInput<'a>,
+    /// The result.
+    pub finding: Finding,
+    /// The end of the run.
+    pub end: Time,
+}
+
+fn process(node: NodeId) -> Target {
+    RunTarget::Process(&node.to_string()).into()
+}
+
+impl DetectorOutcome<'_> {
+    fn leader_headline(&self, won: &[ProcessEvent]) -> Headline {
+        let title = match won {
+            [] => tr!("Raft has no leader yet"),
+            [_] => tr!("Raft keeps its leader"),
+            _ if won.iter().any(|it| it.node != won[0].node) => tr!("Raft has changed its leader"),
+            _ => tr!("Raft has re-elected its leader"),
+        };
+        let verdict = self.input.leader_verdict();
+        Headline::of(&verdict, title, &verdict.explanation)
+    }
+
+    fn suspicion_headline(&self, (by, of): (NodeId, NodeId), others: usize) -> Headline {
+        let is_selected = [(by, of), (of, by)].contains(&self.input.params.pair());
+        let (by, of) = text::ids((by, of));
+        let mut sentence = tr!("Node {by} believes that {of} has crashed, but {of} is up.");
+        if others > 0 {
+            let more = tr!("It also suspects {count} other live node in the cluster."
+                | "It also suspects {count} other live nodes in the cluster." % others);
+            sentence = sentences(&sentence, &more);
+        }
+        let title = match is_selected {
+            true => tr!("A live node is suspected").to_owned(),
+            false => tr!("Node {by} wrongly suspects {of}"),
+        };
+        Headline::of(&self.input.accuracy_verdict(), title, sentence)
+    }
+
+    fn mistake_reason(&self, kind: &'static str, change: &SuspicionChange) -> Reason {
+        let (by, of) = change.pair();
+        let link = RunTarget::Link(ServerPair(by.min(of), by.max(of))).into();
+        let targets = vec![link, DetectorTarget::Suspicion(ServerPair(by, of)).into()];
+        let (by, of) = text::ids((by, of));
+        let text = tr!(
+            "Silence is the only sign of a crash. Node {by} began to suspect {of} at {time}, \
+             although {of} was up.",
+            time = duration(change.at.as_us())
+        );
+        let causes = Diagnosis::of(self.input.params, self.input.record, change).causes();
+        let reason = Reason::new(kind, text, targets).rests_on(change.at);
+        causes.into_iter().map(Some).fold(reason, Reason::because)
+    }
+
+    /// Returns the present state of the link from the suspect to the node that suspects it.
+    fn link_state(&self, change: &SuspicionChange) -> LinkState {
+        self.input.truth.link_state((change.note.node, change.by), self.input.now)
+    }
+
+    fn mistakes_of_pair(&self, change: &SuspicionChange) -> usize {
+        self.input.mistakes().filter(|it| it.pair() == change.pair()).count()
+    }
+}
+
+impl Outcome for DetectorOutcome<'_> {
+    fn headline(&self) -> Headline {
+        let (input, nodes) = (&self.input, self.input.params.nodes as usize);
+        let headline = match self.finding {
+            Finding::Leaders(ref won) => self.leader_headline(won),
+            Finding::Suspected(change, others) => self.suspicion_headline(change.pair(), others),
+            Finding::RestartUnnoticed(change) => {
+                let (by, of) = text::ids(change.pair());
+                let sentence = tr!(
+                    "Node {by} began to suspect {of} while {of} was down, and still suspects it \
+                     after its restart."
+                );
+                Headline::new(Tone::Waiting, tr!("A restart is not yet noticed"), sentence)
+                    .explained_by("accurate")
+            }
+            Finding::Crashed(_, true) => {
+                let (live, all) = (nodes - input.truth.down(input.now).len(), nodes);
+                let sentence =
+                    tr!("Every live node ({live} of {all}) suspects every crashed node.");
+                Headline::of(&input.completeness_verdict(), tr!("The crash is detected"), sentence)
+            }
+            Finding::Crashed(_, false) => {
+                let verdict = input.completeness_verdict();
+                Headline::of(&verdict, tr!("A crash is not yet detected"), &verdict.explanation)
+            }
+            Finding::PastMistakes(_, mistakes) => {
+                let title = tr!("{count} false suspicion" | "{count} false suspicions" % mistakes);
+                let sentence = tr!(
+                    "Among all {nodes} nodes, live ones were suspected {count} time, but none is \
+                     now."
+                        | "Among all {nodes} nodes, live ones were suspected {count} times, but \
+                           none is now."
+                            % mistakes
+                );
+                Headline::new(Tone::Measured, title, sentence).explained_by("accurate")
+            }
+            Finding::NoMistake(has_outlasted_restart) => {
+                let sentence = if has_outlasted_restart {
+                    tr!("Every suspicion began while its node was down, and ended after the \
+                         restart.")
+                } else {
+                    tr!("No live node has been suspected so far.")
+                };
+                Headline::of(&input.accuracy_verdict(), tr!("No false suspicions"), sentence)
+            }
+        };
+        // A question that is still open at the end of the run is a measurement.
+        let is_final = headline.tone == Tone::Waiting && input.now >= self.end;
+        Headline { tone: if is_final { Tone::Measured } else { headline.tone }, ..headline }
+    }
+
+    /// The main picture is a timeline, which is complete at the end of the run.
+    fn moment(&self) -> Option<Time> {
+        Some(self.end)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let ReportInput { params, record, now, .. } = self.input;
+        let detector = DetectorTarget::Detector(params.method() as usize).into();
+        Some(match self.finding {
+            Finding::Leaders(ref won) => {
+                let last = won.get(1..)?.last()?;
+                let cue = self.input.leader(last)?;
+                let reason = Reason::new("leader-elected", cue.text, vec![process(last.node)]);
+                Reason { basis: cue.basis, ..reason }
+            }
+            Finding::Suspected(change, _) => self.mistake_reason("false-suspicion", &change),
+            Finding::PastMistakes(change, _) => self.mistake_reason("no-suspicion", &change),
+            Finding::RestartUnnoticed(change) => {
+                let (by, of) = change.pair();
+                let targets =
+                    vec![process(of), DetectorTarget::Suspicion(ServerPair(by, of)).into()];
+                let (by, of) = text::ids((by, of));
+                let text = tr!(
+                    "The suspicion was correct while {of} was down. Node {by} can learn of the \
+                     restart only from messages, and it keeps suspecting {of} until they convince \
+                     it."
+                );
+                Reason::new("restart-unnoticed", text, targets)
+            }
+            Finding::Crashed(node, _) => {
+                let text = tr!(
+                    "Node {node} has crashed, so it sends nothing. No other node can see the crash \
+                     itself. A detector sees only the silence, and needs time to notice it.",
+                    node = text::id(node)
+                );
+                Reason::new("crash", text, vec![process(node), detector])
+                    .stating(Fact::new(FactKind::NodeDown).with("node", node))
+                    .rests_on(record.last_event(node, &ProcessEventKind::Crashed, now)?)
+            }
+            Finding::NoMistake(_) => {
+                let text = tr!(
+                    "The detector suspects a node only when expected messages fail to arrive in \
+                     time. At this moment, no node suspects another."
+                );
+                Reason::new("no-suspicion", text, vec![detector])
+            }
+        })
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let ReportInput { params, record, truth, now } = self.input;
+        match &self.finding {
+            // Over a link that has failed since, the suspicion would have come anyway.
+            Finding::Suspected(change, _) if self.link_state(change) == LinkState::Dead => None,
+            Finding::Suspected(change, _) | Finding::PastMistakes(change, _) => {
+                measure::explain_mistake(params, truth, change)
+            }
+            Finding::NoMistake(_) => measure::explain_unnoticed(params, record, now),
+            _ => None,
+        }
+    }
+
+    fn caption(&self) -> String {
+        match (self.explanation(), &self.finding) {
+            (Some(explanation), _) => explanation.cause,
+            (_, Finding::Suspected(change, _)) => {
+                let (cue, state) = (self.input.suspicion(change, 1), self.link_state(change));
+                let has_only_link = cue.basis.causes.is_empty() && state != LinkState::Good;
+                let link = has_only_link.then(|| state.meaning((change.note.node, change.by)));
+                let ((by, of), count) =
+                    (text::ids(change.pair()), self.mistakes_of_pair(change) - 1);
+                let earlier = tr!("Earlier, {by} was wrong once."
+                    | "Earlier, {by} was wrong {count} times." % count);
+                let is_mutual = self.input.suspects()[change.note.node.index()].contains(change.by);
+                let mutual = is_mutual.then(|| tr!("Node {of} suspects {by} too."));
+                [link, (count > 0).then_some(earlier), mutual]
+                    .into_iter()
+                    .fold(cue, remarks::append)
+                    .text
+            }
+            (_, Finding::PastMistakes(change, _)) => {
+                let ((by, of), count) = (text::ids(change.pair()), self.mistakes_of_pair(change));
+                let text = tr!("Node {by} wrongly suspected {of} once, and trusts it again."
+                    | "Node {by} wrongly suspected {of} {count} times, and trusts it again."
+                        % count);
+                let causes = Diagnosis::of(self.input.params, self.input.record, change).causes();
+                match causes.first().map(|it| &it.sentence) {
+                    Some(cause) if count > 1 => sentences(&text, &tr!("The first time: {cause}")),
+                    Some(cause) => sentences(&text, cause),
+                    None => text,
+                }
+            }
+            (_, Finding::NoMistake(false)) => {
+                tr!("No live node stayed silent for long enough to be suspected.").to_owned()
+            }
+            _ => self.headline().sentence,
+        }
+    }
+}
