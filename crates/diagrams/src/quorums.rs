@@ -6,8 +6,8 @@
 //!
 //! - This file holds the diagram's entry.
 //! - `diagram` configures the register and computes the verdicts and metrics.
-//! - `narration` narrates the run and answers "Why?". `replies` finds the quorums that requests
-//!   really used.
+//! - `finding` decides the result, and `narration` narrates the run. `replies` finds the quorums
+//!   that requests really used.
 //! - `params` declares the parameters.
 //! - `system` builds the quorums and computes their overlap, resilience, availability and load.
 //! - `inversions` counts new-old inversions, and searches for them in runs without write-back.
@@ -20,6 +20,7 @@
 mod arrows;
 mod diagram;
 mod draw;
+mod finding;
 mod inversions;
 mod measure;
 mod narration;

@@ -3,6 +3,7 @@
 //! The register is that of Attiya, Bar-Noy and Dolev (ABD). Some results come from its run. Others,
 //! such as the overlap and the load, follow from the quorums alone: see [`QuorumAnalysis`].
 
+use super::finding::QuorumOutcome;
 use super::inversions::{self, InversionSearch};
 use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
@@ -17,8 +18,7 @@ use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
 use figure::metric::us;
 use figure::{
-    Action, ActionId, Claim, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, Tone, Verdict,
-    VerdictStatus, sentences,
+    Action, ActionId, Claim, Cue, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus,
 };
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -62,6 +62,7 @@ fn register(settings: &Settings, analysis: &QuorumAnalysis) -> Abd {
         },
         signed: settings.system == QuorumKind::Masking && settings.signed,
         adaptive_forgery: settings.adaptive_forgery,
+        thrifty: settings.thrifty && analysis.sites.is_none(),
         ..Abd::new(replicas)
     }
 }
@@ -72,7 +73,7 @@ pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Abd> {
     ClusterConfig {
         server: register(settings, analysis),
         servers: settings.replicas,
-        network: analysis.sites.as_ref().map_or(&settings.network as _, |sites| sites as _),
+        network: analysis.sites.as_ref().map_or(settings as _, |sites| sites as _),
         faults: &settings.faults,
         clients: &settings.clients,
         clocks: Vec::new(),
@@ -130,14 +131,8 @@ impl ClusterDiagram for Register {
         }
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        report.unless_forgery_untested(headline(params.texts.analysis(), report, verdicts))
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
+        Box::new(QuorumOutcome::of(at))
     }
 
     /// A loop around replicas adds a custom quorum, or else partitions them from the rest.
@@ -152,15 +147,6 @@ impl ClusterDiagram for Register {
 
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         narration::narrate(at.params, at.run, &at.report)
-    }
-
-    fn reason(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        headline: &Headline,
-    ) -> Option<Reason> {
-        narration::reason(params, report, headline)
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
@@ -255,55 +241,6 @@ impl ClusterDiagram for Register {
         }
         items
     }
-}
-
-/// Returns the main result: a violation if there is one, and otherwise the quorums' overlap.
-fn headline(
-    analysis: &QuorumAnalysis,
-    report: &ClusterReport<'_>,
-    verdicts: &[Verdict],
-) -> Headline {
-    let is_forged = |verdict: &&Verdict| {
-        verdict.id == "nothing-forged" && verdict.status == VerdictStatus::Violated
-    };
-    if let Some(verdict) = verdicts.iter().find(is_forged) {
-        let at = scene::number::seconds(verdict.since.unwrap_or(report.now).as_us(), 2);
-        let sentence = tr!("At {at} s, a replica accepted a value that no client wrote.");
-        return Headline::of(verdict, tr!("Forged value accepted"), sentence);
-    }
-    let store_headline = report.headline();
-    let Some(pair) = analysis.smallest_overlap else { return store_headline };
-    let shared = pair.intersection().len();
-    if shared == 0 && report.has_stale_read() && report.violates_linearizability() {
-        return Headline { title: tr!("A read missed a write").to_owned(), ..store_headline };
-    }
-    if store_headline.tone != Tone::Holds {
-        return store_headline;
-    }
-    let is_read = |operation: &&ClientOperation| {
-        matches!(operation.op, Op::Read(_)) && operation.answered_by(report.now)
-    };
-    let reads = report.operations().iter().filter(is_read).count();
-    let last_read_latency = report
-        .operations()
-        .iter()
-        .rfind(is_read)
-        .and_then(|operation| Some(operation.ended? - operation.invoked));
-    let latency_note = last_read_latency.map_or_else(String::new, |time| {
-        tr!("The last read took {time}.", time = scene::number::duration(time.as_us()))
-    });
-    let summary = sentences(&tr!("Stale reads so far: 0 of {reads}."), &latency_note);
-    let (title, sentence) = if shared == 0 {
-        (
-            tr!("A read can miss a write"),
-            sentences(tr!("Two quorums may share no replica."), &summary),
-        )
-    } else {
-        let rule = tr!("The quorums share at least {count} replica."
-            | "The quorums share at least {count} replicas." % shared);
-        (tr!("Reads see completed writes"), sentences(&rule, &summary))
-    };
-    Headline::of(&overlap_verdict(analysis), title, sentence)
 }
 
 /// Returns the measured latencies, and those that the formula gives for the same clients if no

@@ -15,11 +15,11 @@ use protocols::store::register::Abd;
 /// Settings that make inversions likely: many concurrent operations, reordered messages, and no
 /// write-back.
 const STRESS_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=exp&jitter=100%&\
-                     lat=20ms&clients=4&pace=rate&rate=40&reads=70%&len=1s";
+                     lat=20ms&clients=4&pace=rate&rate=40&reads=70%&len=1s&thrifty=off";
 
 /// Settings for a scripted run: manual requests, no random faults, and a fixed message delay.
 const SCRIPTED_SETTINGS: &str = "wb=never&net=even&part=none&loss=0%&liars=0&single=off&shape=fixed&lat=20ms&\
-                     clients=3&pace=manual&len=1s";
+                     clients=3&pace=manual&len=1s&thrifty=off";
 
 /// The number of runs in a search.
 const RUNS: u64 = 100;

@@ -34,6 +34,7 @@ pub fn measure(params: &Params) -> Measure {
     let mut measure = sample::request_measure();
     if has_trials(&params.values) {
         measure.conditions = tr!(const "With each write kept on W replicas");
+        measure.workload = tr!(const "Other runs that read after a finished write");
         measure.plots[0].note = tr!(const "Other runs: each write finishes on only W replicas, and then a client reads.");
         measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
     }
@@ -47,7 +48,8 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         return sample::make_steady(params.values.replicas, params, inputs);
     }
     let settings = &mut params.values;
-    settings.clients.count = 2;
+    // The partitions keep a write on W replicas even if it is retried.
+    (settings.clients.count, settings.thrifty) = (2, false);
     let (replicas, stores) = (settings.replicas as u8, settings.write_quorum as usize);
     // The first client is at replica 0, and the second one at the middle replica.
     let (writer, reader, reader_home) = (NodeId(replicas), NodeId(replicas + 1), replicas / 2);

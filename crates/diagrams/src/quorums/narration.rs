@@ -1,13 +1,12 @@
-//! Narrates the requests in terms of quorums, and answers "Why?".
+//! Narrates the requests in terms of quorums.
 
-use super::diagram::{OVERLAP, cluster_config};
+use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
 use super::replies::{self, UsedQuorums};
-use super::target::QuorumTarget;
 use crate::kit::cluster::text::{self, assignment, list};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
 use crate::kit::{remarks, request_cues};
-use figure::{Cause, Cue, CueKind, Fact, FactKind, Headline, Reason, Tone, sentences};
+use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
@@ -56,7 +55,7 @@ pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> V
 }
 
 /// Returns a sentence about the random crashes before a successful request.
-fn crash_remark(
+pub fn crash_remark(
     params: &Params,
     report: &ClusterReport<'_>,
     operation: &ClientOperation,
@@ -97,7 +96,7 @@ fn gathering(
         // The request may have been lost on its way, so these sentences state only what it needs.
         return Some(cue(if is_read {
             tr!("The read must reach a read quorum.")
-        } else if is_single_write {
+        } else if is_single_write || params.values.thrifty {
             tr!("The value must reach a write quorum.")
         } else {
             tr!("The write must first find the latest version.")
@@ -118,7 +117,11 @@ fn gathering(
 }
 
 /// Returns the cue for a read that returned a value, if the recorded quorums explain that value.
-fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperation) -> Option<Cue> {
+pub fn read_result(
+    params: &Params,
+    report: &ClusterReport<'_>,
+    read: &ClientOperation,
+) -> Option<Cue> {
     let Outcome::Read(value, _) = read.outcome? else { return None };
     let used = UsedQuorums::of(report, read)?;
     let (client, value) = (report.name(read.id.client), assignment(read.op.key(), value));
@@ -158,61 +161,4 @@ fn read_result(params: &Params, report: &ClusterReport<'_>, read: &ClientOperati
 
 fn must_overlap(params: &Params) -> bool {
     params.texts.analysis().smallest_overlap.is_some_and(|pair| !pair.intersection().is_empty())
-}
-
-/// Returns the rule by which a read chooses its value.
-fn read_rule(params: &Params) -> String {
-    match cluster_config(params).server.tolerates {
-        0 => tr!("A read takes the newest version among its answers.").to_owned(),
-        f => tr!("A read accepts a version only if at least {count} replica reports it."
-            | "A read accepts a version only if at least {count} replicas report it." % f + 1),
-    }
-}
-
-/// Returns the overlap through which the last read has found a completed write, if it has.
-fn last_overlap(report: &ClusterReport<'_>) -> Option<Cause> {
-    let is_read =
-        |it: &&ClientOperation| matches!(it.ended_by(report.now), Some(Outcome::Read(..)));
-    let used = UsedQuorums::of(report, report.operations().iter().rfind(is_read)?)?;
-    let (count, shared) = (used.shared().len(), report.group(used.shared()));
-    let text =
-        tr!("For the last read and the write that it returned, {shared} was in both quorums."
-            | "For the last read and the write that it returned, {shared} were in both quorums."
-                % count);
-    let [written, answered] = used.times;
-    (count > 0).then(|| Cause::new(used.fact, text).rests_on(written).rests_on(answered))
-}
-
-/// Returns the plain answer to "Why?".
-pub fn reason(params: &Params, report: &ClusterReport<'_>, headline: &Headline) -> Option<Reason> {
-    let reason = |kind, text: &str, captions: &[&str]| {
-        Reason::new(
-            kind,
-            text,
-            captions.iter().map(|id| QuorumTarget::Caption(id).into()).collect(),
-        )
-    };
-    Some(match headline.verdict? {
-        id if id == OVERLAP.0 && must_overlap(params) => {
-            let overlap =
-                tr!("Every read quorum includes a replica that stored the last completed write.");
-            let text = sentences(overlap, &read_rule(params));
-            reason("quorums-overlap", &text, &["shared", "rule"]).because(last_overlap(report))
-        }
-        id if id == OVERLAP.0 => {
-            let text = tr!(
-                "With these quorums, a read and a write may share no replica. Such a read can miss \
-                 the write, and return an old value."
-            );
-            reason("quorums-can-miss", text, &["rule"])
-        }
-        "nothing-forged" if headline.tone == Tone::Violated => {
-            let accepted = tr!("A replica accepted a value that no client wrote.");
-            let mut reads = report.operations().iter().filter(|it| it.answered_by(report.now));
-            let cause = reads.find(|it| report.is_forged(it)).and_then(|read| report.cause(read));
-            let reason = reason("forged-value", accepted, &["read-quorum"]).because(cause);
-            Reason { text: sentences(&reason.text, &read_rule(params)), ..reason }
-        }
-        _ => return report.reason(headline),
-    })
 }

@@ -1,6 +1,6 @@
 //! The main picture: the replicas in a row, inside a write quorum that extends upwards and a read
-//! quorum that extends downwards. Writers are above the row and readers are below it, and a heading
-//! states whether all quorums overlap.
+//! quorum that extends downwards. Writers are above the row and readers are below it, and a formula
+//! compares the sizes of the quorums.
 
 use super::arrows::Arrows;
 use super::diagram::Register;
@@ -58,12 +58,12 @@ pub fn draw(context: &DrawContext<'_, Register>, scene: &mut Scene) -> ReplicaRo
     // A replica keeps its distance from the outlines, unless its value needs the room, as a long
     // forged value does.
     let gap = if context.params.values.byzantine > 0 { 0.0 } else { 12.0 };
-    let radius_max = (pitch * 0.36).min((pitch / 2.0 - gap).max(17.0));
+    let radius_max = (pitch * 0.36).min((pitch / 2.0 - gap).max(20.0));
     let radius = replica::radius(scene, radius_max.min(content.h * 0.085));
     let client = Fixed((content.h * 0.11).clamp(20.0, 48.0));
     let band = Fixed((content.h * 0.075).clamp(16.0, 32.0));
     let replicas = Fixed(2.0 * (radius + ROW_PADDING.min(content.h * 0.075)));
-    let (gap, rule) = (Share(1.0), Fixed(2.0 * NOTE_HEIGHT + 2.0));
+    let (gap, rule) = (Share(1.0), Fixed(NOTE_HEIGHT + 2.0));
     let [heading, _, top, _, write_band, middle, read_band, _, bottom] =
         content.rows([rule, Share(0.45), client, gap, band, replicas, band, gap, client], 0.0);
     let row = ReplicaRow { area: middle.centered(width, middle.h), count, radius };
@@ -264,15 +264,10 @@ impl Overlap<'_> {
     /// write and the read after it are numbered.
     fn explain_request(&self, scene: &mut Scene, arrows: &Arrows, is_numbered: bool) {
         let (count, half) = (arrows.members.len(), usize::from(arrows.is_write));
-        let text = match (arrows.is_write, self.context.params.values.system) {
+        let text = match arrows.is_write {
             _ if count < 2 => return,
-            (true, _) => tr!("Write to {count} replica" | "Write to {count} replicas" % count),
-            // A masking read ignores a version that too few replicas report, however new it is.
-            (false, QuorumKind::Masking) => {
-                tr!("Read {count} replica" | "Read {count} replicas" % count)
-            }
-            (false, _) => tr!("Read {count} replica and keep the newest value"
-                | "Read {count} replicas and keep the newest value" % count),
+            true => tr!("Write to {count} replica" | "Write to {count} replicas" % count),
+            false => tr!("Read {count} replica" | "Read {count} replicas" % count),
         };
         let text = if is_numbered {
             tr!("numbered step" => "{number}. {text}", number = 2 - half)
@@ -312,7 +307,8 @@ impl Overlap<'_> {
     }
 }
 
-fn is_scripted(context: &DrawContext<'_, Register>) -> bool {
+/// Returns true if the clients send only the requests that the link or the reader gives them.
+pub fn is_scripted(context: &DrawContext<'_, Register>) -> bool {
     context.run.setup().machine.workload.pace == Pace::Manual
 }
 
@@ -350,7 +346,7 @@ fn region_labels(
     [full, medium, short, size, letter.to_owned()]
 }
 
-/// States whether every read quorum overlaps every write quorum.
+/// Compares the sizes of the quorums with the number of replicas.
 fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
     let Some(pair) = params.texts.analysis().smallest_overlap else { return };
     let (settings, shared) = (&params.values, pair.intersection().len());
@@ -360,23 +356,12 @@ fn draw_rule(scene: &mut Scene, params: &Params, area: Rect) {
         Ordering::Equal => "=",
         Ordering::Greater => ">",
     };
-    let texts = if shared == 0 {
-        [tr!("A read quorum can miss a write quorum"), tr!("Quorums can miss each other")]
-    } else {
-        [tr!("Every read quorum overlaps every write quorum"), tr!("The quorums must overlap")]
-    };
-    let reason = match (settings.system, shared) {
-        (QuorumKind::Counts, _) => {
-            tr!("because R + W {relation} N: {r} + {w} {relation} {n} replicas")
-        }
-        (_, 0) => tr!("Some quorums share no replica").to_owned(),
+    let text = match settings.system {
+        QuorumKind::Counts => tr!("R + W {relation} N: {r} + {w} {relation} {n}"),
         _ => tr!("Smallest overlap: {shared} of the {n} replicas"),
     };
-    let size = if scene.is_narrow() { 14.0 } else { 17.0 };
-    let (first, second) = area.split_top(area.h * 0.55);
-    let title = scene.fit_text(first, &texts, TextStyle::new(size).bold().middle());
-    let style = TextStyle::new(size.min(15.0) - 1.0).muted().middle();
-    let bounds = title.union(scene.fit_text(second, &[&reason], style));
-    let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), texts[0], bounds);
+    let size = if scene.is_narrow() { 13.0 } else { 15.0 };
+    let bounds = scene.fit_text(area, &[&text], TextStyle::new(size).bold().middle());
+    let hit = Hit::pointer_only(QuorumTarget::Caption("rule"), text, bounds);
     scene.add_hit(hit.symbol(if shared == 0 { "missed" } else { "" }));
 }

@@ -1,8 +1,9 @@
 //! The diagram's parameters.
 
 use super::system::CustomQuorums;
+use crate::kit::cluster::NetworkModel;
 use crate::kit::cluster::param_groups::{Clients, Faults, Network};
-use machine::{Ratio, Time};
+use machine::{NodeId, Ratio, Time};
 use params::{WithTexts, choice, params, percent, secs};
 
 choice! {
@@ -115,7 +116,7 @@ params! {
         /// The faults.
         faults: Group(Faults) { "part" = 0; "down", hide; };
         /// The clients and their workload.
-        clients: Group(Clients) { "reads" = percent(70); "keys", hide; };
+        clients: Group(Clients) { "reads" = percent(70); "keys", hide; "tries", in 1..=20; };
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
@@ -123,6 +124,25 @@ params! {
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
         "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery", group "Faults";
+        /// A request goes only to the quorum next to its client, and to all replicas on a retry. The
+        /// clients then connect from one end of the row to the other, where quorums overlap least.
+        "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even");
+    }
+}
+
+impl NetworkModel for Settings {
+    fn latency(&self) -> Time {
+        self.network.latency
+    }
+
+    fn homes(&self) -> Vec<NodeId> {
+        let clients = if self.thrifty { self.clients.count } else { 0 };
+        let home = |client| client * (self.replicas - 1) / (clients - 1).max(1);
+        (0..clients).map(|client| NodeId(home(client) as u8)).collect()
+    }
+
+    fn network(&self, servers: usize, clients: usize) -> sim::Network {
+        self.network.network(servers, clients)
     }
 }
 

@@ -1,6 +1,7 @@
 //! Selects the read quorum and the write quorum that the pictures show.
 
 use super::diagram::Register;
+use super::overlap::is_scripted;
 use super::params::QuorumKind;
 use super::replies;
 use crate::kit::cluster::{ClientOperation, DrawContext};
@@ -41,9 +42,9 @@ fn used<'a>(
     operations: &'a [ClientOperation],
 ) -> [Option<ShownQuorum<'a>>; 2] {
     let now = context.run.playhead().now();
-    // The messages of older operations are no longer kept.
+    // A script has few requests, and they stay on show however slow they were.
     let is_recent =
-        |operation: &&ClientOperation| operation.invoked + context.run.trail().span() >= now;
+        |operation: &&ClientOperation| is_scripted(context) || is_in_trail(context, operation);
     let answered = || {
         operations.iter().rev().take_while(is_recent).filter(|operation| operation.answered_by(now))
     };
@@ -57,6 +58,11 @@ fn used<'a>(
         None => [read.and_then(|read| quorum_of(context, read)), None],
         write => [None, write],
     })
+}
+
+/// Returns true if the run still keeps all messages of an operation.
+fn is_in_trail(context: &DrawContext<'_, Register>, operation: &ClientOperation) -> bool {
+    operation.invoked + context.run.trail().span() >= context.run.playhead().now()
 }
 
 /// Returns a read quorum and a write quorum with the smallest possible overlap.
@@ -85,6 +91,9 @@ fn quorum_of<'a>(
     let report = context.monitor.report(run, run.playhead().now());
     if let Some((_, members)) = replies::quorum(&report, operation) {
         return Some(ShownQuorum { members, operation: Some(operation) });
+    }
+    if !is_in_trail(context, operation) {
+        return None;
     }
     let answers = run.trail().messages().filter(|message| match message.msg {
         WireMessage::Peer(PeerMessage::Answer { op, .. }) => op == operation.id,

@@ -1,6 +1,6 @@
 //! The verdicts and metrics of the `quorums` diagram for known links.
 
-use crate::helpers::{metric_text, status};
+use crate::helpers::{metric_text, opening, run, status};
 use diagrams::ENTRIES;
 use figure::Entry;
 use figure::{Action, Figure, Frame, VerdictStatus};
@@ -196,7 +196,7 @@ fn the_metrics_match_the_published_values() {
 #[test]
 fn a_correct_read_reports_luck_and_random_crashes() {
     let cues = |query| measured(&format!("{}&{query}", example_query("overlap"))).narration().cues;
-    assert!(cues("w=1").iter().any(|cue| cue.kind.id() == "lucky-read"));
+    assert!(cues("w=1&thrifty=off").iter().any(|cue| cue.kind.id() == "lucky-read"));
     assert!(cues("crash=1").iter().any(|cue| cue.text.contains("none has happened yet")));
 }
 
@@ -241,4 +241,38 @@ fn all_replicas_show_their_named_values_in_one_form() {
         _ => None,
     });
     assert_eq!(texts.collect::<Vec<_>>(), ["1.200 Euro", "1.200 Euro", "9", "9", "9"]);
+}
+
+#[test]
+fn the_read_of_the_opening_misses_the_write_exactly_if_the_quorums_need_not_overlap() {
+    let sizes = (3..=9).flat_map(|n| (1..=n).flat_map(move |r| (1..=n).map(move |w| (n, r, w))));
+    for (n, r, w) in sizes {
+        let mut figure = opening("quorums");
+        for (id, size) in [("n", n), ("r", r), ("w", w)] {
+            figure.adjust(id, &size.to_string());
+        }
+        while figure.work(10_000) {}
+        let (link, scene) = (figure.link(true), main_picture(&mut figure));
+        let title = if r + w <= n { "A read missed a write" } else { "Reads see completed writes" };
+        assert_eq!(figure.report().headline.title, title, "{link}");
+        let hits = |symbol| scene.hits.iter().filter(move |hit| hit.symbol == symbol);
+        assert_eq!(hits("replica").count(), n, "{link}");
+        for (index, replica) in hits("replica").enumerate() {
+            let [is_read, is_written] = ["read-quorum", "write-quorum"]
+                .map(|quorum| hits(quorum).any(|it| it.rect.contains(replica.rect.center())));
+            let has_write = scene.items.iter().any(|item| {
+                matches!(item, scene::Item::Text { at, text, .. }
+                    if replica.rect.contains(*at) && text.ends_with('2'))
+            });
+            assert_eq!(has_write, index >= n - w, "{link}");
+            assert!((is_read || index >= r) && (is_written || !has_write), "{link}");
+        }
+    }
+}
+
+#[test]
+fn a_retry_replaces_a_crashed_member_of_the_nearest_quorum() {
+    let link = "quorums?thrifty=on&clients=2&pace=manual&ev=xC@0,ic2-1@0.1,ic1-0@2";
+    assert_eq!(run(link).report().headline.title, "Reads see completed writes");
+    assert_eq!(run(&format!("{link}&tries=1")).report().headline.title, "Not available");
 }

@@ -12,6 +12,7 @@ use super::{
     Abd, Forgery, Note, PeerMessage, PendingOp, Phase, Session, StepContext, Version,
     VersionedValue, WriteBack,
 };
+use crate::quorum::QuorumSystem;
 use crate::store::client::{Key, Op, OpId, Outcome};
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet};
@@ -48,7 +49,8 @@ impl StepContext<'_> {
         match self.find_pending(op) {
             Ok(index) => self.retransmit(index),
             Err(_) => {
-                self.start_operation(PendingOp { op, key, write, phase: Phase::Query(Vec::new()) });
+                let (phase, contacted) = (Phase::Query(Vec::new()), NodeSet::default());
+                self.start_operation(PendingOp { op, key, write, phase, contacted });
             }
         }
     }
@@ -98,7 +100,10 @@ impl StepContext<'_> {
                 );
             }
             _ => {
-                self.send(PeerMessage::Query { op, key }, self.others());
+                let to =
+                    self.server.first_contacts(&self.server.reads, self.me, NodeSet::default());
+                self.state.pending[index].contacted = to;
+                self.send(PeerMessage::Query { op, key }, to.without(self.me));
                 self.handle_answer(self.me, op, local);
             }
         }
@@ -107,6 +112,7 @@ impl StepContext<'_> {
     /// Resends the current phase's request to the servers that have not replied, or to all other
     /// servers if all have replied. The latter happens if a read found no acceptable value.
     fn retransmit(&mut self, index: usize) {
+        self.state.pending[index].contacted = NodeSet::first(self.server.servers.into());
         let PendingOp { op, key, phase, .. } = &self.state.pending[index];
         let peer = match phase {
             Phase::Query(_) => PeerMessage::Query { op: *op, key: *key },
@@ -118,7 +124,7 @@ impl StepContext<'_> {
 
     /// Advances an operation to its next phase, or completes it, once a quorum has replied.
     fn advance(&mut self, index: usize) {
-        let PendingOp { op, key, write, phase } = &self.state.pending[index];
+        let PendingOp { op, key, write, phase, .. } = &self.state.pending[index];
         let (op, write, responders) = (*op, *write, phase.responders());
         match phase {
             Phase::Store(copy, _) if self.server.writes.is_quorum(responders) => {
@@ -160,9 +166,11 @@ impl StepContext<'_> {
 
     /// Starts the store phase. A write's version is stored on disk before it is sent to any server.
     fn start_store_phase(&mut self, index: usize, copy: VersionedValue) {
-        let PendingOp { op, key, write, phase } = &mut self.state.pending[index];
+        let PendingOp { op, key, write, phase, contacted } = &mut self.state.pending[index];
         debug_assert!(matches!(phase, Phase::Query(_)), "{op} stores once");
-        *phase = Phase::Store(copy, NodeSet::default());
+        let silent = contacted.minus(phase.responders());
+        let to = self.server.first_contacts(&self.server.writes, self.me, silent);
+        (*phase, *contacted) = (Phase::Store(copy, NodeSet::default()), to);
         let (op, key, is_write) = (*op, *key, write.is_some());
         self.state.disk.store(key, copy);
         if is_write {
@@ -172,7 +180,7 @@ impl StepContext<'_> {
         if is_write && let Some(session) = self.session(op) {
             session.copy = Some(copy);
         }
-        self.send(PeerMessage::Store { op, key, copy }, self.others());
+        self.send(PeerMessage::Store { op, key, copy }, to.without(self.me));
         self.handle_stored(self.me, op, copy.version);
     }
 
@@ -210,6 +218,23 @@ impl StepContext<'_> {
 }
 
 impl Abd {
+    /// Returns the servers that the coordinator `me` contacts at the start of a phase. A thrifty one
+    /// avoids those that were `silent` in the previous phase.
+    fn first_contacts(&self, quorums: &QuorumSystem, me: NodeId, silent: NodeSet) -> NodeSet {
+        let all = NodeSet::first(self.servers.into());
+        if !self.thrifty {
+            return all;
+        }
+        let mut chosen = NodeSet::from_iter([me]);
+        let distance = |node: &NodeId| (silent.contains(*node), node.0.abs_diff(me.0));
+        while !quorums.is_quorum(chosen)
+            && let Some(next) = all.minus(chosen).iter().min_by_key(distance)
+        {
+            chosen.insert(next);
+        }
+        chosen
+    }
+
     /// Selects the value that a read returns: more than f servers reported it, and at most f
     /// reported a newer one. The value is therefore at least as new as every completed write,
     /// whatever f Byzantine servers report. If f is 0, it is the newest value.
