@@ -16,7 +16,7 @@
 //! - `probability` computes and measures how likely a run is to stay undecided. Sweeps skip this.
 //! - `snapshot` collects the data at the playhead, `draw` draws it, and `legend` lists the symbols.
 //! - `report` produces verdicts, metrics and timeline marks. `tasks` checks the exercises.
-//! - `narration` narrates the run, and explains its result.
+//! - `narration` narrates the run. `finding` decides its result, and puts it into words.
 //! - `target` and `menu` provide tooltips and menus. `text`, `text_alternative` and `trace`
 //!   describe the run as text.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
@@ -37,6 +37,7 @@ mod schedule;
 mod snapshot;
 mod state_graph;
 
+mod finding;
 mod narration;
 mod report;
 mod tasks;

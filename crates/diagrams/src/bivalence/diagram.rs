@@ -6,6 +6,7 @@
 
 use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
+use super::finding::{RunOutcome, Searching};
 use super::params::{CoinRule, Params, Protocol};
 use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
@@ -20,8 +21,7 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
 use figure::{
-    Account, Action, Cue, Entry, Frame, Headline, LogLine, Mark, Metric, Objects, Reason,
-    TextAlternative, Verdict,
+    Account, Action, Cue, Entry, Frame, LogLine, Mark, Metric, Objects, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::Time;
@@ -213,7 +213,10 @@ impl Diagram for Bivalence {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        match self.report_input(at) {
+            Some(report) => Box::new(RunOutcome::new(report)),
+            None => Box::new(Searching),
+        }
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -222,31 +225,6 @@ impl Diagram for Bivalence {
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         Box::new(Query { diagram: self, at })
-    }
-}
-
-impl figure::Outcome for Query<'_, Bivalence> {
-    fn headline(&self) -> Headline {
-        let verdicts = &self.verdicts();
-        let searching = || {
-            let sentence = tr!("The search of all message orders is still running.");
-            Headline::new(figure::Tone::Waiting, tr!("Searching"), sentence)
-        };
-        self.diagram
-            .report_input(self.at)
-            .map_or_else(searching, |report| report.headline(verdicts))
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        Some(self.diagram.report_input(self.at)?.reason())
-    }
-
-    fn explanation(&self) -> Option<figure::Explanation> {
-        self.diagram.report_input(self.at)?.explanation()
-    }
-
-    fn moment(&self) -> Option<Time> {
-        None
     }
 }
 

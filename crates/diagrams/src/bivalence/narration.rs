@@ -1,23 +1,20 @@
-//! Narrates a run, and answers "Why?".
+//! Narrates a run.
 //!
 //! A *cue* is one sentence of narration. Step n is the configuration after n deliveries, and is
 //! shown at second n. A *threat* is a possible delivery that would settle the outcome.
 
-use super::game::{Payload, event, name, suspected};
-use super::params::{CoinRule, Params, Protocol};
-use super::play::{Chooser, Threat, Turn, only_value};
-use super::protocol::Msg;
+use super::game::{name, suspected};
+use super::params::Protocol;
+use super::play::{Chooser, Threat, Turn};
 use super::report::ReportInput;
 use super::snapshot::BOTH_DECIDED;
-use super::target::BivalenceTarget;
 use super::text;
 use crate::kit::parts::text::paragraph;
 use explore::valency::Valency;
-use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason};
+use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
-use protocols::consensus::naive::Input;
 
 /// Creates a cue from its sentences.
 fn cue(kind: CueKind, step: u32, sentences: &[&str]) -> Cue {
@@ -38,62 +35,13 @@ fn delivery(turn: &Turn) -> String {
 }
 
 /// Returns the fact that the adversary avoided a threat after `step` deliveries.
-fn avoidance(step: u32, Threat { pair: (to, from), value }: Threat) -> Fact {
+pub fn avoidance(step: u32, Threat { pair: (to, from), value }: Threat) -> Fact {
     let fact = Fact::new(FactKind::ThreatAvoided).with("step", step).with("node", name(to));
     match suspected(from) {
         Some(suspect) => fact.with("suspect", name(suspect)),
         None => fact.with("from", name(from)),
     }
     .with("value", value)
-}
-
-/// Describes how the protocol escapes the theorem, or the property that it gives up. Returns `None`
-/// for a protocol that the theorem covers.
-pub fn describe_escape(params: &Params) -> Option<&'static str> {
-    Some(match (params.protocol, params.toss) {
-        (Protocol::BenOr, _) if params.clocks => {
-            tr!("Once timeouts are reliable, each process waits for the votes of all running \
-             processes, so the adversary can no longer hide a vote.")
-        }
-        (Protocol::BenOr, CoinRule::Local) => {
-            tr!(
-                "After a tied vote, each process tosses its own coin. The adversary cannot control \
-             the coins, so a decision comes with probability 1."
-            )
-        }
-        (Protocol::BenOr, CoinRule::Common) => {
-            tr!(
-                "After a tied vote, all processes use one shared coin. The adversary learns it too \
-             late, so a decision comes with probability 1."
-            )
-        }
-        (Protocol::BenOr, CoinRule::Early) => {
-            tr!("The shared coin is revealed when a round begins, so the adversary can order that \
-             round's votes to work against the coin.")
-        }
-        (Protocol::BenOr, _) => return None,
-        (Protocol::ChandraToueg, _) => {
-            tr!("The failure detectors eventually stop suspecting one running process. The others \
-             then wait for its proposal, and decide.")
-        }
-        (Protocol::WaitAll, _) => {
-            tr!(
-                "Each process waits for all inputs and decides the smallest. The order of messages \
-             does not matter, but one crash blocks the others."
-            )
-        }
-        (Protocol::WaitOne, _) => {
-            tr!("Each process waits for one other input and decides the smaller of the two. No \
-                 crash \
-             blocks it, but two processes can disagree.")
-        }
-        (Protocol::AlwaysZero, _) => {
-            tr!(
-                "Each process decides 0, whatever the inputs are. That is not consensus, because 0 \
-             wins even if no process proposed it."
-            )
-        }
-    })
 }
 
 impl ReportInput<'_> {
@@ -126,12 +74,13 @@ impl ReportInput<'_> {
         cues
     }
 
-    fn valency(&self, step: u32) -> Valency {
+    /// Returns the valency after `step` deliveries.
+    pub fn valency(&self, step: u32) -> Valency {
         self.state_graph.valency(self.run.state(step))
     }
 
     /// States the decisions that remain possible after `step` deliveries.
-    fn describe_outcomes(&self, step: u32) -> &'static str {
+    pub fn describe_outcomes(&self, step: u32) -> &'static str {
         let decided = self.state_graph.decided(self.run.state(step));
         match self.valency(step) {
             _ if decided == BOTH_DECIDED => {
@@ -177,7 +126,7 @@ impl ReportInput<'_> {
     }
 
     /// Returns the process that decides in a step, and its value.
-    fn decision(&self, step: u32) -> Option<(NodeId, u8)> {
+    pub fn decision(&self, step: u32) -> Option<(NodeId, u8)> {
         self.run.executions[step as usize].notes().iter().find_map(|&(node, note)| match note {
             Note::Decided(value) => Some((node, value)),
             _ => None,
@@ -186,7 +135,7 @@ impl ReportInput<'_> {
 
     /// Returns the cue for a notable step: the start, a decision, stabilization, a change of
     /// valency, or the reader's move.
-    fn event_cue(&self, step: u32) -> Option<Cue> {
+    pub fn event_cue(&self, step: u32) -> Option<Cue> {
         let Some(before) = step.checked_sub(1) else { return Some(self.opening_cue()) };
         let turn = &self.run.turns[before as usize];
         let decided = self.state_graph.decided(turn.to);
@@ -223,7 +172,7 @@ impl ReportInput<'_> {
 
     /// Returns the threats that the adversary avoided between two steps, each with its step. With
     /// coins there are none, because luck also keeps such a run bivalent.
-    fn avoided_threats(&self, start: u32, end: u32) -> Vec<(u32, Threat)> {
+    pub fn avoided_threats(&self, start: u32, end: u32) -> Vec<(u32, Threat)> {
         let end = if self.state_graph.tosses_coins() { start } else { end };
         let threat = |step| Some((step, self.run.turns[step as usize].avoided?));
         (start..end).filter_map(threat).collect()
@@ -318,75 +267,5 @@ impl ReportInput<'_> {
         let earlier =
             |last| (start..last).find(|first| self.run.state(*first) == self.run.state(last));
         steps.into_iter().find_map(|last| Some((earlier(last)?, last)))
-    }
-
-    /// Explains why the run has or lacks a decision at the playhead.
-    pub fn reason(&self) -> Reason {
-        let (now, valency) = (self.now, self.valency(self.now));
-        let step = (0..=now).find(|step| self.valency(*step) == valency).unwrap_or(now);
-        let answer = |kind, first: &str| {
-            Reason::new(kind, paragraph(&[first, self.describe_outcomes(now)]), Vec::new())
-        };
-        let reason = if self.state_graph.decided(self.run.state(now)) == BOTH_DECIDED {
-            self.disagreement()
-        } else if valency == Valency::Bivalent {
-            let open = || answer("still-open", tr!("No delivery has settled the outcome so far."));
-            self.latest_avoidance().unwrap_or_else(open)
-        } else if step == 0 {
-            let text = match self.params.crashed_process().map(name) {
-                Some(process) => {
-                    tr!("With {process} crashed, the outcome was fixed from the start.")
-                }
-                None => tr!("The outcome was fixed from the start.").to_owned(),
-            };
-            answer("fixed-start", &text)
-        } else if let Some(value) =
-            only_value(valency).filter(|_| !self.params.has_coin_or_oracle())
-        {
-            answer("settled", &tr!("Delivery {step} settled the outcome."))
-                .stating(
-                    Fact::new(FactKind::SettlingDelivery).with("step", step).with("value", value),
-                )
-                .rests_on(Time::s(step.into()))
-        } else {
-            // A coin toss or the stabilization may coincide with the delivery.
-            answer("settled", &tr!("The outcome has been settled since delivery {step}."))
-        };
-        let targets = [now, step].map(|step| BivalenceTarget::Configuration(step).into());
-        Reason { targets: targets.into(), ..reason }
-    }
-
-    /// Names the last threat that the adversary avoided, unless another scheduler has taken over.
-    fn latest_avoidance(&self) -> Option<Reason> {
-        let turns = &self.run.turns[..self.now as usize];
-        let start = turns.iter().rposition(|turn| turn.by != Chooser::Adversary);
-        let (step, threat) =
-            self.avoided_threats(start.map_or(0, |it| it as u32 + 1), self.now).pop()?;
-        let (event, value) = (event(threat.pair.0, threat.pair.1), threat.value);
-        let text = tr!(
-            "The adversary avoids the moves that would settle the outcome. As delivery {number}, \
-             “{event}” would have left only {value} possible, so it chose another move.",
-            number = step + 1
-        );
-        let reason = Reason::new("adversary-avoids", text, Vec::new());
-        Some(reason.stating(avoidance(step, threat)).rests_on(Time::s(u64::from(step) + 1)))
-    }
-
-    /// Explains two different decisions by a process that decided 1 without receiving a 0.
-    fn disagreement(&self) -> Reason {
-        let text = self.describe_outcomes(self.now);
-        let zero = Payload::Message(Msg::Naive(Input(0)));
-        let cause = (1..=self.now).find_map(|step| {
-            let (node, _) = self.decision(step).filter(|(_, value)| *value == 1)?;
-            let mut deliveries = self.run.turns[..step as usize].iter().map(|turn| &turn.delivery);
-            deliveries.all(|it| it.to != node || it.payload != zero).then(|| {
-                let process = name(node);
-                let sentence =
-                    tr!("Process {process} decided 1 before any input 0 had reached it.");
-                let fact = Fact::new(FactKind::InputMissed).with("node", process);
-                Cause::new(fact, sentence).rests_on(Time::s(step.into()))
-            })
-        });
-        Reason::new("disagreement", text, Vec::new()).because(cause)
     }
 }

@@ -2,17 +2,14 @@
 //! is shown at second n.
 
 use super::game::{PROCESSES, name, suspected};
-use super::narration::describe_escape;
-use super::params::{CrashedProcess, Params, Player, Protocol};
+use super::params::{CrashedProcess, Params, Protocol};
 use super::play::{Chooser, Run};
 use super::probability::{CurveUnit, UndecidedCurves};
 use super::snapshot::{BOTH_DECIDED, Snapshot, decided_value};
 use super::state_graph::StateGraph;
 use super::text;
 use explore::valency::Valency;
-use figure::{
-    Cure, Explanation, Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus, sentences,
-};
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus, sentences};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;
@@ -53,104 +50,14 @@ impl ReportInput<'_> {
         ]
     }
 
-    /// Returns the main result, given the verdicts from [`Self::verdicts`].
-    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
-        let [decided, agreement, validity, _] = verdicts else { return Headline::default() };
-        let deliveries = text::deliveries(self.now);
-        if agreement.status == VerdictStatus::Violated {
-            let sentence = tr!("One process has decided 0, and another has decided 1.");
-            return Headline::of(agreement, tr!("Processes disagree"), sentence);
-        }
-        if validity.status == VerdictStatus::Violated {
-            return Headline::of(validity, tr!("Invalid decision"), &validity.explanation);
-        }
-        if let Some((_, value)) = self.first_decision() {
-            let inputs = text::inputs(self.run.inputs);
-            let fixed = match self.params.crashed_process().map(name) {
-                Some(process) => {
-                    tr!("With {process} crashed, the inputs {inputs} allowed no other value.")
-                }
-                None => tr!("The inputs {inputs} allowed no other value."),
-            };
-            let sentence = if self.began_bivalent() || self.params.protocol != Protocol::BenOr {
-                decided.explanation.clone()
-            } else {
-                sentences(&decided.explanation, &fixed)
-            };
-            return Headline::of(decided, tr!("Decided {value}"), sentence);
-        }
-        if self.is_blocked() {
-            let sentence = tr!("After {deliveries}, the running processes wait forever.");
-            return Headline::of(decided, tr!("Blocked"), sentence);
-        }
-        let valency = self.state_graph.valency(self.run.state(self.now));
-        let can_run_forever =
-            self.snapshot.fair_cycle_length.is_some() && !self.params.has_coin_or_oracle();
-        let mut sentence = match valency {
-            Valency::Bivalent => tr!("After {deliveries}, both decisions are possible."),
-            Valency::Zero => tr!("After {deliveries}, only 0 can be decided."),
-            Valency::One => tr!("After {deliveries}, only 1 can be decided."),
-            _ => tr!("After {deliveries}, no decision is possible."),
-        };
-        if can_run_forever {
-            sentence = sentences(&sentence, tr!("A run without a decision exists."));
-        }
-        let title = if valency == Valency::Bivalent {
-            tr!("Still bivalent")
-        } else {
-            tr!("Not decided yet")
-        };
-        let tone = if self.now == 0 { Tone::Waiting } else { Tone::Measured };
-        Headline::new(tone, title, sentence).explained_by(decided.id)
-    }
-
-    fn began_bivalent(&self) -> bool {
-        self.state_graph.valency(self.run.state(0)) == Valency::Bivalent
-    }
-
-    /// Explains how the protocol escapes the theorem, or why the adversary has nothing to keep
-    /// open. In that case, it offers bivalent inputs if any exist.
-    pub fn explanation(&self) -> Option<Explanation> {
-        // A reader who chooses the deliveries needs the caption for their effects.
-        let escape = describe_escape(self.params).filter(|_| self.params.player != Player::User);
-        if let Some(cause) = escape {
-            return Some(Explanation { cause: cause.to_owned(), cure: None });
-        }
-        let is_flp = self.params.protocol == Protocol::BenOr
-            && self.params.player == Player::Adversary
-            && self.params.crashed == CrashedProcess::None
-            && !self.params.has_coin_or_oracle();
-        if !is_flp || self.began_bivalent() {
-            return None;
-        }
-        // The snapshot lists the initial valencies by input vector, so the index is the vector.
-        let Some(start) =
-            self.snapshot.inputs.iter().position(|valency| *valency == Valency::Bivalent)
-        else {
-            let cause =
-                tr!("No inputs are bivalent under this rule. It does not refute FLP, because \
-                         one crash can keep it from deciding.");
-            return Some(Explanation { cause: cause.to_owned(), cure: None });
-        };
-        let cause = tr!(
-            "Under this rule, the inputs {inputs} fix the outcome. FLP needs only one bivalent \
-             start, such as {bivalent}.",
-            inputs = text::inputs(self.run.inputs),
-            bivalent = text::inputs(start as u32),
-        );
-        let settings = vec![("inputs", format!("{start:03b}"))];
-        Some(Explanation {
-            cause,
-            cure: Some(Cure { label: tr!("Use bivalent inputs"), settings }),
-        })
-    }
-
-    fn is_blocked(&self) -> bool {
-        self.snapshot.levels.last().is_some_and(|level| level.branches.is_empty())
+    /// Returns true if no delivery is possible.
+    pub fn is_blocked(&self) -> bool {
+        let mut edges = self.state_graph.search().graph().actions(self.run.state(self.now));
+        edges.all(|edge| edge.by.acting_process().is_none())
     }
 
     /// Returns the step and the value of the first decision up to the playhead.
-    fn first_decision(&self) -> Option<(u32, u8)> {
+    pub fn first_decision(&self) -> Option<(u32, u8)> {
         let step = self.run.decided_at(self.state_graph).filter(|step| *step <= self.now)?;
         Some((step, decided_value(self.state_graph.decided(self.run.state(step)))))
     }
@@ -244,7 +151,8 @@ impl ReportInput<'_> {
         Verdict::new(id, tr!("agreement"), VerdictStatus::Holds, reason)
     }
 
-    fn validity(&self) -> Verdict {
+    /// Checks that every decided value was an input.
+    pub fn validity(&self) -> Verdict {
         let id = "validity";
         let inputs = self.run.inputs;
         let proposed =

@@ -179,7 +179,7 @@ impl StateGraph {
     }
 
     /// Returns the length in deliveries of a fair bivalent cycle, if one is reachable.
-    fn fair_cycle_length(&self, state: u32) -> Option<u32> {
+    pub fn fair_cycle_length(&self, state: u32) -> Option<u32> {
         let path = self.valencies()?.bivalent_lasso(self.search().graph(), state, PROCESSES)?;
         let cycle_start = path.cycle?;
         Some((path.steps.len() - cycle_start) as u32)

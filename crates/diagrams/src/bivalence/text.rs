@@ -334,3 +334,11 @@ pub fn turn(state_graph: &StateGraph, run: &Run, step: u32) -> String {
     items.push(status(state_graph.status(turn.to)));
     joined(items)
 }
+
+/// Names a delivery without symbols: `p2 to p1`.
+pub fn message_name(to: NodeId, from: NodeId) -> String {
+    match suspected(from) {
+        Some(_) => event(to, from),
+        None => tr!("message" => "{from} to {to}", from = name(from), to = name(to)),
+    }
+}

@@ -1,6 +1,6 @@
 //! The `bivalence` diagram, in which a reader schedules the messages.
 
-use crate::first_screen::{SIZES, draw, main_texts};
+use crate::first_screen::{SIZES, draw};
 use crate::helpers::{intervene, metric_text, status};
 use figure::Figure;
 use figure::{Action, Entry, Frame, Report, VerdictStatus};
@@ -274,18 +274,20 @@ fn a_glide_starts_at_the_previous_step_and_only_the_player_sets_it() {
 }
 
 #[test]
-fn the_picture_names_the_scheduler_that_has_taken_over() {
+fn the_caption_names_the_scheduler_that_has_taken_over() {
     let mut figure = computed("bivalence?t=12");
     figure.apply_action(&intervene("c")).expect("a random order");
-    let texts = main_texts(&mut figure).join(" ");
-    assert!(texts.contains("random order") && !texts.contains("adversary"), "{texts}");
+
+    figure.seek(figure.end());
+    while figure.work(10_000) {}
+    assert!(figure.report().caption.expect("a caption").contains("random order"));
 }
 
 #[test]
 fn the_state_graph_calls_a_loop_endless_only_once_the_adversary_has_closed_it() {
     for (link, is_endless) in [("t=11", false), ("t=12", true), ("coin=common&t=24", false)] {
         let items = draw(&mut computed(&format!("bivalence?{link}")), 4, SIZES[0]).items;
-        let is_note = |item| matches!(item, Item::Text { text, .. } if text.contains("forever"));
+        let is_note = |item| matches!(item, Item::Text { text, .. } if text.contains("Endless"));
         assert_eq!(items.into_iter().any(is_note), is_endless, "{link}");
     }
 }

@@ -170,3 +170,20 @@ fn the_adversary_is_named_as_the_cause_only_after_it_has_avoided_a_threat() {
         assert_eq!(figure.reason().unwrap().kind, kind, "{link} at {at}");
     }
 }
+
+#[test]
+fn the_opening_offers_a_message_that_would_settle_the_outcome() {
+    let mut figure = crate::helpers::opening("bivalence");
+    let caption = figure.report().caption.expect("the opening rests on its finding");
+    assert!(caption.contains("“p1 to p2” would leave only 0"), "{caption}");
+    figure.apply_action(&intervene("21")).expect("a pending message");
+    assert!(figure.report().headline.sentence.contains("only 0 can be decided"));
+}
+
+#[test]
+fn a_reader_who_has_taken_over_keeps_their_place_after_a_change() {
+    let mut figure = crate::helpers::run("bivalence?ev=23@22");
+    figure.adjust("len", "60");
+    assert_eq!(figure.now(), Time::s(23));
+    assert!(figure.report().caption.expect("a caption").starts_with("You deliver"));
+}

@@ -70,7 +70,7 @@ impl Bands {
                 scene.fit_text(room, &[&tr!("{name}: {meaning}"), name], TextStyle::new(text_size));
                 continue;
             }
-            let wordings = [meaning, text::short(valency)];
+            let wordings = [text::possible_decisions(valency), text::short(valency)];
             let room = Rect { x: band.x + padding, w: label_width - padding * 1.6, ..band };
             let (title, style) = (TextStyle::new(text_size).bold(), TextStyle::new(text_size));
             let title_height = title.font.line_height();

@@ -6,13 +6,13 @@
 //! they need.
 
 use super::bands::{BANDS, Bands};
-use super::path::{EXIT, draw_node, message_name};
+use super::path::{EXIT, draw_node};
 use super::viewport::Viewport;
 use super::{Picture, glyph, taken_style};
 use crate::bivalence::play::{Chooser, Turn};
 use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::text;
+use crate::bivalence::text::{self, message_name};
 use crate::kit::parts::label::try_fit;
 use explore::valency::Valency;
 use i18n::tr;
@@ -48,8 +48,7 @@ struct Layout<'a> {
 
 /// Draws the visible part of the graph into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
-    let [headline, header, body] =
-        area.inset(4.0, 2.0).rows([Fixed(22.0), Fixed(24.0), Share(1.0)], 1.0);
+    let [header, body] = area.inset(4.0, 2.0).rows([Fixed(24.0), Share(1.0)], 1.0);
     let bands = Bands::draw(picture, scene, body, area.w, area.is_narrow());
     let margin = if area.is_narrow() { 26.0 } else { 22.0 };
     let view = picture.camera.view(bands.field.inset(margin, 0.0), 0.5);
@@ -63,48 +62,17 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> Viewport {
         layout.draw_dots(scene);
         layout.draw_run(scene);
     });
-    let finding: &[&str] = if picture.is_endless() {
-        &[
-            tr!("The adversary steers the run into a loop, so nobody ever decides"),
-            tr!("The adversary traps the run in a loop"),
-            tr!("An endless loop"),
-        ]
-    } else {
-        &[
-            tr!("A run is a path through the states of the three processes"),
-            tr!("A run is a path through states"),
-            tr!("All states"),
-        ]
-    };
-    scene.fit_text(headline, finding, TextStyle::new(bands.text_size + 2.0).bold().middle());
-    let wordings = describe_dots(picture.layers.states());
-    let wordings = wordings.each_ref().map(String::as_str);
-    if area.is_narrow() {
-        scene.fit_text(
-            header.split_left(header.w - 88.0).0.inset(4.0, 0.0),
-            &wordings,
-            SMALL.muted(),
-        );
-    } else {
-        scene.fit_text(header.inset(90.0, 0.0), &wordings, SMALL.muted().middle());
-    }
+    let count = tr!(
+        "{number} dot: the only state"
+            | "{number} dots: all reachable states" % picture.layers.states(),
+        number = number::integer(picture.layers.states() as i64)
+    );
+    let room = header.split_left(header.w - 88.0).0.inset(4.0, 0.0);
+    scene.fit_text(room, &[&count, tr!("All states")], SMALL.muted());
     if !scene.print {
         draw_zoom(picture, scene, header);
     }
     layout.view
-}
-
-/// Returns the wordings of the note that explains the dots, longest first.
-fn describe_dots(states: usize) -> [String; 3] {
-    let number = number::integer(states as i64);
-    [
-        tr!("The dot is the only state that processes p1, p2 and p3 can reach"
-            | "Each dot is one of the {number} states that processes p1, p2 and p3 can reach"
-                % states),
-        tr!("The dot is the only possible state"
-            | "Each dot is one of {number} possible states" % states),
-        tr!("{number} state" | "{number} states" % states),
-    ]
 }
 
 /// Draws the zoom buttons at the right end of `area`.
@@ -326,28 +294,23 @@ impl<'a> Layout<'a> {
         draw_node(scene, to, state_graph.status(reached), 15.0);
         let states = layers.count(valency);
         let number = number::integer(states as i64);
-        let note = tr!("Other orders lead to this state, with no way back"
-            | "Other orders lead to these {number} states, with no way back" % states);
-        let short =
+        let note =
             tr!("{number} state, with no way back" | "{number} states, with no way back" % states);
         let x = (self.view.x(self.dots_width()) + 14.0).max(to.x - 22.0 - 180.0);
         let room = Rect { x, w: to.x - 22.0 - x, ..band.inset(0.0, 6.0) };
-        scene.fit_text(room, &[&note, &short], SMALL.muted().end());
+        scene.fit_text(room, &[&note], SMALL.muted().end());
     }
 
-    /// Explains the ring, which the run has closed. `size` is that of the configurations on it.
+    /// Names the ring, which the run has closed. `size` is that of the configurations on it.
     fn name_ring(&self, scene: &mut Scene, chooser: Chooser, size: f32) {
-        let wordings: &[&str] = if self.picture.is_endless() {
-            &[tr!("These messages can repeat forever"), tr!("Endless loop")]
-        } else {
-            &[tr!("The run has returned to an earlier state"), tr!("The run repeats")]
-        };
+        let label =
+            if self.picture.is_endless() { tr!("Endless loop") } else { tr!("The run repeats") };
         let y = self.bands.of(Valency::Bivalent).center().y;
         let middle = Point::new(self.view.x(1.0 - self.ring_radius), y);
         let half_width = self.ring_radius * self.view.body.w * 0.74 - size;
         let room = Rect::around(middle, half_width.min(75.0), self.ring_height() * 0.55);
         let token = taken_style(chooser).stroke.unwrap_or(Token::Red);
         let style = TextStyle::new(self.bands.text_size).bold().middle().token(token);
-        scene.fit_text(room, wordings, style);
+        scene.fit_text(room, &[label], style);
     }
 }

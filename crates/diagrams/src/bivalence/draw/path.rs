@@ -2,20 +2,20 @@
 //!
 //! Each recent configuration of the run lies in the band of its valency. The current one is always
 //! in the last column, and earlier ones leave to the left. Thick arrows are the run's deliveries.
-//! Thin *exits* lead out of the bivalent band, as other orders of messages would, with a small
-//! diamond for each configuration on the way. The *pending* deliveries, which can happen next, are
+//! Thin *exits* lead out of the bivalent band, as other orders of messages would. They are dotted
+//! if they take several deliveries. The *pending* deliveries, which can happen next, are
 //! listed right of the bands.
 
 use super::bands::{Bands, TINT, band_of};
 use super::{PENDING, Picture, glyph, taken_style};
-use crate::bivalence::game::{self, PROCESSES, detector, event, suspected};
+use crate::bivalence::game::{PROCESSES, detector, suspected};
 use crate::bivalence::params::Protocol;
 use crate::bivalence::play::Chooser;
 use crate::bivalence::snapshot::{
     BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED,
 };
 use crate::bivalence::target::{BivalenceTarget, Deliverable};
-use crate::bivalence::text;
+use crate::bivalence::text::{self, message_name};
 use explore::valency::Valency;
 use i18n::tr;
 use machine::NodeId;
@@ -28,14 +28,6 @@ pub const EXIT: Style = Style::stroke(Token::Gray, 1.5);
 const SMALL: TextStyle = TextStyle::new(13.0);
 /// The largest row height of a pending delivery.
 const PENDING_ROW_MAX: f32 = 32.0;
-
-/// Names a delivery without symbols: `p2 to p1`.
-pub fn message_name(to: NodeId, from: NodeId) -> String {
-    match suspected(from) {
-        Some(_) => event(to, from),
-        None => tr!("message" => "{from} to {to}", from = game::name(from), to = game::name(to)),
-    }
-}
 
 /// Names the decisions in a configuration, if it has any.
 fn decision(status: ConfigStatus) -> Option<&'static str> {
@@ -76,9 +68,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     };
     let name_width = metrics::text_width(&message_name(NodeId(1), longest_sender), SMALL.font);
     let pending_width = name_width + if area.is_narrow() { 25.0 } else { 44.0 };
-    let header_height = if area.is_narrow() { 54.0 } else { 44.0 };
-    let [header, body, axis] =
-        area.inset(4.0, 2.0).rows([Fixed(header_height), Share(1.0), Fixed(20.0)], 3.0);
+    let [body, axis] = area.inset(4.0, 2.0).rows([Share(1.0), Fixed(20.0)], 3.0);
     let [body, pending] = body.columns([Share(1.0), Fixed(pending_width)], gap);
     let bands = Bands::draw(picture, scene, body, area.w, false);
     let (now_x, first_x) = (body.right() - radius * 1.4, bands.field.x + radius * 1.9);
@@ -90,55 +80,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     scene.clip(Rect { h: axis.bottom() - body.y, ..view.bands.field }, |scene| {
         view.draw_path(scene, &columns, axis);
     });
-    draw_header(picture, scene, header);
     let axis_title = Rect { x: axis.x + 6.0, w: first_x - axis.x - 16.0, ..axis };
     scene.fit_text(axis_title, &[tr!("Messages delivered"), tr!("Deliveries")], SMALL.muted());
-}
-
-/// Names the task of the processes, and the scheduler that is in control at the playhead.
-fn draw_header(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
-    let Picture { run, snapshot, .. } = picture;
-    let turn = run.turns.get(snapshot.step as usize).or(run.turns.last());
-    let chooser = turn.filter(|_| !picture.is_users_turn).map_or(Chooser::User, |turn| turn.by);
-    let (first, current) = (picture.status(0), picture.status(snapshot.step));
-    let is_open = |status: ConfigStatus| status.valency == Valency::Bivalent && status.decided == 0;
-    let closed_by_other = || {
-        let closing = run.turns.iter().find(|turn| !is_open(picture.state_graph.status(turn.to)));
-        closing.is_some_and(|turn| turn.by != Chooser::Adversary)
-    };
-    let wordings: &[&str] = match chooser {
-        Chooser::Adversary if first.valency != Valency::Bivalent => &[
-            tr!("The outcome is fixed from the start, so the adversary cannot keep it open"),
-            tr!("The outcome is fixed from the start"),
-        ],
-        // Coin tosses and suspicions matter too, so the order alone does not explain this run.
-        Chooser::Adversary if is_open(current) && picture.params.has_coin_or_oracle() => &[
-            tr!("Under the adversary's schedule, both values are still possible"),
-            tr!("Both values are still possible"),
-        ],
-        Chooser::Adversary if is_open(current) => &[
-            tr!("By picking the order of messages, an adversary keeps everyone undecided"),
-            tr!("An adversary's message order prevents a decision"),
-            tr!("An adversary prevents a decision"),
-        ],
-        Chooser::Adversary if closed_by_other() => &[
-            tr!("The outcome was settled before the adversary took over"),
-            tr!("The outcome is already settled"),
-        ],
-        Chooser::Adversary => &[tr!("The adversary could not keep the outcome open")],
-        Chooser::Random => &[tr!("The messages arrive in random order")],
-        Chooser::User | Chooser::Shortcut => &[tr!("The order of the messages is chosen manually")],
-    };
-    let size = if area.is_narrow() { 13.0 } else { (area.w / 45.0).min(17.0) };
-    let token = if chooser == Chooser::Random { Token::Ink } else { Token::Red };
-    let task = [
-        tr!("Processes p1, p2 and p3 must agree on 0 or 1. Each shape is a state of all three."),
-        tr!("Processes p1, p2 and p3 must agree on 0 or 1"),
-    ];
-    let (headline, below) = area.split_top(size + 8.0);
-    scene.fit_text(headline, wordings, TextStyle::new(size).bold().middle().token(token));
-    let below = if area.is_narrow() { below.centered(290.0, below.h) } else { below };
-    scene.fit_text(below, &task, TextStyle::new(size.min(14.0)).middle());
 }
 
 impl PathView<'_> {
@@ -201,7 +144,7 @@ impl PathView<'_> {
         let left = Rect { w: at.x - self.radius * 1.5 - band.x, ..band };
         if step == 0 && left.w > self.pitch * 0.9 {
             let inputs = text::inputs(self.picture.run.inputs);
-            let start = tr!("The processes start with the values {inputs}");
+            let start = tr!("inputs {inputs}");
             let room = left.centered(left.w, style.font.line_height() * 3.0);
             scene.fit_text(room, &[&start, tr!("run" => "Start")], style.end());
         }
@@ -230,11 +173,10 @@ impl PathView<'_> {
         scene.arrow_head(from, tip, width * 1.7, Style::fill(token));
         let is_level = (from.y - to.y).abs() < 1.0;
         if is_level && step == before + 1 && from.x > self.bands.field.x {
-            // A long name rises until it clears the diamonds, but stays below the exit's note.
+            // A long name rises until it clears the diamonds.
             let name = message_name(turn.delivery.to, turn.delivery.from);
             let margin = (self.pitch - metrics::text_width(&name, SMALL.font)) / 2.0;
-            let rise_max = (self.bands.of(Valency::Bivalent).h / 2.0 - 51.0).min(radius * 0.9);
-            let bottom = from.y - (radius * 1.3 - margin).min(rise_max).max(radius * 0.4);
+            let bottom = from.y - (radius * 1.3 - margin).clamp(radius * 0.4, radius * 0.9);
             let room = Rect::new(from.x, bottom - 16.0, self.pitch, 16.0);
             let short = suspected(turn.delivery.from).map_or("", |_| tr!("suspicion"));
             scene.fit_text(room, &[&name, short], SMALL.middle().token(token));
@@ -253,34 +195,12 @@ impl PathView<'_> {
         let to = Point::new(from.x, self.bands.of(valency).center().y);
         let radius = self.radius_of(valency);
         let tip = to.toward(from, radius * glyph::DIAMOND_SCALE);
-        scene.line(from, tip.toward(from, 4.0), EXIT);
+        scene.line(from, tip.toward(from, 4.0), if length > 1 { EXIT.dotted() } else { EXIT });
         scene.arrow_head(from, tip, 4.5, Style::fill(Token::Gray));
-        let band = self.bands.of(Valency::Bivalent);
-        let first = from.toward(to, self.radius * glyph::DIAMOND_SCALE);
-        let border = band.nearest(to);
-        for passed in 1..length {
-            let at = first.lerp(border, passed as f32 / length as f32);
-            glyph::dot(
-                scene,
-                at,
-                Valency::Bivalent,
-                (first.distance(border) / length as f32 * 0.3).min(5.0),
-            );
-        }
         let label = text::after(length, text::possible_decisions(valency));
         let hit = Hit::pointer_only(BivalenceTarget::Trail, label, Rect::around(tip, 4.0, 4.0));
         scene.add_hit(hit.along(from, tip).symbol("avoided"));
         draw_node(scene, to, state_graph.status(state), radius);
-        // A page on a phone needs the room of the lower note for the invitation to click.
-        let has_note = valency == Valency::Zero || scene.height >= 350.0;
-        if step == self.picture.snapshot.step && has_note {
-            let y = if valency == Valency::Zero { band.y + 4.0 } else { band.bottom() - 36.0 };
-            let (value, width) = (glyph::of(valency).2, (self.pitch - 14.0).min(86.0));
-            let note = tr!("could reach {value} in {count} message"
-                | "could reach {value} in {count} messages" % length);
-            let room = Rect::new(self.now_x - width - 9.0, y, width, 32.0);
-            scene.fit_text(room, &[&note, &tr!("could go to {value}")], SMALL.muted().end());
-        }
     }
 
     /// Returns the top of each pending delivery's row, as near as possible to the band that it
@@ -329,13 +249,6 @@ impl PathView<'_> {
         let Picture { run, snapshot, is_users_turn, .. } = self.picture;
         let next = run.turns.get(snapshot.step as usize);
         let pick = next.filter(|turn| turn.by == Chooser::Adversary && !is_users_turn);
-        let y = rows.iter().fold(area.y, |bottom, y| bottom.max(y + height)) + 4.0;
-        if pick.is_some() && self.picture.is_endless() && y + 32.0 <= area.bottom() {
-            let room = Rect { y, h: (area.bottom() - y).min(48.0), ..area };
-            let wordings =
-                [tr!("The adversary can go on forever"), tr!("Can go on forever"), tr!("Forever")];
-            scene.fit_text_top(room, &wordings, SMALL.bold().middle().token(Token::Red));
-        }
         for (branch, y) in branches.iter().zip(rows) {
             let row = Rect { y, h: height, ..area };
             let (to, card) = (Point::new(row.x, row.center().y), row.inset(0.0, 1.5));
