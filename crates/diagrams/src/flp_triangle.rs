@@ -10,10 +10,11 @@
 //!   list of planned interventions that inspect the messages in flight.
 //! - `competition` configures and narrates the runs of Paxos in which two proposers compete.
 //! - `crashes` keeps the slider for crashes equal to the number of crashes in the run.
-//! - `measure` defines the sliders' curves, and explains how a slider changes the outcome.
+//! - `measure` defines the sliders' curves.
+//! - `finding` decides the result of the run, and puts it into words.
 //! - `report` produces verdicts, metrics, task results and timeline marks from the record that
 //!   `kit::agreement` keeps of the run.
-//! - `narration` narrates the run, and answers "Why?".
+//! - `narration` narrates the run.
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
@@ -21,6 +22,7 @@
 mod claim;
 mod competition;
 mod crashes;
+mod finding;
 mod measure;
 mod narration;
 mod params;

@@ -296,23 +296,9 @@ impl Witness {
             Self::AfterGst | Self::Adoption | Self::Duel => tr!("Paxos"),
             Self::Rounds => tr!("FloodSet"),
             Self::WaitAll => tr!("\"wait for all\""),
-            Self::Undecided | Self::Impossible => tr!("a safe protocol"),
+            Self::Undecided | Self::Impossible => tr!("Ben-Or without a coin"),
             Self::WaitOne => tr!("\"wait for one\""),
             Self::AlwaysZero => tr!("\"always decide 0\""),
-        }
-    }
-
-    /// Describes how the protocol works, in a short sentence.
-    pub fn method(self) -> &'static str {
-        match self {
-            Self::Coin => tr!("Coin tosses break the ties."),
-            Self::AfterGst => tr!("Messages are slow at first, then timely."),
-            Self::Rounds => tr!("Every message arrives within its round."),
-            Self::WaitAll => tr!("Each process waits for every input."),
-            Self::Undecided | Self::Impossible => tr!("Processes vote in rounds."),
-            Self::WaitOne => tr!("Each process waits for one other input."),
-            Self::AlwaysZero => tr!("Each process ignores its input."),
-            Self::Adoption | Self::Duel => tr!("Two proposers compete."),
         }
     }
 

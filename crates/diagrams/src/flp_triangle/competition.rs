@@ -18,7 +18,7 @@ use protocols::consensus::paxos::{self, Ballot, Message, Paxos, Proposers, Timer
 use sim::{InFlightMessage, Intervention, PlannedIntervention, World};
 use std::hash::{Hash, Hasher};
 
-pub use narration::{cues, reason};
+pub use narration::{choice_cause, cues};
 
 /// The number of processes.
 pub const PROCESSES: usize = 3;

@@ -4,6 +4,7 @@
 
 use super::claim::{Assumption, Witness};
 use super::draw::{KnobPosition, Picture, TriangleLayout};
+use super::finding::TriangleOutcome;
 use super::params::{Competition, GivenUp, Params};
 use super::protocol::Protocol;
 use super::report::ReportInput;
@@ -16,8 +17,8 @@ use crate::kit::query::Query;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::{
-    Account, Action, ActionId, Cue, Entry, Explanation, Frame, Headline, LogLine, Mark, MenuItem,
-    Metric, Objects, Reason, RunTarget, TextAlternative, Verdict,
+    Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
+    RunTarget, TextAlternative, Verdict,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -152,7 +153,7 @@ impl Diagram for Triangle {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        Box::new(TriangleOutcome::new(report_input(at)))
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -161,25 +162,6 @@ impl Diagram for Triangle {
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         Box::new(Query { diagram: self, at })
-    }
-}
-
-impl figure::Outcome for Query<'_, Triangle> {
-    fn headline(&self) -> Headline {
-        let verdicts = &self.verdicts();
-        report_input(self.at).headline(verdicts)
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        Some(report_input(self.at).reason())
-    }
-
-    fn explanation(&self) -> Option<Explanation> {
-        measure::explanation(&report_input(self.at))
-    }
-
-    fn moment(&self) -> Option<Time> {
-        None
     }
 }
 

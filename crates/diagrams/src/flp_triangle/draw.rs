@@ -124,7 +124,7 @@ impl Picture<'_> {
         if self.follows_victims() && is_plain && (self.zoom - 1.0).abs() < 1e-4 {
             return round::draw(self, area, scene);
         }
-        let (title, window) = (report.annotation(), run::window(params, (self.run, self.zoom)));
+        let window = run::window(params, (self.run, self.zoom));
         let (window_start, _) = lanes::span(self.now(), window);
         // All messages of Ben-Or's protocol would be a thicket, so the picture follows one process.
         let followed =
@@ -155,7 +155,7 @@ impl Picture<'_> {
             window,
             steps: false,
             first_round: witness.is_ben_or().then_some(1),
-            title: &title,
+            title: witness.protocol_name(),
             message_style: &|_, delay| if self.is_held(delay) { LATE } else { MESSAGE },
             gst: partial.then_some(params.gst),
             value_caption: &|_| None,

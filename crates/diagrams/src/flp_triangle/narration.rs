@@ -1,25 +1,23 @@
-//! Narrates a run of the triangle, and answers "Why?" about its result.
+//! Narrates a run of the triangle.
 
 use super::claim::Witness;
 use super::params::Timing;
 use super::protocol::{Msg, Protocol};
 use super::report::ReportInput;
-use super::target::TriangleTarget;
 use super::{competition, text};
 use crate::kit::agreement::{EventKind, FirstMessage, ObservableConsensus as _};
 use crate::kit::parts::text::paragraph;
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, RunTarget};
+use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Ratio, Time};
+use machine::{NodeId, Ratio, Time};
 use protocols::consensus::Note;
 use protocols::consensus::ben_or::Payload;
 use protocols::consensus::paxos::Message;
-use scene::Target;
 
 /// The sender and the receiver of the vote whose delay the narration follows.
-const HELD_VOTE: [NodeId; 2] = [NodeId(0), NodeId(1)];
+pub const HELD_VOTE: [NodeId; 2] = [NodeId(0), NodeId(1)];
 
 impl ReportInput<'_> {
     /// Returns the cues of the run up to `self.now`.
@@ -135,71 +133,10 @@ impl ReportInput<'_> {
         cues.push(cue.named(tr!("no decision")));
         cues
     }
-
-    /// Explains the result at `self.now`.
-    pub fn reason(&self) -> Reason {
-        let (witness, record) = (Witness::of(self.params), &self.run.record().record);
-        let processes = NodeSet::first(self.params.processes as usize).iter();
-        let mut targets: Vec<Target> =
-            processes.map(|node| RunTarget::Process(&node.to_string()).into()).collect();
-        if witness.is_competition() {
-            if let Some(reason) = competition::reason(self, &targets) {
-                return reason;
-            }
-        } else if self.repeats() {
-            let flights = self.run.playhead().in_flight_messages();
-            let held = flights.filter(|flight| flight.due - flight.sent > self.params.latency);
-            targets.extend(held.map(|flight| Target::from(RunTarget::Message(flight.id.0))));
-            let text = tr!(
-                "In every round, the adversary holds back the vote that would give {name} a \
-                 majority. {name} must go on without it, because a slow process looks exactly \
-                 like a crashed one.",
-                name = marked(HELD_VOTE[1])
-            );
-            let reason = Reason::new("endless-run", text, targets).stating(held_vote());
-            return reason.rests_on(self.params.latency);
-        }
-        let (losses, crashes) = (record.loss_cause(self.now), record.crash_cause(self.now));
-        if self.is_stalled() {
-            let text = tr!("No message is in flight, and this protocol never resends one.");
-            let has_restarted =
-                record.events_until(self.now).iter().any(|it| it.kind == EventKind::Restarted);
-            let restart = tr!("A restarted process takes no further part.");
-            let text = paragraph(&[text, if has_restarted { restart } else { "" }]);
-            return Reason::new("stalled", text, targets).because(losses).because(crashes);
-        }
-        if let Some(cause) = self.missing_majority() {
-            let text = tr!("Paxos needs a majority to choose a value.");
-            return Reason::new("no-majority", text, targets).because(crashes).because(Some(cause));
-        }
-        if !witness.is_competition() {
-            targets.push(TriangleTarget::Knob.into());
-        }
-        let reason =
-            Reason::new("progress", text::titled(&self.annotation(), rule(witness)), targets);
-        // FloodSet disagrees only if messages are missing.
-        match witness == Witness::Rounds && record.agreement(self.now).since.is_some() {
-            true => reason.because(losses).because(crashes),
-            false => reason,
-        }
-    }
-
-    /// Returns the lack of a running majority, if no running process of Paxos has decided.
-    pub fn missing_majority(&self) -> Option<Cause> {
-        let (record, total) = (&self.run.record().record, self.params.processes as usize);
-        let running = record.running(self.now).len();
-        let is_blocked = Witness::of(self.params).is_paxos()
-            && (1..=total / 2).contains(&running)
-            && record.undecided(self.now).len() == running;
-        let sentence = tr!("Only one of the {total} processes is running."
-            | "Only {count} of the {total} processes are running." % running);
-        is_blocked.then(|| {
-            Cause::new(Fact::new(FactKind::MinorityRunning).with("count", running), sentence)
-        })
-    }
 }
 
-fn held_vote() -> Fact {
+/// Returns the fact that the adversary delays [`HELD_VOTE`].
+pub fn held_vote() -> Fact {
     Fact::new(FactKind::VoteDelayed).with("from", HELD_VOTE[0]).with("to", HELD_VOTE[1])
 }
 
@@ -245,7 +182,7 @@ fn message_cue(first: &FirstMessage, msg: &Msg) -> Cue {
 }
 
 /// Returns the rule by which a witness's processes decide, in one sentence.
-fn rule(witness: Witness) -> &'static str {
+pub fn rule(witness: Witness) -> &'static str {
     match witness {
         Witness::Impossible | Witness::Undecided => {
             tr!("To decide, two of them must each hear a majority.")

@@ -7,12 +7,12 @@ use super::claim::{Assumption, Witness};
 use super::params::Params;
 use super::run::Run;
 use super::{competition, text};
-use crate::kit::agreement::{DECIDED, EventKind, Record};
+use crate::kit::agreement::{DECIDED, EventKind, Record, Recurrence};
 use crate::kit::parts::text::{paragraph, series};
 use figure::metric::us;
 use figure::names::node::marked;
 use figure::run::Run as _;
-use figure::{Headline, Mark, MarkKind, Metric, Tone, Verdict, VerdictStatus};
+use figure::{Mark, MarkKind, Metric, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::Time;
 
@@ -34,11 +34,13 @@ pub struct ReportInput<'a> {
 }
 
 impl ReportInput<'_> {
-    fn record(&self) -> &Record {
+    /// Returns the record of the run.
+    pub fn record(&self) -> &Record {
         &self.run.record().record
     }
 
-    fn witness(&self) -> Witness {
+    /// Returns the protocol that runs.
+    pub fn witness(&self) -> Witness {
         Witness::of(self.params)
     }
 
@@ -82,116 +84,6 @@ impl ReportInput<'_> {
         }
     }
 
-    /// Returns true if a process is undecided, and no message or timer can change that.
-    pub fn is_stalled(&self) -> bool {
-        let has_timers = self.witness().is_paxos() || self.witness() == Witness::Rounds;
-        !has_timers
-            && self.now > Time::ZERO
-            && self.run.playhead().in_flight() == 0
-            && !self.record().undecided(self.now).is_empty()
-    }
-
-    /// Returns true if every round ends in the state in which it began.
-    pub fn repeats(&self) -> bool {
-        self.termination().status == VerdictStatus::Violated
-    }
-
-    /// Returns the outcome of the run so far, in a few words for the picture.
-    pub fn annotation(&self) -> String {
-        let record = self.record();
-        let violated = |index: usize| self.verdicts()[index].status == VerdictStatus::Violated;
-        let value = record.decisions(self.now).next().map(|(.., value)| value);
-        match (value, record.last_decision_time(self.now)) {
-            _ if violated(AGREEMENT) => tr!("Two processes decide differently").to_owned(),
-            (Some(value), _) if violated(VALIDITY) => tr!("No process proposed {value}"),
-            (Some(value), Some(at)) => {
-                tr!("Agreement on {value} after {time}", time = text::ms(at))
-            }
-            _ if violated(TERMINATION) && self.witness() == Witness::Duel => {
-                tr!("The duel never ends").to_owned()
-            }
-            _ if violated(TERMINATION) => {
-                let rounds = record.rounds(self.now).unwrap_or(1).saturating_sub(1);
-                tr!("1 round, no decision" | "{count} rounds, no decision" % rounds)
-            }
-            _ if record.running(self.now).is_empty() => tr!("Every process has crashed").to_owned(),
-            _ if self.is_stalled() => tr!("Stalled: no message is in flight").to_owned(),
-            (Some(_), None) => tr!("Not all processes have decided yet").to_owned(),
-            (None, _) => tr!("No decision yet").to_owned(),
-        }
-    }
-
-    /// Returns the main result, given the verdicts from [`Self::verdicts`].
-    pub fn headline(&self, verdicts: &[Verdict]) -> Headline {
-        let [_, _, termination] = verdicts else { return Headline::default() };
-        let (record, witness) = (self.record(), self.witness());
-        let count = record.arrivals_until(self.now).len();
-        let note = self.outside_model().unwrap_or_default();
-        for (verdict, title) in [
-            (record.agreement(self.now), tr!("Processes disagree")),
-            (record.validity(self.now, &record.proposals), tr!("Invalid decision")),
-        ] {
-            if verdict.status == VerdictStatus::Violated {
-                return Headline::of(&verdict, title, paragraph(&[&verdict.explanation, note]));
-            }
-        }
-        if termination.status == VerdictStatus::Violated {
-            let sentence = match witness {
-                Witness::Duel => {
-                    tr!("After one message and no crash, each proposer still overtakes the other."
-                        | "After {count} messages and no crash, each proposer still overtakes the \
-                           other."
-                            % count)
-                }
-                _ => {
-                    tr!("After one message and no crash, each round still repeats the one before."
-                        | "After {count} messages and no crash, each round still repeats the one \
-                           before."
-                            % count)
-                }
-            };
-            return Headline::of(termination, tr!("No process ever decides"), sentence);
-        }
-        if let Some(at) = record.last_decision_time(self.now) {
-            if witness == Witness::WaitAll && record.crashes(self.now) > 0 {
-                let sentence = tr!(
-                    "Every input was sent before the crash. An earlier crash would block the other \
-                     processes forever."
-                );
-                return Headline::of(termination, tr!("Consensus only by luck"), sentence);
-            }
-            let is_lucky = (witness.is_tied() || witness.is_competition()) && note.is_empty();
-            let note = if is_lucky { tr!("Other runs never end.") } else { note };
-            let decided = tr!("Every running process decided within {time}.", time = text::ms(at));
-            let sentence = paragraph(&[&decided, note]);
-            return Headline::of(termination, tr!("Consensus in this run"), sentence);
-        }
-        record
-            .headline_without_survivors(self.now)
-            .unwrap_or_else(|| self.undecided_headline(termination, note))
-    }
-
-    /// Returns the main result while a running process is undecided.
-    fn undecided_headline(&self, termination: &Verdict, note: &str) -> Headline {
-        let waiting = tr!("1 process is undecided."
-            | "{count} processes are undecided." % self.record().undecided(self.now).len());
-        let arrived = tr!("1 message has arrived."
-            | "{count} messages have arrived." % self.record().arrivals_until(self.now).len());
-        let sentence = paragraph(&[&waiting, &arrived, note]);
-        let title = if self.is_stalled() {
-            tr!("Stalled")
-        } else if self.now >= self.params.length {
-            tr!("Undecided at the run's end")
-        } else {
-            let title = match competition::chosen(self.run, self.now) {
-                Some(choice) => tr!("{value} is chosen", value = choice.value),
-                None => tr!("No consensus yet").to_owned(),
-            };
-            return Headline::of(termination, title, sentence);
-        };
-        Headline::new(Tone::Measured, title, sentence).explained_by(termination.id)
-    }
-
     fn termination(&self) -> Verdict {
         let (id, decided_label) = DECIDED;
         let verdict = |label: &str, status, reason: String, since| {
@@ -204,8 +96,7 @@ impl ReportInput<'_> {
         if let Some(verdict) = self.record().termination_without_survivors(self.now) {
             return verdict;
         }
-        let recurrence = self.record().recurrence.filter(|recurrence| recurrence.at <= self.now);
-        if let Some(recurrence) = recurrence.filter(|_| self.is_undisturbed()) {
+        if let Some(recurrence) = self.endless_recurrence() {
             let (earlier, later) = recurrence.rounds;
             let evidence = match self.witness() {
                 Witness::Duel => {
@@ -233,6 +124,11 @@ impl ReportInput<'_> {
             tr!("{names} has not decided yet." | "{names} have not decided yet." % undecided.len());
         let caveat = tr!("A finite run alone cannot disprove termination.");
         verdict(&label, VerdictStatus::Unknown, paragraph(&[&waiting, caveat]), None)
+    }
+
+    /// Returns the recurrence so far that proves the run endless, if there is one.
+    pub fn endless_recurrence(&self) -> Option<Recurrence> {
+        self.record().recurrence.filter(|it| it.at <= self.now && self.is_undisturbed())
     }
 
     /// Returns true if only the adversary affects the run, now or later.

@@ -26,8 +26,8 @@ pub use lanes::Lanes;
 pub use legend::LEGEND;
 pub use narrator::Narrator;
 pub use record::{
-    ConsensusRun, DECIDED, EventKind, FirstMessage, Record, RecordWriter, RecordedEvent, Step,
-    VALID,
+    ConsensusRun, DECIDED, EventKind, FirstMessage, Record, RecordWriter, RecordedEvent,
+    Recurrence, Step, VALID,
 };
 pub use terms::{DecisionTerm, RoundTerm};
 #[cfg(feature = "files")]

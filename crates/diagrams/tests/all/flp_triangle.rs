@@ -333,7 +333,7 @@ fn every_view_is_drawn_at_every_moment_and_width() {
 }
 
 #[test]
-fn the_main_picture_shows_the_held_vote_and_the_process_that_heard_a_majority() {
+fn the_main_picture_shows_the_held_vote_at_its_barrier() {
     let mut figure = run("?len=200ms");
     let mut main_picture = |ms, (width, height)| {
         let mut scene = Scene::default();
@@ -349,16 +349,6 @@ fn the_main_picture_shows_the_held_vote_and_the_process_that_heard_a_majority() 
         });
         assert!(sent < stopped && (stopped - waiting).abs() < 0.01 && waiting < released);
     }
-    figure.seek(Time::ms(25));
-    let texts = main_texts(&mut figure).join("\n");
-    let drawn = ["A", "B", "C"].map(|name| texts.contains(&format!("{name} heard a majority")));
-    // A process proposes a value only if it has heard a majority. Ids 7 to 12 are the proposals of
-    // A, C and B in the first round.
-    let proposes = |id: u8| {
-        let proposal = figure.describe(&Target::parse(&format!("m:{id}"))).expect("a message");
-        proposal.contains("which a majority reported")
-    };
-    assert_eq!(drawn, [7, 11, 9].map(proposes));
 }
 
 #[test]
@@ -372,6 +362,7 @@ fn the_corners_give_the_verdicts_of_the_run() {
             ["no two decisions differ", "every survivor decided", "Asynchrony: given up"],
         ),
         ("crash=off", ["no two decisions differ", "every process decided", "no process crashes"]),
+        ("loss=50%", ["chose 1", "stalled before all decided", "votes 1"]),
         ("down=2", ["no two decisions differ", "stalled without a decision", "crashed"]),
     ] {
         let texts = main_texts(&mut run(&format!("flp-triangle?{query}")));
@@ -480,5 +471,6 @@ fn a_fault_that_did_not_happen_or_is_tolerated_explains_nothing() {
     assert!(!lossless.report().headline.sentence.contains("loss"), "this protocol sends nothing");
     let tolerated = run("flp-triangle?async=off&n=5&crashes=2&len=200ms&gst=2s&lat=200ms");
     assert_eq!(status(&tolerated.report(), "termination"), VerdictStatus::Unknown);
-    assert!(tolerated.report().explanation.is_none(), "three of five processes are a majority");
+    let cause = explanation(&tolerated);
+    assert!(cause.contains("ends before the outcome"), "three of five processes are a majority");
 }

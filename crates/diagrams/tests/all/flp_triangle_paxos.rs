@@ -52,11 +52,13 @@ fn the_later_proposer_replaces_its_own_vote_with_the_chosen_value() {
 }
 
 #[test]
-fn the_picture_shows_both_votes_and_the_overlap() {
+fn the_picture_shows_both_votes_and_both_majorities() {
     let mut figure = run("flp-triangle?paxos=adopt");
     figure.seek(Time::ms(192));
     let texts = main_texts(&mut figure);
-    for text in ["1 in ballot 1", "0 in ballot 3", "promise 4", "The two majorities overlap in B"] {
+    let majorities =
+        ["a majority has promised ballot 4", "a majority accepted 0 in ballot 3, so 0 is chosen"];
+    for text in ["1 in ballot 1", "0 in ballot 3", "promise 4"].into_iter().chain(majorities) {
         assert!(texts.iter().any(|it| it == text), "{text}: {texts:?}");
     }
 }
@@ -84,4 +86,14 @@ fn the_competition_gives_up_liveness_and_ends_with_another_choice() {
     figure.set_param("give", "none").expect("a property");
     assert_eq!(values(&figure), ["none", "3", "off"]);
     assert_eq!(run("flp-triangle?paxos=duel&n=5").warnings().len(), 1);
+}
+
+#[test]
+fn message_loss_is_blamed_only_if_paxos_has_time_to_decide_without_it() {
+    for (latency, is_blamed) in [("20ms", true), ("200ms", false)] {
+        let link = format!("flp-triangle?give=async&len=800ms&lat={latency}");
+        let caption = run(&format!("{link}&loss=50%")).report().caption.expect("a caption");
+        assert_eq!(caption.contains("The network loses"), is_blamed, "{caption}");
+        assert_eq!(status(&run(&link).report(), "termination") == VerdictStatus::Holds, is_blamed);
+    }
 }

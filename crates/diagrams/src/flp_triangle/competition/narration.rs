@@ -1,16 +1,14 @@
-//! Narrates a competition from the recorded steps of its processes, and answers "Why?".
+//! Narrates a competition from the recorded steps of its processes.
 
-use super::{Chosen, MIDDLE, chosen, label, paxos_state, steps_until, touches_middle};
+use super::{Chosen, chosen, label, paxos_state, steps_until, touches_middle};
 use crate::flp_triangle::protocol::{Msg, Protocol};
 use crate::flp_triangle::report::ReportInput;
 use crate::kit::agreement::Step;
 use crate::kit::parts::text::series;
 use figure::names::node::marked;
-use figure::{Cue, CueKind, Fact, FactKind, Reason, sentences};
+use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
-use machine::Time;
 use protocols::consensus::paxos::Message;
-use scene::Target;
 
 /// The number of ballots whose steps are narrated.
 const BALLOTS_MAX: usize = 4;
@@ -45,7 +43,7 @@ pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
         let (text, fact) = choice_cause(choice);
         cues.push(Cue::new(CueKind::Chosen, choice.at, text).stating(fact).named(tr!("chosen")));
     }
-    if let Some(recurrence) = report.run.record().record.recurrence.filter(|_| report.repeats()) {
+    if let Some(recurrence) = report.endless_recurrence() {
         let ((earlier, later), at) = (recurrence.rounds, recurrence.at);
         let text = tr!(
             "Ballot {later} begins just as ballot {earlier} began. The adversary can repeat this \
@@ -118,33 +116,11 @@ fn step_cue(step: &Step<Protocol>) -> Option<Cue> {
 }
 
 /// Returns the sentence that explains a choice, and its fact.
-fn choice_cause(Chosen { ballot, value, acceptors, .. }: Chosen) -> (String, Fact) {
+pub fn choice_cause(Chosen { ballot, value, acceptors, .. }: Chosen) -> (String, Fact) {
     let names = series(acceptors.iter().map(marked).collect());
     let text = tr!(
         "{names} have accepted {value} in ballot {ballot}. They are a majority, so {value} is \
          chosen."
     );
     (text, Fact::new(FactKind::MajorityAccepted).with("value", value).with("ballot", ballot))
-}
-
-/// Explains an endless duel or a chosen value.
-pub fn reason(report: &ReportInput<'_>, targets: &[Target]) -> Option<Reason> {
-    if report.repeats() {
-        let text = tr!(
-            "{name} rejects every accept request, because it has just promised the other \
-             proposer's higher ballot. No majority ever accepts a value in one ballot.",
-            name = marked(MIDDLE)
-        );
-        let at = report.run.record().record.recurrence.map_or(Time::ZERO, |it| it.at);
-        let fact = Fact::new(FactKind::AcceptsRejected).with("node", MIDDLE);
-        return Some(Reason::new("endless-run", text, targets.to_vec()).stating(fact).rests_on(at));
-    }
-    let choice = chosen(report.run, report.now)?;
-    let (text, fact) = choice_cause(choice);
-    let overlap = tr!(
-        "Every later majority includes one of them, and its proposer must adopt {value}.",
-        value = choice.value
-    );
-    let reason = Reason::new("chosen", sentences(&text, &overlap), targets.to_vec());
-    Some(reason.stating(fact).rests_on(choice.at))
 }

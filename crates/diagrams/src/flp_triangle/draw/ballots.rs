@@ -12,7 +12,6 @@ use crate::flp_triangle::target::TriangleTarget;
 use crate::flp_triangle::text;
 use crate::kit::parts::label::labelled_box;
 use crate::kit::parts::replica::{self, Look, Replica};
-use crate::kit::parts::text::series;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
@@ -65,11 +64,9 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (arrows, size, box_height) = if is_narrow { (64.0, 13.0, 38.0) } else { (0.0, 14.0, 46.0) };
     let boxes = Fixed(box_height + BRACKET_HEIGHT);
     let (margin, gap) = (Share(1.0), Share(0.6));
-    let [_, heading, _, outer_link, arrows, circles, roles, _, promises, _, values, _] = area.rows(
+    let [_, outer_link, arrows, circles, roles, _, promises, _, values, _] = area.rows(
         [
             margin,
-            Fixed(22.0),
-            gap,
             Fixed(32.0),
             Fixed(arrows),
             Fixed(2.0 * radius),
@@ -87,13 +84,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let layout = Layout { outer_link, arrows, circles, roles, boxes, radius, text };
 
     let choice = competition::chosen(picture.run, picture.now());
-    let promise = promising_majority(picture);
-    let title = title(picture, choice, promise);
-    scene.fit_text(heading, &[&title], TextStyle::new(size + 3.0).bold().middle());
     for node in NodeSet::first(PROCESSES).iter() {
         draw_process(picture, &layout, node, choice, scene);
     }
-    if let Some((ballot, members)) = promise {
+    if let Some((ballot, members)) = promising_majority(picture) {
         let labels = [&*tr!("a majority has promised ballot {ballot}"), tr!("majority")];
         draw_majority(&layout, (0, Token::Ink), members, &labels, scene);
     }
@@ -120,25 +114,6 @@ fn promising_majority(picture: &Picture<'_>) -> Option<(Ballot, NodeSet)> {
         let members: NodeSet = all.iter().filter(|node| promised(*node) == ballot).collect();
         (ballot > 0 && members.len() > PROCESSES / 2).then_some((ballot, members))
     })
-}
-
-fn title(
-    picture: &Picture<'_>,
-    choice: Option<Chosen>,
-    promise: Option<(Ballot, NodeSet)>,
-) -> String {
-    let report = picture.report();
-    if report.repeats() || picture.record().undecided(picture.now()).is_empty() {
-        return report.annotation();
-    }
-    match (choice, promise) {
-        (Some(choice), Some((ballot, members))) if ballot > choice.ballot => {
-            let shared = members.intersection(choice.acceptors).iter().map(marked);
-            tr!("The two majorities overlap in {names}", names = series(shared.collect()))
-        }
-        (Some(choice), _) => tr!("{value} is chosen", value = choice.value),
-        (None, _) => tr!("No value is chosen yet").to_owned(),
-    }
 }
 
 /// Draws the column of a process: its circle, its role, its promise and its accepted value.

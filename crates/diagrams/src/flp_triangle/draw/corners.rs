@@ -2,10 +2,9 @@
 
 use super::{Picture, glyph};
 use crate::flp_triangle::claim::Assumption;
+use crate::flp_triangle::finding::{Finding, Progress, Safety};
 use crate::flp_triangle::params::{Params, Timing};
-use crate::flp_triangle::report::{AGREEMENT, TERMINATION, VALIDITY};
 use crate::flp_triangle::target::TriangleTarget;
-use figure::Verdict;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use i18n::tr;
 use scene::layout::Span::Share;
@@ -16,14 +15,14 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 const MARK_WIDTH: f32 = 15.0;
 
 /// The status of a corner, and its description in a long and a short wording.
-type Finding = (VerdictStatus, String, &'static str);
+type Status = (VerdictStatus, String, &'static str);
 
 /// Draws safety, liveness and asynchrony into `boxes`.
 pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mut Scene) {
-    let verdicts = picture.report().verdicts();
+    let finding = Finding::of(&picture.report());
     let corners = [
-        (Assumption::Safety, safety(picture, &verdicts)),
-        (Assumption::Liveness, liveness(picture, &verdicts[TERMINATION])),
+        (Assumption::Safety, safety(&finding)),
+        (Assumption::Liveness, liveness(picture, &finding)),
         (Assumption::Asynchrony, asynchrony(picture)),
     ];
     for ((corner, (status, long, short)), rect) in corners.into_iter().zip(boxes) {
@@ -70,41 +69,45 @@ pub fn draw_box(
     scene.add_hit(Hit::new(TriangleTarget::Assumption(assumption), label, rect).symbol(symbol));
 }
 
-fn safety(picture: &Picture<'_>, verdicts: &[Verdict]) -> Finding {
-    let first_decision = picture.record().decisions(picture.now()).next();
-    match (verdicts[AGREEMENT].status, verdicts[VALIDITY].status, first_decision) {
-        (Violated, ..) => (Violated, tr!("two decisions differ").to_owned(), tr!("they disagree")),
-        (_, Violated, Some((.., value))) => {
+fn safety(finding: &Finding) -> Status {
+    match (&finding.safety, finding.value) {
+        (Safety::Disagreement(_), _) => {
+            (Violated, tr!("two decisions differ").to_owned(), tr!("they disagree"))
+        }
+        (Safety::Invalid(_), Some(value)) => {
             (Violated, tr!("no process proposed {value}"), tr!("invalid decision"))
         }
         _ => (Holds, tr!("no two decisions differ").to_owned(), tr!("no disagreement")),
     }
 }
 
-fn liveness(picture: &Picture<'_>, termination: &Verdict) -> Finding {
-    let (record, now) = (picture.record(), picture.now());
-    let (status, long, short) = match termination.status {
-        _ if record.running(now).is_empty() => {
+fn liveness(picture: &Picture<'_>, finding: &Finding) -> Status {
+    let are_all_up = picture.record().down_at(picture.now()).is_empty();
+    let (status, long, short) = match (finding.progress, finding.value) {
+        (Progress::AllCrashed, _) => {
             (Unknown, tr!("every process has crashed"), tr!("all crashed"))
         }
-        Holds if record.down_at(now).is_empty() => {
+        (Progress::Decided(_), _) if are_all_up => {
             (Holds, tr!("every process decided"), tr!("all decided"))
         }
-        Holds => (Holds, tr!("every survivor decided"), tr!("all decided")),
-        Violated => (Violated, tr!("no process ever decides"), tr!("never decides")),
-        Unknown if picture.report().is_stalled() => {
+        (Progress::Decided(_), _) => (Holds, tr!("every survivor decided"), tr!("all decided")),
+        (Progress::Endless(_), _) => {
+            (Violated, tr!("no process ever decides"), tr!("never decides"))
+        }
+        (Progress::Stalled | Progress::NoMajority, Some(_)) => {
+            (Unknown, tr!("stalled before all decided"), tr!("stalled"))
+        }
+        (Progress::Stalled | Progress::NoMajority, None) => {
             (Unknown, tr!("stalled without a decision"), tr!("stalled"))
         }
-        Unknown if record.decisions(now).next().is_some() => {
-            (Unknown, tr!("some have not decided yet"), tr!("some undecided"))
-        }
-        Unknown => (Unknown, tr!("no process has decided yet"), tr!("no decision yet")),
+        (_, Some(_)) => (Unknown, tr!("some have not decided yet"), tr!("some undecided")),
+        (_, None) => (Unknown, tr!("no process has decided yet"), tr!("no decision yet")),
     };
     (status, long.to_owned(), short)
 }
 
 /// Describes the delays. Asynchrony is an assumption about the network, so it has no verdict.
-fn asynchrony(picture: &Picture<'_>) -> Finding {
+fn asynchrony(picture: &Picture<'_>) -> Status {
     let params = picture.params;
     let is_synchronous = params.timing == Timing::Always;
     if params.asynchrony {

@@ -1,16 +1,15 @@
-//! The processes inside the triangle, and the sentence below it that explains the present step.
+//! The processes inside the triangle.
 
 use super::{Picture, messages};
-use crate::flp_triangle::claim::Witness;
-use crate::flp_triangle::protocol::{Msg, State};
+use crate::flp_triangle::protocol::State;
 use crate::flp_triangle::text;
 use crate::kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeSet;
-use protocols::consensus::ben_or::{self, Payload};
-use scene::{Hit, Point, Rect, Scene, TextStyle, Token, sin_cos};
+use protocols::consensus::ben_or;
+use scene::{Hit, Point, Rect, Scene, Token, sin_cos};
 use std::f32::consts::TAU;
 
 /// The positions and the size of the processes.
@@ -82,57 +81,4 @@ pub fn draw(picture: &Picture<'_>, field: Rect, scene: &mut Scene) {
         scene.add_hit(hit.symbol(symbol));
     }
     messages::draw(picture, &ring, scene);
-}
-
-/// Explains the present step of the protocol in `room`.
-pub fn draw_note(picture: &Picture<'_>, room: Rect, style: TextStyle, scene: &mut Scene) {
-    let witness = Witness::of(picture.params);
-    let name = witness.protocol_name();
-    let wordings = match picture.report().outside_model() {
-        Some(note) => vec![note.to_owned()],
-        None => delay_note(picture).unwrap_or_else(|| {
-            let method = witness.method();
-            let example = tr!("Example: {name}");
-            vec![text::titled(&example, method), example]
-        }),
-    };
-    let wordings: Vec<&str> = wordings.iter().map(String::as_str).collect();
-    scene.fit_text(room.inset(8.0, 0.0), &wordings, style.middle());
-}
-
-/// Returns the wordings that explain the message that the adversary keeps from its victim in the
-/// present phase of Ben-Or's protocol. After a fault, a delay no longer has that effect.
-fn delay_note(picture: &Picture<'_>) -> Option<Vec<String>> {
-    if picture.record().crashes(picture.now()) > 0 {
-        return None;
-    }
-    let world = picture.run.playhead();
-    world.in_flight_messages().find_map(|flight| {
-        let (from, to) = (flight.from, flight.to);
-        let (Msg::BenOr(msg), State::BenOr(state)) = (&flight.msg, world.state(to)?) else {
-            return None;
-        };
-        let is_awaited = ben_or::round_and_phase(msg) == (state.round, state.phase);
-        let is_held = picture.is_held(flight.due - flight.sent);
-        if !is_awaited || !is_held || picture.victim(&flight.msg) != Some(to) {
-            return None;
-        }
-        let (round, from, to) = (msg.round, marked(from), marked(to));
-        match msg.payload {
-            Payload::Report(value) if value == state.value => Some(vec![
-                tr!(
-                    "In round {round}, as in every round, {to} misses the vote that would give it \
-                     a majority. It cannot wait, because {from} may have crashed."
-                ),
-                tr!("In every round, {to} misses the vote that it needs. It cannot wait, because \
-                     {from} may have crashed."),
-                tr!("Round {round}"),
-            ]),
-            Payload::Proposal(Some(_)) => Some(vec![
-                tr!("Round {round}: {from} heard a majority, but {to} learns of it too late."),
-                tr!("Round {round}: {to} misses {from}'s majority"),
-            ]),
-            _ => None,
-        }
-    })
 }

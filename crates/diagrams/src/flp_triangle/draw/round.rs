@@ -37,7 +37,7 @@ struct Round<'a> {
 
 /// Draws the round into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let (latency, report) = (picture.params.latency, picture.report());
+    let latency = picture.params.latency;
     let (length, span) = (latency * 2, latency * 2 + latency / 2);
     let index = picture.now().saturating_sub(span).as_us() / length.as_us().max(1);
     let (start, end) = (length * index, length * (index + 1));
@@ -46,22 +46,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         false => (20.0, 14.0, replica::radius(scene, area.h / 12.0)),
     };
     let text = TextStyle::new(size);
-    let rows = [Fixed(22.0), Fixed(LINE), Fixed(area.h / 10.0), Share(1.0), Fixed(area.h / 9.0)];
-    let [title, rule, names, body, footer] = area.inset(margin, 8.0).rows(rows, 2.0);
-    let wordings: &[&str] = match report.repeats() {
-        true => &[
-            tr!("Two delays in each round prevent a decision forever"),
-            tr!("Two delays per round prevent a decision"),
-            tr!("No decision"),
-        ],
-        false => &[tr!("No decision yet")],
-    };
-    scene.fit_text(title, wordings, TextStyle::new(size + 3.0).bold());
-    let rules = [
-        tr!("A decision needs two processes that see a majority of the votes"),
-        tr!("To decide, two processes must see a majority"),
-    ];
-    scene.fit_text(rule, &rules, text.muted());
+    let rows = [Fixed(area.h / 10.0), Share(1.0), Fixed(area.h / 9.0)];
+    let [names, body, footer] = area.inset(margin, 8.0).rows(rows, 2.0);
 
     // The first and the last lane are one radius from the edges of the body.
     let rect = body.inset(2.0 * radius + 2.0, radius - (body.h - 2.0 * radius) / 4.0);
@@ -87,7 +73,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         }
     }
     round.draw_messages(start, scene);
-    if report.repeats() {
+    if picture.report().endless_recurrence().is_some() {
         draw_return(Rect { x: left, w: right - left, ..footer }, text, scene);
         let target = AgreementTarget::Round(index as u32 + 2);
         scene.add_hit(Hit::pointer_only(target, tr!("The next round repeats this one"), footer));
@@ -99,8 +85,7 @@ fn draw_return(rect: Rect, text: TextStyle, scene: &mut Scene) {
     let (tip, y) = (Point::new(rect.x, rect.y + 2.0), rect.bottom() - LINE / 2.0);
     let (start, corner) = (tip.offset(rect.w, 0.0), Point::new(rect.x, y));
     let room = Rect::around(Point::new(rect.center().x, y), rect.w / 2.0 - 24.0, LINE / 2.0);
-    let wordings =
-        [tr!("The votes are unchanged, so the round repeats"), tr!("Same votes, so it repeats")];
+    let wordings = [tr!("Same votes again")];
     let label = scene.fit_text(room, &wordings, text.bold().middle()).inset(-8.0, 0.0);
     let line = Style::stroke(Token::Muted, 1.5);
     scene
@@ -178,14 +163,20 @@ impl Round<'_> {
                 _ => tr!("vote {value}", value = vote),
             };
             let label = if is_held && !scene.is_narrow() { tr!("{label}, delayed") } else { label };
-            self.draw_arrow((id, &label, is_held), (from, to), progress(sent, due, now), scene);
+            let is_first_phase = matches!(content.payload, Payload::Report(_));
+            self.draw_arrow(
+                (id, &label, is_held, is_first_phase),
+                (from, to),
+                progress(sent, due, now),
+                scene,
+            );
         }
     }
 
     /// Draws the `share` of a message's arrow that it has travelled.
     fn draw_arrow(
         &self,
-        (id, label, is_held): (u32, &str, bool),
+        (id, label, is_held, is_first_phase): (u32, &str, bool, bool),
         (from, to): (Point, Point),
         share: f32,
         scene: &mut Scene,
@@ -200,7 +191,6 @@ impl Round<'_> {
         }
         scene.circle(from, 3.5, Style::fill(token));
         // The labels of the first phase come earlier, which keeps them clear of those of the second.
-        let is_first_phase = from.x < self.lanes.rect.x + 1.0;
         let (lane_share, shift) = if is_first_phase { (0.36, 3.0) } else { (0.53, -14.0) };
         let label_share = lane_share * self.lanes.height() / (to.y - from.y).abs();
         let at = from.lerp(to, label_share);

@@ -1,7 +1,7 @@
 //! The triangle of safety, liveness and asynchrony, with the run inside it. Each edge gives up the
 //! opposite corner. The theorem's two other assumptions, one crash and determinism, are outside.
 //!
-//! The *knob* marks the reader's choice. It is beside the theorem's claim if all corners are kept,
+//! The *knob* marks the reader's choice. It is at the top right if all corners are kept,
 //! and otherwise on an edge.
 
 use super::{EDGE, Picture, corners, glyph, processes};
@@ -106,10 +106,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     let (top, bottom) = (drawing.boxes[TOP].bottom(), drawing.boxes[LEFT].y);
     let field = Rect::new(left.x, top, right.x - left.x, (bottom - top).max(0.0));
     processes::draw(picture, field.inset(0.0, field.h * 0.03), scene);
-    processes::draw_note(picture, drawing.note, TextStyle::new(14.0), scene);
+    drawing.draw_run_label(picture, scene);
     let at = picture.dragged_knob.unwrap_or(knob);
     glyph::knob(scene, at, (KNOB_RADIUS, Witness::of(picture.params) == Witness::Impossible));
-    let label = tr!("Your choice: drag it to an edge or back to the headline");
+    let label = tr!("Your choice: drag it to an edge, or back to “All three”");
     scene.add_hit(
         Hit::pointer_only(TriangleTarget::Knob, label, Rect::around(at, 13.0, 13.0)).symbol("knob"),
     );
@@ -119,10 +119,10 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
 struct Drawing<'a> {
     params: &'a Params,
     area: Rect,
-    /// The rooms of the claim above the triangle, of the assumptions, and of the note below it.
+    /// The rooms of the label “All three”, of the assumptions, and of the run's label.
     claim: Rect,
     assumptions: Rect,
-    note: Rect,
+    run_label: Rect,
     /// The boxes of the corners, in the order of [`CORNERS`].
     boxes: [Rect; 3],
     /// The outline, anticlockwise from the top left. The top box hides its blunt tip.
@@ -138,16 +138,12 @@ impl<'a> Drawing<'a> {
             false if area.h < LARGE_HEIGHT => (190.0, 46.0, 13.0, 48.0),
             false => (206.0, 54.0, 14.0, 46.0),
         };
-        let (margin, header, footer) =
-            if area.is_narrow() { (6.0, 24.0, 36.0) } else { (10.0, 0.0, 22.0) };
+        let (margin, header) = if area.is_narrow() { (6.0, 28.0) } else { (10.0, 0.0) };
         let area = area.centered(area.h * 2.0, area.h).inset(margin, 6.0);
-        let gap = ((area.h - 290.0) / 12.0).clamp(2.0, 10.0);
-        let [header, figure, note] =
-            area.rows([Fixed(24.0 + header), Share(1.0), Fixed(footer)], gap + 2.0);
-        let (claim, assumptions) = header.split_top(header.h.min(24.0));
+        let (header, figure) = area.split_top(header);
         let [top, _, bottom] = figure.rows([Fixed(height), Share(1.0), Fixed(height)], 0.0);
         let assumptions = match area.is_narrow() {
-            true => assumptions.centered(assumptions.w, ASSUMPTION_HEIGHT),
+            true => Rect { h: ASSUMPTION_HEIGHT, ..header },
             false => Rect { w: 160.0, h: 3.0 * ASSUMPTION_HEIGHT + 8.0, ..figure },
         };
         let [left, _, right] = bottom.columns([Fixed(width), Share(1.0), Fixed(width)], 0.0);
@@ -159,13 +155,17 @@ impl<'a> Drawing<'a> {
             Point::new(area.right() - inset, base_y),
             apex.offset(tip, 0.0),
         ];
-        let boxes = [top.centered(width.max(140.0), height), left, right];
+        let [before, top, claim] =
+            top.columns([Share(1.0), Fixed(width.max(140.0)), Share(1.0)], 4.0);
+        let [claim, run_label] =
+            if area.is_narrow() { [claim, before] } else { claim.rows([Share(1.0); 2], 0.0) };
+        let boxes = [top, left, right];
         Self {
             params,
             area,
             claim,
             assumptions,
-            note,
+            run_label,
             boxes,
             outline,
             text: TextStyle::new(text_size),
@@ -176,8 +176,7 @@ impl<'a> Drawing<'a> {
         self.area.is_narrow()
     }
 
-    /// Draws the edge opposite a corner, with the result of giving that corner up. Returns the
-    /// position of the knob on the edge.
+    /// Draws the edge opposite a corner. Returns the position of the knob on the edge.
     fn draw_edge(&self, scene: &mut Scene, corner: usize, (from, to): (Point, Point)) -> Point {
         let is_chosen = !CORNERS[corner].holds(self.params);
         scene.line(from, to, if is_chosen { Style::stroke(Token::Ink, 3.5) } else { EDGE });
@@ -194,65 +193,42 @@ impl<'a> Drawing<'a> {
         // A label beside a slope ends level with the knob, so that it stays clear of the slope.
         let beside = Rect::new(self.area.x, at.y - height, 0.0, height);
         let side_width = (self.area.w / 2.0 - (at.x - self.area.center().x).abs() - gap).max(0.0);
-        let style = if is_chosen { self.text } else { self.text.muted() };
-        let (room, style, outcome) = match corner {
+        let style = if is_chosen { self.text.bold() } else { self.text.muted() };
+        let (room, style) = match corner {
             TOP => {
-                let height = if self.is_narrow() { line_height } else { height };
-                let below = Rect::new(left_box.right(), at.y + gap - 2.0, 0.0, height);
-                (Rect { w: right_box.x - below.x, ..below }, style.middle(), tr!("may disagree"))
+                let below = Rect::new(left_box.right(), at.y + gap - 2.0, 0.0, line_height);
+                (Rect { w: right_box.x - below.x, ..below }, style.middle())
             }
-            LEFT => {
-                (Rect { x: at.x + gap, w: side_width, ..beside }, style, tr!("may never decide"))
-            }
-            _ => (Rect { w: side_width, ..beside }, style.end(), tr!("timeouts work")),
+            LEFT => (Rect { x: at.x + gap, w: side_width, ..beside }, style),
+            _ => (Rect { w: side_width, ..beside }, style.end()),
         };
-        if self.is_narrow() {
-            scene.fit_text(
-                room,
-                &[position.label(), CORNERS[corner].absence_label()],
-                if is_chosen { style.bold() } else { style },
-            );
-        } else {
-            scene.fit_text(room.row(0, 2, 0.0), &[position.label()], style.bold());
-            scene.fit_text(room.row(1, 2, 0.0), &[outcome], style);
-        }
+        scene.fit_text(room, &[position.label(), CORNERS[corner].absence_label()], style);
         at
     }
 
-    /// States whether a protocol can have all three corners. Returns the position of the knob beside
-    /// the claim.
+    /// Labels the knob's position that keeps all three corners, and returns that position.
     fn draw_claim(&self, scene: &mut Scene) -> Point {
-        let (wordings, symbol) = if !self.params.deterministic {
-            (
-                [
-                    tr!("With coin tosses, a protocol can have all three corners"),
-                    tr!("Possible with coin tosses"),
-                ],
-                "possible",
-            )
-        } else if !self.params.crash {
-            (
-                [
-                    tr!("Without crashes, a protocol can have all three corners"),
-                    tr!("Possible without crashes"),
-                ],
-                "possible",
-            )
-        } else {
-            (
-                [
-                    tr!("No consensus protocol can guarantee all three corners"),
-                    tr!("No protocol guarantees all three"),
-                ],
-                "impossible",
-            )
+        let (label, short, symbol) = match self.params.deterministic && self.params.crash {
+            true => {
+                (tr!("All three corners: impossible"), tr!("All three: impossible"), "impossible")
+            }
+            false => (tr!("All three corners: possible"), tr!("All three: possible"), "possible"),
         };
-        // The claim and the knob to its left are centred together.
-        let (_, room) = self.claim.split_left(2.0 * KNOB_RADIUS + 8.0);
-        let style = TextStyle::new(self.text.font.size + 4.0).bold().middle();
-        let rect = scene.fit_text(room, &wordings, style);
-        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, wordings[0], rect).symbol(symbol));
-        Point::new(rect.x - KNOB_RADIUS - 8.0, room.center().y)
+        let is_chosen = CORNERS.iter().all(|corner| corner.holds(self.params));
+        let style = if is_chosen { self.text.bold() } else { self.text.muted() };
+        let (_, room) = self.claim.split_left(2.0 * KNOB_RADIUS + 6.0);
+        let rect = scene.fit_text(room, &[label, short, tr!("All three")], style.end());
+        scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
+        Point::new(rect.x - KNOB_RADIUS - 6.0, room.center().y)
+    }
+
+    /// Names the adversary's current round, or else the protocol.
+    fn draw_run_label(&self, picture: &Picture<'_>, scene: &mut Scene) {
+        let (witness, record) = (Witness::of(self.params), picture.record());
+        let round = record.rounds(picture.now()).unwrap_or(1);
+        let label = if witness.is_tied() { &tr!("Round {round}") } else { witness.protocol_name() };
+        let style = if self.is_narrow() { self.text } else { self.text.end() };
+        scene.fit_text(self.run_label, &[label], style.muted());
     }
 
     /// Draws the two assumptions that are not corners: in a row above a narrow triangle, and

@@ -26,7 +26,7 @@ pub const GST: Style = Style::stroke(Token::Red, 1.5);
 const NAMES_WIDTH: f32 = 68.0;
 /// The space left and right of the lanes together.
 const SIDE_MARGINS: f32 = NAMES_WIDTH + 14.0;
-/// The space above the lanes, for the heading and the names of the rounds.
+/// The space above the lanes, for the names of the protocol and the rounds.
 const HEADER_HEIGHT: f32 = 40.0;
 
 /// The lane height above which a caption appears below a process's name, and the caption's width.
@@ -51,7 +51,7 @@ pub struct Lanes<'a, P: ObservableConsensus> {
     pub steps: bool,
     /// The number of the first round, if rounds are drawn as bands.
     pub first_round: Option<u32>,
-    /// The heading.
+    /// The name of the protocol.
     pub title: &'a str,
     /// The style of a message, given its content and its delay.
     pub message_style: &'a dyn Fn(&P::Msg, Time) -> MessageStyle,
@@ -90,8 +90,8 @@ impl<P: ObservableConsensus> Lanes<'_, P> {
         }
         let (sequence, plot) = (&view.sequence, &view.sequence.plot);
         let (margin, baseline) = (8.0, area.y + 16.0);
-        let title = metrics::ellipsize(self.title, TEXT.bold().font, area.w - 2.0 * margin);
-        scene.text(Point::new(area.x + margin, baseline), title, TEXT.bold());
+        let title = metrics::ellipsize(self.title, TEXT.font, area.w - 2.0 * margin);
+        scene.text(Point::new(area.x + margin, baseline), title, TEXT.muted());
         plot.draw_axis(scene, area);
         if self.steps {
             let axis_title_at = Point::new(rect.center().x, rect.bottom() + 35.0);

@@ -38,6 +38,10 @@ pub struct Record {
     pub arrivals: Vec<(Time, Time)>,
     /// The time of each random loss of a message, except heartbeats.
     losses: Vec<Time>,
+    /// The number of messages in flight at the end of the record.
+    in_flight: usize,
+    /// The time of the last arrival or loss.
+    last_message_end: Time,
     /// The send time of each message from an honest process, with the running total of signatures.
     /// See [`RecordWriter::with_message_counts`].
     sent: Vec<(Time, u64)>,
@@ -166,12 +170,10 @@ impl Record {
         })
     }
 
-    /// Returns the main result if every honest process is down at `now`.
-    pub fn headline_without_survivors(&self, now: Time) -> Option<Headline> {
-        self.running(now).is_empty().then(|| {
-            Headline::new(Tone::Measured, tr!("All have crashed"), no_survivor())
-                .explained_by(DECIDED.0)
-        })
+    /// Returns the main result of a run in which every honest process is down.
+    pub fn headline_without_survivors() -> Headline {
+        Headline::new(Tone::Measured, tr!("All have crashed"), no_survivor())
+            .explained_by(DECIDED.0)
     }
 
     /// Returns the time of the last decision by a process that is up at `now`, or `None` while an
@@ -192,6 +194,11 @@ impl Record {
         };
         let last = self.events.iter().filter(is_relevant).map(|event| event.at).max();
         last.filter(|_| self.undecided(Time::MAX).is_empty())
+    }
+
+    /// Returns the time of the last arrival or loss, unless the record ends with a message in flight.
+    pub fn silent_since(&self) -> Option<Time> {
+        (self.in_flight == 0).then_some(self.last_message_end)
     }
 
     /// Returns the number of crashes up to `now`.
@@ -318,6 +325,7 @@ impl<P: ObservableConsensus> RecordWriter<P> {
     }
 
     fn record_sent(&mut self, sent: Time, flight: &InFlightMessage<P::Msg>) {
+        self.record.in_flight += 1;
         let first_messages = &mut self.record.first_messages;
         let purpose = P::message_purpose(&flight.msg);
         if !P::is_heartbeat(&flight.msg)
@@ -345,6 +353,10 @@ impl<P: ObservableConsensus> RecordWriter<P> {
 
 impl<P: ObservableConsensus> Observer<P> for RecordWriter<P> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
+        if matches!(event, SimEvent::Arrived(_) | SimEvent::Lost(..)) {
+            self.record.in_flight = self.record.in_flight.saturating_sub(1);
+            self.record.last_message_end = at;
+        }
         match event {
             SimEvent::Noted(node, note) => self.record_event(at, *node, EventKind::Noted(**note)),
             SimEvent::Crashed(node) => self.record_event(at, *node, EventKind::Crashed),
@@ -397,6 +409,8 @@ pub struct RecordPosition {
     pauses_len: usize,
     arrivals_len: usize,
     losses_len: usize,
+    in_flight: usize,
+    last_message_end: Time,
     steps_len: usize,
     sent_len: usize,
     first_messages_len: usize,
@@ -415,6 +429,8 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
             pauses_len: record.pauses.len(),
             arrivals_len: record.arrivals.len(),
             losses_len: record.losses.len(),
+            in_flight: record.in_flight,
+            last_message_end: record.last_message_end,
             steps_len: self.steps.len(),
             sent_len: record.sent.len(),
             first_messages_len: record.first_messages.len(),
@@ -434,6 +450,8 @@ impl<P: ObservableConsensus> Recorder<P> for RecordWriter<P> {
         self.record.sent.truncate(position.sent_len);
         self.record.first_messages.truncate(position.first_messages_len);
         self.record.recurrence = position.recurrence;
+        self.record.in_flight = position.in_flight;
+        self.record.last_message_end = position.last_message_end;
         self.state = position.state.clone();
     }
 }

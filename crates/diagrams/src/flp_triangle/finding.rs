@@ -1,0 +1,431 @@
+//! Decides the result of a run, and puts it into words.
+
+use super::claim::Witness;
+use super::competition::{self, Chosen, MIDDLE};
+use super::crashes::has_own_crash;
+use super::measure::sampled_length;
+use super::narration::{HELD_VOTE, held_vote, rule};
+use super::report::ReportInput;
+use super::text;
+use crate::kit::agreement::{DECIDED, EventKind, Record};
+use crate::kit::parts::text::{paragraph, series};
+use figure::curves::Unit;
+use figure::names::node::marked;
+use figure::run::Run as _;
+use figure::{
+    Cure, Explanation, Fact, FactKind, Headline, Outcome, Reason, RunTarget, Tone, Verdict,
+    VerdictStatus, sentences,
+};
+use i18n::tr;
+use machine::{NodeSet, Time};
+use protocols::consensus::Bit;
+use scene::Target;
+use scene::number::duration;
+
+/// The result of a run so far: one part for each corner of the triangle that a run can violate.
+pub struct Finding {
+    /// The state of safety. A violation is the main result.
+    pub safety: Safety,
+    /// The state of liveness.
+    pub progress: Progress,
+    /// The running processes that have not decided.
+    pub waiting: NodeSet,
+    /// The first decided value.
+    pub value: Option<Bit>,
+}
+
+/// The state of agreement and validity.
+pub enum Safety {
+    /// Both properties hold.
+    Holds,
+    /// Two processes have decided differently.
+    Disagreement(Verdict),
+    /// The decided value was not proposed.
+    Invalid(Verdict),
+}
+
+/// The progress towards a decision of every running process.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Progress {
+    /// The last running process decided at this time.
+    Decided(Time),
+    /// The adversary has led the run back to an earlier state at this time.
+    Endless(Time),
+    /// No process is running.
+    AllCrashed,
+    /// No message or timer can lead to a further decision.
+    Stalled,
+    /// Paxos has no running majority.
+    NoMajority,
+    /// The run is over, although the protocol could continue.
+    OutOfTime,
+    /// The run continues.
+    Running,
+}
+
+/// Returns the time from which the run has been stalled, if it is stalled at `now`.
+fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
+    let (record, witness) = (report.record(), report.witness());
+    let has_timers = witness.is_paxos() || witness == Witness::Rounds;
+    let last_event = record.events_until(now).last().map_or(Time::ZERO, |event| event.at);
+    let since = record.silent_since()?.max(last_event).max(Time::us(1));
+    (!has_timers && since <= now && !record.undecided(now).is_empty()).then_some(since)
+}
+
+impl Finding {
+    /// Decides the result of the run up to `report.now`.
+    pub fn of(report: &ReportInput<'_>) -> Self {
+        let (record, now) = (report.record(), report.now);
+        let safety = match (record.agreement(now), record.validity(now, &record.proposals)) {
+            (it, _) if it.status == VerdictStatus::Violated => Safety::Disagreement(it),
+            (_, it) if it.status == VerdictStatus::Violated => Safety::Invalid(it),
+            _ => Safety::Holds,
+        };
+        let (running, waiting) = (record.running(now), record.undecided(now));
+        let lacks_majority = waiting == running && 2 * running.len() <= record.proposals.len();
+        let progress = match (record.last_decision_time(now), report.endless_recurrence()) {
+            (Some(at), _) => Progress::Decided(at),
+            (_, Some(recurrence)) => Progress::Endless(recurrence.at),
+            _ if running.is_empty() => Progress::AllCrashed,
+            _ if stalled_since(report, now).is_some() => Progress::Stalled,
+            _ if report.witness().is_paxos() && lacks_majority => Progress::NoMajority,
+            _ if now >= report.params.length => Progress::OutOfTime,
+            _ => Progress::Running,
+        };
+        let value = record.decisions(now).next().map(|(.., value)| value);
+        Self { safety, progress, waiting, value }
+    }
+}
+
+/// The words for a finding.
+pub struct TriangleOutcome<'a> {
+    finding: Finding,
+    report: ReportInput<'a>,
+}
+
+impl<'a> TriangleOutcome<'a> {
+    /// Decides the finding of a run.
+    pub fn new(report: ReportInput<'a>) -> Self {
+        Self { finding: Finding::of(&report), report }
+    }
+
+    fn chosen(&self) -> Option<Chosen> {
+        competition::chosen(self.report.run, self.report.now)
+    }
+
+    /// States the finding in one sentence.
+    fn event(&self) -> String {
+        let Finding { safety, progress, waiting, .. } = &self.finding;
+        let (names, count) = (series(waiting.iter().map(marked).collect()), waiting.len());
+        let total = self.report.params.processes;
+        match (safety, progress) {
+            (Safety::Disagreement(it) | Safety::Invalid(it), _) => it.explanation.clone(),
+            (_, Progress::Decided(at)) => {
+                tr!("Every running process decided within {time}.", time = text::ms(*at))
+            }
+            (_, Progress::AllCrashed) => Record::headline_without_survivors().sentence,
+            (_, Progress::Stalled) => {
+                tr!("{names} waits forever." | "{names} wait forever." % count)
+            }
+            (_, Progress::NoMajority) => tr!("Only one of the {total} processes is running."
+                | "Only {count} of the {total} processes are running." % count),
+            _ => tr!("{names} has not decided yet." | "{names} have not decided yet." % count),
+        }
+    }
+
+    /// Returns the rule of the protocol that accounts for the finding.
+    fn rule(&self) -> &'static str {
+        match (&self.finding.safety, self.finding.progress) {
+            (Safety::Holds, Progress::Stalled) => {
+                tr!("No message is in flight, and this protocol never resends one.")
+            }
+            (Safety::Holds, Progress::NoMajority) => {
+                tr!("Paxos needs a majority to choose a value.")
+            }
+            _ => rule(self.report.witness()),
+        }
+    }
+
+    /// Returns true if the protocol guarantees a better result in a run without extra faults.
+    fn is_failure(&self) -> bool {
+        match self.finding.safety {
+            Safety::Holds => self.finding.progress == Progress::Stalled,
+            _ => self.report.witness() == Witness::Rounds,
+        }
+    }
+
+    /// Explains the finding by the crashes, if they account for it.
+    fn crash_cause(&self) -> Option<String> {
+        let ReportInput { params, now, .. } = self.report;
+        let (record, total) = (self.report.record(), params.processes);
+        // A crash after the last message has changed nothing.
+        let crashes = record.down_at(record.silent_since().map_or(now, |at| at.min(now))).len();
+        let is_only_fault = crashes > 0 && record.losses_until(now).is_empty();
+        Some(match (self.report.witness(), self.finding.progress) {
+            (_, Progress::NoMajority) => sentences(&self.event(), self.rule()),
+            (Witness::WaitAll, Progress::Stalled) if params.silent_crashes && crashes > 0 => tr!(
+                "Each process waits for every input, so a process that crashes before sending its \
+                 input blocks all the others."
+            )
+            .to_owned(),
+            (witness, Progress::Decided(_)) if witness.is_tied() && is_only_fault => tr!(
+                "After a crash, the others wait for each other and see the same votes, so this run \
+                 ends. FLP needs only one run that never ends."
+            )
+            .to_owned(),
+            (Witness::Duel, Progress::Decided(_)) if is_only_fault => tr!(
+                "A proposer has crashed, so the other one finishes its ballot. FLP needs only one \
+                 run that never ends."
+            )
+            .to_owned(),
+            (witness, _) if witness != Witness::WaitAll && crashes > 1 && self.is_failure() => {
+                tr!("One of {total} processes crashes, but this protocol tolerates only one crash."
+                    | "{count} of {total} processes crash, but this protocol tolerates only one \
+                       crash."
+                        % crashes)
+            }
+            _ => return None,
+        })
+    }
+
+    /// Explains the finding by the lost messages, if they account for it.
+    fn loss_cause(&self) -> Option<String> {
+        let (record, witness) = (self.report.record(), self.report.witness());
+        record.losses_until(self.report.now).first()?;
+        let loss = Unit::Percent.format(self.report.params.loss.as_f64() * 100.0);
+        // A crash alone also ends the adversary's run.
+        let is_tie_broken = self.finding.value.is_some() && record.crashes(self.report.now) == 0;
+        Some(match self.finding.progress {
+            Progress::Decided(_) if is_tie_broken && witness == Witness::Duel => tr!(
+                "With {loss} message loss, one proposer's ballot succeeds and ends the duel. FLP \
+                 needs only one run that never ends."
+            ),
+            Progress::Decided(_) if is_tie_broken && witness.is_tied() => tr!(
+                "With {loss} message loss, the adversary lacks a vote that it needs to prevent the \
+                 decision. FLP needs only one run that never ends."
+            ),
+            Progress::Stalled if is_tie_broken && witness.is_tied() => tr!(
+                "Message loss broke the adversary's tie, so some processes decided. The others \
+                 still wait, because a lost message is never resent."
+            )
+            .to_owned(),
+            Progress::OutOfTime if matches!(witness, Witness::AfterGst | Witness::Adoption) => tr!(
+                "The network loses {loss} of the messages, and Paxos can only retry its ballots. \
+                 FLP assumes that every message arrives."
+            ),
+            _ if self.is_failure() => sentences(
+                &self.event(),
+                &tr!(
+                    "The network loses {loss} of the messages, and this protocol never resends one."
+                ),
+            ),
+            _ => return None,
+        })
+    }
+
+    /// Explains an undecided run by its length, if it is too short for its latency.
+    fn length_cause(&self) -> Option<String> {
+        let params = self.report.params;
+        // Paxos has time for three ballots in 20 latencies, so message loss explains a longer wait.
+        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let needed =
+            if has_losses { params.gst + params.latency * 20 } else { sampled_length(params) };
+        let is_short = self.finding.progress == Progress::OutOfTime
+            && params.length < needed
+            && self.report.run.inputs().is_empty();
+        let [delay, length, gst] =
+            [params.latency, params.length, params.gst].map(|it| duration(it.as_us()));
+        is_short.then(|| match self.report.witness() {
+            Witness::AfterGst => {
+                tr!("Delays are bounded by {delay} only from {gst} on. This run of {length} ends \
+                 before the outcome is known.")
+            }
+            _ => tr!(
+                "Each message takes about {delay}, so this run of {length} ends before the outcome \
+                 is known."
+            ),
+        })
+    }
+
+    fn endless_reason(&self, since: Time, mut targets: Vec<Target>) -> Reason {
+        if self.report.witness() == Witness::Duel {
+            let fact = Fact::new(FactKind::AcceptsRejected).with("node", MIDDLE);
+            return Reason::new("endless-run", self.caption(), targets)
+                .stating(fact)
+                .rests_on(since);
+        }
+        let latency = self.report.params.latency;
+        let flights = self.report.run.playhead().in_flight_messages();
+        let held = flights.filter(|flight| flight.due - flight.sent > latency);
+        targets.extend(held.map(|flight| Target::from(RunTarget::Message(flight.id.0))));
+        let text = tr!(
+            "In every round, the adversary holds back the vote that would give {name} a majority. \
+             {name} must go on without it, because a slow process looks exactly like a crashed one.",
+            name = marked(HELD_VOTE[1])
+        );
+        Reason::new("endless-run", text, targets).stating(held_vote()).rests_on(latency)
+    }
+}
+
+impl Outcome for TriangleOutcome<'_> {
+    fn headline(&self) -> Headline {
+        let (record, witness, now) = (self.report.record(), self.report.witness(), self.report.now);
+        let (note, count) = (self.report.outside_model(), record.arrivals_until(now).len());
+        let sentence = sentences(&self.event(), note.unwrap_or_default());
+        match &self.finding.safety {
+            Safety::Disagreement(it) => {
+                return Headline::of(it, tr!("Processes disagree"), sentence);
+            }
+            Safety::Invalid(it) => return Headline::of(it, tr!("Invalid decision"), sentence),
+            Safety::Holds => {}
+        }
+        let headline = match self.finding.progress {
+            Progress::Endless(_) => {
+                let sentence = match witness {
+                    Witness::Duel => tr!(
+                        "After one message and no crash, each proposer still overtakes the other."
+                            | "After {count} messages and no crash, each proposer still overtakes \
+                               the other."
+                                % count
+                    ),
+                    _ => tr!(
+                        "After one message and no crash, each round still repeats the one before."
+                            | "After {count} messages and no crash, each round still repeats the \
+                               one before."
+                                % count
+                    ),
+                };
+                Headline::new(Tone::Violated, tr!("No process ever decides"), sentence)
+            }
+            Progress::Decided(_) if witness == Witness::WaitAll && record.crashes(now) > 0 => {
+                let sentence = tr!(
+                    "Every input was sent before the crash. An earlier crash would block the other \
+                     processes forever."
+                );
+                Headline::new(Tone::Holds, tr!("Consensus only by luck"), sentence)
+            }
+            Progress::Decided(_) => {
+                let is_lucky = (witness.is_tied() || witness.is_competition()) && note.is_none();
+                let caveat = if is_lucky { tr!("Other runs never end.") } else { "" };
+                Headline::new(
+                    Tone::Holds,
+                    tr!("Consensus in this run"),
+                    sentences(&sentence, caveat),
+                )
+            }
+            Progress::AllCrashed => Record::headline_without_survivors(),
+            Progress::Stalled | Progress::NoMajority => {
+                Headline::new(Tone::Measured, tr!("Stalled"), sentence)
+            }
+            Progress::OutOfTime => {
+                Headline::new(Tone::Measured, tr!("Undecided at the run's end"), sentence)
+            }
+            Progress::Running => match self.chosen() {
+                Some(Chosen { value, .. }) => {
+                    Headline::new(Tone::Waiting, tr!("{value} is chosen"), sentence)
+                }
+                None => Headline::new(Tone::Waiting, tr!("No consensus yet"), sentence),
+            },
+        };
+        headline.explained_by(DECIDED.0)
+    }
+
+    fn moment(&self) -> Option<Time> {
+        let (end, latency) = (self.report.run.known_end()?, self.report.params.latency);
+        Some(match self.finding.progress {
+            Progress::Running if matches!(self.finding.safety, Safety::Holds) => return None,
+            // The next rejection of an accept request is on its way.
+            Progress::Endless(since) if self.report.witness() == Witness::Duel => {
+                (since + latency * 29 / 5).min(end)
+            }
+            // The last round's held vote waits at the barrier, and the other vote has almost arrived.
+            Progress::Endless(since) => {
+                let (round, offset) = (latency * 2, latency * 17 / 20);
+                (round * (end.saturating_sub(offset).as_us() / round.as_us()) + offset).max(since)
+            }
+            _ => stalled_since(&self.report, end).unwrap_or(end),
+        })
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let (record, now) = (self.report.record(), self.report.now);
+        let processes = NodeSet::first(record.proposals.len()).iter();
+        let targets = processes.map(|it| RunTarget::Process(&it.to_string()).into()).collect();
+        let text = sentences(&self.event(), self.rule());
+        let has_restarted =
+            record.events_until(now).iter().any(|it| it.kind == EventKind::Restarted);
+        let reason = match (self.finding.progress, self.chosen()) {
+            (Progress::Endless(since), _) => self.endless_reason(since, targets),
+            (Progress::NoMajority, _) => {
+                let fact =
+                    Fact::new(FactKind::MinorityRunning).with("count", self.finding.waiting.len());
+                Reason::new("no-majority", text, targets)
+                    .because(record.crash_cause(now))
+                    .stating(fact)
+            }
+            (_, Some(choice @ Chosen { value, at, .. })) => {
+                let (text, fact) = competition::choice_cause(choice);
+                let overlap = tr!(
+                    "Every later majority includes one of them, and its proposer must adopt {value}."
+                );
+                Reason::new("chosen", sentences(&text, &overlap), targets)
+                    .stating(fact)
+                    .rests_on(at)
+            }
+            (Progress::Stalled, _) if self.is_failure() => {
+                let restart = if has_restarted {
+                    tr!("A restarted process takes no further part.")
+                } else {
+                    ""
+                };
+                Reason::new("stalled", paragraph(&[self.rule(), restart]), targets)
+            }
+            _ => Reason::new("progress", text, targets),
+        };
+        let causes = match self.crash_cause() {
+            Some(_) => [None, record.crash_cause(now)],
+            None => [record.loss_cause(now), record.crash_cause(now).filter(|_| has_restarted)],
+        };
+        Some(causes.into_iter().filter(|_| self.is_failure()).fold(reason, Reason::because))
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let params = self.report.params;
+        let own = u64::from(has_own_crash(params));
+        let (cause, label, setting) =
+            if let Some(cause) = self.crash_cause().filter(|_| params.crashes > own) {
+                let label =
+                    if own == 0 { tr!("Crash no process") } else { tr!("Crash only one process") };
+                (cause, label, ("crashes", own.to_string()))
+            } else if let Some(cause) = self.length_cause() {
+                let length = format!("{}ms", sampled_length(params).as_us().div_ceil(1_000));
+                (cause, tr!("Lengthen the run"), ("len", length))
+            } else {
+                (self.loss_cause()?, tr!("Remove the message loss"), ("loss", "0%".to_owned()))
+            };
+        Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
+    }
+
+    fn caption(&self) -> String {
+        let [sender, name] = HELD_VOTE.map(marked);
+        match (self.finding.progress, self.report.witness()) {
+            (Progress::Endless(_), Witness::Duel) => tr!(
+                "{name} rejects every accept request, because it has just promised the other \
+                 proposer's higher ballot. No value is ever chosen.",
+                name = marked(MIDDLE)
+            ),
+            (Progress::Endless(_), Witness::Undecided) => tr!(
+                "Without liveness, an endless run is allowed. The adversary delays {sender}'s vote \
+                 in every round, but no process decides wrongly."
+            ),
+            (Progress::Endless(_), _) => tr!(
+                "The processes vote to agree on 0 or 1. Messages take {delay}, but in every round an \
+                 adversary delays the vote that would give {name} a majority.",
+                delay = duration(self.report.params.latency.as_us())
+            ),
+            _ => self
+                .explanation()
+                .map_or_else(|| sentences(&self.event(), self.rule()), |it| it.cause),
+        }
+    }
+}
