@@ -9,7 +9,7 @@
 //!
 //! - `map` lists the nodes, the edges, and the rows of the reference that mention each node.
 //! - `route` determines which nodes apply, and the route from a limit to its implementations.
-//! - `path` reports on the chosen limit. `overview` selects the nodes of the main picture, and
+//! - `path` finds the chosen limit. `overview` selects the nodes of the main picture, and
 //!   `summary` has their short texts.
 //! - `focus` holds the selected node and the search text. `navigation` handles clicks and tasks.
 //! - `draw` draws the map and lists the legend symbols. `target` names its clickable parts.
@@ -24,7 +24,7 @@
 //! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
 //!   several requests, and `attacks` measures many attacks on the longest chain.
 //!
-//! `narration` narrates the map and answers "Why?" for it. The workbench has its own narration.
+//! `narration` narrates the map, and `finding` decides its result. The workbench has its own of each.
 //! `params` declares the parameters, `run` holds either kind of run, and `diagram`
 //! implements the `Diagram` trait.
 
@@ -32,6 +32,7 @@ mod atomic_commit;
 mod attacks;
 mod diagram;
 mod draw;
+mod finding;
 mod focus;
 mod labels;
 pub mod map;
@@ -74,6 +75,7 @@ pub static ENTRY: Entry = Entry {
                patterns, which real protocols implement."
     )),
     hint: tr!(const "Change an assumption, or select a box, a process or a message."),
+    pictured: &["async", "loss", "crash", "lie", "det"],
     controls: &[
         "from", "views", "bound", "order", "attack", "rounds", "type", "join", "pay", "meet",
         "quorum", "async", "loss", "crash", "lie", "det", "requests", "deep", "bad", "early",

@@ -7,18 +7,18 @@
 
 use super::attacks::AttackTrials;
 use super::draw::MapView;
+use super::finding::{Finding, MapOutcome};
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode, NODES, map_node};
-use super::narration::{change_explanation, map_explanation, map_reason, route_cues};
+use super::narration::route_cues;
 use super::navigation::{Navigation, search_results};
 use super::normalize::normalize;
 use super::params::Subject;
-use super::path::Path;
 use super::route::{Route, applies, assumptions, listed, missing, stall_sentence};
 use super::run::Run;
 use super::setup::STEP;
 use super::target::LayersTarget;
-use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench};
+use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome};
 use super::{ENTRY, ViewId};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
@@ -27,8 +27,8 @@ use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::work_items::WorkItems;
 use figure::{
-    Account, Claim, Cue, Entry, Explanation, Frame, Headline, LogLine, MenuItem, Metric, Objects,
-    Reason, TextAlternative, Verdict, VerdictStatus, sentences,
+    Account, Claim, Cue, Entry, Frame, LogLine, MenuItem, Metric, Objects, TextAlternative,
+    Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
 use machine::Time;
@@ -191,7 +191,10 @@ impl Diagram for Layers {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Query { diagram: self, at })
+        match current_view(at) {
+            CurrentView::Map(map) => Box::new(MapOutcome::new(map.params, map.route)),
+            CurrentView::Workbench(workbench) => Box::new(WorkbenchOutcome::new(workbench)),
+        }
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -200,40 +203,6 @@ impl Diagram for Layers {
 
     fn objects<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Objects + 'a> {
         Box::new(Query { diagram: self, at })
-    }
-}
-
-impl figure::Outcome for Query<'_, Layers> {
-    fn headline(&self) -> Headline {
-        let metrics = &self.metrics();
-        let verdicts = &self.verdicts();
-        let at = self.at;
-        match current_view(at) {
-            CurrentView::Map(_) => Path::new(at.params).headline(at.params),
-            CurrentView::Workbench(workbench) => workbench.headline(verdicts, metrics),
-        }
-    }
-
-    fn reason(&self) -> Option<Reason> {
-        let at = self.at;
-        match current_view(at) {
-            CurrentView::Map(_) => Some(map_reason(at.params)),
-            CurrentView::Workbench(workbench) => workbench.reason(),
-        }
-    }
-
-    /// A selected node has a caption of its own, until an assumption changes.
-    fn explanation(&self) -> Option<Explanation> {
-        let at = self.at;
-        if at.params.values.show != Subject::Map {
-            return None;
-        }
-        let of_limit = || at.params.texts.node().is_none().then(|| map_explanation(at.params));
-        change_explanation(&self.diagram.settings[0], at.params).or_else(of_limit)
-    }
-
-    fn moment(&self) -> Option<Time> {
-        None
     }
 }
 
@@ -437,13 +406,12 @@ fn agreement_possible(params: &Settings) -> Verdict {
 fn map_verdicts(params: &Settings) -> Vec<Verdict> {
     let theorem = |(id, holds_label): Claim, violated_label: &str| {
         let node = map_node(id).expect("a node of the map");
-        let unmet = missing(params, node);
-        if unmet.is_empty() {
+        let Finding::Lifted(unmet) = Finding::of(params, node) else {
             let explanation = node.cited_statement();
             let verdict = Verdict::new(id, violated_label, VerdictStatus::Violated, explanation);
             // A theorem that applies is not a failure of the run.
             return Verdict { is_promised: false, ..verdict };
-        }
+        };
         Verdict::new(
             id,
             translate(holds_label),

@@ -113,12 +113,8 @@ const CHIP: Style = Style::fill(Token::Gray).alpha(70);
 /// The outline of a result of the search.
 const FOUND: Style = Style::stroke(Token::Orange, 3.0);
 const SMALL: TextStyle = TextStyle::new(11.0);
-/// The wordings of each layer's title, its colour and its legend symbol.
-const TITLES: [[&str; 2]; 3] = [
-    [tr!(const "Limits that follow"), tr!(const "Limits")],
-    [tr!(const "Patterns that cope"), tr!(const "Patterns")],
-    [tr!(const "Protocols that use them"), tr!(const "Protocols")],
-];
+/// The title of each layer, its colour and its legend symbol.
+const TITLES: [&str; 3] = [tr!(const "Limits"), tr!(const "Patterns"), tr!(const "Protocols")];
 const COLOURS: [Token; 3] = [Token::Blue, Token::Green, Token::Yellow];
 const LAYER_SYMBOL_IDS: [&str; 3] = ["truth", "design", "running"];
 /// The height of a row, which is the minimum for a tap target.

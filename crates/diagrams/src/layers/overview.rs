@@ -6,6 +6,7 @@
 
 use super::focus::Settings;
 use super::map::{Assumption, EDGES, Edge, MapNode, map_node};
+use super::params::assumption_key;
 use super::path::Path;
 use i18n::tr;
 
@@ -58,6 +59,36 @@ pub const SWITCHES: [Switch; 5] = [
 /// The usual limits. Any other chosen limit replaces the second.
 const LIMITS: [&str; 4] = ["flp", "silence", "cap", "liars"];
 
+/// The positions of the switches that differ from a typical system's, each with the limit that it
+/// affects most. The most drastic comes first.
+const UNUSUAL: [(Assumption, bool, &str); 4] = [
+    (Assumption::Byzantine, true, "liars"),
+    (Assumption::Determinism, false, "flp"),
+    (Assumption::Asynchrony, true, "flp"),
+    (Assumption::Crashes, false, "silence"),
+];
+
+/// Returns another shown limit that an unusual assumption affects, with that assumption's key.
+pub fn switched_limit(
+    params: &Settings,
+    chosen: &MapNode,
+) -> Option<(&'static MapNode, &'static str)> {
+    let (assumption, is_on, id) = UNUSUAL.into_iter().find(|(assumption, is_on, id)| {
+        params.values.assumes(*assumption) == *is_on
+            && *id != chosen.id
+            && limit_ids(chosen).contains(id)
+    })?;
+    Some((map_node(id)?, assumption_key(assumption, is_on)))
+}
+
+fn limit_ids(chosen: &MapNode) -> [&'static str; 4] {
+    let mut shown = LIMITS;
+    if !shown.contains(&chosen.id) {
+        shown[1] = chosen.id;
+    }
+    shown
+}
+
 /// The usual successors of a node. Any other pattern is shown with its first protocol.
 const SUCCESSORS: [(&str, &[&str]); 8] = [
     ("flp", &["coins"]),
@@ -97,11 +128,7 @@ impl Overview {
 
     fn select(params: &Settings, current: &MapNode, is_alone: bool) -> Self {
         let chosen = Path::new(params).limit;
-        let mut ids = LIMITS;
-        if !ids.contains(&chosen.id) {
-            ids[1] = chosen.id;
-        }
-        let limits: Vec<_> = ids.into_iter().filter_map(map_node).collect();
+        let limits: Vec<_> = limit_ids(chosen).into_iter().filter_map(map_node).collect();
         let mut edges: Vec<_> = chosen.edges().collect();
         let own_count = edges.len();
         let others = limits.iter().filter(|limit| limit.id != chosen.id && !is_alone);

@@ -2,13 +2,6 @@
 
 use super::focus::Settings;
 use super::map::{Edge, MapNode, NODES};
-use super::route::applies;
-use super::summary::title;
-use figure::{Headline, Tone};
-use i18n::tr;
-
-/// The longest title that fits the result's box, in characters.
-const TITLE_MAX: usize = 28;
 
 /// One limit and the nodes below it.
 pub struct Path {
@@ -42,39 +35,5 @@ impl Path {
             }
         }
         Self { limit, implementations }
-    }
-
-    /// Reports whether the limit applies, and how many of its implementations work.
-    pub fn headline(&self, params: &Settings) -> Headline {
-        let (limit, is_on) = (title(self.limit), applies(params, self.limit));
-        let mut heading =
-            if is_on { tr!("{limit} applies") } else { tr!("{limit} does not apply") };
-        if heading.chars().count() > TITLE_MAX {
-            let brief =
-                if is_on { tr!("This limit applies") } else { tr!("This limit does not apply") };
-            brief.clone_into(&mut heading);
-        }
-        let working = self.implementations.iter().filter(|node| applies(params, node)).count();
-        let total = self.implementations.len();
-        let sentence = match working {
-            0 if !is_on => {
-                tr!("Your assumptions lack one of its conditions, so you need none of its design \
-                 patterns.")
-                .to_owned()
-            }
-            0 => tr!(
-                "None of the {total} example protocols works for this limit under your assumptions."
-            ),
-            3.. if working == total => {
-                tr!("All {total} example protocols work for this limit under your assumptions.")
-            }
-            _ => tr!("{count} of the {total} example protocols works for this limit under your \
-                 assumptions."
-                | "{count} of the {total} example protocols work for this limit under your \
-                       assumptions."
-                    % working),
-        };
-        let verdict = ["flp", "cap"].into_iter().find(|id| *id == self.limit.id);
-        Headline { verdict, ..Headline::new(Tone::Measured, heading, sentence) }
     }
 }

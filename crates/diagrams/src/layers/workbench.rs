@@ -3,6 +3,7 @@
 //! Time is counted in steps. A step is the longest time that a timely message takes.
 
 mod commit;
+mod finding;
 mod headline;
 mod metrics;
 mod monitors;
@@ -28,6 +29,7 @@ use scene::{Rect, Scene, Shape, Style, Target, Token, number};
 use sim::{Intervention, MsgId, NodeNames, ProcessState};
 
 pub use commit::Phase;
+pub use finding::WorkbenchOutcome;
 pub use monitors::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
 
 /// The number of steps by which the user can delay a message.

@@ -282,9 +282,11 @@ fn the_main_picture_shows_the_selected_node_and_keeps_its_boxes_under_other_assu
     };
     let wide = "flp silence cap liars coins timeouts refuse answer outvote \
                 ben-or raft paxos dynamo pbft";
-    let narrow = "flp cap refuse answer raft paxos dynamo";
-    for (size, expected) in [(DESKTOP, wide), ((698.0, 340.0), wide), ((368.0, 330.0), narrow)] {
+    for size in [DESKTOP, (698.0, 340.0), (368.0, 330.0)] {
         for assumptions in ["", "async=off", "async=off&lie=on", "det=off&loss=off"] {
+            let other = if assumptions.contains("lie") { "liars" } else { "flp" };
+            let narrow = format!("{other} cap refuse answer raft paxos dynamo");
+            let expected = if size.0 < 400.0 { &narrow } else { wide };
             assert_eq!(shown(&format!("from=cap&{assumptions}"), size).join(" "), expected);
         }
         for node in NODES {
@@ -301,23 +303,18 @@ fn a_switch_in_the_picture_changes_its_assumption_and_the_caption_explains_the_c
     for (target, expected) in [
         (
             "needs:Byzantine nodes",
-            "You now assume Byzantine nodes. The limit “Byzantine bound” now applies. \
-             You can no longer rely on Raft, Paxos and Dynamo. You can now use PBFT.",
+            "“Byzantine bound” applies. You cannot rely on Raft, Paxos and Dynamo.",
         ),
-        (
-            "needs:asynchrony",
-            "You now assume asynchrony. The limit “FLP” now applies. \
-             You can no longer rely on Raft and Paxos.",
-        ),
-        (
-            "needs:crashes",
-            "You now assume no crashes. The limit “slow or crashed” no longer applies. You can now use PBFT.",
-        ),
-        ("needs:determinism", "You now assume randomness. You can now use “random choices”."),
+        ("needs:asynchrony", "With asynchrony, “FLP theorem” applies. Raft and Paxos may stall."),
+        ("needs:crashes", "Without crashes, “Slow or crashed” does not apply."),
+        ("needs:determinism", "determinism, “FLP theorem” does not apply."),
     ] {
         let mut page = page("async=off&from=cap");
         page.tap(target);
-        assert_eq!(page.0.report().explanation.expect(target).cause, expected);
+        while page.0.work(10_000) {}
+        page.0.seek(page.0.end());
+        let caption = page.0.report().caption.expect(target);
+        assert!(caption.ends_with(expected), "{caption}");
     }
 }
 

@@ -245,3 +245,21 @@ fn asynchrony_costs_a_partially_synchronous_protocol_only_its_progress() {
     assert!(["raft", "paxos", "pbft", "hotstuff"].into_iter().all(is_partial));
     assert!(!is_partial("flood-min"));
 }
+
+#[test]
+fn the_caption_explains_the_chosen_limit() {
+    let caption = run("layers?from=generals&async=off").report().caption.expect("a caption");
+    assert!(caption.contains("“Two generals” applies") && !caption.contains("PBFT"), "{caption}");
+}
+
+#[test]
+fn a_silent_leader_is_blamed_only_where_longer_turns_let_hotstuff_decide() {
+    for (faults, is_broken) in
+        [("f=1", true), ("f=0&ev=xB@0", true), ("n=5", false), ("f=2", false)]
+    {
+        let link = |views| format!("layers?show=hotstuff&how=silent&wait=2&{faults}&views={views}");
+        let why = run(&link("chained")).reason().expect("a reason").text;
+        assert_eq!(why.contains("four working leaders in a row"), is_broken, "{faults}: {why}");
+        assert!(!is_broken || run(&link("lasting")).report().headline.title == "Agreement reached");
+    }
+}

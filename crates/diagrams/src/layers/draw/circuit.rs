@@ -66,11 +66,6 @@ impl<'a> Circuit<'a> {
         Self { map, change: (map.params, 0.0), limit, boxes: Vec::new(), name }
     }
 
-    /// Returns the style of the picture's finding.
-    pub fn headline(&self, scene: &Scene) -> TextStyle {
-        TextStyle::new(self.name.font.size + if scene.is_narrow() { 1.0 } else { 2.5 }).bold()
-    }
-
     /// Places nodes below each other.
     pub fn add_column(&mut self, nodes: &[&'static MapNode], area: Rect) {
         for (row, node) in nodes.iter().enumerate() {
@@ -84,7 +79,7 @@ impl<'a> Circuit<'a> {
         let [_, patterns, _, protocols] = area.rows([0.85, 1.1, 0.8, 1.1].map(Share), 0.0);
         for (layer, row) in [(1, patterns), (2, protocols)] {
             let room = Rect::new(row.x, row.y - 18.0, TITLE_WIDTH, 16.0);
-            scene.fit_text(room, &[translate(TITLES[layer][1])], PLAIN.muted());
+            scene.fit_text(room, &[translate(TITLES[layer])], PLAIN.muted());
             let nodes = &overview.columns[layer];
             let gap = if layer == 1 && self.is_either_or() { 28.0 } else { 7.0 };
             for (column, node) in nodes.iter().enumerate() {
@@ -150,14 +145,17 @@ impl<'a> Circuit<'a> {
         }
     }
 
-    /// Draws a node with its name, and its meaning or the assumption that it lacks.
+    /// Draws a node with its name. On the chosen limit's path, it also has its meaning or the
+    /// assumption that it lacks.
     pub fn draw_node(&self, scene: &mut Scene, node: &MapNode, rect: Rect) {
         let level = self.level(node.layer as usize + 1, &|params| applies(params, node));
-        let ink = node_box(scene, rect, node.layer, level, reaches(self.limit, node));
+        let is_chosen = reaches(self.limit, node);
+        let ink = node_box(scene, rect, node.layer, level, is_chosen);
         let (long, short) = (title(node), short_title(node));
         let is_long = rect.w < 150.0 && !short.is_empty();
         let names = &[long, short][usize::from(is_long)..];
-        let (room, detail) = (rect.inset(4.0, 1.0), status(self.map.params, node));
+        let room = rect.inset(4.0, 1.0);
+        let detail = if is_chosen { status(self.map.params, node) } else { String::new() };
         self.draw_words(scene, room, (names, &detail), PLAIN.middle().token(ink));
         self.map.finish_node(scene, node, rect, rect);
     }

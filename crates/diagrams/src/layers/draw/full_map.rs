@@ -12,7 +12,7 @@ use crate::layers::map::{EDGES, Layer, MapNode, NODES};
 use crate::layers::overview::{Overview, SWITCHES};
 use crate::layers::params::assumption_key;
 use crate::layers::route::{applies, missing};
-use crate::layers::summary::{short_title, summary, title};
+use crate::layers::summary::{short_title, title};
 use crate::layers::target::LayersTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
@@ -88,7 +88,7 @@ impl MapView<'_> {
     }
 
     fn tab_label(&self, layer: usize) -> String {
-        let (title, total) = (translate(TITLES[layer][1]), nodes_of(layer).count());
+        let (title, total) = (translate(TITLES[layer]), nodes_of(layer).count());
         tr!("{title}: {count} of {total}", count = self.count(layer))
     }
 
@@ -115,18 +115,6 @@ impl MapView<'_> {
     fn draw_unfolded(&self, scene: &mut Scene, area: Rect) {
         let (mut circuit, current) = (Circuit::new(self, scene), self.route.nodes[0]);
         let (overview, chosen) = (Overview::alone(self.params, current), circuit.limit);
-        let (heading, area) = area.split_top(if scene.is_narrow() { 22.0 } else { 28.0 });
-        let count = self.count(0);
-        let short = tr!(
-            "{count} of {total} limits applies" | "{count} of {total} limits apply" % count,
-            total = ROWS
-        );
-        let long = tr!(
-            "{count} of {total} limits applies, with ways to cope"
-                | "{count} of {total} limits apply, each with ways to cope" % count,
-            total = ROWS
-        );
-        scene.fit_text(heading, &[&long, &short], circuit.headline(scene));
         let footer_height = if scene.print { 0.0 } else { ROW_HEIGHT };
         let [body, footer] =
             self.draw_assumptions(scene, area).rows([Share(1.0), Fixed(footer_height)], 6.0);
@@ -140,14 +128,9 @@ impl MapView<'_> {
         } else {
             machine::sort_by_key(&mut limits, |limit| !applies(self.params, limit));
             let columns = body.columns([2.45, 1.1, 1.0].map(Share), body.w * 0.048);
-            let (statement, rest) = columns[1].union(columns[2]).split_top(54.0);
-            let style = TextStyle::new(circuit.name.font.size).middle();
-            let text =
-                tr!("{name}: {statement}", name = title(chosen), statement = summary(chosen));
-            scene.fit_text_top(statement.inset(0.0, 1.0), &[&text, summary(chosen)], style);
             for layer in [1, 2] {
-                let (top, cards) = Rect { y: rest.y, h: rest.h, ..columns[layer] }.split_top(22.0);
-                scene.fit_text_top(top, &TITLES[layer].map(translate), PLAIN.muted().middle());
+                let (top, cards) = columns[layer].split_top(22.0);
+                scene.fit_text_top(top, &[translate(TITLES[layer])], PLAIN.muted().middle());
                 circuit.add_column(&overview.columns[layer], cards);
             }
             (columns[0], columns.map(|column| Rect { y: footer.y, h: footer.h, ..column }))

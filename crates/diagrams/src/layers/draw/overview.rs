@@ -6,7 +6,7 @@ use super::circuit::{Circuit, PLAIN, wire};
 use super::{MapView, OFF, TITLES, assumption_hit, faded, frame};
 use crate::layers::focus::Settings;
 use crate::layers::map::{Layer, MapNode};
-use crate::layers::overview::{Overview, SWITCHES, Switch};
+use crate::layers::overview::{Overview, SWITCHES, Switch, switched_limit};
 use crate::layers::params::assumption_key;
 use crate::layers::path::reaches;
 use crate::layers::route::{applies, assumptions};
@@ -30,14 +30,7 @@ impl MapView<'_> {
         let mut circuit =
             Circuit { change: (earlier, scene.glide.change), ..Circuit::new(self, scene) };
         let area = scene.bounds().inset((scene.width * 0.016).max(6.0), 6.0);
-        let [heading, titles, body] =
-            area.rows([Fixed(area.h * 0.065), Fixed(20.0), Share(1.0)], 3.0);
-        let claim = [
-            tr!("Assumptions decide which limits apply, and which protocols work"),
-            tr!("Assumptions decide which limits apply"),
-            tr!("Assumptions decide the limits"),
-        ];
-        scene.fit_text(heading, &claim, circuit.headline(scene).middle());
+        let [titles, body] = area.rows([Fixed(20.0), Share(1.0)], 3.0);
         let current = self.route.nodes[self.route.step_at(self.now)];
         let rows_max = if scene.is_narrow() { 0 } else { (body.h / ROW_MIN) as usize };
         let overview = Overview::new(self.params, current, rows_max);
@@ -46,7 +39,7 @@ impl MapView<'_> {
         let (switches, more) = if scene.is_narrow() {
             let (top, rest) = body.split_top((body.h * 0.43).max(120.0));
             let [switches, limits] = top.columns([Share(1.13), Share(1.0)], 26.0);
-            scene.fit_text(title_room(limits), &TITLES[0].map(translate), style);
+            scene.fit_text(title_room(limits), &[translate(TITLES[0])], style);
             circuit.add_column(&[circuit.other_limit(&overview), circuit.limit], limits);
             circuit.add_rows(scene, &overview, rest);
             let y = circuit.boxes.last().map_or(rest.y, |(_, rect)| rect.y);
@@ -54,13 +47,13 @@ impl MapView<'_> {
         } else {
             let spans = [1.12, 1.12, 1.0, 1.0].map(Share);
             let [switches, columns @ ..] = body.columns(spans, scene.width * 0.045);
-            for ((nodes, column), wordings) in overview.columns.iter().zip(columns).zip(TITLES) {
-                scene.fit_text(title_room(column), &wordings.map(translate), style);
+            for ((nodes, column), title) in overview.columns.iter().zip(columns).zip(TITLES) {
+                scene.fit_text(title_room(column), &[translate(title)], style);
                 circuit.add_column(nodes, column);
             }
             (switches.split_top(switches.h - NOTE_HEIGHT).0, title_room(columns[2]))
         };
-        scene.fit_text(title_room(switches), &[tr!("What you assume"), tr!("Assumptions")], style);
+        scene.fit_text(title_room(switches), &[tr!("Assumptions")], style);
         let target = LayersTarget::More(circuit.limit.id);
         scene.add_hit(Hit::new(target, tr!("All protocols for this limit"), more));
         for (row, switch) in SWITCHES.iter().enumerate() {
@@ -75,12 +68,13 @@ impl MapView<'_> {
 }
 
 impl Circuit<'_> {
-    /// Returns the limit to show beside the chosen one: one that has just been switched, or else
-    /// the first.
+    /// Returns the limit to show beside the chosen one: the one in the caption, or else the first.
     fn other_limit(&self, overview: &Overview) -> &'static MapNode {
-        let others = overview.columns[0].iter().filter(|limit| limit.id != self.limit.id);
-        let is_same = |limit| applies(self.change.0, limit) == applies(self.map.params, limit);
-        others.copied().min_by_key(|limit| is_same(*limit)).unwrap_or(self.limit)
+        let first = overview.columns[0].iter().copied().find(|limit| limit.id != self.limit.id);
+        switched_limit(self.map.params, self.limit)
+            .map(|(limit, _)| limit)
+            .or(first)
+            .unwrap_or(self.limit)
     }
 
     /// Returns the style of a node's wires, which are heavy on the path of the chosen limit.
@@ -136,7 +130,8 @@ impl Circuit<'_> {
         if !scene.print {
             scene.circle(track.center().offset(travel, 0.0), 6.5, Style::fill(ink));
         }
-        scene.add_hit(assumption_hit(key, assumes(self.map.params), cell).symbol("assumed"));
+        let hit = assumption_hit(key, assumes(self.map.params), cell).symbol("assumed");
+        scene.add_hit(Hit { focusable: true, ..hit });
     }
 
     /// Frames the node that is selected or narrated. The frame glides from node to node, and fades

@@ -16,11 +16,12 @@ use figure::names::node::marked;
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Time};
-use phases::{Obstacle, Period};
+use phases::Obstacle;
 use protocols::consensus::{Bit, Note};
 use scene::{Hit, Rect};
 
-pub use phases::Phase;
+pub use causes::obstacle_cause;
+pub use phases::{Period, Phase};
 
 /// Returns the explanation of a verdict that waits for the first decision.
 fn no_decision() -> &'static str {
@@ -45,7 +46,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the periods of the participants that are blocked now.
-    fn blocked(self) -> Vec<Period> {
+    pub(super) fn blocked(self) -> Vec<Period> {
         let mut periods = phases::periods(self.run);
         periods.retain(|period| period.phase == Phase::Blocked && period.contains(self.now));
         periods
@@ -153,37 +154,9 @@ impl Workbench<'_> {
         }
     }
 
-    /// Returns the outcome of the transaction, or the reason why it has none yet.
-    pub(super) fn commit_headline(self, verdicts: &[Verdict]) -> Headline {
-        let [agreement, validity, termination] = verdicts else { return Headline::default() };
-        let is_violated = |verdict: &&Verdict| verdict.status == VerdictStatus::Violated;
-        if let Some(verdict) = [agreement, validity].into_iter().find(is_violated) {
-            return Headline::of(verdict, tr!("Not atomic"), verdict.explanation.clone());
-        }
-        let record = self.narrator().record();
-        let unfinished = record.headline_without_survivors(self.now);
-        if let Some(headline) = unfinished.or_else(|| self.blocked_headline(termination)) {
-            return headline;
-        }
-        let (Some(end), Some((first, _, value))) =
-            (record.last_decision_time(self.now), record.decisions(self.now).next())
-        else {
-            let (waiting, all) = (record.undecided(self.now).len(), record.running(self.now).len());
-            let elapsed = steps(self.now);
-            let sentence = if record.down_at(self.now).is_empty() {
-                tr!("After {elapsed}, {count} of {all} processes has yet to commit or abort."
-                    | "After {elapsed}, {count} of {all} processes have yet to commit or abort."
-                        % waiting)
-            } else {
-                tr!("After {elapsed}, {count} of {all} running processes has yet to commit or \
-                     abort."
-                    | "After {elapsed}, {count} of {all} running processes have yet to commit \
-                           or abort."
-                        % waiting)
-            };
-            return Headline::new(Tone::Waiting, tr!("Not finished"), sentence)
-                .explained_by(DECIDED.0);
-        };
+    /// Returns the outcome of a transaction that every running process had finished at `end`.
+    pub(super) fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
+        let (first, _, value) = self.narrator().record().decisions(end).next()?;
         let time = steps(end);
         let title = if value == COMMIT { tr!("Committed") } else { tr!("Aborted") };
         let sentence = match value {
@@ -200,12 +173,15 @@ impl Workbench<'_> {
                 names = list(self.voters(NO, end))
             ),
         };
-        Headline::of(agreement, title, sentence)
+        Some(Headline::of(agreement, title, sentence))
     }
 
     /// Returns the result if participants are blocked, given the verdict on termination.
-    fn blocked_headline(self, termination: &Verdict) -> Option<Headline> {
-        let blocked = self.blocked();
+    pub(super) fn blocked_headline(
+        self,
+        blocked: &[Period],
+        termination: &Verdict,
+    ) -> Option<Headline> {
         let count = blocked.len();
 
         let sentence = match blocked.iter().filter_map(|period| period.obstacle).min()? {

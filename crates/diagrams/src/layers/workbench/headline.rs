@@ -1,44 +1,17 @@
-//! The main result of a workbench run.
+//! The titles and sentences for the result of a workbench run.
 
 use super::{Workbench, steps};
-use crate::kit::agreement::DECIDED;
 use crate::layers::params::Subject;
 use i18n::tr;
 
-use figure::{Headline, Metric, Tone, Verdict, VerdictStatus};
+use figure::{Headline, Verdict};
 use machine::Time;
 use scene::number;
 
 impl Workbench<'_> {
-    /// Returns the first violated property, or else the progress of the run and its cost.
-    pub fn headline(self, verdicts: &[Verdict], metrics: &[Metric]) -> Headline {
-        if self.params.show == Subject::Commit {
-            return self.commit_headline(verdicts);
-        }
-        let record = self.narrator().record();
-        let share = metrics.iter().find(|metric| metric.id == "theirs" && metric.amount.is_some());
-        if let Some(share) = share.map(Metric::text) {
-            let sentence = tr!(
-                "{count} of {miners} miners is selfish, and it mined {share} % of the chain."
-                    | "{count} of {miners} miners are selfish, and they mined {share} % of the \
-                       chain."
-                        % self.params.byzantine,
-                miners = self.params.processes
-            );
-            return Headline::new(Tone::Measured, tr!("Share of the blocks"), sentence);
-        }
-        if let Some(verdict) = verdicts.iter().find(|it| it.status == VerdictStatus::Violated) {
-            return self.violation_headline(verdict);
-        }
-        if let Some(headline) = record.headline_without_survivors(self.now) {
-            return headline;
-        }
-        let Some(end) = record.last_decision_time(self.now) else {
-            let sentence = self.progress();
-            return Headline::new(Tone::Waiting, tr!("Not finished"), sentence)
-                .explained_by(DECIDED.0);
-        };
-        let title = match self.params.show {
+    /// Returns the title of a run in which every running honest process has finished.
+    pub(super) fn completion_title(self) -> &'static str {
+        match self.params.show {
             Subject::Gossip => tr!("All informed"),
             Subject::Data => tr!("Replicas converged"),
             Subject::Bank => tr!("Not overdrawn"),
@@ -46,14 +19,16 @@ impl Workbench<'_> {
             Subject::Close => tr!("Values within 1"),
             Subject::Chain => tr!("Decided, but not final"),
             _ => tr!("Agreement reached"),
-        };
-        let sentence = self.completion(end);
-        verdicts.first().map(|verdict| Headline::of(verdict, title, sentence)).unwrap_or_default()
+        }
     }
 
-    fn violation_headline(self, verdict: &Verdict) -> Headline {
+    /// Returns the result for a violated property.
+    pub(super) fn violation_headline(self, verdict: &Verdict) -> Headline {
         let elapsed = steps(self.now);
         let (title, sentence) = match verdict.id {
+            _ if self.params.show == Subject::Commit => {
+                (tr!("Not atomic"), verdict.explanation.clone())
+            }
             "agreement" if self.params.has_log() => {
                 (tr!("No agreement"), verdict.explanation.clone())
             }
@@ -97,7 +72,7 @@ impl Workbench<'_> {
     }
 
     /// Counts the processes that are not done.
-    fn progress(self) -> String {
+    pub(super) fn progress(self) -> String {
         let (record, elapsed) = (self.narrator().record(), steps(self.now));
         let (count, all) = (record.undecided(self.now).len(), record.running(self.now).len());
         match (record.byzantine.is_empty(), record.down_at(self.now).is_empty()) {
@@ -122,7 +97,7 @@ impl Workbench<'_> {
     }
 
     /// States the time and the messages that all processes needed to finish.
-    fn completion(self, end: Time) -> String {
+    pub(super) fn completion(self, end: Time) -> String {
         let (record, time) = (self.narrator().record(), steps(end));
         let (count, _) = record.cost(end);
         let number = number::integer(count as i64);

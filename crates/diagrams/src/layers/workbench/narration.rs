@@ -1,17 +1,14 @@
-//! Narrates a workbench run, and answers "Why?".
+//! Narrates a workbench run, and finds the causes for the answer to "Why?".
 //!
 //! An answer names a setting only if the protocol guarantees the violated property without that
 //! setting. For an unfinished run, it names the unfinished processes and their present state.
 
 use super::{Workbench, ids, list};
-use crate::kit::agreement::{DECIDED, EventKind};
+use crate::kit::agreement::EventKind;
 use crate::layers::labels::{message_label, message_purpose};
 use crate::layers::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
 use figure::names::node::marked;
-use figure::run::Run as _;
-use figure::{
-    Cause, Cue, CueKind, Fact, FactKind, Reason, RunTarget, Verdict, VerdictStatus, sentences,
-};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Time};
 
@@ -46,49 +43,8 @@ impl Workbench<'_> {
         cues
     }
 
-    /// Explains the result by the verdict that decides it.
-    pub fn reason(self) -> Option<Reason> {
-        let (verdicts, record) = (self.verdicts(), self.narrator().record());
-        let violated = verdicts.iter().find(|verdict| verdict.status == VerdictStatus::Violated);
-        let open = verdicts
-            .iter()
-            .find(|it| it.id == DECIDED.0 && (it.waiting || it.status != VerdictStatus::Holds));
-        let (kind, verdict) = match (violated, open) {
-            (Some(verdict), _) => ("violated", verdict),
-            (None, Some(verdict)) => ("not-finished", verdict),
-            (None, None) => ("finished", verdicts.first()?),
-        };
-        let all = NodeSet::first(record.proposals.len());
-        let highlighted = if record.byzantine.is_empty() { all } else { record.byzantine };
-        let targets = highlighted.iter().map(|node| RunTarget::Process(&node.to_string()).into());
-        let reason = Reason::new(kind, &*verdict.explanation, targets.collect());
-        if violated.is_none() && record.running(self.now).is_empty() {
-            return Some(
-                Reason { kind: "all-crashed", ..reason }.because(record.crash_cause(self.now)),
-            );
-        }
-        if self.params.show == Subject::Commit {
-            return Some(self.commit_reason(reason));
-        }
-        let settings = violated.map_or_else(Vec::new, |verdict| self.unsafe_settings(verdict));
-        if !settings.is_empty() {
-            return Some(settings.into_iter().map(Some).fold(reason, Reason::because));
-        }
-        // A run that is still under way needs no fault to be unfinished.
-        let has_ended = self.run.known_end().is_some_and(|end| end <= self.now);
-        let unfinished = record.undecided(self.now);
-        if violated.is_some() || open.is_none() || !has_ended || unfinished.is_empty() {
-            return Some(reason);
-        }
-        let names = list(unfinished);
-        let text =
-            tr!("{names} has not finished." | "{names} have not finished." % unfinished.len());
-        let reason = Reason { text, ..reason }.because(self.pause_cause(unfinished));
-        Some(reason.because(self.cut_cause(unfinished)))
-    }
-
     /// Returns the settings without which the protocol guarantees the violated property.
-    fn unsafe_settings(self, violated: &Verdict) -> Vec<Cause> {
+    pub(super) fn unsafe_settings(self, violated: &Verdict) -> Vec<Cause> {
         let params = self.params;
         let mut causes = Vec::new();
         match (params.show, params.show.processes_per_byzantine()) {
@@ -135,7 +91,7 @@ impl Workbench<'_> {
     }
 
     /// Names those of `nodes` that are paused at `self.now`.
-    fn pause_cause(self, nodes: NodeSet) -> Option<Cause> {
+    pub(super) fn pause_cause(self, nodes: NodeSet) -> Option<Cause> {
         let record = self.narrator().record();
         let is_paused = |node: &NodeId| {
             let last = record.pauses.iter().rfind(|(at, it, _)| it == node && *at <= self.now);
@@ -152,7 +108,7 @@ impl Workbench<'_> {
     }
 
     /// Reports a link from a running process to one of `nodes` that is cut at `self.now`.
-    fn cut_cause(self, nodes: NodeSet) -> Option<Cause> {
+    pub(super) fn cut_cause(self, nodes: NodeSet) -> Option<Cause> {
         let record = self.narrator().record();
         let (at, links) = record.blocked_links.iter().rfind(|(at, _)| *at <= self.now)?;
         let running = record.running(self.now);

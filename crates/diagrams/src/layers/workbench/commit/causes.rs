@@ -1,4 +1,4 @@
-//! The recorded causes of the outcome of two-phase commit, and its answer to "Why?".
+//! The recorded causes of the outcome of two-phase commit.
 //!
 //! The notes record every vote. A process aborts only after a no vote, after another's decision to
 //! abort, or on a timeout, so the votes also show which aborts a timeout has caused.
@@ -8,7 +8,7 @@ use super::phases::{Obstacle, Period};
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO};
 use crate::layers::workbench::{Workbench, ids, list};
 use figure::names::node::marked;
-use figure::{Cause, Fact, FactKind, Reason};
+use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::consensus::Bit;
@@ -26,7 +26,10 @@ pub fn obstacle_cause(blocked: &[Period]) -> Option<Cause> {
 
 impl Workbench<'_> {
     /// Returns the cause of the first decision of the run, or of the coordinator's decision.
-    pub(super) fn decision_cause(self, (at, node, value): (Time, NodeId, Bit)) -> Cause {
+    pub(in crate::layers::workbench) fn decision_cause(
+        self,
+        (at, node, value): (Time, NodeId, Bit),
+    ) -> Cause {
         let (name, no_voters) = (marked(node), self.voters(NO, at));
         if value == COMMIT {
             let sentence = tr!("Every participant has voted yes.");
@@ -47,16 +50,5 @@ impl Workbench<'_> {
             tr!("{name} timed out while it waited for the request to prepare.")
         };
         Cause::new(Fact::new(FactKind::TimedOut).with("node", node), sentence).rests_on(at)
-    }
-
-    /// Adds the cause of a wait or of the outcome to an answer that states the result.
-    pub(in crate::layers::workbench) fn commit_reason(self, reason: Reason) -> Reason {
-        let record = self.narrator().record();
-        if let Some(cause) = obstacle_cause(&self.blocked()) {
-            return Reason { kind: "blocked", ..reason }.because(Some(cause));
-        }
-        let finished = record.last_decision_time(self.now);
-        let first = record.decisions(self.now).next().filter(|_| finished.is_some());
-        reason.because(first.map(|decision| self.decision_cause(decision)))
     }
 }

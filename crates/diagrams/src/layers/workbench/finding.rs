@@ -1,0 +1,192 @@
+//! Decides the result of a workbench run, and selects its words.
+
+use super::commit::{Period, obstacle_cause};
+use super::{Workbench, list};
+use crate::kit::agreement::{DECIDED, Record};
+use crate::layers::params::{ByzantineBehaviour, HotStuffMode, Subject};
+use crate::layers::setup::STEP;
+use figure::run::Run as _;
+use figure::{
+    Cure, Explanation, Headline, Outcome, Reason, RunTarget, Tone, Verdict, VerdictStatus,
+};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::quorum;
+
+/// The consecutive leaders that chained HotStuff needs: three propose, and one counts the last votes.
+const CHAIN_LEADERS: usize = 4;
+
+/// The result of a run so far.
+enum Finding {
+    /// Selfish miners have mined this percentage of the chain.
+    SelfishShare(String),
+    /// A property other than termination is violated.
+    Violated,
+    /// No honest process is running.
+    AllCrashed,
+    /// Participants of two-phase commit cannot reach the coordinator in these periods.
+    Blocked(Vec<Period>),
+    /// These silent or crashed leaders interrupt every chain of HotStuff's views.
+    ChainBroken(NodeSet),
+    /// These running honest processes have not finished.
+    Unfinished(NodeSet),
+    /// The last running honest process finished at this time.
+    Finished(Time),
+}
+
+/// The words for a finding.
+pub struct WorkbenchOutcome<'a> {
+    finding: Finding,
+    /// The verdict that explains the finding in full.
+    verdict: Verdict,
+    bench: Workbench<'a>,
+}
+
+/// Returns the processes that keep chained HotStuff from deciding although a quorum votes, once
+/// every process has had its turn to lead.
+fn chain_breakers(bench: Workbench<'_>) -> Option<NodeSet> {
+    let (Workbench { params, now, .. }, record) = (bench, bench.narrator().record());
+    let (count, all) = (record.proposals.len(), NodeSet::first(record.proposals.len()));
+    let active = match params.how {
+        ByzantineBehaviour::Silent => record.running(now),
+        _ => all.minus(record.down_at(now)),
+    };
+    let starts_chain = |first| {
+        (first..first + CHAIN_LEADERS).all(|view| active.contains(NodeId((view % count) as u8)))
+    };
+    let is_broken = (params.show, params.views) == (Subject::HotStuff, HotStuffMode::Chained)
+        && active.len() >= quorum(count)
+        && !(0..count).any(starts_chain)
+        && record.rounds(now)? as usize > count
+        && record.decisions(now).next().is_none();
+    is_broken.then(|| all.minus(active))
+}
+
+impl<'a> WorkbenchOutcome<'a> {
+    /// Decides the finding of a run.
+    pub fn new(bench: Workbench<'a>) -> Self {
+        let (record, now, show) = (bench.narrator().record(), bench.now, bench.params.show);
+        let mut verdicts = bench.verdicts();
+        let violated = verdicts
+            .iter()
+            .position(|it| it.status == VerdictStatus::Violated && it.id != DECIDED.0);
+        let metrics = if show == Subject::Chain { bench.metrics() } else { Vec::new() };
+        let share = metrics.iter().find(|metric| metric.id == "theirs" && metric.amount.is_some());
+        let blocked = if show == Subject::Commit { bench.blocked() } else { Vec::new() };
+        let finished = record.last_decision_time(now);
+        let finding = match (share, finished) {
+            (Some(share), _) => Finding::SelfishShare(share.text()),
+            _ if violated.is_some() => Finding::Violated,
+            _ if record.running(now).is_empty() => Finding::AllCrashed,
+            _ if !blocked.is_empty() => Finding::Blocked(blocked),
+            (_, Some(at)) => Finding::Finished(at),
+            _ => chain_breakers(bench)
+                .map_or(Finding::Unfinished(record.undecided(now)), Finding::ChainBroken),
+        };
+        let open = verdicts.iter().position(|it| it.id == DECIDED.0 && finished.is_none());
+        Self { finding, verdict: verdicts.swap_remove(violated.or(open).unwrap_or(0)), bench }
+    }
+}
+
+impl Outcome for WorkbenchOutcome<'_> {
+    fn headline(&self) -> Headline {
+        let (bench, verdict) = (self.bench, &self.verdict);
+        match &self.finding {
+            Finding::SelfishShare(share) => {
+                let sentence = tr!(
+                    "{count} of {miners} miners is selfish, and it mined {share} % of the chain."
+                        | "{count} of {miners} miners are selfish, and they mined {share} % of the \
+                           chain."
+                            % bench.params.byzantine,
+                    miners = bench.params.processes
+                );
+                Headline::new(Tone::Measured, tr!("Share of the blocks"), sentence)
+            }
+            Finding::Violated => bench.violation_headline(verdict),
+            Finding::AllCrashed => Record::headline_without_survivors(),
+            Finding::Blocked(periods) => {
+                bench.blocked_headline(periods, verdict).unwrap_or_default()
+            }
+            Finding::ChainBroken(_) | Finding::Unfinished(_) => {
+                Headline::of(verdict, tr!("Not finished"), bench.progress())
+            }
+            Finding::Finished(at) if bench.params.show == Subject::Commit => {
+                bench.commit_headline(verdict, *at).unwrap_or_default()
+            }
+            Finding::Finished(at) => {
+                Headline::of(verdict, bench.completion_title(), bench.completion(*at))
+            }
+        }
+    }
+
+    /// A long run scrolls a violation out of the picture, so the playhead rests one step after it.
+    fn moment(&self) -> Option<Time> {
+        let end = self.bench.run.known_end()?;
+        let since = self.verdict.since.filter(|_| matches!(self.finding, Finding::Violated));
+        Some(since.map_or(end, |since| end.min(since + STEP)))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let (bench, record, now) = (self.bench, self.bench.narrator().record(), self.bench.now);
+        let all = NodeSet::first(record.proposals.len());
+        let highlighted = if record.byzantine.is_empty() { all } else { record.byzantine };
+        let answer = |kind, text: &str| {
+            let targets = highlighted.iter().map(|it| RunTarget::Process(&it.to_string()).into());
+            Reason::new(kind, text, targets.collect())
+        };
+        let checked = |kind| answer(kind, &self.verdict.explanation);
+        Some(match &self.finding {
+            Finding::SelfishShare(_) => {
+                let text = tr!(
+                    "Selfish miners keep their blocks secret, and publish them just in time to \
+                     displace honest blocks."
+                );
+                answer(
+                    match self.verdict.status {
+                        VerdictStatus::Violated => "violated",
+                        _ if self.verdict.id == DECIDED.0 => "not-finished",
+                        _ => "finished",
+                    },
+                    text,
+                )
+            }
+            Finding::Violated => bench
+                .unsafe_settings(&self.verdict)
+                .into_iter()
+                .map(Some)
+                .fold(checked("violated"), Reason::because),
+            Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
+            Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
+            Finding::ChainBroken(_) => answer("not-finished", &self.caption()),
+            Finding::Unfinished(nodes) if self.moment() == Some(now) => {
+                let names = list(*nodes);
+                let text =
+                    tr!("{names} has not finished." | "{names} have not finished." % nodes.len());
+                answer("not-finished", &text)
+                    .because(bench.pause_cause(*nodes))
+                    .because(bench.cut_cause(*nodes))
+            }
+            // A run that is still under way needs no fault to be unfinished.
+            Finding::Unfinished(_) => checked("not-finished"),
+            Finding::Finished(_) => {
+                let first =
+                    record.decisions(now).next().filter(|_| bench.params.show == Subject::Commit);
+                checked("finished").because(first.map(|decision| bench.decision_cause(decision)))
+            }
+        })
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let Finding::ChainBroken(nodes) = self.finding else { return None };
+        let cause = tr!(
+            "A decision needs four working leaders in a row. The processes lead in turn, and each \
+             silent turn of {names} breaks the chain.",
+            names = list(nodes)
+        );
+        let settings = vec![("views", "lasting".to_owned())];
+        Some(Explanation {
+            cause,
+            cure: Some(Cure { label: tr!("Give each leader 4 views"), settings }),
+        })
+    }
+}
