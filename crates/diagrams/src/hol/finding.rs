@@ -112,8 +112,8 @@ impl Outcome for HolOutcome<'_> {
                     tr!(
                         "Missing data now stalls {tcp} of {count} stream over TCP, and {quic} over \
                          QUIC."
-                            | "Missing data now stalls {tcp} of {count} streams over TCP, and {quic} \
-                           over QUIC."
+                            | "Missing data now stalls {tcp} of {count} streams over TCP, and \
+                           {quic} over QUIC."
                                 % streams
                     )
                 }

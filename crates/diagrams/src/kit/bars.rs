@@ -1,9 +1,8 @@
-//! Bars that span periods of time, the headline above them, and the time axis below them.
+//! Bars that span periods of time, and the time axis below them.
 
 use super::parts::label::try_fit;
 use machine::Time;
 use scene::layout::Lanes;
-use scene::metrics::text_width;
 use scene::{Font, Point, Rect, Scene, Style, TextStyle, Token};
 
 /// The height that [`draw_axis`] needs below the lanes.
@@ -18,20 +17,6 @@ const TALL_HEIGHT: f32 = 400.0;
 /// Returns the style of a picture's labels, which are larger on a wide page.
 pub fn label_style(scene: &Scene) -> TextStyle {
     TextStyle::new(if scene.width < LARGE_WIDTH { 13.0 } else { 15.0 })
-}
-
-/// Writes a picture's finding at the top of `area`, and returns the rest of the area. A narrow
-/// picture has two lines for it, if it is high enough.
-pub fn draw_headline(scene: &mut Scene, area: Rect, wordings: &[&str]) -> Rect {
-    let size = if area.is_narrow() { 14.0 } else { label_style(scene).font.size + 2.0 };
-    let style = TextStyle::new(size).bold().middle();
-    let lines = if area.is_narrow() && is_tall(scene) { 2.0 } else { 1.0 };
-    let margin = if is_tall(scene) { 8.0 } else { 6.0 };
-    let (room, rest) = area.split_top(lines * style.font.line_height() + 2.0 * margin);
-    // Two lines have about the same length.
-    let width = if lines > 1.0 { text_width(wordings[0], style.font) / 2.0 + 44.0 } else { room.w };
-    scene.fit_text(room.inset(6.0, margin).centered(width, room.h), wordings, style);
-    rest
 }
 
 /// Returns true if a picture is high enough for a further line of explanation.
