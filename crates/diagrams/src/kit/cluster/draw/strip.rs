@@ -8,7 +8,7 @@
 
 use super::ViewInput;
 use crate::kit::cluster::analysis::ClientOperation;
-use crate::kit::cluster::text;
+use crate::kit::cluster::{NEVER_WRITTEN, text};
 use crate::kit::history::{draw_linearization_point, order_line};
 use crate::kit::lanes::{HAIRLINE, playhead};
 use crate::kit::parts::client::operation_token;
@@ -224,9 +224,10 @@ impl Strip<'_> {
             let is_violating = pair.map_or(is_witness, |(_, later)| later == index);
             let token =
                 if is_violating { Token::Red } else { operation_token(op, self.input.newest, now) };
-            let [long, ..] = text::operation_labels(op, now);
+            let [long, _, word] = text::operation_labels(op, now);
             let [plain, short, _] = plain_labels(op, now);
-            let labels = [long, plain, short];
+            let is_empty = matches!(op.outcome, Some(Outcome::Read(NEVER_WRITTEN, _)));
+            let labels = [long, plain, if is_empty && op.answered_by(now) { word } else { short }];
             let left = self.x(op.invoked);
             let width = self.x(op.ended.map_or(now, |at| at.min(now))) - left;
             let font = label_style(token).font;
