@@ -134,12 +134,7 @@ impl Names {
                 let omits_keys = |step: usize| key_count < 2 || step > 0;
                 let steps = forms.iter().enumerate();
                 let shorter = steps.map(|(step, names)| names.renamed(text, omits_keys(step)));
-                let mut wordings: Vec<String> = [full].into_iter().chain(shorter).collect();
-                // An operation's verb is shortened before its value is.
-                if let Some(short) = self.abbreviated_operation(text) {
-                    wordings.insert(1, short);
-                }
-                wordings
+                [full].into_iter().chain(shorter).collect()
             });
         }
         for item in &mut scene.items {
@@ -150,17 +145,6 @@ impl Names {
         for Unfitted::Truncated(text) | Unfitted::Dropped(text) in &mut scene.unfitted {
             unmark(text);
         }
-    }
-
-    /// Returns the short form of a label such as `read 3`, if its value has a name.
-    fn abbreviated_operation(&self, text: &str) -> Option<String> {
-        let value = value::find(text)?;
-        let (name, _) = self.split_value(value)?;
-        if text == tr!("read {value}") {
-            return Some(tr!("abbreviated read" => "r {value}", value = name));
-        }
-        (text == tr!("write {value}"))
-            .then(|| tr!("abbreviated write" => "w {value}", value = name))
     }
 
     /// Returns the names after each of the [`SHORTENING_STEPS`]. A kind of name keeps its longer

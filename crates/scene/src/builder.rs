@@ -27,6 +27,7 @@ impl Scene {
         self.time_axis = None;
         self.unfitted.clear();
         self.text_rooms.clear();
+        self.abbreviations.clear();
     }
 
     /// Returns the rectangle of the whole scene.

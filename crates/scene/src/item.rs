@@ -288,4 +288,6 @@ pub struct Scene {
     pub unfitted: Vec<crate::Unfitted>,
     /// For each line of a fitted text: its index in `items`, and the left and right edges of its box.
     pub text_rooms: Vec<(usize, f32, f32)>,
+    /// The index in `items` of each text that has a short form for [`Scene::reword`], with that form.
+    pub abbreviations: Vec<(usize, String)>,
 }

@@ -19,13 +19,21 @@ impl Scene {
     /// Replaces each text with the first of its `wordings` that fits, if necessary in a smaller
     /// font. If none fits, the text stays as it is. A text has the room up to the edge of the
     /// picture or of the box that it was fitted into, and up to any text, circle or box on its
-    /// line. A pill grows with its text, up to the next text.
+    /// line. A pill grows with its text, up to the next text. The best wording of a text's
+    /// [abbreviation](Scene::abbreviations) is its second choice.
     ///
     /// The second lines of all circles, such as the values of replicas, are read together. They
     /// therefore get the same form: the same choice among their wordings, and the same size.
     pub fn reword(&mut self, wordings: &dyn Fn(&str) -> Vec<String>) {
         let wordings_at = |scene: &Self, index: usize| match &scene.items[index] {
-            Item::Text { text, .. } => wordings(text),
+            Item::Text { text, .. } => {
+                let mut all = wordings(text);
+                let abbreviation = scene.abbreviations.iter().find(|(item, _)| *item == index);
+                if let Some((_, short)) = abbreviation.filter(|_| !all.is_empty()) {
+                    all.splice(1..1, wordings(short).into_iter().take(1));
+                }
+                all
+            }
             _ => Vec::new(),
         };
         let all: Vec<Vec<String>> = (0..self.items.len()).map(|it| wordings_at(self, it)).collect();

@@ -22,11 +22,6 @@ pub fn marked(text: &str) -> String {
     format!("{START}{text}{END}")
 }
 
-/// Returns the first value in a text, with its marks.
-pub(super) fn find(text: &str) -> Option<&str> {
-    text.get(text.find(START)?..text.find(END)? + END.len_utf8())
-}
-
 /// Returns the id of the value at the start of a text, and the text after the value.
 pub(super) fn split(text: &str) -> Option<(&str, &str)> {
     let (value, rest) = text.strip_prefix(START)?.split_once(END)?;

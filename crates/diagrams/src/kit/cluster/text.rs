@@ -68,6 +68,19 @@ pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
     }
 }
 
+/// Returns the shortest label that has an operation's value, such as `r 3`.
+pub fn abbreviated_operation(operation: &ClientOperation, now: Time) -> Option<String> {
+    match (operation.op, operation.ended_by(now)) {
+        (_, Some(Outcome::Read(read, _))) => {
+            Some(tr!("abbreviated read" => "r {value}", value = value(read)))
+        }
+        (Op::Write(_, written), None | Some(Outcome::Written)) => {
+            Some(tr!("abbreviated write" => "w {value}", value = value(written)))
+        }
+        _ => None,
+    }
+}
+
 /// Formats an operation in the notation of messages: `r x` or `w x=7`.
 pub fn op(op: Op) -> String {
     match op {

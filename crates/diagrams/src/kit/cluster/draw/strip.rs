@@ -406,7 +406,13 @@ impl Strip<'_> {
             Some(_) => (outline.filled(Token::Surface), style),
         };
         scene.rect(rect, 5.0, body);
+        let item = scene.items.len();
         scene.fit_text(rect, &[&bar.labels[wording]], style);
+        // If an author's name for the value does not fit, the verb is shortened first.
+        let operation = &self.input.analysis.operations()[bar.index];
+        let short = text::abbreviated_operation(operation, self.input.snapshot.at);
+        let is_shortest = wording + 1 == bar.labels.len();
+        scene.abbreviations.extend(short.filter(|_| is_shortest).map(|short| (item, short)));
     }
 
     /// Labels a slim bar, and adds the hit region of any bar. A required label may cover other bars.
