@@ -276,7 +276,7 @@ impl Run {
     fn seek_opening(&mut self, prefers_example_moment: bool) {
         let moment = match self.link.moment {
             Some(moment) => Time::us(moment),
-            None if prefers_example_moment => lessons::opening_time(&mut self.figure),
+            None if prefers_example_moment => lessons::opening_time(&self.figure),
             None => self.figure.representative_time(),
         };
         self.figure.seek(moment);

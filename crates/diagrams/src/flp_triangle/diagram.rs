@@ -51,7 +51,7 @@ impl Diagram for Triangle {
     type Run = Run;
     const SAMPLING: Option<Sampling<Self>> = Some(Sampling {
         measure: measure::measure,
-        make_steady,
+        make_steady: |params, inputs| make_steady(params, inputs),
         sample: measure::sample,
         prepare: |_, _, _| (),
     });
@@ -253,7 +253,7 @@ impl Objects for Query<'_, Triangle> {
 }
 
 /// Sets the length of a run that is sampled for the sliders' curves.
-fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
+fn make_steady(params: &mut Params, inputs: &[Input]) {
     let last = inputs.last().map_or(Time::ZERO, |input| input.at);
     params.length = (last + measure::sampled_length(params)).min(Time::s(60));
 }

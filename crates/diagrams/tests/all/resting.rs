@@ -47,7 +47,7 @@ fn a_move_rests_on_the_finding_and_its_link_shows_the_same() {
             match &shown.caption {
                 None => report(format!("the playhead misses the moment of {:?}", shown.headline)),
                 Some(text) if text.chars().count() > CAUSE_MAX => {
-                    report(format!("too long: {text}"))
+                    report(format!("too long: {text}"));
                 }
                 Some(_) => {}
             }

@@ -198,10 +198,10 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Replay {
         match *event {
             SimEvent::Crashed(node) => self.insert(at, Intervention::Crash(node)),
             SimEvent::Restarted(node, wiped) => {
-                self.insert(at, Intervention::Restart { node, wiped })
+                self.insert(at, Intervention::Restart { node, wiped });
             }
             SimEvent::ConnectivityChanged(_) if self.partition_at == Some(at) => {
-                self.partition_at = None
+                self.partition_at = None;
             }
             SimEvent::Sent(flight) => {
                 if let Some((_, sent)) = self.messages.iter_mut().find(|(id, _)| *id == flight.id) {

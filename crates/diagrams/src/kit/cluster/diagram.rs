@@ -1,6 +1,6 @@
 //! The trait that a diagram of one replicated store implements.
 //!
-//! Only `config` and `headline` are required methods. A *target* is an object in the picture that
+//! Only `config` and `outcome` are required methods. A *target* is an object in the picture that
 //! a reader can point at. *Sampled* runs supply the curves on the sliders, and *auxiliary* runs
 //! supply a diagram's other measurements.
 
@@ -16,10 +16,7 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::{Diagram, Sampling};
 use figure::diagram::{Preserved, TimeJump};
 use figure::work_items::WorkItems;
-use figure::{
-    Action, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason, TextAlternative,
-    Verdict,
-};
+use figure::{Action, Cue, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
 use machine::NodeSet;
 use params::{Parameters, Warning};
 use scene::{Point, Scene, Target};
@@ -89,44 +86,9 @@ pub trait ClusterDiagram: Default + 'static {
         let _ = (shown, params, inputs);
     }
 
-    /// Returns the reason why a setting has changed the lesson. See [`Diagram::explanation`].
-    fn explanation(
-        &self,
-        params: &Self::Params,
-        run: &Run<Self::Store>,
-        report: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        super::explanation::explain_failures(params, run, report)
-            .or_else(|| report.explain_outranked_forgery())
-    }
-
     /// Returns the sentences that narrate the run. See [`figure::Account::narrate`].
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         Narrator::new(at.run, &at.report).all()
-    }
-
-    /// Returns the plain answer to "Why?". See [`Diagram::reason`].
-    fn reason(
-        &self,
-        params: &Self::Params,
-        report: &ClusterReport<'_>,
-        headline: &Headline,
-    ) -> Option<Reason> {
-        let _ = params;
-        headline.verdict.and(super::StoreFinding::of(report).reason(report))
-    }
-
-    /// Returns the same answer as [`Self::reason`]. A diagram overrides this method instead if its
-    /// answer needs the run's messages.
-    fn reason_from_run(
-        &self,
-        params: &Self::Params,
-        run: &Run<Self::Store>,
-        report: &ClusterReport<'_>,
-        headline: &Headline,
-    ) -> Option<Reason> {
-        let _ = run;
-        self.reason(params, report, headline)
     }
 
     /// Returns the verdicts on the checked properties.
@@ -139,22 +101,8 @@ pub trait ClusterDiagram: Default + 'static {
         at.report.metrics()
     }
 
-    /// Returns the main result, given the diagram's verdicts and metrics.
-    fn headline(
-        &self,
-        params: &Self::Params,
-        report: &ClusterReport<'_>,
-        verdicts: &[Verdict],
-        metrics: &[Metric],
-    ) -> Headline {
-        let _ = (params, verdicts, metrics);
-        super::StoreFinding::of(report).headline(report)
-    }
-
     /// Decides the finding of the run. See [`Diagram::outcome`].
-    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        Box::new(Separate(self, at))
-    }
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn figure::Outcome + 'a>;
 
     /// Changes the colours that the caption gives to values, if the picture has its own. At first,
     /// `values` has the newest value and the results of stale reads.
@@ -278,27 +226,6 @@ pub trait ClusterDiagram: Default + 'static {
     fn text_alternative(&self, params: &Self::Params) -> Option<TextAlternative> {
         let _ = params;
         None
-    }
-}
-
-/// The outcome of a diagram that decides each of its texts separately.
-struct Separate<'a, C: ClusterDiagram>(&'a C, ClusterAt<'a, C>);
-
-impl<C: ClusterDiagram> figure::Outcome for Separate<'_, C> {
-    fn headline(&self) -> Headline {
-        let Self(it, at) = *self;
-        it.headline(at.params, &at.report, &it.verdicts(at), &it.metrics(at))
-    }
-    fn moment(&self) -> Option<machine::Time> {
-        None
-    }
-    fn reason(&self) -> Option<Reason> {
-        let Self(it, at) = *self;
-        it.reason_from_run(at.params, at.run, &at.report, &self.headline())
-    }
-    fn explanation(&self) -> Option<Explanation> {
-        let Self(it, at) = *self;
-        it.explanation(at.params, at.run, &at.report)
     }
 }
 
