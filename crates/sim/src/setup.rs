@@ -26,6 +26,9 @@ pub struct Setup<M: Machine> {
     pub clocks: Vec<Clock>,
     /// Random crashes.
     pub crashes: Option<RandomCrashes>,
+    /// True if the times and the victims of random crashes depend only on the seed. Every protocol
+    /// then faces the same crashes, and a higher rate only adds to them.
+    pub has_fixed_crashes: bool,
     /// The scenario's own interventions, in chronological order.
     pub plan: Vec<PlannedIntervention<M>>,
     /// The reader's interventions, in chronological order.
@@ -47,6 +50,7 @@ impl<M: Machine> Setup<M> {
             bottlenecks: Vec::new(),
             clocks: Vec::new(),
             crashes: None,
+            has_fixed_crashes: false,
             plan: Vec::new(),
             inputs: Vec::new(),
             limits: Limits::default(),
@@ -83,6 +87,20 @@ pub struct RandomCrashes {
     pub mean_interval: Time,
     /// The range from which the downtime of a crashed process is drawn.
     pub downtime: RangeInclusive<Time>,
+}
+
+impl RandomCrashes {
+    /// Returns the first crash after `now` in the fixed schedule. Time is divided into slots, and a
+    /// slot has a crash if its own random number is below a threshold that grows with the rate.
+    pub(crate) fn next_fixed(&self, seed: u64, now: Time) -> Time {
+        const SLOT_US: u64 = 10_000;
+        let threshold = (u64::MAX / self.mean_interval.as_us().max(SLOT_US)) * SLOT_US;
+        let mut at = Time::us((now.as_us() / SLOT_US + 1) * SLOT_US);
+        while machine::stable_hash(&(seed, at.as_us())) > threshold {
+            at += Time::us(SLOT_US);
+        }
+        at
+    }
 }
 
 /// An intervention that is part of the configuration.

@@ -119,7 +119,10 @@ impl<M: Machine> World<M> {
     /// Schedules the next random crash, if the run has random crashes.
     pub(super) fn schedule_random_crash(&mut self, setup: &Setup<M>) {
         if let Some(crashes) = &setup.crashes {
-            let time = self.now + self.rng.exponential(crashes.mean_interval);
+            let time = match setup.has_fixed_crashes {
+                true => crashes.next_fixed(setup.seed, self.now),
+                false => self.now + self.rng.exponential(crashes.mean_interval),
+            };
             let key = (time, self.next_sequence());
             self.queue.push(key, QueueEntry::Crash);
         }
@@ -128,7 +131,9 @@ impl<M: Machine> World<M> {
     /// Crashes a random process, and schedules its restart and the next crash.
     pub(super) fn crash_random_node(&mut self, setup: &Setup<M>, observer: &mut dyn Observer<M>) {
         let Some(crashes) = &setup.crashes else { return };
-        let victim = self.rng.below(crashes.among.len().max(1) as u32) as usize;
+        let mut fixed = crate::Rng::new(setup.seed ^ self.now.as_us());
+        let rng = if setup.has_fixed_crashes { &mut fixed } else { &mut self.rng };
+        let victim = rng.below(crashes.among.len().max(1) as u32) as usize;
         debug_assert!(victim < crashes.among.len().max(1));
         if let Some(node) = crashes.among.iter().nth(victim)
             && self.crash(setup, node, observer)

@@ -210,6 +210,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         let mut setup = Setup::new(System { server, workload }, nodes, self.seed, network);
         setup.colocated_with = homes;
         setup.crashes = self.crashes();
+        setup.has_fixed_crashes = self.faults.has_fixed_crashes;
         setup.plan = self.plan();
         setup.clocks.clone_from(&self.clocks);
         setup

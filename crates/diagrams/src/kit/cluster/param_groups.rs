@@ -91,6 +91,8 @@ params! {
         "crash" crashes: Rate("/min") = 0, in 0..=rate(60), link rate(6_000), label "node crashes", fault;
         /// The time until a crashed replica restarts.
         "down" down: Duration = ms(500), in ms(10)..=secs(30), link secs(3600), log, label "downtime";
+        /// Every store faces the same random crashes, and a higher rate only adds to them.
+        "crash-schedule" has_fixed_crashes: Switch = false, label "fixed crash schedule", hide;
     }
 }
 
