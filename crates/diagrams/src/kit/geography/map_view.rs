@@ -66,13 +66,17 @@ impl<S: ObservableStore> MapView<'_, S> {
             return false;
         }
         let below = |height: f32| Fixed(if is_full { height } else { 0.0 });
-        let spans = [Fixed(52.0), Share(1.0), below(if narrow { 76.0 } else { 58.0 }), below(26.0)];
-        let [heading, land, footer, key] = area.rows(spans, 0.0);
+        let spans = [Fixed(28.0), Share(1.0), below(if narrow { 76.0 } else { 58.0 }), below(26.0)];
+        let [label, land, footer, key] = area.rows(spans, 0.0);
         let radius = if narrow { 12.0 } else { 16.0 };
         let points = self.draw_land(&locations, land, radius, scene);
         let pins = Pins::new(sites, land, radius, &|region| points[region]);
         let trip = Trip::latest(sites, self.run, self.monitor);
-        self.draw_heading(&trip, heading.inset(12.0, 6.0), scene);
+        scene.fit_text(
+            label.inset(12.0, 0.0),
+            &[&trip.label(self.shows_latency)],
+            TextStyle::new(13.0).bold(),
+        );
         self.draw_links(&trip, &pins, scene);
         let mut marks = self.draw_route(&trip, &pins, radius, scene);
         marks.extend(self.better_leader.map(|region| points[region]));
@@ -148,16 +152,6 @@ impl<S: ObservableStore> MapView<'_, S> {
         }
         replicas.iter().for_each(|index| points[used[*index]] = pins[*index]);
         points
-    }
-
-    fn draw_heading(&self, trip: &Trip<'_>, area: Rect, scene: &mut Scene) {
-        let [title, note] = trip.heading(self.shows_latency);
-        let style = TextStyle::new(if area.is_narrow() { 14.0 } else { 17.0 }).bold();
-        // A title that needs two lines takes the place of the note.
-        let rest = area.split_top(scene.fit_text_top(area, &[&title], style).h + 2.0).1;
-        if rest.h >= NOTE.font.wrapped_height(&note, rest.w) {
-            scene.fit_text_top(rest, &[&note], NOTE);
-        }
     }
 
     /// Returns the replicas that `server` can reach, including itself.

@@ -103,8 +103,9 @@ impl<'a> Trip<'a> {
                         Obstacle::NoLeader(_) | Obstacle::SuspectsMaster(_),
                         _
                     )
-                    | Circumstance::Obstacle(_, Some((Fault::Lost(LossReason::Cut), _)))
-            );
+            ) || request.is_some_and(|request| {
+                report.blame(request, failure).iter().any(|it| it.fault == Fault::Partition)
+            });
             lacks_leader && failure.at >= network.at && failure.node == report.home(client)
         });
         let mut legs: Vec<Leg> = Vec::new();
@@ -152,58 +153,22 @@ impl<'a> Trip<'a> {
         self.request.as_ref().and_then(|it| Some(it.ended? - it.invoked)).unwrap_or_default()
     }
 
-    /// Returns the title and the line below it. The title has the total time if `is_timed`.
-    pub fn heading(&self, is_timed: bool) -> [String; 2] {
+    /// Returns the label of the request, with its outcome. That is the total time if `is_timed`.
+    pub fn label(&self, is_timed: bool) -> String {
         let region = self.sites.own_region_name();
-        let Some(request) = &self.request else {
-            let note = match self.monitor.snapshot().blocked_links.any() {
-                true => tr!("No request from there has ended since the partition."),
-                false => tr!("No request from there has ended yet."),
-            };
-            return [tr!("You are in {region}"), note.to_owned()];
+        let Some(request) = &self.request else { return tr!("You are in {region}") };
+        let name = match request.op {
+            Op::Read(_) => tr!("Read from {region}"),
+            Op::Write(..) => tr!("Write from {region}"),
         };
-        let is_read = matches!(request.op, Op::Read(_));
-        if self.has_failed() {
-            let note = match self.unreachable_leader().map(|it| self.sites.region_name_of(it)) {
-                Some(leader) => tr!("It cannot reach the leader in {leader}."),
-                None if request.outcome == Some(Outcome::Refused) => {
-                    tr!("It was refused.").to_owned()
-                }
-                None => tr!("It timed out.").to_owned(),
-            };
-            let title = match is_read {
-                true => tr!("The last read from {region} failed"),
-                false => tr!("The last write from {region} failed"),
-            };
-            return [title, note];
-        }
-        let time = number::duration(self.time().as_us());
-        let other = self.legs.first().map(|leg| {
-            let (from, to) = leg.first.ends;
-            let is_inbound = !self.sites.is_between_regions((to, request.id.client));
-            self.sites.region_name_of(if is_inbound { from } else { to })
-        });
-        let title = match (other, is_read) {
-            (_, true) if is_timed => tr!("The last read from {region} took {time}"),
-            (_, false) if is_timed => tr!("The last write from {region} took {time}"),
-            (Some(other), true) => tr!("The last read from {region} waited for {other}"),
-            (Some(other), false) => tr!("The last write from {region} waited for {other}"),
-            (None, true) => tr!("The last read came from {region}"),
-            (None, false) => tr!("The last write came from {region}"),
+        let outcome = match request.outcome {
+            Some(Outcome::Refused) => tr!("refused").to_owned(),
+            _ if self.has_failed() => tr!("timed out").to_owned(),
+            _ if request.stale.is_some() => tr!("stale").to_owned(),
+            _ if is_timed => number::duration(self.time().as_us()),
+            _ => tr!("usual round trips").to_owned(),
         };
-        let round_trips: u64 = self.legs.iter().map(|leg| leg.replies).sum();
-        let note = match self.legs.len() {
-            _ if request.stale.is_some() => tr!("It returned a stale value.").to_owned(),
-            0 if self.is_complete => tr!("It did not wait for any other region.").to_owned(),
-            0 => String::new(),
-            _ if !is_timed => tr!("The times are usual round trips, not the slowest.").to_owned(),
-            _ if self.is_complete && self.legs.iter().all(Leg::has_only_round_trips) => {
-                tr!("It waited for one round trip between regions."
-                    | "It waited for {count} round trips between regions." % round_trips)
-            }
-            _ => tr!("It waited for messages between regions.").to_owned(),
-        };
-        [title, note]
+        tr!("{name}: {outcome}")
     }
 
     /// Returns a term for each leg. If `is_timed`, they have the request's own times, and add up to
