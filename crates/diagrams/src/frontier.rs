@@ -12,7 +12,7 @@
 //! - `trials` measures one design, and `load` counts the messages per replica.
 //! - `measurement` holds the results of one design, and compares two designs.
 //! - `designs` schedules the measurements and computes the frontier.
-//! - `ranking` decides if the user's design is on the frontier, and explains that result.
+//! - `finding` decides if the user's design is on the frontier, and `ranking` words that result.
 //! - `measure` samples the user's design for the sliders' curves.
 //! - `draw` draws the chart, and `bounds` defines the regions that theorems rule out.
 //! - `scale` chooses the ranges of the axes, and `narration` describes the main run.
@@ -31,6 +31,7 @@ mod trials;
 mod bounds;
 mod diagram;
 mod draw;
+mod finding;
 mod measure;
 mod narration;
 mod params;

@@ -69,8 +69,8 @@ pub struct Designs {
     in_progress: Option<(usize, Trials)>,
     /// The user's design before its last change, if the conditions were the same.
     previous: Option<Measurement>,
-    /// The measurements under earlier conditions. Their regions may no longer exist.
-    outdated: Vec<Measurement>,
+    /// The models of real systems in the regions of that design.
+    previous_products: Vec<Measurement>,
 }
 
 /// The number of events that a worker simulates in one slice.
@@ -121,9 +121,10 @@ impl Designs {
         self.previous.as_ref()
     }
 
-    /// Returns the measurements under earlier conditions, until the new ones are complete.
-    pub fn outdated(&self) -> &[Measurement] {
-        if self.are_all_measured() { &[] } else { &self.outdated }
+    /// Returns the previous design and its models. The axes keep room for them, so that choosing a
+    /// design does not move the chart.
+    pub fn previously_shown(&self) -> impl Iterator<Item = &Measurement> {
+        self.previous.iter().chain(&self.previous_products)
     }
 
     /// Returns the measured designs that are modelled on real systems.
@@ -145,17 +146,13 @@ impl Designs {
                 machine::stable_hash(&(settings.to_pairs(), matrix.to_link(), indices(clients)));
             let plans = plans::candidates(matrix);
             let (candidate_count, measured) = (plans.len(), vec![None; plans.len()]);
-            // After several quick changes, the fuller of the two earlier results remains.
-            let outdated =
-                match self.measured().count() < self.outdated.len() && !self.are_all_measured() {
-                    true => std::mem::take(&mut self.outdated),
-                    false => self.measured.drain(..).flatten().collect(),
-                };
-            *self =
-                Self { conditions, plans, candidate_count, measured, outdated, ..Self::default() };
+            *self = Self { conditions, plans, candidate_count, measured, ..Self::default() };
         }
         let user_plan = plans::user_design(params);
         let replaced = self.user_design().filter(|design| design.plan != user_plan).cloned();
+        if replaced.is_some() {
+            self.previous_products = self.products().map(|(_, design)| design.clone()).collect();
+        }
         self.previous = replaced.or(self.previous.take()).filter(|design| design.plan != user_plan);
         // The user's design and the products follow the candidates, unless they are candidates
         // themselves. This tail is rebuilt, and a plan that is in it again keeps its measurement.

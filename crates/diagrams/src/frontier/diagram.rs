@@ -6,21 +6,17 @@
 
 use super::designs::DesignCache;
 use super::draw::Chart;
+use super::finding::{Finding, FrontierOutcome, user_values};
 use super::measure;
-use super::measurement::Coverage;
 use super::narration;
 use super::params::{Axis, Params};
 use super::plans;
-use super::ranking::Rank;
-use super::scale::Scale;
 use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
-use super::trials::Period;
 use super::{ENTRY, ViewId};
 use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator, Run,
-    shared_view,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, Run, shared_view,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
 use crate::kit::setups;
@@ -28,16 +24,14 @@ use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Claim, Cue, Entry, Explanation, Frame, Headline, MenuItem, Metric, Reason,
-    TextAlternative, Tone, Verdict, VerdictStatus,
+    Action, Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict,
+    VerdictStatus,
 };
 use i18n::tr;
 use machine::Time;
 use params::Warning;
-use scene::chart::format_short;
 use scene::{Scene, Style, Target, Token};
 use sim::Input;
-use std::cell::RefCell;
 
 /// The verdict that no other design beats the user's.
 pub const ON_FRONTIER: Claim = ("frontier", tr!(const "on the frontier"));
@@ -50,7 +44,6 @@ const CHART_SHARE: f32 = 0.54;
 pub struct Frontier {
     designs: DesignCache,
     map: Map,
-    scale: RefCell<Scale>,
 }
 
 impl ClusterDiagram for Frontier {
@@ -112,24 +105,9 @@ impl ClusterDiagram for Frontier {
         params.values.length = shown.values.length;
     }
 
-    fn explanation(
-        &self,
-        params: &Params,
-        _: &Run<AnyStore>,
-        _: &ClusterReport<'_>,
-    ) -> Option<Explanation> {
-        let designs = self.designs.get(params);
-        Rank::of(params, &designs).explanation(params, &designs)
-    }
-
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let report = &at.report;
         narration::narrate(at.params.texts.sites(), &Narrator::new(at.run, report), report)
-    }
-
-    fn reason(&self, params: &Params, _: &ClusterReport<'_>, _: &Headline) -> Option<Reason> {
-        let designs = self.designs.get(params);
-        narration::reason(params, &designs, Rank::of(params, &designs))
     }
 
     /// The axes change only the chart, so the run is kept if nothing else has changed.
@@ -154,10 +132,10 @@ impl ClusterDiagram for Frontier {
     fn draw(&mut self, mut context: DrawContext<'_, Self>, frame: Frame, scene: &mut Scene) {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let (designs, view) = (self.designs.get(params), ViewId::of(frame));
-        let user_values = self.user_values(params, &context.monitor.report(run, Time::MAX));
+        let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
         let is_detailed = view != Some(ViewId::Frontier);
         let chart = Chart { params, designs: &designs, user_values, is_detailed };
-        let draw = |area, scene: &mut Scene| chart.draw(&mut self.scale.borrow_mut(), area, scene);
+        let draw = |area, scene: &mut Scene| chart.draw(area, scene);
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         match view {
             Some(ViewId::Frontier | ViewId::AllDesigns) => draw(area, scene),
@@ -177,6 +155,10 @@ impl ClusterDiagram for Frontier {
                 draw_views(context, &self.map, layout, scene, &draw);
             }
         }
+    }
+
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(FrontierOutcome { at, designs: self.designs.get(at.params) })
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
@@ -213,37 +195,6 @@ impl ClusterDiagram for Frontier {
         metrics.push(tried.note(tr!("of {total}")).auxiliary());
         metrics.extend(at.report.metrics().into_iter().filter(|metric| metric.id == "stale"));
         metrics
-    }
-
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _verdicts: &[Verdict],
-        _metrics: &[Metric],
-    ) -> Headline {
-        let designs = self.designs.get(params);
-        if let Some(result) = Rank::of(params, &designs).headline(params, &designs) {
-            return result;
-        }
-        // The rank is still open. Until then, the headline reports one value of the user's design,
-        // preferably that on the vertical axis.
-        let is_exact =
-            |axis| designs.user_design().is_none_or(|design| !design.is_lower_bound(axis));
-        let values = params.values.axes().into_iter().zip(self.user_values(params, report));
-        let mut values =
-            values.filter_map(|(axis, value)| Some((axis, value.filter(|_| is_exact(axis))?)));
-        let others = designs.count() - 1;
-        let sentence = match values.next_back() {
-            Some((axis, value)) => {
-                let (measure, value, unit) = (axis.label(), format_short(value), axis.unit());
-                tr!("The {measure} of your design is {value} {unit}.")
-            }
-            None => tr!("Your design is being compared with one other."
-                | "Your design is being compared with {count} others." % others),
-        };
-        let percent = designs.progress().unwrap_or(100);
-        Headline::new(Tone::Waiting, tr!("Measuring: {percent} %"), sentence)
     }
 
     /// Returns the id of each task in the lesson, with true if the user has completed it.
@@ -306,30 +257,9 @@ pub fn latency_bound_ms(params: &Params) -> f64 {
 }
 
 impl Frontier {
-    /// Returns the values of the user's design on the two axes. Until that design is measured, its
-    /// latencies come from the main run.
-    fn user_values(&self, params: &Params, report: &ClusterReport<'_>) -> [Option<f64>; 2] {
-        let (designs, settings) = (self.designs.get(params), &params.values);
-        if let Some(user_design) = designs.user_design() {
-            return settings.axes().map(|axis| user_design.value_or_bound(axis));
-        }
-        if !settings.axes().into_iter().all(Axis::is_latency) {
-            return [None; 2];
-        }
-        let history = report.history();
-        let users = params.texts.sites().clients.len();
-        // The main run may not be computed to its end yet.
-        let until = history.ops().last().map_or(Time::ZERO, |last| last.invoked);
-        let period = Period { ops: history.ops(), until, users, timeout: settings.clients.timeout };
-        settings.axes().map(|axis| {
-            let (slowest, coverage) = period.slowest(axis == Axis::Write);
-            (coverage == Coverage::Complete).then_some(slowest)
-        })
-    }
-
     /// Returns the verdict on whether the user's design is on the frontier.
     fn frontier_verdict(&self, params: &Params) -> Verdict {
         let designs = self.designs.get(params);
-        Rank::of(params, &designs).verdict(params, &designs)
+        Finding::of(params, &designs).verdict(params, &designs)
     }
 }

@@ -9,10 +9,10 @@ mod impossible;
 mod named;
 
 use super::designs::{Designs, Scope};
+use super::finding::Finding;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
-use super::ranking::Rank;
-use super::scale::Scale;
+use super::scale;
 use super::target::FrontierTarget;
 use crate::kit::parts::label::{is_free, try_fit};
 use crate::kit::parts::symbols::{MIDDLE, symbol};
@@ -21,7 +21,6 @@ use i18n::tr;
 use crate::kit::plot::Plot;
 use figure::LegendSymbol;
 use scene::chart::format_short;
-use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The legend symbols that this diagram adds to those of the cluster and the map.
@@ -54,8 +53,6 @@ pub const SYMBOLS: &[LegendSymbol] = &[
 const DOMINATED: Style = Style::fill(Token::Gray).alpha(95);
 /// The style of a dominated design that is not linearizable.
 const NOT_LINEARIZABLE: Style = Style::fill(Token::Green).alpha(150);
-/// The style of a design that was measured with earlier settings.
-const OUTDATED: Style = Style::fill(Token::Gray).alpha(40);
 const IMPOSSIBLE: Style = Style::fill(Token::Red).alpha(36);
 const USER: Style = Style::fill(Token::Blue).outlined(Token::Surface, 1.5);
 const PREVIOUS: Style = Style::fill(Token::Surface).outlined(Token::Blue, 1.75);
@@ -64,8 +61,6 @@ const UNBEATEN: Style = Style::fill(Token::Yellow).outlined(Token::Ink, 1.25);
 const FRONTIER_LINE: Style = Style::stroke(Token::Yellow, 5.0);
 const POINTER: Style = Style::stroke(Token::Muted, 1.0);
 
-/// The height of the note that lists the real systems.
-const FOOTER_HEIGHT: f32 = 38.0;
 /// The distance up to which a tied design is too close to another to be selected.
 const MARK_SPACING: f32 = 6.0;
 /// The largest number of tick intervals on an axis.
@@ -85,20 +80,17 @@ pub struct Chart<'a> {
 
 impl Chart<'_> {
     /// Draws the chart.
-    pub fn draw(&self, scale: &mut Scale, area: Rect, scene: &mut Scene) {
+    pub fn draw(&self, area: Rect, scene: &mut Scene) {
         let (axes, designs) = (self.params.values.axes(), self.designs);
         let is_user_linearizable = designs
             .user_design()
             .map_or(self.params.values.store.is_linearizable(), |design| design.linearizable);
         let shows_all = self.is_detailed || !is_user_linearizable;
         let frontier = designs.frontier(axes, Scope::Linearizable);
-        let ends = scale.ends(self.params, [0, 1].map(|index| self.largest(index, &frontier)));
+        let ends = [0, 1].map(|it| scale::end(self.params, axes[it], self.largest(it, &frontier)));
         let narrow = area.is_narrow();
-        let footer_height = if narrow || is_sparse(axes) { 0.0 } else { FOOTER_HEIGHT };
-        let [headline, chart_area, footer] =
-            area.rows([Fixed(28.0), Share(1.0), Fixed(footer_height)], 0.0);
-        let rank = Rank::of(self.params, designs);
-        self.draw_headline(rank, headline, scene);
+        let chart_area = area.inset(0.0, 4.0);
+        let rank = Finding::of(self.params, designs);
         let plot = Plot::compact(chart_area.split_left(if narrow { 2.0 } else { 8.0 }).1);
         let mut canvas = Canvas { chart: self, scene, plot, axes, ends, shows_all };
         canvas.draw_axes(chart_area);
@@ -106,58 +98,27 @@ impl Chart<'_> {
         canvas.add_hit(FrontierTarget::Designs, label, canvas.plot.rect, "design");
         let impossible = canvas.draw_impossible();
         canvas.draw_dots();
+        let timeout = canvas.draw_timeout();
         let line = canvas.draw_frontier(&frontier, Scope::Linearizable);
         let overall = if shows_all { designs.frontier(axes, Scope::All) } else { Vec::new() };
         let overall_line = canvas.draw_frontier(&overall, Scope::All);
         if let Some(impossible) = impossible {
             canvas.label_impossible(impossible);
         }
-        canvas.draw_named_designs(rank, Rect { w: footer.w.min(730.0), ..footer }.inset(16.0, 2.0));
+        canvas.draw_named_designs(rank);
+        if !timeout.is_empty() {
+            canvas.label(&[tr!("Timeout")], Token::Muted, &timeout, Point::new(-5.0, -5.0));
+        }
         let wordings: &[&str] = match shows_all {
             true => &[tr!("Frontier without stale reads"), tr!("Frontier")],
-            false if narrow && (is_sparse(axes) || canvas.plot.rect.h < 240.0) => {
-                &[tr!("Frontier")]
-            }
-            false if narrow => &[tr!("Frontier\nbest designs found"), tr!("Frontier")],
-            false => &[tr!("Frontier\nno design found beyond it"), tr!("Frontier")],
+            false => &[tr!("Frontier")],
         };
         canvas.label_frontier(&line, wordings);
         canvas.label_frontier(&overall_line, &[tr!("Frontier of all designs"), tr!("All designs")]);
-        if self.params.values.is_too_noisy() {
-            let anchors = [0.9, 0.6, 0.4].map(|y| canvas.plot.point(0.25, y));
-            let wordings = [tr!("No frontier\nluck decides the order"), tr!("No frontier")];
-            canvas.label(&wordings, Token::Ink, &anchors, Point::new(0.0, 1.0));
+        if matches!(rank, Finding::TooNoisy | Finding::TimedOut(_)) {
+            let anchors = [0.7, 0.5, 0.9].map(|y| canvas.plot.point(0.25, y));
+            canvas.label(&[tr!("No frontier")], Token::Ink, &anchors, Point::new(0.0, 1.0));
         }
-    }
-
-    fn draw_headline(&self, rank: Rank<'_>, area: Rect, scene: &mut Scene) {
-        let (design, axes) = (user_name(scene), self.params.values.axes());
-        let (full, short) = match rank {
-            Rank::Behind(user, better) => {
-                let is_faster = |axis: &Axis| {
-                    axis.is_latency() && better.value(*axis) < 0.9 * user.value(*axis)
-                };
-                let full = if axes.iter().all(is_faster) {
-                    tr!(
-                        "{design} is behind the frontier: its reads and writes could both be faster"
-                    )
-                } else {
-                    tr!("{design} is behind the frontier: another design beats it")
-                };
-                (full, tr!("{design} is behind the frontier"))
-            }
-            Rank::OnFrontier(_) => (
-                tr!("{design} is on the frontier: no other design clearly beats it"),
-                tr!("{design} is on the frontier"),
-            ),
-            _ => (
-                tr!("{design} among many others: lower is better on both axes"),
-                tr!("{design} among many others"),
-            ),
-        };
-        let (margin, size) = if area.is_narrow() { (10.0, 16.0) } else { (16.0, 17.0) };
-        let room = area.inset(margin, 0.0).split_top(6.0).1;
-        scene.fit_text(room, &[&full, &short], TextStyle::new(size).bold());
     }
 
     /// Returns the largest value that axis number `index` must show. The frontier counts only once
@@ -166,7 +127,7 @@ impl Chart<'_> {
         let (axis, designs) = (self.params.values.axes()[index], self.designs);
         let frontier = if designs.are_all_measured() { frontier } else { &[] };
         let products = designs.products().map(|(_, design)| design);
-        let shown = products.chain(designs.previous()).chain(frontier.iter().copied());
+        let shown = products.chain(designs.previously_shown()).chain(frontier.iter().copied());
         shown
             .filter_map(|it| it.value_or_bound(axis))
             .chain(self.user_values[index])
@@ -275,7 +236,7 @@ impl Canvas<'_> {
             || designs.measured().any(|design| design.value_or_bound(axis).is_some())
     }
 
-    /// Draws the axes, and above them the progress or the direction of improvement.
+    /// Draws the axes, and above them the progress or the meaning of green.
     fn draw_axes(&mut self, area: Rect) {
         let [x, y] = self.axes.map(|axis| {
             let (measure, unit) = (axis.heading(), axis.unit());
@@ -305,28 +266,38 @@ impl Canvas<'_> {
         }
         let progress = self.chart.designs.progress().map(|percent| tr!("Measuring: {percent} %"));
         let wordings = match &progress {
-            Some(progress) => [progress, ""],
-            None if self.shows_all => [
-                tr!("Each dot is a design, and green ones can be stale"),
-                tr!("Green: can be stale"),
-            ],
-            None => [
-                tr!("Each dot is a database design without stale reads"),
-                tr!("Each dot is a database design"),
-            ],
+            Some(progress) => [progress.as_str()],
+            None if self.shows_all => [tr!("Green: can be stale")],
+            None => return,
         };
         let at = self.plot.point(1.0, 1.0).offset(0.0, -1.45 * self.plot.text.font.size);
         // The result repeats the progress, and the legend explains the dots.
         try_fit(self.scene, area, at, &wordings, TextStyle::new(13.0).muted().end());
     }
 
-    /// Draws a dot for each design. Until all are measured, the earlier results remain faintly.
+    /// Draws a line at the clients' timeout, on each axis on which the user's design has reached it.
+    /// Returns the points at which a label can name it.
+    fn draw_timeout(&mut self) -> Vec<Point> {
+        let timeout = self.chart.params.values.clients.timeout.as_ms_f64();
+        let Some(user_design) = self.chart.designs.user_design() else { return Vec::new() };
+        let mut anchors = Vec::new();
+        for index in 0..2 {
+            if user_design.is_lower_bound(self.axes[index]) && timeout < self.ends[index] {
+                let [from, to] = [[0.0; 2], self.ends].map(|mut values| {
+                    values[index] = timeout;
+                    self.point(values)
+                });
+                self.plot.draw_line(self.scene, &[from, to], POINTER.dashed());
+                anchors.extend([0.12, 0.3].map(|share| from.lerp(to, share)));
+            }
+        }
+        anchors
+    }
+
+    /// Draws a dot for each measured design.
     fn draw_dots(&mut self) {
-        let designs = self.chart.designs;
-        let outdated = designs.outdated().iter().map(|design| (design, OUTDATED));
-        let style =
-            |design: &Measurement| if design.linearizable { DOMINATED } else { NOT_LINEARIZABLE };
-        for (design, style) in outdated.chain(designs.measured().map(|it| (it, style(it)))) {
+        for design in self.chart.designs.measured() {
+            let style = if design.linearizable { DOMINATED } else { NOT_LINEARIZABLE };
             if self.is_visible(design) {
                 self.scene.circle(self.position(design), 2.0, style);
             }

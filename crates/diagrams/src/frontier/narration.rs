@@ -1,9 +1,9 @@
 //! The sentences that narrate the run of the user's design, and the answer to "Why?".
 
 use super::designs::Designs;
+use super::finding::Finding;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
-use super::ranking::Rank;
 use super::store::StoreKind;
 use super::target::FrontierTarget;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
@@ -52,12 +52,12 @@ pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_
 }
 
 /// Returns the reason for the rank of the user's design, once it has one.
-pub fn reason(params: &Params, designs: &Designs, rank: Rank<'_>) -> Option<Reason> {
+pub fn reason(params: &Params, designs: &Designs, rank: Finding<'_>) -> Option<Reason> {
     let sites = params.texts.sites();
     let user_target = FrontierTarget::UserDesign.into();
     let (user_design, better) = match rank {
-        Rank::Behind(user_design, better) => (user_design, better),
-        Rank::OnFrontier(_) => {
+        Finding::Behind(user_design, better) => (user_design, better),
+        Finding::OnFrontier(_) => {
             let text = tr!(
                 "No comparable design that was tried is clearly better on one axis without being \
                  worse on the other. To improve on one axis, you must give something up."

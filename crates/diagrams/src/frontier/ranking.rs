@@ -1,11 +1,8 @@
-//! The rank of the user's design, with the verdict, the result and the explanation that report it.
-//!
-//! A design *beats* another if it is clearly better on one axis of the chart and at least tied on
-//! the other. The *rivals* of the user's design are the measured designs that it competes with:
-//! only the linearizable ones, if it is linearizable itself.
+//! Words the rank of the user's design as the verdict, the result and the explanation.
 
 use super::designs::Designs;
 use super::diagram::ON_FRONTIER;
+use super::finding::Finding;
 use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use figure::{Cure, Explanation, Headline, Tone, Verdict, VerdictStatus};
@@ -19,53 +16,7 @@ const RUNS_MAX: u64 = 9;
 /// The largest number of round trips that a request needs without faults or conflicts.
 const ROUND_TRIPS_MAX: u64 = 4;
 
-/// The rank of the user's design among the measured designs.
-#[derive(Clone, Copy)]
-pub enum Rank<'a> {
-    /// The user's design is not measured yet.
-    Unmeasured,
-    /// Random faults decide which designs look best.
-    TooNoisy,
-    /// The runs lack the requests for the user's value on this axis.
-    Missing(Axis),
-    /// The second design beats the first, which is the user's.
-    Behind(&'a Measurement, &'a Measurement),
-    /// No design beats the user's so far, but some are not measured yet.
-    Unbeaten,
-    /// A request got no answer, so the user's value on this axis is only a lower bound.
-    Unanswered(Axis),
-    /// Another design has far better means, but the confidence intervals overlap.
-    Undecided,
-    /// None of this many rivals beats the user's design.
-    OnFrontier(usize),
-}
-
-impl<'a> Rank<'a> {
-    /// Ranks the user's design.
-    pub fn of(params: &Params, designs: &'a Designs) -> Self {
-        let axes = params.values.axes();
-        let Some(user_design) = designs.user_design() else { return Self::Unmeasured };
-        let rivals = || designs.rivals(axes, user_design.linearizable);
-        if params.values.is_too_noisy() {
-            Self::TooNoisy
-        } else if let Some(axis) =
-            axes.into_iter().find(|axis| user_design.value_or_bound(*axis).is_none())
-        {
-            Self::Missing(axis)
-        } else if let Some(better) = designs.better(axes) {
-            Self::Behind(user_design, better)
-        } else if !designs.are_all_measured() {
-            Self::Unbeaten
-        } else if let Some(axis) = axes.into_iter().find(|axis| user_design.is_lower_bound(*axis)) {
-            Self::Unanswered(axis)
-        } else if rivals().any(|rival| rival.dominates_widely_on_means(user_design, axes)) {
-            Self::Undecided
-        } else {
-            // The user's design is one of the rivals.
-            Self::OnFrontier(rivals().count() - 1)
-        }
-    }
-
+impl Finding<'_> {
     /// Returns the result's title, the verdict's label and the sentence for a design that the runs
     /// cannot rank.
     fn unranked_reason(self, params: &Params) -> Option<([&'static str; 2], String)> {
@@ -77,6 +28,11 @@ impl<'a> Rank<'a> {
                 tr!("With random faults, luck decides which design looks best in {count} run."
                     | "With random faults, luck decides which design looks best in {count} runs."
                         % runs),
+            ),
+            Self::TimedOut(others) => (
+                [tr!("Too slow to rank"), tr!("too slow to rank")],
+                tr!("Reads and writes fail in your design and in {count} other."
+                    | "Reads and writes fail in your design and in {count} others." % others),
             ),
             Self::Undecided => (
                 noisy,
@@ -194,9 +150,12 @@ impl<'a> Rank<'a> {
             Some(Explanation { cause, cure: Some(Cure { label, settings: changes }) })
         };
         match self {
-            Self::TooNoisy => {
+            Self::TooNoisy | Self::TimedOut(_) => {
                 let timeout = duration(settings.clients.timeout.as_us());
-                let cause = if settings.network.loss > Ratio::ZERO {
+                let cause = if matches!(self, Self::TimedOut(_)) {
+                    tr!("Random faults make requests fail in most designs. A failure counts as \
+                         the timeout of {timeout}, so those designs share one point with yours.")
+                } else if settings.network.loss > Ratio::ZERO {
                     tr!("One lost message can make a request wait for the whole timeout of \
                          {timeout}, even in the best design.")
                 } else {

@@ -271,9 +271,13 @@ fn each_task_can_be_completed() {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn no_design_is_ranked_by_requests_that_happened_to_finish() {
-    for query in ["runs=1&loss=1%", "runs=1&loss=50%", "runs=1&crash=30"] {
+    for (query, title) in [
+        ("runs=1&loss=1%", "Too noisy to rank"),
+        ("runs=1&loss=50%", "Too slow to rank"),
+        ("runs=1&crash=30", "Too noisy to rank"),
+    ] {
         let report = finish(&mut opened(&format!("frontier?{query}")));
-        assert_eq!(report.headline.title, "Too noisy to rank", "{query}");
+        assert_eq!(report.headline.title, title, "{query}");
         assert_eq!(status(&report, "frontier"), VerdictStatus::Unknown, "{query}");
     }
 }
@@ -332,7 +336,7 @@ fn a_new_design_keeps_the_axes_and_leaves_a_mark() {
 }
 
 #[test]
-fn new_conditions_keep_the_axes_and_the_old_dots_until_the_designs_are_measured() {
+fn earlier_conditions_leave_neither_dots_nor_axes_behind() {
     let mut figure = opened("frontier?net=continents&runs=1");
     finish(&mut figure);
     let dots = |scene: Scene| -> Vec<_> {
@@ -344,17 +348,27 @@ fn new_conditions_keep_the_axes_and_the_old_dots_until_the_designs_are_measured(
     };
     let before = dots(main_picture(&mut figure));
     assert!(before.len() > 10, "{}", before.len());
-    for scale in ["90", "80"] {
+    for scale in ["150", "100"] {
         figure.set_param("scale", scale).expect("a factor");
-        assert_eq!(dots(main_picture(&mut figure)), before, "{scale}");
+        assert_eq!(dots(main_picture(&mut figure)), [], "{scale}");
     }
+    finish(&mut figure);
+    assert_eq!(dots(main_picture(&mut figure)), before);
 }
 
 #[test]
-fn the_main_picture_names_the_real_systems_with_their_sources() {
-    let mut figure = opened("frontier?net=continents&runs=1");
+fn designs_that_share_the_timeout_are_counted() {
+    let mut figure = opened("frontier?net=continents&runs=1&loss=50%");
     finish(&mut figure);
     let texts = crate::first_screen::main_texts(&mut figure).join(" ");
+    assert!(texts.contains("others at this point") && texts.contains("Timeout"), "{texts}");
+}
+
+#[test]
+fn the_tooltips_name_the_real_systems_with_their_sources() {
+    let mut figure = opened("frontier?net=continents&runs=1");
+    finish(&mut figure);
+    let texts: String = main_picture(&mut figure).hits.into_iter().map(|hit| hit.label).collect();
     for system in
         ["Spanner (Corbett", "CockroachDB (Taft", "Flexible Paxos (Howard", "FoundationDB (Zhou"]
     {

@@ -2,19 +2,17 @@
 //! real systems.
 //!
 //! The models use the user's regions, so several often have the same result. They then form a
-//! *group* with one mark. A wide chart lists the models and their sources in a footer.
+//! *group* with one mark.
 
 use super::{Canvas, Chart, PREVIOUS, PRODUCT, UNBEATEN, USER, is_sparse, user_name};
+use crate::frontier::finding::Finding;
 use crate::frontier::measurement::Measurement;
 use crate::frontier::params::Axis;
 use crate::frontier::plans::{self, Plan, Product};
-use crate::frontier::ranking::Rank;
 use crate::frontier::target::FrontierTarget;
-use crate::kit::parts::text::attributes;
-use figure::sentences;
 use i18n::{tr, translate};
 use scene::chart::format_short;
-use scene::{Point, Rect, Shape, Style, TextStyle, Token};
+use scene::{Point, Rect, Shape, Style, Token};
 
 /// The distance up to which two designs share a mark.
 const GROUP_RADIUS: f32 = 12.0;
@@ -30,8 +28,8 @@ struct Group {
 }
 
 impl Canvas<'_> {
-    /// Draws the single designs, and lists the models in `footer` if it has a height.
-    pub(super) fn draw_named_designs(&mut self, rank: Rank<'_>, footer: Rect) {
+    /// Draws the single designs.
+    pub(super) fn draw_named_designs(&mut self, rank: Finding<'_>) {
         let Chart { designs, user_values, is_detailed, .. } = *self.chart;
         let previous = designs.previous().filter(|design| design.is_plottable(self.axes));
         let previous =
@@ -42,13 +40,10 @@ impl Canvas<'_> {
             // The highest mark has the least room, so its label is placed first.
             machine::sort_by_key(&mut groups, |group| group.at.y as u32);
         }
-        if let (Some(at), Rank::Behind(_, better), false) = (user, rank, is_detailed) {
+        if let (Some(at), Finding::Behind(_, better), false) = (user, rank, is_detailed) {
             self.draw_better(at, better);
         }
-        groups.iter().for_each(|group| self.name(group));
-        if footer.h > 0.0 {
-            self.list_models(&groups, footer);
-        }
+        groups.iter().for_each(|group| self.name(group, rank));
         if let Some(at) = previous {
             self.label(
                 &[tr!("Previous design"), tr!("Before")],
@@ -56,11 +51,11 @@ impl Canvas<'_> {
                 &[at],
                 Point::new(-14.0, -8.0),
             );
-            self.scene.mark(at, Shape::Diamond, 11.0, PREVIOUS);
+            self.draw_diamond(at, PREVIOUS);
         }
         for group in &groups {
             match group.has_user {
-                true => self.scene.mark(group.at, Shape::Diamond, 11.0, USER),
+                true => self.draw_diamond(group.at, USER),
                 false => self.scene.mark(group.at, Shape::Triangle, 7.0, PRODUCT),
             }
         }
@@ -68,6 +63,12 @@ impl Canvas<'_> {
             let (text, at) = (tr!("Too few data\nto place the design"), self.plot.point(0.5, 0.7));
             self.label(&[text], Token::Blue, &[at], Point::new(0.0, 1.0));
         }
+    }
+
+    /// Draws a diamond, which shrinks next to an axis so that it covers none of its numbers.
+    fn draw_diamond(&mut self, at: Point, style: Style) {
+        let room = (at.x - self.plot.rect.x).min(self.plot.rect.bottom() - at.y);
+        self.scene.mark(at, Shape::Diamond, (7.5 + room).min(11.0), style);
     }
 
     /// Makes the models and the user's design at `user` selectable, and returns their groups.
@@ -149,22 +150,24 @@ impl Canvas<'_> {
     }
 
     /// Labels a group next to its mark.
-    fn name(&mut self, group: &Group) {
+    fn name(&mut self, group: &Group, rank: Finding<'_>) {
         let Chart { params, designs, .. } = *self.chart;
         let (is_sparse, narrow) = (is_sparse(self.axes), self.scene.is_narrow());
         let mut lines = Vec::new();
         lines.extend(group.has_user.then(|| user_name(self.scene).to_owned()));
-        if group.has_user && !is_sparse {
+        if let (true, Finding::TimedOut(others)) = (group.has_user, rank) {
+            lines
+                .push(tr!("{count} other at this point" | "{count} others at this point" % others));
+        } else if group.has_user && !is_sparse {
             let latencies = designs.user_design().and_then(|design| self.latencies(design));
             lines[0].push_str(&latencies.unwrap_or_default());
             lines.push(self.summary(&plans::user_design(params)));
         } else {
-            let has_source = is_sparse && !narrow;
             lines.extend(group.products.iter().map(|&(product, replicas)| {
-                let (name, source) = (translate(product.name), translate(product.source));
-                if has_source {
-                    tr!("{name} model\n{count} replica ({source})"
-                        | "{name} model\n{count} replicas ({source})" % replicas)
+                let name = translate(product.name);
+                if is_sparse && !narrow {
+                    tr!("{name} model\n{count} replica"
+                        | "{name} model\n{count} replicas" % replicas)
                 } else if is_sparse {
                     tr!("{name}\n{count} replica" | "{name}\n{count} replicas" % replicas)
                 } else {
@@ -180,34 +183,13 @@ impl Canvas<'_> {
             (true, true) => Point::new(10.0, 10.0),
             (true, false) => Point::new(12.0, -12.0),
             (false, true) if self.shows_all => Point::new(7.0, -14.0),
+            // On the horizontal axis, the names of the models need the room just above the marks.
+            (false, true) if self.axes[1] == Axis::Stale => Point::new(0.0, -80.0),
             (false, true) => Point::new(0.0, -16.0),
             (false, false) => Point::new(0.0, 13.0),
         };
         let wordings = [&lines.join("\n"), &lines[0], name, &name.replace(' ', "\n")];
         let is_brief = narrow && !is_sparse && !group.has_user && group.products.len() == 1;
         self.label(&wordings[if is_brief { 2 } else { 0 }..], token, &[group.at], toward);
-    }
-
-    /// Lists the models with their sources, and states which mark stands for them.
-    fn list_models(&mut self, groups: &[Group], footer: Rect) {
-        let list = |is_listed: fn(&&Group) -> bool| {
-            let products = groups.iter().filter(is_listed).flat_map(|group| &group.products);
-            let citations: Vec<String> = products.map(|(it, _)| it.citation()).collect();
-            let citations: Vec<&str> = citations.iter().map(String::as_str).collect();
-            (!citations.is_empty()).then(|| attributes(&citations))
-        };
-        let Some(all) = list(|_| true) else { return };
-        let text = match (list(|it| it.has_user), list(|it| !it.has_user)) {
-            (None, _) => tr!("Triangles are simulated models of real systems: {all}."),
-            (Some(near), apart) => {
-                let first = match self.scene.print {
-                    true => tr!("Simulated models that perform like this design: {near}."),
-                    false => tr!("Simulated models that perform like your design: {near}."),
-                };
-                sentences(&first, &apart.map(|apart| tr!("Triangle: {apart}.")).unwrap_or_default())
-            }
-        };
-        let short = tr!("Simulated models: {all}.");
-        self.scene.fit_text(footer, &[&text, &short], TextStyle::new(13.0).muted());
     }
 }
