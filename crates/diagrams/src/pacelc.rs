@@ -5,8 +5,8 @@
 //! same partition. The checked history of each decides its class.
 //!
 //! - This file holds the diagram's entry.
-//! - `diagram` configures the main run and computes the verdicts and metrics, and `headline`
-//!   computes the main result.
+//! - `diagram` configures the main run and computes the verdicts and metrics.
+//! - `finding` decides the main result, and `headline` words it.
 //! - `params` declares the parameters, and `class` relates the two switches to the stores.
 //! - `requests` counts the requests of a run on each branch of the tree.
 //! - `experiment` defines one test run, `measurements` classifies a store from its test runs, and
@@ -27,7 +27,7 @@ mod cost;
 mod diagram;
 mod encoding;
 mod experiment;
-mod explanation;
+mod finding;
 mod followed;
 mod headline;
 mod leaf;
@@ -58,6 +58,7 @@ pub static ENTRY: Entry = Entry {
     )),
     hint: tr!(const "Click a leaf to make that choice, or a product name to run a store like it."),
     charted: Some("scale"),
+    page_has_chart: false,
     controls: &["p", "e", "scale", "loss", "crash", "min-isr"],
     choices: 2,
     samples: Some(PasteBox::RoundTrips),

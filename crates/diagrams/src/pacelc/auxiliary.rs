@@ -171,7 +171,7 @@ impl Auxiliary {
         let record = &run.record.record;
         let mut analysis = HistoryAnalysis::new(self.params.texts.sites().servers.len() as u32);
         while analysis.work(record, true) {}
-        let requests = Phases::of(record).requests(analysis.operations());
+        let requests = Phases::of(record).requests(record, analysis.operations());
         job.result.values.extend(requests.into_iter().flat_map(Request::encode));
     }
 

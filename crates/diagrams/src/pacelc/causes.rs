@@ -3,12 +3,15 @@
 //!
 //! A client's *home* is the replica in its region.
 
+use super::diagram::discards_writes;
+use super::followed::is_read;
+use super::params::Params;
 use crate::kit::cluster::{ClientOperation, ClusterReport, ids, text};
 use crate::kit::setups::Setup;
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::{NodeId, NodeSet, Time};
 use protocols::store::reason::Source;
 
 /// The replicas that a read needed for its value.
@@ -22,13 +25,15 @@ pub enum ReadPath {
     Replies(NodeSet),
     /// This leader answered after a majority had confirmed its leadership.
     Confirmed(NodeId),
+    /// This leader held the read back until the commit wait of a write had ended.
+    CommitWait(NodeId),
 }
 
 /// The source of the causes in one run.
 #[derive(Clone, Copy)]
 pub struct Causes<'a> {
-    /// The store.
-    pub store: Setup,
+    /// The parameters.
+    pub params: &'a Params,
     /// The report on the run.
     pub report: &'a ClusterReport<'a>,
 }
@@ -39,8 +44,11 @@ impl Causes<'_> {
         let (origin, home) = (self.report.origin(read)?, self.report.home(read.id.client));
         Some(match origin.source {
             // This store's leader reports a value only after the round of confirmation.
-            _ if self.store == Setup::Log && self.report.servers() > 1 => {
+            _ if self.params.values.store == Setup::Log && self.report.servers() > 1 => {
                 ReadPath::Confirmed(origin.node)
+            }
+            _ if self.awaited_commit(read, origin.node, origin.at) => {
+                ReadPath::CommitWait(origin.node)
             }
             _ if origin.node != home => ReadPath::Forwarded(origin.node),
             Source::Replies(replicas) if !replicas.without(home).is_empty() => {
@@ -48,6 +56,51 @@ impl Causes<'_> {
             }
             _ => ReadPath::Local,
         })
+    }
+
+    /// Returns true if `leader` did not serve a read on arrival, but at a time `served` at which the
+    /// commit wait of a write ended. That wait starts when the write reaches the leader.
+    fn awaited_commit(self, read: &ClientOperation, leader: NodeId, served: Time) -> bool {
+        let (settings, sites) = (&self.params.values, self.params.texts.sites());
+        let arrival = |request: &ClientOperation| {
+            let route = [request.id.client, self.report.home(request.id.client), leader];
+            let hops = route.windows(2).filter(|hop| hop[0] != hop[1]);
+            let delay = hops.fold(Time::ZERO, |sum, hop| {
+                sum + sites.one_way(sites.region_of(hop[0]), sites.region_of(hop[1]))
+            });
+            // The extra microseconds allow for rounding.
+            let (usual, slack) = (request.invoked + delay, settings.jitter.of(delay) + Time::us(5));
+            usual.saturating_sub(slack)..usual + slack
+        };
+        let began = served.saturating_sub(settings.uncertainty * 2);
+        let mut writes = self.report.operations().iter().filter(|it| !is_read(it));
+        settings.store == Setup::Spanner
+            && (began..served).contains(&arrival(read).end)
+            && writes.any(|write| arrival(write).contains(&began))
+    }
+
+    /// Explains the first lost write, if a later timestamp or a new leader has replaced it.
+    pub fn of_lost_write(self) -> Option<Cause> {
+        let (report, &(at, write, value)) = (self.report, self.report.record.lost_writes.first()?);
+        if report.deletion_at(at).is_some() {
+            return None;
+        }
+        let home = report.name(report.home(write.client));
+        let fact = Fact::new(FactKind::WriteLost).with("value", value).with("at", at);
+        if discards_writes(self.params) {
+            let sentence = tr!(
+                "{home} acknowledged a write that another writer had not seen. The store keeps \
+                 only the latest timestamp, so it discarded that write."
+            );
+            return Some(Cause::new(fact, sentence).rests_on(at));
+        }
+        let leader = report.leader_before(at + Time::us(1))?;
+        let sentence = tr!(
+            "{home} acknowledged a write that {leader} did not have. Replicas adopt the log of \
+             their new leader, {leader}, so that write is lost.",
+            leader = report.name(leader)
+        );
+        Some(Cause::new(fact.with("leader", leader), sentence).rests_on(at))
     }
 
     /// Returns the path of a read as the cause of its latency.
@@ -69,6 +122,14 @@ impl Causes<'_> {
                 let sentence = tr!("{name} waited for {peers}.", peers = report.group(peers));
                 (FactKind::QuorumRead, peers, sentence)
             }
+            ReadPath::CommitWait(leader) => {
+                let sentence = tr!(
+                    "Leader {name} held it back until the timestamp of an earlier write was \
+                     certainly in the past. This commit wait is twice the clock uncertainty.",
+                    name = report.name(leader)
+                );
+                (FactKind::CommitWait, only(leader), sentence)
+            }
             ReadPath::Confirmed(leader) => {
                 let name = report.name(leader);
                 let sentence = tr!("Leader {name} first confirmed its leadership with a majority.");
@@ -84,8 +145,10 @@ impl Causes<'_> {
     /// it may not serve yet, so the shared sentences about missing data do not fit it.
     pub fn of_outcome(self, request: &ClientOperation) -> Option<Cause> {
         let mut cause = self.report.cause(request)?;
-        let serves_commits =
-            matches!(self.store, Setup::Kafka | Setup::Follower | Setup::Session | Setup::Bounded);
+        let serves_commits = matches!(
+            self.params.values.store,
+            Setup::Kafka | Setup::Follower | Setup::Session | Setup::Bounded
+        );
         let [fact] = &mut cause.basis.causes[..] else { return Some(cause) };
         let name = marked(fact.field("node")?);
         match fact.kind {
@@ -98,7 +161,7 @@ impl Causes<'_> {
                     new = text::assignment(request.op.key(), new)
                 );
             }
-            FactKind::Behind if self.store == Setup::Kafka => {
+            FactKind::Behind if self.params.values.store == Setup::Kafka => {
                 fact.kind = FactKind::InheritedEntries;
                 cause.sentence =
                     tr!("Leader {name} had not yet committed the entries that it had inherited.");

@@ -7,21 +7,16 @@
 use super::auxiliary::Auxiliary;
 use super::class::{self, DuringPartition, PA_EC, PA_EL, PC_EL};
 use super::cost::Cost;
-use super::explanation::explain_slow_failures;
+use super::finding::{Finding, PacelcOutcome};
 use super::measurements::{Measurement, ShownRun};
 use super::network::Network;
 use super::params::{Params, Settings};
 use super::requests::Phases;
 use super::target::PacelcTarget;
 use super::tree::Tree;
-use super::{
-    ENTRY, ViewId, cluster_view, followed, headline, leaf, narration, reason, table,
-    text_alternative,
-};
-use crate::kit::cluster::explanation::explain_failures;
+use super::{ENTRY, ViewId, cluster_view, followed, leaf, narration, table, text_alternative};
 use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
-    ObservableStore, Run, sample,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore, Run, sample,
 };
 use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
 use crate::kit::setups::{self, AnyStore, Setup};
@@ -29,8 +24,7 @@ use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
 use figure::{
-    Action, Cue, Entry, Frame, Headline, MenuItem, Metric, Reason, TextAlternative, Verdict,
-    VerdictStatus,
+    Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
 };
 use i18n::tr;
 use machine::Ratio;
@@ -66,7 +60,7 @@ pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterCo
 }
 
 /// Returns true if the selected store discards one of two concurrent writes by design.
-fn discards_writes(params: &Params) -> bool {
+pub fn discards_writes(params: &Params) -> bool {
     Pacelc::config(params).server.discards_concurrent_writes()
 }
 
@@ -96,6 +90,7 @@ impl ClusterDiagram for Pacelc {
             ClientPlacement::WithReplicas,
         );
         params.texts.set_conditions(&params.values.network);
+        params.values.faults.has_fixed_crashes = params.values.has_fixed_crashes;
         params.values.clients.count = params.texts.sites().clients.len() as u64;
         if params.values.store == Setup::Kafka {
             warnings.extend(params.values.in_sync.unreachable_minimum(params.texts.sites()));
@@ -165,28 +160,9 @@ impl ClusterDiagram for Pacelc {
         self.phases = Phases::of(&run.record().record);
     }
 
-    fn explanation(
-        &self,
-        params: &Params,
-        run: &Run<AnyStore>,
-        report: &ClusterReport<'_>,
-    ) -> Option<figure::Explanation> {
-        explain_slow_failures(&params.values, report)
-            .or_else(|| explain_failures(params, run, report))
-    }
-
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         let report = &at.report;
         narration::narrate(at.params, &Narrator::new(at.run, report), report)
-    }
-
-    fn reason(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        result: &Headline,
-    ) -> Option<Reason> {
-        reason::reason(params, report, result, self.choice_in_partition(params))
     }
 
     fn work_auxiliary(&mut self, params: &Params, events: u32) -> bool {
@@ -214,10 +190,11 @@ impl ClusterDiagram for Pacelc {
                 monitor: context.monitor,
                 operations: report.operations(),
             };
-            let durability = report.durability();
-            let has_lost =
-                durability.status == VerdictStatus::Violated && !discards_writes(context.params);
-            let (lost_writes, phases) = (has_lost.then_some(&*durability.label), &self.phases);
+            let phases = &self.phases;
+            let lost_writes = match Finding::of(context.params, &report, phases).0 {
+                Finding::LostWrites(count) => Some(count),
+                _ => None,
+            };
             let tree = Tree { settings, auxiliary, followed, network, phases, lost_writes, now };
             return tree.draw(scene.bounds(), scene);
         }
@@ -227,20 +204,8 @@ impl ClusterDiagram for Pacelc {
         draw_views(context, &self.map, (frame, ChartPosition::Above(TABLE_SHARE)), scene, &draw);
     }
 
-    fn headline(
-        &self,
-        params: &Params,
-        report: &ClusterReport<'_>,
-        _: &[Verdict],
-        _: &[Metric],
-    ) -> Headline {
-        let durability = report.durability();
-        if durability.status == VerdictStatus::Violated && !discards_writes(params) {
-            return headline::lost_writes(&durability);
-        }
-        let requests = self.phases.requests(report.operations());
-        let is_over = report.now >= params.values.length;
-        headline::headline(&requests, report, self.choice_in_partition(params), is_over)
+    fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
+        Box::new(PacelcOutcome::new(at, self.choice_in_partition(at.params)))
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {

@@ -1,107 +1,100 @@
-//! The diagram's main result: the measured price of the two choices.
-//!
-//! The first finding that applies is the result: failed requests or stale reads during a partition,
-//! another anomaly, failed requests on a healthy network, and finally the latency of reads. The
-//! diagram puts lost writes before all these, unless the store discards writes by design.
+//! Words a finding as the result and as the caption.
 
+use super::causes::ReadPath;
 use super::class::DuringPartition;
-use super::requests::{Request, Share, Tally};
-use crate::kit::cluster::ClusterReport;
-use figure::{Headline, Tone, Verdict, VerdictStatus, sentences};
+use super::finding::{Finding, PacelcOutcome};
+use super::followed::{has_failed, typical_read};
+use super::requests::{Phase, Share, Tally};
+use figure::{Headline, Tone, sentences};
 use i18n::tr;
+use machine::{NodeSet, Time};
 use scene::number;
 
-/// Returns the result for a run that has violated `durability`.
-pub fn lost_writes(durability: &Verdict) -> Headline {
-    let sentence = tr!("The store has lost data: {loss}.", loss = durability.label);
-    Headline::of(durability, tr!("Acknowledged writes lost"), sentence)
-}
-
-/// Returns the result for the requests that have ended. `choice` is the first half of the store's
-/// class, and `is_over` is true at the end of the run.
-pub fn headline(
-    requests: &[Request],
-    report: &ClusterReport<'_>,
-    choice: DuringPartition,
-    is_over: bool,
-) -> Headline {
-    let [healthy, partitioned] =
-        [false, true].map(|partitioned| Tally::of(requests, partitioned, report.now));
-    let is_unavailable = report.availability().status == VerdictStatus::Violated;
+/// Returns the result.
+pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
+    let ([healthy, partitioned], report) = (outcome.tallies, &outcome.at.report);
     let otherwise =
         healthy.median_text().map(|median| tr!("Otherwise, the median read took {median}."));
     let otherwise = otherwise.as_deref().unwrap_or_default();
-    let violation = |title: &str, sentence: String, verdict| {
-        Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
+    let (title, sentence, verdict) = match outcome.finding {
+        Finding::LostWrites(_) => {
+            let sentence =
+                tr!("The store has lost data: {loss}.", loss = report.durability().label);
+            (tr!("Acknowledged writes lost"), sentence, "no-lost-write")
+        }
+        Finding::Failures(Phase::Partitioned) => {
+            let title = match partitioned.stale {
+                0 => tr!("Not available"),
+                _ => tr!("Not available, stale reads"),
+            };
+            let remark = match outcome.choice {
+                DuringPartition::Consistent => otherwise,
+                DuringPartition::Available => tr!("The store is PA: it can also lose consistency."),
+            };
+            (title, sentences(&partition_failures(partitioned), remark), "available")
+        }
+        Finding::Failures(_) => (tr!("Not available"), healthy_failures(healthy), "available"),
+        Finding::StaleReads => {
+            let stale = match partitioned.stale_share() {
+                Share::Count(part, whole) => {
+                    tr!("During the partition, {part} of {count} read was stale."
+                        | "During the partition, {part} of {count} reads were stale." % whole)
+                }
+                Share::Percent(share) => tr!("During the partition, {share} of reads were stale."),
+            };
+            (tr!("Not consistent"), sentences(&stale, otherwise), "linearizable")
+        }
+        Finding::NotLinearizable(at) => {
+            let at = number::seconds(at.as_us(), 2);
+            let sentence =
+                tr!("At {at} s, a read returned a value that fits no single order of requests.");
+            (tr!("Not linearizable"), sentence, "linearizable")
+        }
+        Finding::Unanswered => {
+            return Headline::new(
+                Tone::Measured,
+                tr!("Requests get no answer"),
+                partition_failures(partitioned),
+            );
+        }
+        Finding::ReadLatency(median) => return read_latency(median, healthy),
+        Finding::NoReads if report.now >= outcome.at.params.values.length => {
+            let sentence = tr!("No read has returned outside a partition.");
+            return Headline::new(Tone::Measured, tr!("Too few data"), sentence);
+        }
+        Finding::NoReads => {
+            let sentence = tr!("No read has returned outside a partition yet.");
+            return Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence);
+        }
     };
-    if partitioned.failed > 0 && is_unavailable {
-        let title = if partitioned.stale > 0 {
-            tr!("Not available, stale reads")
-        } else {
-            tr!("Not available")
-        };
-        let failures = match partitioned.failed_share() {
-            Share::Count(part, whole) => {
-                tr!("During the partition, {part} of {count} request failed."
-                    | "During the partition, {part} of {count} requests failed." % whole)
-            }
-            Share::Percent(share) => tr!("During the partition, {share} of requests failed."),
-        };
-        let remark = match choice {
-            DuringPartition::Consistent => otherwise,
-            DuringPartition::Available => tr!("The store is PA: it can also lose consistency."),
-        };
-        return violation(title, sentences(&failures, remark), "available");
-    }
-    if partitioned.stale > 0 {
-        let stale = match partitioned.stale_share() {
-            Share::Count(part, whole) => {
-                tr!("During the partition, {part} of {count} read was stale."
-                    | "During the partition, {part} of {count} reads were stale." % whole)
-            }
-            Share::Percent(share) => tr!("During the partition, {share} of reads were stale."),
-        };
-        return violation(tr!("Not consistent"), sentences(&stale, otherwise), "linearizable");
-    }
-    // Stale reads without a partition are the price of low latency (EL). The result at the end of
-    // this function reports them.
-    let is_only_el = healthy.stale > 0 && partitioned.requests == 0;
-    if let Some(anomaly) = other_anomaly(report, healthy).filter(|_| !is_only_el) {
-        return anomaly;
-    }
-    if healthy.failed > 0 && is_unavailable {
-        // A partition that begins later can still make such a request fail.
-        let sentence = match healthy.failed_share() {
-            Share::Count(part, whole) => {
-                tr!("{part} of {count} request that began outside a partition failed."
-                    | "{part} of {count} requests that began outside a partition failed." % whole)
-            }
-            Share::Percent(share) => {
-                tr!("{share} of the requests that began outside a partition failed.")
-            }
-        };
-        return violation(tr!("Not available"), sentence, "available");
-    }
-    read_latency(healthy, is_over)
+    Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
 }
 
-/// Returns the result on the reads of the `healthy` network.
-fn read_latency(healthy: Tally, is_over: bool) -> Headline {
-    let Some(latency) = healthy.median_text() else {
-        let (tone, title, sentence) = match is_over {
-            true => (
-                Tone::Measured,
-                tr!("Too few data"),
-                tr!("No read has returned outside a partition."),
-            ),
-            false => (
-                Tone::Waiting,
-                tr!("Waiting for reads"),
-                tr!("No read has returned outside a partition yet."),
-            ),
-        };
-        return Headline::new(tone, title, sentence);
-    };
+fn partition_failures(partitioned: Tally) -> String {
+    match partitioned.failed_share() {
+        Share::Count(part, whole) => {
+            tr!("During the partition, {part} of {count} request failed."
+                | "During the partition, {part} of {count} requests failed." % whole)
+        }
+        Share::Percent(share) => tr!("During the partition, {share} of requests failed."),
+    }
+}
+
+/// A partition that begins later can still make such a request fail.
+fn healthy_failures(healthy: Tally) -> String {
+    match healthy.failed_share() {
+        Share::Count(part, whole) => {
+            tr!("{part} of {count} request that began outside a partition failed."
+                | "{part} of {count} requests that began outside a partition failed." % whole)
+        }
+        Share::Percent(share) => {
+            tr!("{share} of the requests that began outside a partition failed.")
+        }
+    }
+}
+
+fn read_latency(median: Time, healthy: Tally) -> Headline {
+    let latency = number::duration(median.as_us());
     let sentence = match healthy.stale_share() {
         Share::Count(part, whole) => tr!(
             "Without a partition, the median read took {latency}, and {part} of {count} read was \
@@ -118,18 +111,47 @@ fn read_latency(healthy: Tally, is_over: bool) -> Headline {
         .explained_by("linearizable")
 }
 
-/// Returns the result for a lost write, or for a violation of linearizability that the stale reads
-/// of the tree do not show.
-fn other_anomaly(report: &ClusterReport<'_>, healthy: Tally) -> Option<Headline> {
-    let durability = report.durability();
-    if durability.status == VerdictStatus::Violated {
-        return Some(lost_writes(&durability));
+/// Returns the caption, which has one sentence for each branch of the tree.
+pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
+    let report = &outcome.at.report;
+    let failed = || outcome.requests(Phase::Partitioned).filter(|it| has_failed(it));
+    let first = match outcome.finding {
+        Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.is_cut_off(it)) => {
+            let homes: NodeSet = failed().map(|it| report.home(it.id.client)).collect();
+            tr!(
+                "The partition cuts off {replicas}, so requests fail there.",
+                replicas = report.group(homes)
+            )
+        }
+        Finding::Failures(Phase::Partitioned) => {
+            tr!("During the partition, requests fail even on the side with a majority.").to_owned()
+        }
+        Finding::StaleReads => {
+            tr!("Replicas keep answering in the partition, so some reads are stale.").to_owned()
+        }
+        Finding::LostWrites(_) if let Some(cause) = outcome.causes().of_lost_write() => {
+            return cause.sentence;
+        }
+        _ => return headline(outcome).sentence,
+    };
+    let [healthy, partitioned] = outcome.tallies;
+    if outcome.finding == Finding::StaleReads && partitioned.failed > 0 {
+        return sentences(
+            &first,
+            tr!("A request fails only if a message is lost or its replica is down."),
+        );
     }
-    let violation = report.linearizability_violation().filter(|_| healthy.stale == 0)?;
-    let at = number::seconds(violation.violated_at.as_us(), 2);
-    let sentence = tr!("At {at} s, a read returned a value that fits no single order of requests.");
-    Some(
-        Headline::new(Tone::Violated, tr!("Not linearizable"), sentence)
-            .explained_by("linearizable"),
-    )
+    let Some(median) = healthy.median_text() else { return first };
+    let read = typical_read(outcome.requests(Phase::Healthy));
+    let second = match read.and_then(|read| outcome.causes().path(read)) {
+        _ if healthy.stale > 0 => {
+            tr!("Without a partition, a read takes {median}, but can be stale.")
+        }
+        None | Some(ReadPath::Local) => tr!("Without a partition, a read takes {median}."),
+        Some(ReadPath::CommitWait(_)) => {
+            tr!("Without a partition, a read takes {median}, including commit wait.")
+        }
+        Some(_) => tr!("Even without a partition, a read waits {median} for other replicas."),
+    };
+    sentences(&first, &second)
 }

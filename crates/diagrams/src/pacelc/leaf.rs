@@ -27,14 +27,11 @@ pub struct Leaf {
     /// True if the leaf keeps consistency.
     consistent: bool,
     title: &'static str,
-    /// The wordings of the store's behaviour.
-    behaviour: [&'static str; 2],
     /// The stores that make this choice, and are modelled on products.
     products: [Setup; 2],
 }
 
-/// The least heights of a card that shows the behaviour, and of one that also shows the products.
-const BEHAVIOUR_HEIGHT: f32 = 108.0;
+/// The least height of a card that shows the products.
 const FULL_HEIGHT: f32 = 132.0;
 const UNCHOSEN: Style = Style::stroke(Token::Gray, 1.0);
 
@@ -52,7 +49,6 @@ pub static ALL: [Leaf; 4] = [
         partitioned: true,
         consistent: true,
         title: tr!(const "Consistent (PC)"),
-        behaviour: [tr!(const "Refuse when cut off"), tr!(const "Refuse")],
         products: [Setup::Log, Setup::Lease],
     },
     Leaf {
@@ -61,7 +57,6 @@ pub static ALL: [Leaf; 4] = [
         partitioned: true,
         consistent: false,
         title: tr!(const "Available (PA)"),
-        behaviour: [tr!(const "Answer when cut off"), tr!(const "Answer anyway")],
         products: [Setup::CassandraOne, Setup::Dynamo],
     },
     Leaf {
@@ -70,7 +65,6 @@ pub static ALL: [Leaf; 4] = [
         partitioned: false,
         consistent: true,
         title: tr!(const "Consistent (EC)"),
-        behaviour: [tr!(const "Wait for distant replicas"), tr!(const "Wait for replicas")],
         products: [Setup::Log, Setup::Spanner],
     },
     Leaf {
@@ -79,7 +73,6 @@ pub static ALL: [Leaf; 4] = [
         partitioned: false,
         consistent: false,
         title: tr!(const "Low latency (EL)"),
-        behaviour: [tr!(const "Ask the nearest replica"), tr!(const "Read locally")],
         products: [Setup::Follower, Setup::Cosmos],
     },
 ];
@@ -135,13 +128,12 @@ impl Card {
             Source::Outdated => (UNCHOSEN, tr!("Still measuring with the present settings.")),
         };
         scene.rect(area, 8.0, outline.filled(Token::Surface));
-        let (has_behaviour, is_full) = (area.h >= BEHAVIOUR_HEIGHT, area.h >= FULL_HEIGHT);
+        let is_full = area.h >= FULL_HEIGHT;
         let text = TextStyle::new(if area.w >= 190.0 { 15.0 } else { 13.0 });
         let line = |is_shown: bool| Fixed(if is_shown { text.font.size + 5.0 } else { 0.0 });
         let inner =
             if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, area.h * 0.06) };
-        let [title, behaviour, meters, products] =
-            inner.rows([line(true), line(has_behaviour), Share(1.0), line(is_full)], 0.0);
+        let [title, meters, products] = inner.rows([line(true), Share(1.0), line(is_full)], 0.0);
         scene.fit_text(title, &[translate(leaf.title)], text.bold());
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = leaf.partitioned && self.class == PC_EL;
@@ -168,9 +160,6 @@ impl Card {
             for (quantity, area) in quantities.into_iter().zip(meters) {
                 quantity.draw(area, tally, source == Source::Outdated, scene);
             }
-        }
-        if has_behaviour {
-            scene.fit_text(behaviour, &leaf.behaviour.map(translate), text);
         }
         if is_full {
             self.draw_products(products, selected, scene);

@@ -35,6 +35,7 @@ impl Quantity {
     pub fn names(self, tally: Tally) -> [String; 2] {
         use requests::Share::Count;
         let fail = tr!("after a share of requests" => "fail");
+        let stale = tr!("after a percentage" => "stale reads");
         let (long, short) = match (self, tally.failed_share(), tally.stale_share()) {
             (Self::Failed, Count(_, whole), _) => {
                 (tr!("after 1 of 3" => "request fails" | "requests fail" % whole), fail)
@@ -50,12 +51,9 @@ impl Quantity {
                 tr!("after a duration" => "per read (median)").to_owned(),
                 tr!("after a duration" => "per read"),
             ),
-            (Self::Stale, ..) => (
-                tr!("after a percentage" => "of reads are stale").to_owned(),
-                tr!("after a percentage" => "stale reads"),
-            ),
+            (Self::Stale, ..) => (stale.to_owned(), stale),
             (Self::StaleDueToEl, ..) => (
-                tr!("after a share of reads" => "stale due to EL").to_owned(),
+                tr!("after a share of reads" => "stale local reads").to_owned(),
                 tr!("after a share of reads" => "stale (EL)"),
             ),
         };
@@ -74,17 +72,16 @@ impl Quantity {
 
     /// Draws the meter into `area`. The numbers of an `outdated` tally are pale.
     pub fn draw(self, area: Rect, tally: Tally, outdated: bool, scene: &mut Scene) {
-        let (part, whole) = match self {
-            Self::Failed => (tally.failed, tally.requests),
+        let share = match self {
+            Self::Failed => tally.failure_rate,
             Self::Latency(full) => {
-                (tally.median_read.unwrap_or_default().as_us() as usize, full.as_us() as usize)
+                tally.median_read.unwrap_or_default().as_s_f64() / full.max(Time::us(1)).as_s_f64()
             }
-            Self::Stale | Self::StaleDueToEl => (tally.stale, tally.reads),
-        };
+            Self::Stale | Self::StaleDueToEl => tally.stale_rate,
+        } as f32;
         let is_empty = if self == Self::Failed { tally.requests == 0 } else { tally.reads == 0 };
-        let share = part as f32 / whole.max(1) as f32;
         let token = match self {
-            _ if outdated || part == 0 => Token::Muted,
+            _ if outdated || share <= 0.0 => Token::Muted,
             Self::Latency(_) => Token::Ink,
             _ => Token::Red,
         };
@@ -133,6 +130,10 @@ impl Quantity {
         let label = tr!(
             "Each mark stands for one request in {marks}. The red marks show the share above them.",
             marks = MARKS
+        );
+        let label = figure::sentences(
+            &label,
+            tr!("A slow request also stands for those that its client could not send meanwhile."),
         );
         scene.add_hit(Hit::pointer_only(PacelcTarget::Request, label, row).symbol("tree-request"));
     }

@@ -33,7 +33,7 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     // The first election is part of the configuration.
     let elections = narrator.elections().into_iter().skip(1);
     cues.extend(elections.filter(|cue| cue.kind != CueKind::Candidacy).map(Cue::optional));
-    let causes = Causes { store: params.values.store, report };
+    let causes = Causes { params, report };
     for request in followed::select(narrator, report, &phases) {
         let region = params.texts.sites().region_name_of(request.id.client);
         cues.extend(narrate_request(causes, request, region));
@@ -130,7 +130,7 @@ fn opening(
     if let Some(reachable) = confinement.filter(|_| path != Some(ReadPath::Local)) {
         let (part, total, names) = (reachable.len(), report.servers(), report.group(reachable));
         // Kafka's controller is no replica, so a count of servers would mislead.
-        cue.text = match (causes.store == Setup::Kafka, is_read) {
+        cue.text = match (causes.params.values.store == Setup::Kafka, is_read) {
             (true, true) => tr!("The read from {region} ({home}) can reach only {names}."),
             (true, false) => tr!("The write from {region} ({home}) can reach only {names}."),
             (false, true) => {
@@ -151,6 +151,9 @@ fn opening(
     cue.text = match path {
         Some(ReadPath::Local) => {
             tr!("The read from {region} is served by its own replica, {home}.")
+        }
+        Some(ReadPath::CommitWait(_)) => {
+            tr!("The read from {region} ({home}) is held back by a write's commit wait.")
         }
         Some(_) => tr!("The read from {region} ({home}) waits for other replicas."),
         None if is_read => tr!("The read from {region} is sent to {home}."),

@@ -44,7 +44,8 @@ impl Network<'_> {
             false => area.inset(10.0, 6.0).rows([Fixed(text.font.size + 6.0), Share(1.0)], 3.0),
         };
         scene.fit_text(question, &wordings, text.bold().middle());
-        let [row, names] = row.rows([Share(1.0), Fixed(16.0)], 1.0);
+        let [row, names] =
+            row.rows([Share(1.0), Fixed(if scene.is_narrow() { 31.0 } else { 16.0 })], 1.0);
         let (order, positions, pitch) = self.arrange(row);
         let radius = replica::radius(scene, (pitch / 2.0 - 3.0).min(row.h / 2.0 - 1.0).max(2.0));
         for pair in order.windows(2) {

@@ -33,6 +33,8 @@ params! {
         network: Group(Conditions);
         /// The faults. The partition isolates a minority of the replicas with their clients.
         faults: Group(Faults) { "part" = 1, hide; "at" = secs(4); "for" = secs(4); };
+        /// Every store faces the same random crashes, and a higher rate only adds to them.
+        "fixed-crashes" has_fixed_crashes: Switch = false, label "fixed crash schedule";
         /// The clients, one in each region with a replica.
         clients: Group(Clients) {
             "clients", hide;

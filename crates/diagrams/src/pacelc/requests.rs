@@ -3,12 +3,14 @@
 //! The tree has one branch for requests that start during a partition, and one for requests that
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
-use crate::kit::cluster::{ClientOperation, Record};
+use crate::kit::cluster::param_groups::{Clients, Pace};
+use crate::kit::cluster::{Circumstance, ClientOperation, Record};
 use check::analysis::statistics::percentile;
 use i18n::tr;
-use machine::{Ratio, Time};
+use machine::{NodeId, Ratio, Time};
 use protocols::store::client::Op;
 use scene::number;
+use sim::LossReason;
 use std::collections::BinaryHeap;
 
 /// The state of the network when a request starts.
@@ -54,9 +56,16 @@ impl Phases {
         self.0.iter().rfind(|(start, _)| *start <= time).map_or(Time::ZERO, |&(start, _)| start)
     }
 
-    /// Returns the finished requests that count for a leaf. Requests that start during a recovery,
-    /// or that the network loses between client and replica, do not count.
-    pub fn requests(&self, operations: &[ClientOperation]) -> Vec<Request> {
+    /// Returns the start and the end of the last partition, in a run that lasts until `end`.
+    pub fn last_partition(&self, end: Time) -> Option<(Time, Time)> {
+        let index =
+            self.0.iter().rposition(|(at, phase)| *phase == Phase::Partitioned && *at < end)?;
+        Some((self.0[index].0, self.0.get(index + 1).map_or(end, |(at, _)| end.min(*at))))
+    }
+
+    /// Returns the finished requests that count for a leaf. Requests that start during a recovery
+    /// do not count.
+    pub fn requests(&self, record: &Record, operations: &[ClientOperation]) -> Vec<Request> {
         let request = |op: &ClientOperation| {
             let (ended, phase) = (op.ended?, self.at(op.invoked));
             let outcome = match op.op {
@@ -65,10 +74,19 @@ impl Phases {
                 Op::Read(_) if op.stale.is_some() => Outcome::StaleRead,
                 Op::Read(_) => Outcome::FreshRead,
             };
-            let latency = ended - op.invoked;
+            let circumstance = record.failure(op.id, ended).map(|it| it.circumstance);
+            let is_unlucky =
+                matches!(circumstance, Some(Circumstance::Lost(_, LossReason::Random)));
+            let latency = if is_unlucky { Time::ZERO } else { ended - op.invoked };
             let partitioned = phase == Phase::Partitioned;
-            let is_counted = phase != Phase::Recovering && !op.lost_in_network;
-            is_counted.then_some(Request { ended, latency, partitioned, outcome })
+            let is_counted = phase != Phase::Recovering;
+            is_counted.then_some(Request {
+                client: op.id.client,
+                ended,
+                latency,
+                partitioned,
+                outcome,
+            })
         };
         operations.iter().filter_map(request).collect()
     }
@@ -85,7 +103,10 @@ enum Outcome {
 /// A finished request.
 #[derive(Clone, Copy, Debug)]
 pub struct Request {
+    client: NodeId,
     ended: Time,
+    /// Zero for a request that was lost at random, because those that it held up would not have
+    /// shared its outcome.
     latency: Time,
     /// True if the request started during a partition.
     partitioned: bool,
@@ -95,20 +116,26 @@ pub struct Request {
 // The layout of the second integer of an encoded request.
 const OUTCOME_MASK: u64 = 0b011;
 const PARTITIONED_FLAG: u64 = 0b100;
-const LATENCY_SHIFT: u32 = 3;
+const CLIENT_SHIFT: u32 = 3;
+const LATENCY_SHIFT: u32 = CLIENT_SHIFT + u8::BITS;
 
 impl Request {
-    /// Converts the request to two integers. The second packs the latency, one bit for the
-    /// partition and two bits for the outcome.
+    /// Converts the request to two integers. The second packs the latency, the client, one bit
+    /// for the partition and two bits for the outcome.
     pub fn encode(self) -> [u64; 2] {
         let flag = if self.partitioned { PARTITIONED_FLAG } else { 0 };
-        [self.ended.as_us(), (self.latency.as_us() << LATENCY_SHIFT) | flag | self.outcome as u64]
+        let client = u64::from(self.client.0) << CLIENT_SHIFT;
+        [
+            self.ended.as_us(),
+            (self.latency.as_us() << LATENCY_SHIFT) | client | flag | self.outcome as u64,
+        ]
     }
 
     /// Reverses [`Request::encode`].
     pub fn decode([ended, packed]: [u64; 2]) -> Self {
         let outcomes = [Outcome::Failed, Outcome::Written, Outcome::FreshRead, Outcome::StaleRead];
         Self {
+            client: NodeId((packed >> CLIENT_SHIFT) as u8),
             ended: Time::us(ended),
             latency: Time::us(packed >> LATENCY_SHIFT),
             partitioned: packed & PARTITIONED_FLAG != 0,
@@ -130,43 +157,73 @@ pub struct Tally {
     pub stale: usize,
     /// The median latency of the successful reads.
     pub median_read: Option<Time>,
+    /// The fraction of requests that failed, corrected for waiting clients.
+    pub failure_rate: f64,
+    /// The fraction of reads that were stale, corrected for waiting clients.
+    pub stale_rate: f64,
 }
 
 impl Tally {
     /// Counts the requests that had ended by `now`, either those that started during a partition or
     /// those that started on a healthy network.
-    pub fn of(requests: &[Request], partitioned: bool, now: Time) -> Self {
-        let (mut tally, mut latencies) = (Self::default(), BinaryHeap::new());
-        for request in requests
-            .iter()
-            .filter(|request| request.partitioned == partitioned && request.ended <= now)
-        {
-            tally.requests += 1;
-            tally.failed += usize::from(request.outcome == Outcome::Failed);
-            tally.stale += usize::from(request.outcome == Outcome::StaleRead);
-            if matches!(request.outcome, Outcome::FreshRead | Outcome::StaleRead) {
-                latencies.push(request.latency);
-            }
-        }
-        tally.reads = latencies.len();
-        tally.median_read = percentile(&latencies.into_sorted_vec(), Ratio::percent(50));
-        tally
+    pub fn of(requests: &[Request], partitioned: bool, now: Time, clients: &Clients) -> Self {
+        let counted =
+            || requests.iter().filter(|it| it.partitioned == partitioned && it.ended <= now);
+        let reads =
+            || counted().filter(|it| matches!(it.outcome, Outcome::FreshRead | Outcome::StaleRead));
+        let (requests, failed, failure_rate) = count(&mut counted(), Outcome::Failed, clients);
+        let latencies: BinaryHeap<Time> = reads().map(|read| read.latency).collect();
+        let (reads, stale, stale_rate) = count(&mut reads(), Outcome::StaleRead, clients);
+        let median_read = percentile(&latencies.into_sorted_vec(), Ratio::percent(50));
+        Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate }
     }
 
     /// Returns the share of requests that failed.
     pub fn failed_share(self) -> Share {
-        Share::of(self.failed, self.requests)
+        Share::of(self.failed, self.requests, self.failure_rate)
     }
 
     /// Returns the share of reads that were stale.
     pub fn stale_share(self) -> Share {
-        Share::of(self.stale, self.reads)
+        Share::of(self.stale, self.reads, self.stale_rate)
     }
 
     /// Returns the median read latency with its unit.
     pub fn median_text(self) -> Option<String> {
         self.median_read.map(|median| number::duration(median.as_us()))
     }
+}
+
+/// Returns the number of requests, the number that had `outcome`, and their fraction.
+///
+/// A client sends nothing while it waits, so a plain fraction would under-represent the clients and
+/// the periods that a fault hits hardest (coordinated omission). A request therefore also stands for
+/// those that it has held up, and all clients have the same weight. Manual requests and a small
+/// sample are only counted.
+fn count(
+    requests: &mut dyn Iterator<Item = &Request>,
+    outcome: Outcome,
+    clients: &Clients,
+) -> (usize, usize, f64) {
+    let per_second = clients.rate as f64 / params::rate(1) as f64;
+    let (mut part, mut whole, mut weights) = (0, 0, Vec::<[f64; 2]>::new());
+    for request in requests {
+        let (client, weight) =
+            (request.client.index(), 1.0 + request.latency.as_s_f64() * per_second);
+        weights.resize(weights.len().max(client + 1), [0.0; 2]);
+        if request.outcome == outcome {
+            part += 1;
+            weights[client][0] += weight;
+        }
+        whole += 1;
+        weights[client][1] += weight;
+    }
+    if whole < SAMPLE_MIN || clients.pace == Pace::Manual {
+        return (whole, part, part as f64 / whole.max(1) as f64);
+    }
+    weights.retain(|[_, whole]| *whole > 0.0);
+    let sum: f64 = weights.iter().map(|[part, whole]| part / whole).sum();
+    (whole, part, sum / weights.len() as f64)
 }
 
 /// The least number of requests from which a percentage is derived.
@@ -181,13 +238,13 @@ pub enum Share {
 }
 
 impl Share {
-    fn of(part: usize, whole: usize) -> Self {
+    fn of(part: usize, whole: usize, rate: f64) -> Self {
         if whole < SAMPLE_MIN {
             Self::Count(part, whole)
-        } else if part > 0 && part * 100 < whole {
+        } else if part > 0 && rate < 0.01 {
             Self::Percent("< 1 %".to_owned())
         } else {
-            Self::Percent(super::text_alternative::percent(part as f64 / whole as f64))
+            Self::Percent(super::text_alternative::percent(rate))
         }
     }
 

@@ -10,7 +10,7 @@ use super::text_alternative::percent;
 use crate::kit::parts::replica::fills_page;
 use crate::kit::setups::Setup;
 use i18n::{tr, translate};
-use scene::layout::Span::{Fixed, Share};
+use scene::layout::Span::Share;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 
@@ -103,7 +103,8 @@ pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut 
             let rule = Point::new(line.x, line.y + 1.0);
             scene.line(rule, rule.offset(line.w, 0.0), Style::stroke(Token::Line, 1.0));
             let room = Rect { y: line.y + 2.0, h: line.h.min(24.0), ..line };
-            scene.fit_text(room, &heading(class), text.bold());
+            let (name, source) = (heading(class), class::name(class));
+            scene.fit_text(room, &[&tr!("{name} ({source})"), name], text.bold());
         }
         let placed: Vec<_> = members().filter(is_shown).zip(&mut lines).collect();
         // The rows of a class stand for its other stores, whose targets lie beneath them.
@@ -138,25 +139,9 @@ fn divide(line: Rect) -> (Rect, [Rect; 4]) {
     (name, columns)
 }
 
-/// Draws the title, if `area` is high enough, and the columns' headings. Returns the rest.
-fn draw_header(mut area: Rect, scene: &mut Scene) -> Rect {
+/// Draws the columns' headings, and returns the rest of `area`.
+fn draw_header(area: Rect, scene: &mut Scene) -> Rect {
     let text = TextStyle::new(13.0);
-    if area.h >= 300.0 {
-        let [title, note, _, rest] =
-            area.rows([Fixed(20.0), Fixed(18.0), Fixed(area.h * 0.02), Share(1.0)], 0.0);
-        let titles =
-            [tr!("Every store pays: in time, failures or stale reads"), tr!("Every store pays")];
-        let style = TextStyle::new(if area.is_narrow() { 14.0 } else { 17.0 }).bold();
-        scene.fit_text(title, &titles, style);
-        let notes = [
-            tr!("Simulated in a test of their own, with reads and writes, and a partition that \
-                 cuts off the leader"),
-            tr!("Simulated in another test, which cuts off the leader"),
-            tr!("Simulated, with the leader cut off"),
-        ];
-        scene.fit_text(note, &notes, text.muted());
-        area = rest;
-    }
     let (header, body) = area.split_top(36.0);
     let [(_, upper), (_, lower)] = [0, 1].map(|index| divide(header.row(index, 2, 0.0)));
     for (wordings, first, last) in CONDITIONS {
@@ -203,25 +188,13 @@ impl Row<'_> {
     }
 }
 
-/// Returns the wordings of the heading of the stores of a class.
-fn heading(class: PacelcClass) -> [&'static str; 2] {
+/// Returns the label of the stores of a class.
+fn heading(class: PacelcClass) -> &'static str {
     match class {
-        PC_EC => [
-            tr!("Always consistent: they wait, and refuse when cut off (PC/EC)"),
-            tr!("Always consistent"),
-        ],
-        PC_EL => [
-            tr!("Fast reads that can be stale, but they refuse writes when cut off (PC/EL)"),
-            tr!("Fast reads that can be stale"),
-        ],
-        PA_EC => [
-            tr!("Consistent until a partition, which can make them lose writes (PA/EC)"),
-            tr!("Consistent until a partition"),
-        ],
-        PA_EL => [
-            tr!("Always available: they answer even with stale data (PA/EL)"),
-            tr!("Always available"),
-        ],
+        PC_EC => tr!("Always consistent"),
+        PC_EL => tr!("Fast reads that can be stale"),
+        PA_EC => tr!("Consistent until a partition"),
+        PA_EL => tr!("Always available"),
     }
 }
 

@@ -5,13 +5,13 @@
 //! *followed* request, which the narration describes, travels from the root to its branch.
 
 use super::auxiliary::Auxiliary;
+use super::followed;
 use super::leaf::{self, Card, Source};
 use super::meter::GOOD_REQUEST;
 use super::network::Network;
 use super::params::Settings;
 use super::requests::{Phase, Phases, Request, Tally};
 use super::target::PacelcTarget;
-use super::{class, followed};
 use crate::kit::cluster::ClientOperation;
 use crate::kit::parts::symbols::{MIDDLE, symbol};
 use crate::kit::parts::traveller::progress;
@@ -57,10 +57,10 @@ struct Branch {
 fn layout(area: Rect) -> (Rect, [Branch; 2]) {
     if area.is_narrow() {
         let (trunk, inner) = area.inset(4.0, 3.0).split_left(16.0);
-        let [root, body] = inner.rows([Share(1.0), Share(5.3)], area.h * 0.025);
+        let [root, body] = inner.rows([Share(1.0), Share(3.85)], area.h * 0.02);
         let branch = |index| {
-            let spans = [Fixed(24.0), Fixed(18.0), Share(1.0)];
-            let [decision, _, cards] = body.row(index, 2, area.h * 0.025).rows(spans, 0.0);
+            let spans = [Fixed(22.0), Fixed(14.0), Share(1.0)];
+            let [decision, _, cards] = body.row(index, 2, area.h * 0.02).rows(spans, 0.0);
             let decision = decision.inset(4.0, 0.0);
             let (top, y) = (root.center().y, decision.center().y);
             let corners = [(root.x, top), (trunk.x, top), (trunk.x, y), (decision.x, y)];
@@ -77,7 +77,7 @@ fn layout(area: Rect) -> (Rect, [Branch; 2]) {
     let inner = area.inset(12.0, 8.0);
     let gap = inner.h * 0.035;
     let [top, _, decisions, _, cards] =
-        inner.rows([Share(5.4), Fixed(gap), Share(2.4), Fixed(gap + 10.0), Share(9.6)], 0.0);
+        inner.rows([Share(5.8), Fixed(gap), Share(2.0), Fixed(gap + 10.0), Share(9.6)], 0.0);
     let root = top.centered((inner.w * 0.46).min(360.0), top.h);
     let branch = |index| {
         let [decision, cards] = [decisions, cards].map(|row| row.column(index, 2, inner.w * 0.04));
@@ -108,8 +108,8 @@ pub struct Tree<'a> {
     pub network: Network<'a>,
     /// The phases of the main run.
     pub phases: &'a Phases,
-    /// The number of acknowledged writes that the main run has lost so far, in words.
-    pub lost_writes: Option<&'a str>,
+    /// The number of acknowledged writes that the main run has lost, if that is its result.
+    pub lost_writes: Option<usize>,
     /// The time of the playhead.
     pub now: Time,
 }
@@ -119,17 +119,14 @@ impl Tree<'_> {
     pub fn draw(&self, area: Rect, scene: &mut Scene) {
         scene.rect(area, 0.0, Style::fill(Token::Surface));
         let (root, branches) = layout(area);
-        let text = TextStyle::new(if branches[0].decision.h >= 48.0 { 15.0 } else { 13.0 });
+        let text = TextStyle::new(if branches[0].decision.h >= 40.0 { 15.0 } else { 13.0 });
         self.network.draw(root, text, scene);
-        let main_requests = self.phases.requests(self.network.operations);
-        let chooser = class::product(self.settings.store).map_or_else(
-            || tr!("this store chooses").to_owned(),
-            |product| tr!("{product} chooses"),
-        );
+        let main_requests =
+            self.phases.requests(&self.network.run.record().record, self.network.operations);
         for (index, branch) in branches.iter().enumerate() {
             let cards = [0, 1].map(|it| self.card(&leaf::ALL[2 * index + it], &main_requests));
             self.draw_edge(index, branch, text, scene);
-            draw_finding(index, branch.decision, &cards, text, scene);
+            draw_question(index, branch.decision, text, scene);
             let slowest = cards.iter().filter_map(|card| card.tally.median_read).max();
             for (card, rect) in cards.iter().zip(branch.cards) {
                 let is_chosen = card.source == Source::MainRun;
@@ -139,17 +136,26 @@ impl Tree<'_> {
                 let meter =
                     card.draw(rect, slowest.unwrap_or_default(), self.settings.store, scene);
                 if is_chosen {
-                    let at = line[0].lerp(line[1], 0.45);
-                    let width = (rect.w - 8.0).min(area.right() - at.x - 10.0);
-                    let room = Rect::new(at.x + 9.0, at.y - 7.0, width, 14.0);
-                    scene.fit_text(room, &[&chooser, tr!("chosen")], TextStyle::new(13.0));
                     self.draw_followed(index, branch, meter, scene);
                 }
             }
         }
-        if let Some((margin, lost)) = branches[PARTITIONED].margin.zip(self.lost_writes) {
-            let style = TextStyle::new(13.0).bold().token(Token::Red);
-            let rect = scene.fit_text_top(Rect { h: 32.0, ..margin }, &[lost], style);
+        if let Some(lost) = self.lost_writes {
+            let Branch { margin, decision, cards: [left, right], .. } = branches[PARTITIONED];
+            // A narrow picture has room only between the two arrows.
+            let between = Rect::new(left.center().x, decision.bottom(), right.x - left.x, 18.0)
+                .inset(8.0, 0.0);
+            let wordings = [
+                tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % lost),
+                tr!("{count} write lost" | "{count} writes lost" % lost),
+            ];
+            let [lost, short] = wordings.each_ref().map(String::as_str);
+            let style = TextStyle::new(13.0).bold().token(Token::Red).middle();
+            let rect = scene.fit_text(
+                margin.map_or(between, |it| Rect { h: 32.0, ..it }),
+                &[lost, short],
+                style,
+            );
             scene.add_hit(Hit::pointer_only(ClusterTarget::LostWrites, lost, rect));
         }
         if let Some(margin) = branches[1].margin {
@@ -166,7 +172,12 @@ impl Tree<'_> {
             (requests, true) => (requests, Source::Repetition),
             (requests, false) => (requests, Source::Outdated),
         };
-        Card { leaf, class, source, tally: Tally::of(requests, leaf.partitioned, self.now) }
+        Card {
+            leaf,
+            class,
+            source,
+            tally: Tally::of(requests, leaf.partitioned, self.now, &self.settings.clients),
+        }
     }
 
     /// Returns the index of the branch that a request takes if it starts at `time`.
@@ -222,42 +233,16 @@ impl Tree<'_> {
     }
 }
 
-/// Draws the decision of a branch. It asks its question until the cards show that the consistent
-/// leaf pays more than the other, and then it names that price.
-fn draw_finding(index: usize, area: Rect, cards: &[Card; 2], text: TextStyle, scene: &mut Scene) {
-    let [consistent, other] = cards.each_ref().map(|card| card.tally);
-    let fails_more = consistent.failed * other.requests > other.failed * consistent.requests;
-    let is_slower = other.median_read.is_some() && consistent.median_read > other.median_read;
-    // A heading and the finding below it, and one line that also answers the first question.
-    let [condition, finding, sentence] = match index {
-        PARTITIONED if fails_more => [
-            tr!("During a partition"),
-            tr!("Consistency costs failed requests"),
-            tr!("Yes: consistency costs failed requests"),
-        ],
-        PARTITIONED => [
-            tr!("During a partition"),
-            tr!("Consistent or available?"),
-            tr!("Yes: consistent or available?"),
-        ],
-        _ if is_slower => [
-            tr!("Even without a partition"),
-            tr!("Consistency costs time"),
-            tr!("No: consistency still costs time"),
-        ],
-        _ => {
-            [tr!("Without a partition"), tr!("Consistent or fast?"), tr!("No: consistent or fast?")]
-        }
+/// Draws the decision of a branch. In a narrow picture, it also answers the first question.
+fn draw_question(index: usize, area: Rect, text: TextStyle, scene: &mut Scene) {
+    let question = match (index, scene.is_narrow()) {
+        (PARTITIONED, false) => tr!("Consistent or available?"),
+        (PARTITIONED, true) => tr!("Yes: consistent or available?"),
+        (_, false) => tr!("Consistent or fast?"),
+        (_, true) => tr!("No: consistent or fast?"),
     };
-    draw_decision(area, area.h * 0.4, &tr!("{condition}: {finding}"), scene);
-    let strong = TextStyle::new(if area.w >= 340.0 { 17.0 } else { 15.0 }).bold().middle();
-    let lines = area.centered(area.w - area.h * 0.6, 2.0 * strong.font.size + 4.0);
-    if scene.is_narrow() {
-        scene.fit_text(lines, &[sentence], text.bold().middle());
-    } else {
-        scene.fit_text(lines.row(0, 2, 0.0), &[condition], text.middle());
-        scene.fit_text(lines.row(1, 2, 0.0), &[finding], strong);
-    }
+    draw_decision(area, area.h * 0.4, question, scene);
+    scene.fit_text(area.inset(area.h * 0.3, 0.0), &[question], text.bold().middle());
 }
 
 /// Draws an arrow along `line`, which is bold if requests take it.

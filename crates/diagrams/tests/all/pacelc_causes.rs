@@ -44,6 +44,28 @@ fn confinement(claim: &Claim<'_>) -> Option<bool> {
     })
 }
 
+/// Checks that no later read returns a lost write, and that the named leader has replaced it.
+fn lost_write(claim: &Claim<'_>) -> Option<bool> {
+    let loss =
+        claim.past().iter().rfind(|it| Some(&*it.at.to_string()) == claim.cause.field("at"))?;
+    (claim.cause.kind.id() == "write-lost" && claim.cause.field("operation").is_none()).then(|| {
+        let (past, value) = (Past(claim.trace).until(loss.at), claim.field("value"));
+        // A read that was in progress at the loss ends within its timeout.
+        let later = Past(claim.trace).since(loss.at + machine::Time::s(1)).0;
+        let is_read = later
+            .iter()
+            .filter_map(|it| fact(it, "read"))
+            .any(|it| it.field("value") == Some(value));
+        // In Raft, the leader's entries replace the last copy. Kafka's controller records its choice.
+        let truncation = past.0.iter().rposition(|it| it.text.contains("truncates its log"));
+        let append =
+            truncation.and_then(|index| past.0[..index].iter().rfind(|it| it.kind == Arrived));
+        let recorded = past.0.iter().rev().find_map(|it| fact(it, "leader")?.field("node"));
+        let leader = recorded.or(append.map(|it| ends(it).0));
+        past.write_of(value).is_some() && !is_read && leader == claim.cause.field("leader")
+    })
+}
+
 fn read_path(claim: &Claim<'_>) -> Option<bool> {
     let (past, during) = request_trace(claim)?;
     let (home, peers) = (claim.field("node"), claim.cause.field("peers")?);
@@ -58,6 +80,17 @@ fn read_path(claim: &Claim<'_>) -> Option<bool> {
     let was_asked = has_arrived(claim.field("client"), home, &["r "]);
     let holds = match claim.cause.kind.id() {
         "local-read" => answers(home, claim.field("client")),
+        "commit-wait" => {
+            let served = past.0.last()?.at;
+            let wait = 2 * params::parse_duration_us(&claim.figure.param_value("eps")?).ok()?;
+            let starts_wait = |it: &TraceEvent| {
+                ends(it).1 == peers
+                    && says(it, &["w ", "write "])
+                    && (served - it.at).as_us().abs_diff(wait) <= 1
+            };
+            past.since(served).of_kind(Timeout).any(|it| is_at(it, peers))
+                && past.of_kind(Arrived).any(starts_wait)
+        }
         "forwarded-read" => is_forwarded(),
         "quorum-read" => peers.split(',').all(|peer| has_arrived(peer, home, &["has "])),
         "confirmed-read" => {
@@ -157,8 +190,11 @@ fn the_trace_confirms_every_cause() {
     let stores = ["session", "bounded", "downgrade", "strict", "sloppy", "one", "kafka"];
     let links = stores.map(|store| format!("pacelc?store={store}&crash=20&len=8s"));
     let mut extra = vec![ACKS_1, INHERITED, "pacelc?store=kafka&min-isr=1&unclean=on&lead=iad"];
+    extra.push("pacelc?store=spanner&eps=100ms&rate=8&keys=1");
     extra.extend(links.iter().map(String::as_str));
     let kinds = [
+        "commit-wait",
+        "write-lost",
         "confined",
         "local-read",
         "forwarded-read",
@@ -175,7 +211,7 @@ fn the_trace_confirms_every_cause() {
         "pacelc",
         &extra,
         &kinds,
-        &[confinement, read_path, commits, controller, confirms],
+        &[confinement, lost_write, read_path, commits, controller, confirms],
     );
 }
 

@@ -1,6 +1,6 @@
 //! The result of `pacelc` and its "Why?" agree with the store's class, and its pictures with its runs.
 
-use crate::agreeing_texts::{after_change, caption, explanation, picture};
+use crate::agreeing_texts::{after_change, caption, picture};
 use crate::helpers::{finish, measured, run};
 use figure::Figure;
 
@@ -12,7 +12,7 @@ fn reason(figure: &Figure) -> String {
 fn lost_writes_come_before_failed_requests() {
     let figure = run("pacelc?store=leader&lead=iad");
     assert_eq!(figure.report().headline.verdict, Some("no-lost-write"));
-    assert_eq!(figure.reason(), None, "no failed request explains a lost write");
+    assert!(reason(&figure).contains("adopt the log of their new leader"), "{}", reason(&figure));
 }
 
 #[test]
@@ -41,29 +41,80 @@ fn only_a_pa_store_is_called_pa_when_its_requests_fail() {
 }
 
 #[test]
-fn fewer_failures_on_a_slow_network_and_a_request_without_a_leader_are_explained() {
-    let mut figure = after_change("pacelc", "scale", "400%");
-    assert!(explanation(&figure).contains("lowers the share that fails"));
-    for (ms, is_cut) in [(3_900, false), (7_000, true)] {
-        figure.seek(machine::Time::ms(ms));
-        assert_eq!(picture(&mut figure, "map").contains("cannot reach the leader"), is_cut);
-        assert_eq!(picture(&mut figure, "map").contains(" took "), !is_cut);
+fn the_share_of_failures_is_that_of_the_cut_off_clients_at_every_latency() {
+    for seed in 1..=4 {
+        for scale in [25, 100, 200, 400] {
+            let link = format!("pacelc?rate=8&keys=1&scale={scale}&seed={seed}");
+            let mut figure = run(&link);
+            figure.seek(machine::Time::ms(7_900));
+            let sentence = figure.report().headline.sentence;
+            assert!(sentence.contains("40 % of requests failed"), "{link}: {sentence}");
+        }
     }
 }
 
 #[test]
-fn a_branch_names_the_price_of_consistency_only_once_it_is_measured() {
-    let mut figure = measured("pacelc");
-    for (ms, costs_time, costs_requests) in
-        [(100, false, false), (3_900, true, false), (7_500, true, true)]
-    {
-        figure.seek(machine::Time::ms(ms));
-        let tree = picture(&mut figure, "tree");
-        assert_eq!(tree.contains("Consistency costs time"), costs_time, "{tree}");
-        assert_eq!(tree.contains("Consistency costs failed requests"), costs_requests, "{tree}");
+fn more_loss_and_more_crashes_make_no_fewer_requests_fail_in_the_opening() {
+    for (id, values) in [("loss", ["5%", "25%", "50%"]), ("crash", ["10", "30", "60"])] {
+        let shares = values.map(|value| {
+            let sentence = after_change("pacelc", id, value).report().headline.sentence;
+            let share = sentence.split_once(" %").and_then(|(start, _)| start.rsplit(' ').next());
+            share.and_then(|it| it.parse::<u32>().ok()).expect(&sentence)
+        });
+        assert!(shares.is_sorted() && shares[0] >= 40 && shares[2] > 40, "{id}: {shares:?}");
     }
-    let tree = picture(&mut measured("pacelc?in=dub"), "tree");
-    assert!(!tree.contains("costs failed requests"), "one replica is never cut off: {tree}");
+}
+
+#[test]
+fn heavy_loss_does_not_look_like_a_cure_for_stale_reads() {
+    let figure = run("pacelc?p=available&rate=8&keys=1&loss=50%");
+    assert_eq!(figure.report().headline.title, "Requests get no answer");
+}
+
+#[test]
+fn a_fixed_schedule_gives_all_stores_the_same_crashes_and_a_higher_rate_adds_to_them() {
+    let crashes = |query: &str| -> Vec<_> {
+        let marks = run(&format!("pacelc?fixed-crashes=on&down=10ms&{query}")).report().marks;
+        marks
+            .into_iter()
+            .filter(|it| it.kind == figure::MarkKind::Crash)
+            .map(|it| (it.at, it.label))
+            .collect()
+    };
+    let (few, many) = (crashes("crash=30"), crashes("crash=60"));
+    assert!(!few.is_empty() && few.len() < many.len() && few.iter().all(|it| many.contains(it)));
+    assert_eq!(crashes("crash=30&p=available&loss=5%"), few);
+}
+
+#[test]
+fn commit_wait_explains_only_a_read_that_it_has_held_back() {
+    for (at, is_held) in [("1.05", true), ("1.5", false)] {
+        let text = reason(&run(&format!(
+            "pacelc?store=spanner&eps=100ms&pace=manual&len=3s&ev=ic2-1@1,ic1-2@{at}"
+        )));
+        assert_eq!(text.contains("commit wait"), is_held, "{text}");
+    }
+}
+
+#[test]
+fn the_words_follow_each_switch_and_name_only_what_the_tree_shows() {
+    for (id, value, words) in [("p", "available", "keep answering"), ("e", "fast", "can be stale")]
+    {
+        let figure = after_change("pacelc", id, value);
+        let text = figure.report().caption.expect("a caption") + &reason(&figure);
+        assert!(text.contains(words) && !text.contains("Seattle") && !text.contains('='), "{text}");
+    }
+}
+
+#[test]
+fn the_map_labels_the_outcome_of_its_request() {
+    let mut figure = after_change("pacelc", "scale", "400%");
+    for (ms, is_cut) in [(3_900, false), (7_000, true)] {
+        figure.seek(machine::Time::ms(ms));
+        let map = picture(&mut figure, "map");
+        let label = map.lines().find(|line| line.contains("from Seattle:")).expect("a label");
+        assert_eq!(label.ends_with(" ms"), !is_cut, "{label}");
+    }
 }
 
 #[test]
@@ -73,7 +124,7 @@ fn the_pictures_keep_their_numbers_until_new_ones_are_measured() {
     figure.set_param("scale", "200%").expect("a latency");
     while figure.work(10_000) {}
     figure.seek(figure.end());
-    assert_eq!(picture(&mut figure, "tree").matches("of reads are stale").count(), 4);
+    assert_eq!(picture(&mut figure, "tree").matches("stale reads").count(), 4);
     assert_eq!(picture(&mut figure, "costs"), stores);
     assert!(figure.text_alternative().rows.is_empty(), "an outdated number is not a result");
     finish(&mut figure);

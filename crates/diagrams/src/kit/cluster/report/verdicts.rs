@@ -216,7 +216,7 @@ impl ClusterReport<'_> {
 
     /// Returns the event at the time `at` that can remove a value without another write, if there
     /// is one.
-    fn deletion_at(&self, at: Time) -> Option<&RecordedEvent> {
+    pub fn deletion_at(&self, at: Time) -> Option<&RecordedEvent> {
         let events = &self.record.events;
         let later = events[events.partition_point(|event| event.at < at)..].iter();
         later.take_while(|event| event.at == at).find(|event| {
