@@ -407,7 +407,7 @@ pace: [number, number][], };
  */
 export type Cue = {
 /**
- * The stable id of the kind of cue, in kebab case, such as `request-refused`.
+ * The kind of event.
  */
 kind: string,
 /**
@@ -743,6 +743,10 @@ export type Report = {
  * The main result.
  */
 headline: Headline,
+/**
+ * The caption for the finding, if the playhead is at the finding's moment.
+ */
+caption?: string,
 /**
  * The reason why a setting has changed the lesson, if one has.
  */
