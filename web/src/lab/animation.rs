@@ -39,7 +39,7 @@ impl Animation {
     /// Fails if the link names no known diagram.
     pub fn run(&mut self, link: &str, poster: Option<f64>) -> Result<Vec<u32>, JsError> {
         let (mut figure, _) = lab::open::link(link)?;
-        image::run_to_end(figure.as_mut());
+        image::run_to_end(&mut figure);
         let (parsed, _) = params::Link::parse(link);
         let main_view = Some(0);
         let view = figure.entry().view_index(parsed.view.as_deref()).unwrap_or(main_view);

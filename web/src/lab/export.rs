@@ -75,7 +75,7 @@ impl Whole {
         link: bool,
         from: Option<f64>,
     ) -> Result<Option<String>, JsError> {
-        let figure = self.figure.as_mut();
+        let figure = &mut self.figure;
         image::run_to_end(figure);
         let (parsed, _) = params::Link::parse(&self.original_link);
         figure.seek(parsed.moment.map_or(self.opened_at, Time::us));
@@ -99,7 +99,7 @@ impl Whole {
     /// Renders the composed picture as a standalone SVG file.
     pub fn svg(&mut self, dark: bool) -> String {
         self.print_options.theme = if dark { Coloring::Dark } else { Coloring::Light };
-        image::render_print(self.figure.as_mut(), &self.print_options)
+        image::render_print(&mut self.figure, &self.print_options)
     }
 
     /// Paints the composed picture with `scale` pixels per CSS pixel. It paints the scene, because
@@ -110,7 +110,7 @@ impl Whole {
     /// Fails if the browser has no `OffscreenCanvas`.
     #[wasm_bindgen(unchecked_return_type = "ImageBitmap")]
     pub fn bitmap(&mut self, dark: bool, scale: f64, language: &str) -> Result<JsValue, JsValue> {
-        let scene = image::print_scene(self.figure.as_mut(), &self.print_options);
+        let scene = image::print_scene(&mut self.figure, &self.print_options);
         bitmap(&scene, dark, scale, language)
     }
 
@@ -120,7 +120,7 @@ impl Whole {
     /// Fails if the query is malformed, or if its target has no event up to that time.
     #[wasm_bindgen(unchecked_return_type = "wire.Past")]
     pub fn why(&mut self, question: &str) -> Result<JsValue, JsError> {
-        Ok(to_js(&lab::why::causal_past(self.figure.as_mut(), question)?))
+        Ok(to_js(&lab::why::causal_past(&mut self.figure, question)?))
     }
 
     /// Renders a link as a QR code in SVG.
@@ -146,7 +146,7 @@ impl Whole {
     /// Fails if the format is unknown, or if the browser cannot allocate the file.
     pub fn trace(&self, form: &str) -> Result<Blob, JsError> {
         let format = find_format(&trace::FORMATS, form)?;
-        lines_to_blob(|line| trace::write(self.figure.as_ref(), format, line))
+        lines_to_blob(|line| trace::write(&self.figure, format, line))
     }
 }
 

@@ -102,7 +102,7 @@ impl Sweep {
         };
         let vary = vary.iter().filter_map(|text| SweepRequest::parse_vary(text)).collect();
         let request = SweepRequest { seeds: 0..count, vary, runs_max: RUNS_MAX };
-        let plan = Plan::new(figure.as_ref(), request).map_err(|error| match error {
+        let plan = Plan::new(&figure, request).map_err(|error| match error {
             sweep::Error::Value { key, problem } => field_error(key, &problem),
             other => JsValue::from(JsError::from(other)),
         })?;
