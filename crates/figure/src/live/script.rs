@@ -18,6 +18,9 @@ use params::{Kind, Spec};
 /// The link key of the latency in the diagrams that set it as a duration.
 const LATENCY: &str = "lat";
 
+/// The number of message delays within which a step can race with the messages of the step before.
+const RACE_DELAYS: u64 = 8;
+
 /// The script of the opened link, with the reader's changes to its settings.
 pub struct Script {
     /// The settings, with the length of the run before it is stretched.
@@ -127,8 +130,8 @@ impl Script {
         }
         let (_, timing) = self.timing.as_ref()?;
         // One run with the original times is cheaper than the trial runs, and often enough.
-        let original = (factor == (1, 1)).then(|| params.complete(&self.ev)).flatten();
-        if let Some(run) = original.filter(|run| timing.fits(&**run)) {
+        let mut original = (factor == (1, 1)).then(|| params.complete(&self.ev)).flatten();
+        if let Some(run) = original.take_if(|run| timing.fits(&**run)) {
             return Some((params.clone(), Stretched::unchanged(&*run), run));
         }
         let script = timing.stretch(params, self.specs, factor);
@@ -136,7 +139,9 @@ impl Script {
         let is_shortened = length < opened_length;
         let end = if is_shortened { Time::us(length) } else { script.end().max(Time::us(length)) };
         let params = with_length(params, self.specs, end);
-        let run = params.complete(&script.ev)?;
+        // No step moves if the missing milestones never occur.
+        let unmoved = original.filter(|run| script.ev == self.ev && end_of(&**run) == end);
+        let run = unmoved.or_else(|| params.complete(&script.ev))?;
         Some((params, script, run))
     }
 
@@ -171,7 +176,12 @@ impl Script {
         // Some steps must happen while a message is in flight, so waiting makes them miss it. They
         // keep their order if all distances change with the latency.
         let latencies = self.values(LATENCY).filter(|(opened, present)| opened != present);
-        let factor = latencies.filter(|_| waiting.derailed_at.is_some() && !waiting.keeps_point);
+        let steps = self.opened_run.inputs();
+        let has_race = |latency| {
+            steps.windows(2).any(|pair| pair[1].at - pair[0].at < Time::us(latency * RACE_DELAYS))
+        };
+        let is_derailed = waiting.derailed_at.is_some() && !waiting.keeps_point;
+        let factor = latencies.filter(|(opened, _)| is_derailed && has_race(*opened));
         let scaled = factor.and_then(|(opened, present)| self.plan_with(chosen, (present, opened)));
         Some(scaled.filter(|plan| plan.derailed_at.is_none()).unwrap_or(waiting))
     }
