@@ -197,6 +197,8 @@ impl ClusterDiagram for Latency {
         sample::make_steady(Self::config(params).servers, params, inputs);
         // The clock uncertainty does not affect the main run. `prepare_sampled_run` restores it.
         params.values.uncertainty = Settings::default().uncertainty;
+        // A client that retries writes less often, so faults would seem to prevent stale reads.
+        params.values.clients.tries = 1;
         // A script's few seconds have too few reads for a median.
         params.values.length = params.values.length.max(Settings::default().length);
     }
