@@ -72,6 +72,10 @@ fn a_picture_shows_the_translations_of_a_released_po_file() {
         let svg = fs::read_to_string(pictures.join(format!("{stem}-1.svg"))).expect(stem);
         // A reworded label appears in English, so the test requires no particular label.
         let messages = recorded_translation(name).messages;
-        assert!(messages.values().any(|text| svg.contains(&format!(">{text}<"))), "{svg}");
+        let is_shown = |text: &String| match text.split_once('{') {
+            Some((words, _)) => words.chars().count() > 8 && svg.contains(&format!(">{words}")),
+            None => svg.contains(&format!(">{text}<")),
+        };
+        assert!(messages.values().any(is_shown), "{svg}");
     }
 }
