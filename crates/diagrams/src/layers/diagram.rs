@@ -316,12 +316,10 @@ impl Account for Query<'_, Layers> {
 impl Objects for Query<'_, Layers> {
     fn describe(&self, target: &Target) -> Option<String> {
         let at = self.at;
-        match current_view(at) {
-            CurrentView::Map(_) => target_node(target).map(|node| describe_node(at.params, node)),
-            CurrentView::Workbench(workbench) => match target_node(target) {
-                Some(node) => Some(describe_node(at.params, node)),
-                None => workbench.narrator().describe(target),
-            },
+        match (target_node(target), current_view(at)) {
+            (Some(node), _) => Some(describe_node(at.params, node)),
+            (None, CurrentView::Map(_)) => None,
+            (None, CurrentView::Workbench(workbench)) => workbench.narrator().describe(target),
         }
     }
 

@@ -64,7 +64,10 @@ pub trait ObservableStore: Server + Traced + 'static {
         ghost: &mut Self::Ghost,
         servers: &Servers<'_, Self>,
         node: NodeId,
-    ) -> Vec<InvariantViolation>;
+    ) -> Vec<InvariantViolation> {
+        let _ = (ghost, servers, node);
+        Vec::new()
+    }
 
     /// Returns the goal that replicas must reach to converge from their current states.
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Self::Goal;
@@ -228,6 +231,13 @@ pub struct ServerView {
     pub version_help: &'static str,
     /// The function of a server that is not a replica, such as "lock service". Empty for a replica.
     pub special_role: &'static str,
+}
+
+impl ServerView {
+    /// Returns the view of a peer that holds one value.
+    fn holding(value: Value) -> Self {
+        Self { has_value: true, value, siblings: 1, ..Self::default() }
+    }
 }
 
 /// The displayed end of a replica's log.

@@ -4,13 +4,13 @@
 //! The model checker tests them, and a diagram checks the client history instead.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData,
-    ServerView, Servers, Write,
+    EventKind, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers,
+    Write,
 };
 use crate::kit::cluster::text;
 use figure::{CueKind, FactKind};
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::NodeSet;
 use protocols::store::client::OpId;
 use protocols::store::epaxos::{Command, CommandId, EPaxos, Note, PeerMessage, Phase, State};
 
@@ -21,15 +21,6 @@ impl ObservableStore for EPaxos {
     type Goal = Vec<CommandId>;
 
     fn ghost(&self) {}
-
-    fn check_invariants(
-        &self,
-        (): &mut (),
-        _: &Servers<'_, Self>,
-        _: NodeId,
-    ) -> Vec<InvariantViolation> {
-        Vec::new()
-    }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Vec<CommandId> {
         let mut goal = Vec::new();
@@ -57,7 +48,7 @@ impl ObservableStore for EPaxos {
 
     fn server_view(state: &State) -> ServerView {
         let value = state.log().value(SHOWN_KEY);
-        ServerView { has_value: true, value, siblings: 1, ..ServerView::default() }
+        ServerView::holding(value)
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {

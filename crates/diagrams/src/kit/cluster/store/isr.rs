@@ -104,9 +104,6 @@ impl ObservableStore for IsrLog {
         let disk = &state.disk;
         ServerView {
             role: if state.is_leader() { Role::Leader } else { Role::Follower },
-            has_value: true,
-            value: disk.log.value(SHOWN_KEY, disk.high_watermark),
-            siblings: 1,
             version: tr!(
                 "epoch {epoch}, #{commit}",
                 epoch = disk.metadata.epoch,
@@ -115,7 +112,7 @@ impl ObservableStore for IsrLog {
             version_help: tr!(
                 "the leader epoch, and the number of committed entries (the high watermark)"
             ),
-            ..ServerView::default()
+            ..ServerView::holding(disk.log.value(SHOWN_KEY, disk.high_watermark))
         }
     }
 

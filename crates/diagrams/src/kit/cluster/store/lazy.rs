@@ -1,7 +1,7 @@
 //! `ObservableStore` for lazy replication.
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, Role, SHOWN_KEY,
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, ObservableStore, SHOWN_KEY,
     ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
@@ -149,16 +149,7 @@ impl ObservableStore for LazyReplication {
             text::server(entry.stamp.writer.0)
         );
         let version_help = tr!("the timestamp of the write; the later write wins");
-        let value = entry.value;
-        ServerView {
-            role: Role::Peer,
-            has_value: true,
-            value,
-            siblings: 1,
-            version,
-            version_help,
-            ..ServerView::default()
-        }
+        ServerView { version, version_help, ..ServerView::holding(entry.value) }
     }
 
     fn event_kind(expired_key: &Note) -> Option<EventKind> {

@@ -5,8 +5,8 @@
 //! write or, for a read, with `None` to have only its token checked.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY,
-    ServerData, ServerView, Servers, Write,
+    EventKind, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY, ServerData, ServerView,
+    Servers, Write,
 };
 use crate::kit::cluster::text;
 use check::analysis::evidence::{self, Event};
@@ -30,15 +30,6 @@ impl ObservableStore for Lock {
     type Goal = ();
 
     fn ghost(&self) {}
-
-    fn check_invariants(
-        &self,
-        (): &mut (),
-        _: &Servers<'_, Self>,
-        _: NodeId,
-    ) -> Vec<InvariantViolation> {
-        Vec::new()
-    }
 
     fn convergence_goal(&self, _: &Servers<'_, Self>) {}
 
@@ -106,14 +97,10 @@ impl ObservableStore for Lock {
                 let version_help =
                     tr!("it stores the data, and checks tokens only if fencing is on");
                 ServerView {
-                    role: Role::Peer,
-                    has_value: true,
-                    value,
-                    siblings: 1,
                     version,
                     version_help,
                     special_role: tr!("storage"),
-                    ..ServerView::default()
+                    ..ServerView::holding(value)
                 }
             }
         }

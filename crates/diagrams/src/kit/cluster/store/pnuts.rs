@@ -1,13 +1,13 @@
 //! `ObservableStore` for PNUTS, which provides per-record timeline consistency.
 
 use super::{
-    EventKind, InvariantViolation, MessageKind, Notice, ObservableStore, Role, SHOWN_KEY,
-    ServerData, ServerView, Servers, Write,
+    EventKind, MessageKind, Notice, ObservableStore, SHOWN_KEY, ServerData, ServerView, Servers,
+    Write,
 };
 use crate::kit::cluster::text;
 use figure::CueKind;
 use i18n::tr;
-use machine::{NodeId, NodeSet};
+use machine::NodeSet;
 use protocols::store::client::{Key, Op, OpId};
 use protocols::store::pnuts::{Disk, Note, PeerMessage, Pnuts, State, Version};
 
@@ -27,15 +27,6 @@ impl ObservableStore for Pnuts {
     type Goal = Versions;
 
     fn ghost(&self) {}
-
-    fn check_invariants(
-        &self,
-        (): &mut (),
-        _: &Servers<'_, Self>,
-        _: NodeId,
-    ) -> Vec<InvariantViolation> {
-        Vec::new()
-    }
 
     fn convergence_goal(&self, servers: &Servers<'_, Self>) -> Versions {
         let running = || NodeSet::first(self.servers.into()).iter().filter_map(servers);
@@ -65,17 +56,8 @@ impl ObservableStore for Pnuts {
             version = record.version,
             master = text::server(record.master.0)
         );
-        let value = record.value;
         let version_help = tr!("the version number, which the record's master assigns");
-        ServerView {
-            role: Role::Peer,
-            has_value: true,
-            value,
-            siblings: 1,
-            version,
-            version_help,
-            ..ServerView::default()
-        }
+        ServerView { version, version_help, ..ServerView::holding(record.value) }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {

@@ -214,16 +214,7 @@ impl ObservableStore for Raft {
             tr!("it counts toward no quorum")
         };
         let value = state.value(SHOWN_KEY);
-        ServerView {
-            role,
-            has_value: true,
-            value,
-            siblings: 1,
-            version,
-            version_help,
-            special_role,
-            ..ServerView::default()
-        }
+        ServerView { role, version, version_help, special_role, ..ServerView::holding(value) }
     }
 
     fn election_timer(&self) -> Option<(raft::Timer, Time)> {

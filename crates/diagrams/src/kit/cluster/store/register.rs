@@ -1,8 +1,8 @@
 //! `ObservableStore` for the register of Attiya, Bar-Noy and Dolev (ABD).
 
 use super::{
-    EventKind, InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, Role,
-    SHOWN_KEY, ServerData, ServerView, Servers, Write,
+    EventKind, InvariantInfo, InvariantViolation, MessageKind, Notice, ObservableStore, SHOWN_KEY,
+    ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
 use figure::CueKind;
@@ -137,17 +137,8 @@ impl ObservableStore for Abd {
         } else {
             stored.version.to_string()
         };
-        let value = stored.value;
         let version_help = tr!("the sequence number and the writer; the higher version is newer");
-        ServerView {
-            role: Role::Peer,
-            has_value: true,
-            value,
-            siblings: 1,
-            version,
-            version_help,
-            ..ServerView::default()
-        }
+        ServerView { version, version_help, ..ServerView::holding(stored.value) }
     }
 
     fn event_kind(note: &Note) -> Option<EventKind> {
