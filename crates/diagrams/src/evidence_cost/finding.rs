@@ -74,9 +74,7 @@ impl<'a> CostOutcome<'a> {
             Finding::Unusable => tr!("too short for this latency").to_owned(),
             Finding::NoMessages => tr!("no message arrives").to_owned(),
             Finding::Undetected => tr!("crash not detected").to_owned(),
-            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => {
-                tr!("{price} a year", price = dollars(total))
-            }
+            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => dollars(total),
         }
     }
 }

@@ -285,7 +285,7 @@ impl<'a> Chart<'a> {
         let foot = Point::new(at.x, self.plot.rect.bottom());
         self.plot.draw_line(scene, &[at, foot], Style::stroke(Token::Muted, 1.25).dashed());
         let price = dollars(cost);
-        let mut text = format!("{title}\n{}", tr!("{price} a year"));
+        let mut text = format!("{title}\n{price}");
         if lifetime <= SHORTEST {
             text = format!("{text}\n{}", tr!("shortest lifetime tried"));
         }

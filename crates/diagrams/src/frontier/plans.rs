@@ -113,7 +113,7 @@ impl Plan {
         series(names)
     }
 
-    /// Returns instructions that turn the design `from` into this one, one in each line.
+    /// Returns the changes that turn the design `from` into this one, one in each line.
     pub fn advice(&self, from: &Self, matrix: &Matrix) -> String {
         let name = |region: &usize| matrix.regions()[*region].label();
         let only_in = |a: &Self, b: &Self| -> Vec<usize> {
@@ -128,7 +128,7 @@ impl Plan {
             ([old], [new]) => {
                 let (is_leader, old, new) = (*new == self.regions[0], name(old), name(new));
                 if is_leader && self.store.has_leader() {
-                    lines.push(tr!("move the {old} replica to\n{new} and make it the leader"));
+                    lines.push(tr!("leader in {new},\nno replica in {old}"));
                     return lines.join("\n");
                 }
                 lines.push(tr!("move the {old} replica to {new}"));

@@ -317,12 +317,12 @@ fn describe_truth(state: Option<FaultKind>, of: NodeId) -> (Style, String, [&'st
         }
         Some(FaultKind::Degraded) => (
             Style::fill(Token::Yellow).alpha(110),
-            tr!("{node} is up, but the link is poor"),
+            tr!("{node} is up, link is poor"),
             [tr!("poor link"), tr!("link" => "poor")],
         ),
         Some(kind) => (
             Style::fill(kind.colour()).alpha(45),
-            tr!("{node} is up, but the link fails"),
+            tr!("{node} is up, link fails"),
             [tr!("link fails"), tr!("link" => "fails")],
         ),
     }

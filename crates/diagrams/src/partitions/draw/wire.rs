@@ -178,9 +178,7 @@ fn draw_direction(
     let is_silent = down.contains(sender) || picture.run.playhead().paused(sender);
     let (wordings, token) = match state {
         _ if is_silent => ([tr!("nothing is sent"), tr!("silence")], Token::Muted),
-        LinkState::Dead if has_heartbeats => {
-            ([tr!("heartbeats are lost"), tr!("lost")], Token::Red)
-        }
+        LinkState::Dead if has_heartbeats => ([tr!("heartbeats lost"), tr!("lost")], Token::Red),
         LinkState::Dead => ([tr!("messages are lost"), tr!("lost")], Token::Red),
         LinkState::Poor => ([tr!("messages are late or lost"), tr!("late or lost")], Token::Ink),
         _ if !has_heartbeats || down.contains(receiver) => {
