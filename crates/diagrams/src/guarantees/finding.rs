@@ -290,8 +290,19 @@ impl Outcome for ChainOutcome<'_> {
     /// Failed requests matter only if they have left no stale read to show.
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
-        matches!(self.finding, Finding::Kept { stale: None, .. } | Finding::NoRead)
-            .then(|| explain_failures(*params, run, report))?
+        let (Finding::Kept { stale: None, .. } | Finding::NoRead) = self.finding else {
+            return None;
+        };
+        let mut explanation = explain_failures(*params, run, report)?;
+        // The picture shows services, and not their replicas.
+        let mut settings = explanation.cure.iter().flat_map(|cure| &cure.settings);
+        if settings.any(|(key, _)| matches!(*key, "crash" | "down")) {
+            tr!(
+                "Crashes now hit the services. A request can fail while part of a service is down."
+            )
+            .clone_into(&mut explanation.cause);
+        }
+        Some(explanation)
     }
 
     fn caption(&self) -> String {

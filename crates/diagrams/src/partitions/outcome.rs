@@ -78,6 +78,16 @@ impl DetectorOutcome<'_> {
         self.input.truth.link_state((change.note.node, change.by), self.input.now)
     }
 
+    /// Describes the timeline's suspicion if it outlasts a restart. A false suspicion between
+    /// other nodes then takes its place as the finding.
+    fn unnoticed_restart(&self) -> Option<String> {
+        let (pair, down) = (self.input.params.pair(), self.input.truth.down(self.input.now));
+        let are_up = !down.contains(pair.0) && !down.contains(pair.1);
+        let (by, of) = text::ids(pair);
+        (are_up && self.input.predates_restart(pair))
+            .then(|| tr!("Node {by} also missed {of}'s restart."))
+    }
+
     fn mistakes_of_pair(&self, change: &SuspicionChange) -> usize {
         self.input.mistakes().filter(|it| it.pair() == change.pair()).count()
     }
@@ -108,8 +118,13 @@ impl Outcome for DetectorOutcome<'_> {
                 let verdict = input.completeness_verdict();
                 Headline::of(&verdict, tr!("A crash is not yet detected"), &verdict.explanation)
             }
-            Finding::PastMistakes(_, mistakes) => {
-                let title = tr!("{count} false suspicion" | "{count} false suspicions" % mistakes);
+            Finding::PastMistakes(change, mistakes) => {
+                let title = if self.mistakes_of_pair(&change) < mistakes as usize {
+                    tr!("{count} false suspicion in all"
+                        | "{count} false suspicions in all" % mistakes)
+                } else {
+                    tr!("{count} false suspicion" | "{count} false suspicions" % mistakes)
+                };
                 let sentence = tr!(
                     "Among all {nodes} nodes, live ones were suspected {count} time, but none is \
                      now."
@@ -209,16 +224,23 @@ impl Outcome for DetectorOutcome<'_> {
                     | "Earlier, {by} was wrong {count} times." % count);
                 let is_mutual = self.input.suspects()[change.note.node.index()].contains(change.by);
                 let mutual = is_mutual.then(|| tr!("Node {of} suspects {by} too."));
-                [link, (count > 0).then_some(earlier), mutual]
+                [self.unnoticed_restart(), link, (count > 0).then_some(earlier), mutual]
                     .into_iter()
                     .fold(cue, remarks::append)
                     .text
             }
-            (_, Finding::PastMistakes(change, _)) => {
+            (_, Finding::PastMistakes(change, total)) => {
                 let ((by, of), count) = (text::ids(change.pair()), self.mistakes_of_pair(change));
-                let text = tr!("Node {by} wrongly suspected {of} once, and trusts it again."
-                    | "Node {by} wrongly suspected {of} {count} times, and trusts it again."
-                        % count);
+                let others = (*total as usize).saturating_sub(count);
+                let text = if others > 0 {
+                    tr!("Node {by} wrongly suspected {of} once; other pairs add {others}."
+                        | "Node {by} wrongly suspected {of} {count} times; other pairs add {others}."
+                            % count)
+                } else {
+                    tr!("Node {by} wrongly suspected {of} once, and trusts it again."
+                        | "Node {by} wrongly suspected {of} {count} times, and trusts it again."
+                            % count)
+                };
                 let causes = Diagnosis::of(self.input.params, self.input.record, change).causes();
                 match causes.first().map(|it| &it.sentence) {
                     Some(cause) if count > 1 => sentences(&text, &tr!("The first time: {cause}")),

@@ -489,3 +489,12 @@ fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
     let texts = crate::agreeing_texts::picture(&mut figure, "guarantees");
     assert!(texts.contains("linearizable\nx = 2") && texts.contains("stale read"), "{texts}");
 }
+
+#[test]
+fn the_caption_about_crashes_names_the_services() {
+    let mut figure = crate::helpers::opening("guarantees");
+    figure.adjust("crash", "30");
+    while figure.work(10_000) {}
+    let caption = figure.report().caption.expect("a caption");
+    assert!(caption.starts_with("Crashes now hit the services."), "{caption}");
+}

@@ -1,7 +1,7 @@
 //! The sliders of the `partitions` diagram.
 
 use crate::first_screen::{SIZES, draw};
-use crate::helpers::{amount, open, opening, run};
+use crate::helpers::{amount, finish, open, opening, run};
 use crate::slider_helpers::{adjusted, apply_cure, means, sampled_run};
 use figure::{Action, CueKind, FactKind, Tone};
 use scene::{Item, Style, Token};
@@ -60,6 +60,22 @@ fn the_result_names_a_pair_that_is_not_drawn() {
     let opening = &lessons::of("partitions").first_example().link;
     let title = adjusted(opening, "crashes=60").report().headline.title;
     assert!(title.starts_with("Node A wrongly suspects "), "{title}");
+}
+
+#[test]
+fn the_caption_relates_a_result_about_other_pairs_to_the_timeline() {
+    for (key, value, title, remark) in [
+        ("kind", "flapping", "24 false suspicions in all", "B 3 times; other pairs add 21."),
+        ("crashes", "60", "Node A wrongly suspects C", "also missed B's restart"),
+    ] {
+        let mut figure = opening("partitions");
+        figure.adjust(key, value);
+        finish(&mut figure);
+        let report = figure.report();
+        assert_eq!(report.headline.title, title);
+        let caption = report.caption.expect("a caption");
+        assert!(caption.contains(remark), "{caption}");
+    }
 }
 
 #[test]
