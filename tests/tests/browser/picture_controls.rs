@@ -38,7 +38,9 @@ fn a_key_and_a_tap_in_the_picture_do_the_same_as_the_folded_copy() {
                 reader.press(key::SPACE);
             }
             reader.wait_until(id, || reader.run(&state, &[]) != before);
-            let shown = || (reader.run_hash(), reader.playhead().to_string());
+            let moment = "return [document.querySelector('.track input').value, \
+                          document.querySelector('.caption .serif').textContent]";
+            let shown = || (reader.run_hash(), reader.run(moment, &[]));
             reader.wait_for("the new link", "return location.search");
             let (after, expected) = (reader.run(&state, &[]), shown());
             assert!(screen.touch || reader.count(".hits [data-see]:focus") == 1, "{id}");
@@ -58,10 +60,13 @@ fn a_key_and_a_tap_in_the_picture_do_the_same_as_the_folded_copy() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_step_lights_the_pictures_control_and_other_views_and_embeds_have_the_copy() {
     let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    open(&reader, "layers", "lie");
+    reader.press_named("Guide me");
     let steps = lessons::of("layers").first_example().opening_and_steps();
-    let step = steps.iter().find(|it| it.highlight.iter().any(|item| item == "control:lie"));
-    let step = step.expect("a step that points at a switch");
-    reader.open_page(&format!("{}&t={}", step.link.replace('?', "/?"), step.at));
+    for step in steps[1..].iter().take_while(|it| it.highlight != ["control:lie"]) {
+        reader.wait_for_text(".caption", &step.caption);
+        reader.click(".caption .go");
+    }
     wait_for_element(&reader, ".hits .lit[data-see='control:lie']");
 
     open(&reader, "latency", "level");
