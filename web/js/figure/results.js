@@ -26,9 +26,9 @@ export class Results {
    * @param {Report} report
    */
   #explain({ note, caption, explanation }) {
-    const { guide, panel, controls } = this.#figure;
-    // A step's caption does not mention the cure.
-    const cure = guide.step ? undefined : explanation?.cure;
+    const { guide, panel, controls, page, touched } = this.#figure;
+    // A step's caption does not mention the cure, and an untouched embedded figure keeps its author's buttons.
+    const cure = guide.step || !(page || touched) ? undefined : explanation?.cure;
     const words = sentences(...[note ?? "", caption ?? explanation?.cause ?? ""].filter(Boolean));
     const known = JSON.stringify([words, cure]);
     if (known === this.#explained) return;

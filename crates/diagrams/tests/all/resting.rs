@@ -4,7 +4,8 @@ use crate::controls::{CAUSE_MAX, Move, apply, moves, moves_of};
 use crate::first_screen::{SIZES, draw};
 use crate::helpers::{assert_none, open, opening, selected, visible_controls};
 use figure::Figure;
-use scene::Unfitted;
+use figure::image::{PrintOptions, print_scene};
+use scene::{Item, Scene, Unfitted};
 use seeds::cases;
 
 /// Returns the labels of the main picture that are covered or missing, at every size.
@@ -142,4 +143,21 @@ fn a_scripted_opening_keeps_its_result_on_a_worse_network() {
         }
     }
     assert_none(&problems);
+}
+
+#[test]
+fn a_static_image_has_the_title_of_its_finding_and_keeps_its_size() {
+    let mut figure = opening("cap");
+    let title = figure.report().headline.title;
+    let count = |scene: &Scene| {
+        scene
+            .items
+            .iter()
+            .filter(|it| matches!(it, Item::Text { text, .. } if *text == title))
+            .count()
+    };
+    let options = PrintOptions::for_view(Some(0), "cap");
+    let image = print_scene(&mut figure, &options);
+    assert_eq!((count(&image), (image.width, image.height)), (1, options.size));
+    assert_eq!(count(&draw(&mut figure, 0, SIZES[0])), 0);
 }
