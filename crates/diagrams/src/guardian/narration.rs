@@ -204,6 +204,8 @@ pub fn narrate<'a>(
         cues.push(if is_in_both_runs { cue } else { main.attribute(cue) });
     }
     if let Some(control) = control {
+        // Playback after a heal must not pause before the main run has recovered.
+        control_cues.retain(|cue| cue.kind != CueKind::Converged);
         cues.extend(control_cues.into_iter().map(|cue| control.attribute(cue)));
     }
     // Each request that the user made is narrated. The steady traffic has its own cues.

@@ -57,7 +57,13 @@ fn cause(params: &Params, report: &ClusterReport<'_>, read: &Journey) -> Option<
         (route, is_local) = (format!("{route} → {}", sites.region_name_of(hop.to)), false);
     }
     let span = read.ended - first.sent;
+    // Among three replicas, one reply completes a majority.
+    let needs_several_replies = report.servers() > 3
+        && matches!(params.values.level, L::ReadIndex | L::Log | L::Register | L::EPaxos);
     let sentence = match (is_whole, is_local) {
+        (true, false) if needs_several_replies => {
+            tr!("It needed several replies, and this route shows only the slowest: {route}.")
+        }
         (true, true) => tr!("It waited only for the replica in {region}.", region = route),
         (true, false) => tr!("It waited for messages along this route: {route}."),
         (false, false) => tr!(

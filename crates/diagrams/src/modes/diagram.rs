@@ -11,11 +11,11 @@ use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use super::{ENTRY, draw, narration};
 use crate::kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, SHOWN_KEY,
 };
 use figure::{Claim, Cue, Entry, Frame, Metric, Outcome, Verdict, VerdictStatus};
 use i18n::{tr, translate};
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::any::{Either, Store};
 use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::modes::breaker::{self, CallOutcome, CallerConfig};
@@ -57,6 +57,14 @@ fn store(params: &Params) -> Store {
             request_timeout: params.clients.timeout * 9 / 10,
             ..Dynamo::default()
         }),
+    }
+}
+
+/// Returns the replicas that must store the key in the picture.
+pub fn owners(params: &Params) -> NodeSet {
+    match store(params) {
+        Either::Left(_) => NodeSet::first(params.replicas as usize),
+        Either::Right(dynamo) => dynamo.owners(SHOWN_KEY).collect(),
     }
 }
 

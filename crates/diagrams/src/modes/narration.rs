@@ -4,12 +4,12 @@
 //! mode and `Mode::Minority` is degraded mode. Circuit breakers use the same type: `Target` is
 //! closed, `Minority` is open, and `Recovery` is half-open.
 
-use super::diagram::{OperatingModes, duration_text};
+use super::diagram::{OperatingModes, duration_text, owners};
 use super::fault::{self, Fault};
 use super::params::Params;
 use super::periods::{self, ModePeriod, mode_at};
 use super::reason::{describe_heard, heard_fact, one_way_cause};
-use crate::kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, ids};
+use crate::kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids, text};
 use crate::kit::parts::text::list;
 use crate::kit::{remarks, request_cues};
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
@@ -225,6 +225,18 @@ fn mode_changes(params: &Params, report: &ClusterReport<'_>, periods: &[ModePeri
     cues
 }
 
+/// Words the end of a recovery. A replica that does not own the shown key may still look empty.
+fn describe_catch_up(params: &Params, report: &ClusterReport<'_>, servers: NodeSet) -> String {
+    let (names, count, owners) = (list(report.names, servers), servers.len(), owners(params));
+    if servers.minus(owners).is_empty() {
+        return tr!("{names} has caught up, and leaves recovery."
+            | "{names} have caught up, and leave recovery." % count);
+    }
+    let (owners, key) = (list(report.names, owners), text::key(SHOWN_KEY));
+    tr!("{names} leaves recovery. This store needs {key} only on {owners}."
+        | "{names} leave recovery. This store needs {key} only on {owners}." % count)
+}
+
 /// Words the changes of one kind in `group`.
 fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> Cue {
     let Change { at, server, heard, transition } = group[0];
@@ -268,12 +280,9 @@ fn group_cue(params: &Params, report: &ClusterReport<'_>, group: &[Change]) -> C
                 | "{names} hear a majority again, and enter recovery mode." % count),
             "",
         ),
-        Transition::To(Mode::Target) if params.catches_up => (
-            CueKind::Normal,
-            tr!("{names} has caught up, and leaves recovery."
-                | "{names} have caught up, and leave recovery." % count),
-            tr!("mode" => "normal"),
-        ),
+        Transition::To(Mode::Target) if params.catches_up => {
+            (CueKind::Normal, describe_catch_up(params, report, servers), tr!("mode" => "normal"))
+        }
         Transition::To(Mode::Target) if params.hold == Time::ZERO => (
             CueKind::Normal,
             tr!("{names} hears a majority again, and returns to normal mode."

@@ -4,7 +4,7 @@
 //! consistent (PC) or available (PA). Else, it stays consistent (EC) or has low latency (EL). A
 //! *class* is one choice from each branch.
 
-use super::class::{self, DuringPartition, Otherwise, PC_EL, PacelcClass};
+use super::class::{self, DuringPartition, Otherwise, PA_EC, PA_EL, PC_EL, PacelcClass};
 use super::meter::Quantity;
 use super::requests::Tally;
 use super::target::PacelcTarget;
@@ -176,15 +176,27 @@ impl Card {
         tr!("{title}: {first}, {second}.", title = translate(self.leaf.title))
     }
 
+    /// Returns the products to name. Once the other switch gives up consistency, the card measures
+    /// a different store, which the leaf's usual products do not resemble.
+    fn products(&self) -> &[Setup] {
+        match (self.class, self.leaf.partitioned) {
+            (PC_EL, true) => &[Setup::Follower, Setup::Cosmos],
+            (PA_EC, false) => &[Setup::Leader],
+            (PA_EL, false) => &[Setup::CassandraOne, Setup::Dynamo],
+            _ => &self.leaf.products,
+        }
+    }
+
     /// Writes "Like A, B" in pieces, so that each product's name can run its store. A chosen card
     /// names the product of the `selected` store first.
     fn draw_products(&self, mut room: Rect, selected: Setup, scene: &mut Scene) {
         let muted = TextStyle::new(13.0).muted();
         let own = (self.source == Source::MainRun).then_some(selected);
-        let others = self.leaf.products.into_iter().filter(|store| Some(*store) != own);
+        let others = self.products().iter().copied().filter(|store| Some(*store) != own);
         let named = own.into_iter().chain(others).filter_map(|it| Some((it, class::product(it)?)));
         let products: Vec<_> = named.collect();
-        let [(first_store, first), (second_store, second), ..] = products[..] else { return };
+        let Some(&(first_store, first)) = products.first() else { return };
+        let (second_store, second) = *products.get(1).unwrap_or(&products[0]);
         let start = tr!("before a second product" => "Like {first},");
         let has_room = text_width(&format!("{start} {second} "), muted.font) <= room.w;
         let differs = class::product_key(first_store) != class::product_key(second_store);

@@ -7,7 +7,7 @@ use super::causes::{Causes, ReadPath};
 use super::followed::{self, has_failed, is_read, latency};
 use super::params::Params;
 use super::requests::{Phase, Phases};
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, ids, text};
+use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, ids};
 use crate::kit::setups::Setup;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
@@ -38,11 +38,9 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
         let region = params.texts.sites().region_name_of(request.id.client);
         cues.extend(narrate_request(causes, request, region));
     }
-    if let Some(&(at, id, value)) = report.record.lost_writes.first()
-        && let Some(write) = report.operations().iter().find(|write| write.id == id)
-    {
-        let value = text::assignment(write.op.key(), value);
-        let text = tr!("The store loses the acknowledged write {value}.");
+    if let Some(&(at, id, _)) = report.record.lost_writes.first() {
+        let region = params.texts.sites().region_name_of(id.client);
+        let text = tr!("The store loses an acknowledged write from {region}.");
         cues.push(Cue::new(CueKind::WriteLost, at, text).named(tr!("write lost")));
     }
     cues

@@ -203,7 +203,10 @@ impl Outcome for QuorumOutcome<'_> {
             Finding::Missed(read) => read_result(params, report, read),
             Finding::Fresh(read, _) => read_result(params, report, read)
                 .map(|cue| remarks::append(cue, self.survived_faults(read))),
-            Finding::Store => None,
+            Finding::Store => self
+                .store
+                .request()
+                .and_then(|it| read_result(params, report, &report.operations()[it])),
         };
         cue.map_or_else(|| self.store.caption(report), |cue| cue.text)
     }

@@ -116,15 +116,23 @@ fn gathering(
     Some(cue(&text).stating(fact))
 }
 
-/// Returns the cue for a read that returned a value, if the recorded quorums explain that value.
+/// Returns the cue for a read that contradicts an earlier read, or that its quorum explains.
 pub fn read_result(
     params: &Params,
     report: &ClusterReport<'_>,
     read: &ClientOperation,
 ) -> Option<Cue> {
     let Outcome::Read(value, _) = read.outcome? else { return None };
-    let used = UsedQuorums::of(report, read)?;
     let (client, value) = (report.name(read.id.client), assignment(read.op.key(), value));
+    if let Some((earlier, newer)) = report.newer_value(read)
+        && let ClientOperation { id, op: Op::Read(key), .. } = report.operations()[earlier]
+    {
+        let (reader, newer) = (report.name(id.client), assignment(key, newer));
+        let text = tr!("{client} gets the old value {value} after {reader} has read {newer}.");
+        let cue = Cue::new(CueKind::StaleRead, read.ended?, text).because(report.cause(read));
+        return Some(cue.named(tr!("stale read")).outcome());
+    }
+    let used = UsedQuorums::of(report, read)?;
     let (count, shared) = (used.shared().len(), report.group(used.shared()));
     let (kind, text, name) = if let Some((_, newer)) = report.newer_value(read) {
         // A newer value can also lose to the old one, wherever it is stored.
@@ -133,8 +141,8 @@ pub fn read_result(
             return None;
         }
         let text = tr!(
-            "{client} gets the old value {value}, because its quorum ({read}) misses that of \
-             {newer} ({write}).",
+            "{client} gets the old value {value}, because it read from {read}, but {newer} was \
+             written to {write}.",
             read = report.group(used.read),
             newer = assignment(read.op.key(), newer),
             write = report.group(used.write),

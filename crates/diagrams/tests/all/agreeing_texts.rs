@@ -1,6 +1,6 @@
 //! The picture, the result, the caption and the menus of one screen agree with each other.
 
-use crate::helpers::{finish, opening, run};
+use crate::helpers::{finish, opening, run, subject_example};
 use figure::export::{HistoryEvent, HistoryEventKind};
 use figure::{Action, ActionId, Figure, Frame, MenuLevel};
 use machine::Time;
@@ -222,4 +222,86 @@ fn a_crash_that_prevents_or_ends_the_pause_is_explained() {
 fn a_caption_before_the_first_crash_names_that_crash() {
     let text = caption(&after_change("quorums", "crash", "30"));
     assert!(text.ends_with("The first crash comes after this answer: A is still up."), "{text}");
+}
+
+#[test]
+fn a_replica_that_stays_empty_is_not_said_to_have_caught_up() {
+    for (mode, text) in [("ap", "needs x only on A, B and C"), ("cp", "caught up")] {
+        let mut modes = after_change("modes", "mode", mode);
+        press(&mut modes, ActionId::Heal);
+        assert!(caption(&modes).contains(text), "{}", caption(&modes));
+    }
+}
+
+#[test]
+fn a_power_failure_names_all_crashes_and_the_replica_that_answered() {
+    let guardian = subject_example(opening("guardian").entry(), "flush").expect("an example");
+    let reason = guardian.reason().expect("a reason");
+    assert!(reason.text.contains("C forwarded the read"), "{}", reason.text);
+    let is_highlighted = |name| reason.targets.contains(&figure::RunTarget::Process(name).into());
+    assert_eq!(["A", "C"].map(is_highlighted), [true, false]);
+    let narration = guardian.narration();
+    let marks = [690, 750].map(|ms| &*narration.cue_at(Time::ms(ms)).expect("a cue").name);
+    assert_eq!(marks, ["3 nodes crash", "2 nodes restart"]);
+}
+
+#[test]
+fn a_heal_plays_until_the_selected_run_has_recovered() {
+    let mut guardian = opening("guardian");
+    picture(&mut guardian, "comparison");
+    let heal = guardian.now();
+    assert_eq!(guardian.apply_action(&Action::Intervene("h".to_owned())), Ok(()));
+    finish(&mut guardian);
+    picture(&mut guardian, "comparison");
+    guardian.seek(guardian.narration().consequence(heal));
+    assert!(caption(&guardian).starts_with("Without the mechanism"), "{}", caption(&guardian));
+}
+
+#[test]
+fn an_available_store_is_not_likened_to_etcd_and_names_no_key() {
+    let mut pacelc = after_change("pacelc", "p", "available");
+    // Only the card of the choice that would restore consistency names it.
+    assert_eq!(picture(&mut pacelc, "tree").matches("etcd").count(), 1);
+    let cues = pacelc.narration().cues;
+    let lost = cues.iter().find(|cue| cue.kind == figure::CueKind::WriteLost).expect("a loss");
+    assert!(!lost.text.contains('='), "{}", lost.text);
+}
+
+#[test]
+fn no_tag_covers_the_cross_of_a_refusal() {
+    let mut cap = after_change("cap", "mode", "cp");
+    let moment = cap.adjust("lat", "500ms").moment.expect("a moment");
+    finish(&mut cap);
+    cap.seek(moment);
+    for width in (340_u16..1_000).step_by(40).map(f32::from) {
+        for height in [330.0, 400.0, 460.0, 520.0] {
+            let mut scene = Scene::default();
+            cap.draw(Frame { width, height, view: Some(0), zoom: 1.0 }, &mut scene);
+            let hits = |symbol| scene.hits.iter().filter(move |hit| hit.symbol == symbol);
+            assert!(hits("refused").count() > 0);
+            for tag in hits("candidate").filter(|hit| !hit.focusable) {
+                assert!(!hits("refused").any(|it| it.rect.overlaps(tag.rect)), "{width}x{height}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_read_that_goes_back_in_time_names_the_earlier_read() {
+    let mut quorums = after_change("quorums", "r", "2");
+    press(&mut quorums, ActionId::ShowInversion);
+    quorums.seek(quorums.narration().consequence(Time::ms(450)));
+    assert!(caption(&quorums).contains("after Client 2 has read x = 2"), "{}", caption(&quorums));
+}
+
+#[test]
+fn a_route_through_a_minority_admits_the_other_replies() {
+    let reason = after_change("latency", "net", "zone").reason().expect("a reason");
+    assert!(reason.text.contains("only the slowest"), "{}", reason.text);
+}
+
+#[test]
+fn a_long_lease_keeps_the_lane_of_the_other_writer() {
+    let texts = picture(&mut after_change("evidence", "lease", "20s"), "lifecycle");
+    assert_eq!(["B", "C"].map(|name| texts.lines().any(|it| it == name)), [false, true]);
 }

@@ -122,7 +122,7 @@ fn a_heal_plays_until_the_replicas_agree() {
     let sentence = narration.cue_at(pause).map(|cue| cue.text.as_str());
     assert_eq!(
         sentence,
-        Some("The running replicas have caught up with each other's state at the heal.")
+        Some("The running replicas have caught up on what they missed in the partition.")
     );
 }
 

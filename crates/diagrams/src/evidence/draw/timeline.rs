@@ -99,8 +99,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, zoom: f32, scene: &mut Scene) {
 
 /// Returns the replicas that have a lane, in the order of their first leases, and the share of a
 /// lane that is already set aside for the next holder. These replicas have held or used a lease
-/// since `from`. If they are fewer than two, later holders fill the lanes. The replica of the
-/// scheduled pause always has the first lane.
+/// since `from`. If they are fewer than two, later holders fill the lanes, and then the replicas
+/// that a script uses. The replica of the scheduled pause always has the first lane.
 fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let (ledger, all) = (picture.ledger, &picture.whole_run.evidence);
     let late = ledger.late_actions().last().filter(|it| it.at >= from).map(|it| it.evidence);
@@ -110,7 +110,12 @@ fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let paused = (picture.context.params.pause > Time::ZERO).then_some(pause::REPLICA);
     let candidates = paused.into_iter().chain(past.map(|lease| ledger.evidence[lease].holder));
     let candidates = candidates.map(|replica| (replica, REPLICAS_MAX));
-    let fillers = future().map(|evidence| evidence.holder).chain([NodeId(0), NodeId(1)]);
+    let report = picture.context.monitor.report(picture.context.run, picture.now);
+    let is_scripted = picture.context.params.clients.pace == Pace::Manual;
+    let homes =
+        report.operations().iter().take_while(|_| is_scripted).map(|it| report.home(it.id.client));
+    let fillers =
+        future().map(|evidence| evidence.holder).chain(homes).chain([NodeId(0), NodeId(1)]);
     let rank = |replica: NodeId| {
         (
             Some(replica) != paused,

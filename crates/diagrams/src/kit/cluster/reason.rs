@@ -159,7 +159,20 @@ impl ClusterReport<'_> {
                 tr!("{client} had finished writing {new} before {reader} began to read.")
             }
         };
-        let text = sentences(&order, &tr!("The read still returned {old}."));
+        let home = self.home(read.id.client);
+        let source = self.origin(read).map(|origin| origin.node);
+        let result = match source.filter(|node| *node != home && node.index() < self.servers()) {
+            Some(source) => {
+                targets.retain(|target| *target != self.target(home));
+                targets.push(self.target(source));
+                tr!(
+                    "{name} forwarded the read, which still returned {old}.",
+                    name = self.name(home)
+                )
+            }
+            None => tr!("The read still returned {old}."),
+        };
+        let text = sentences(&order, &result);
         targets.push(RunTarget::Operation(earlier).into());
         Some(Reason::new("stale-read", text, targets).because(self.cause(read)))
     }

@@ -161,8 +161,8 @@ impl StateMachine<'_> {
             scene.rect(rect, bars::corner_radius(rect), Style::stroke(Token::Muted, 1.25));
         }
         let promise = match self.picture.params.policy {
-            Policy::Cp => tr!("all refuse if no side has a majority"),
-            Policy::Ap => tr!("all accept even if no side has a majority"),
+            Policy::Cp => tr!("If no side has a majority, all refuse."),
+            Policy::Ap => tr!("If no side has a majority, all still accept."),
         };
         let name = tr!("mode" => "Floor");
         let name_width = text_width(name, self.text.bold().font) + 10.0;

@@ -17,8 +17,9 @@ use protocols::store::client::{Op, Outcome};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 impl LargeCluster<'_> {
-    /// Draws a client with its latest operation, and its link to its home replica.
-    pub fn draw_client(&self, scene: &mut Scene, id: NodeId) {
+    /// Draws a client with its latest operation, and its link to its home replica. Returns the
+    /// area of the cross on that link, if the operation has failed.
+    pub fn draw_client(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
         let ViewInput { snapshot, analysis, names, record, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
         let client = ClientBox::new(analysis.operations(), id, snapshot.at);
@@ -54,6 +55,7 @@ impl LargeCluster<'_> {
             let symbol = if outcome == Some(Outcome::Refused) { "refused" } else { "unknown" };
             scene.add_hit(Hit::pointer_only(target(*names, id), activity, cross).symbol(symbol));
         }
+        failure
     }
 
     /// Notes the value that a script's stale read should have returned, if there is only one such

@@ -42,6 +42,8 @@ pub(super) struct LargeCluster<'a> {
     pub area: Rect,
     /// The candidates whose election is shown.
     pub candidates: NodeSet,
+    /// The crosses of the clients' failed requests.
+    crosses: Vec<Rect>,
 }
 
 /// Draws the cluster into `area`, and returns its layout.
@@ -55,14 +57,14 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) -> Layout {
     let footer = Fixed(if has_key { KEY_HEIGHT } else { 8.0 });
     let [_, body, footer] = area.rows([Fixed(TITLE_HEIGHT), Share(1.0), footer], 0.0);
     let layout = ZoneLayout::new(input, body, replica::radius(scene, area.h));
-    let view =
-        LargeCluster { input, layout, area, candidates: super::elections::candidates(input) };
+    let candidates = super::elections::candidates(input);
+    let mut view = LargeCluster { input, layout, area, candidates, crosses: Vec::new() };
     let snapshot = input.snapshot;
     let clients = NodeSet::first(snapshot.nodes.len()).minus(snapshot.all_servers());
     view.draw_zones(scene);
     view.draw_links(scene);
     view.layout.zones.windows(2).for_each(|pair| view.draw_partition(scene, pair[0], pair[1]));
-    clients.iter().for_each(|client| view.draw_client(scene, client));
+    view.crosses = clients.iter().filter_map(|client| view.draw_client(scene, client)).collect();
     clients.iter().for_each(|client| view.draw_lost_writes(scene, client));
     let losses = view.losses();
     let flights = view.flights(&losses);
@@ -82,14 +84,15 @@ impl LargeCluster<'_> {
         self.layout.positions[node.index()]
     }
 
-    /// Returns true if `rect` lies in the picture and covers no text, no client and no replica
-    /// other than `owner`.
+    /// Returns true if `rect` lies in the picture and covers no text, no client, no cross of a
+    /// failed request, and no replica other than `owner`.
     pub fn has_room(&self, scene: &Scene, rect: Rect, owner: Option<NodeId>) -> bool {
         let is_clear =
             |id| Some(id) == owner || rect.distance(self.position(id)) > self.layout.radius;
         self.area.covers(rect)
             && self.input.snapshot.all_servers().iter().all(is_clear)
             && !self.layout.clients.iter().any(|client| client.overlaps(rect))
+            && !self.crosses.iter().any(|cross| cross.overlaps(rect))
             && is_free(scene, rect.inset(0.0, 2.0))
     }
 

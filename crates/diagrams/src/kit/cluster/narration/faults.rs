@@ -33,7 +33,7 @@ impl Narrator<'_> {
                          Other replicas may lack them."
                     )
                 } else {
-                    tr!("The running replicas have caught up with each other's state at the heal.")
+                    tr!("The running replicas have caught up on what they missed in the partition.")
                 };
                 cues.push(Cue::new(CueKind::Converged, at.max(healed), text).outcome());
             }
@@ -83,9 +83,29 @@ impl Narrator<'_> {
         }
     }
 
+    /// Returns the label of simultaneous faults of one kind, which share a mark on the playback bar.
+    fn shared_label(&self, event: &RecordedEvent) -> Option<String> {
+        let events = &self.report.record.events;
+        let later = events[events.partition_point(|it| it.at < event.at)..].iter();
+        let count =
+            later.take_while(|it| it.at == event.at).filter(|it| it.kind == event.kind).count();
+        Some(match event.kind {
+            _ if count < 2 => return None,
+            EventKind::Crashed => tr!("{count} node crashes" | "{count} nodes crash" % count),
+            EventKind::Restarted(_) => {
+                tr!("{count} node restarts" | "{count} nodes restart" % count)
+            }
+            EventKind::Paused => tr!("{count} node pauses" | "{count} nodes pause" % count),
+            EventKind::Resumed => tr!("{count} node resumes" | "{count} nodes resume" % count),
+            _ => return None,
+        })
+    }
+
     fn process_fault(&self, event: &RecordedEvent) -> Option<Cue> {
         let name = self.name(event.node);
-        let cue = |kind, text: String, label: String| Cue::new(kind, event.at, text).named(label);
+        let cue = |kind, text: String, label: String| {
+            Cue::new(kind, event.at, text).named(self.shared_label(event).unwrap_or(label))
+        };
         Some(match event.kind {
             EventKind::Crashed if self.report.leader_before(event.at) == Some(event.node) => {
                 cue(CueKind::Crash, tr!("Leader {name} crashes."), tr!("{name} crashes"))

@@ -8,7 +8,7 @@ use super::{
     Write,
 };
 use crate::kit::cluster::text;
-use figure::{CueKind, FactKind};
+use figure::CueKind;
 use i18n::tr;
 use machine::NodeSet;
 use protocols::store::client::OpId;
@@ -74,7 +74,10 @@ impl ObservableStore for EPaxos {
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Committed { fast, .. } = note else { return None };
-        Some(figure::Fact::new(FactKind::Commit).with("path", if *fast { "fast" } else { "slow" }))
+        Some(
+            figure::Fact::new(figure::FactKind::Commit)
+                .with("path", if *fast { "fast" } else { "slow" }),
+        )
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {

@@ -5,7 +5,6 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
-use figure::FactKind;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, OpId, Value};
@@ -158,7 +157,7 @@ impl ObservableStore for LazyReplication {
 
     #[cfg(feature = "files")]
     fn fact(expired_key: &Note) -> Option<figure::Fact> {
-        Some(figure::Fact::new(FactKind::Delete).with("key", text::key(*expired_key)))
+        Some(figure::Fact::new(figure::FactKind::Delete).with("key", text::key(*expired_key)))
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {
