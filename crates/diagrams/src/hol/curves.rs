@@ -28,7 +28,7 @@ pub fn measure(params: &Params) -> Measure {
         tr!(const "average delay"),
         &[("tcp-mean", tr!(const "TCP")), ("quic-mean", tr!(const "QUIC"))],
     )
-    .note(tr!(const "The average covers all data. Data that no loss holds back has no delay."));
+    .note(tr!(const "The average includes the data that was on time."));
     let mut plots = vec![plot.clone()];
     if params.mode == Mode::Window {
         let note = tr!(

@@ -64,7 +64,10 @@ pub fn narrate(run: &PairedRun, measured: &[Measurements; 2]) -> Vec<Cue> {
             }
         };
         cues.push(
-            Cue::new(CueKind::Done, tcp_done.max(quic_done), text).until(end).named(tr!("done")),
+            Cue::new(CueKind::Done, tcp_done.max(quic_done), text)
+                .until(end)
+                .named(tr!("done"))
+                .outcome(),
         );
     }
     cues
@@ -95,19 +98,27 @@ fn gaps(run: &PairedRun) -> Vec<Gap<'_>> {
     gaps
 }
 
-/// Returns the cues for one gap. The loss, TCP and QUIC each get a third of its duration.
+/// Returns the cues for one gap. The loss, TCP and QUIC each get a third of its duration,
+/// counted from the reader's last drop. The stall is the outcome, because the repair shows only
+/// which transport happened to resend first.
 fn gap_cues(run: &PairedRun, gap: &Gap<'_>) -> Vec<Cue> {
     let end = gap.to.unwrap_or_else(|| run.end());
-    let third = end.saturating_sub(gap.from) / 3;
-    let mut cues = vec![loss_cue(run, gap).until(gap.from + third).named(tr!("packet lost"))];
+    let dropped = gap.lost.iter().rfind(|packet| packet.lost == Some(LossReason::Dropped));
+    let due = dropped.and_then(|it| run.lanes[TCP].due[it.frames(&run.workload).next()? as usize]);
+    let from = due.filter(|due| (gap.from..end).contains(due)).unwrap_or(gap.from);
+    let third = end.saturating_sub(from) / 3;
+    let mut cues = vec![loss_cue(run, gap).until(from + third).named(tr!("packet lost"))];
     for (transport, kind, thirds) in [(TCP, CueKind::TcpStall, 1), (QUIC, CueKind::QuicStall, 2)] {
-        let at = gap.from + third * thirds;
+        let at = from + third * thirds;
         if let Some(Cause { sentence, basis }) = stall_cause(run, transport, at) {
             cues.push(Cue { basis, ..Cue::new(kind, at, sentence).until(at + third) });
         }
     }
+    if let Some(stall) = cues.last_mut() {
+        stall.is_outcome = true;
+    }
     if let Some(to) = gap.to {
-        cues.push(repair_cue(run, gap, to).until(to + third).named(tr!("resent")).outcome());
+        cues.push(repair_cue(run, gap, to).until(to + third).named(tr!("resent")));
     }
     cues
 }
