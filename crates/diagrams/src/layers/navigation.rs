@@ -5,9 +5,9 @@
 
 use super::focus::Settings;
 use super::map::{Layer, MapNode, map_node};
-use super::overview::SWITCHES;
+use super::overview::{LIMITS, SWITCHES};
 use super::params::{RouteStart, Subject, assumption_key};
-use super::path::Path;
+use super::path::{Path, limit_above};
 use super::route::{applies, selects_weaker_problem};
 use super::target::LayersTarget;
 use figure::{Action, ActionId, MenuItem};
@@ -98,7 +98,13 @@ impl Navigation {
         }
         let action = match target.decode()? {
             LayersTarget::More(_) => {
-                return Some(Path::new(params).implementations.into_iter().map(go_to).collect());
+                return Some(
+                    Path::new(params)
+                        .implementations
+                        .into_iter()
+                        .map(|it| go_to(params, it))
+                        .collect(),
+                );
             }
             LayersTarget::Assumption(key) => {
                 let names = |it| [true, false].map(|holds| assumption_key(it, holds));
@@ -120,9 +126,10 @@ impl Navigation {
             }
             // Selecting a workbench protocol starts its run immediately.
             LayersTarget::Node(id) => {
-                match map_node(id).map(|node| (node.layer, example_action(params, node)))? {
+                let node = map_node(id)?;
+                match (node.layer, example_action(params, node)) {
                     (Layer::Implementation, action @ Action::Set(_)) => action,
-                    _ => select(id),
+                    _ => select(params, node, "show=map"),
                 }
             }
             LayersTarget::Edge(_) => return None,
@@ -134,15 +141,20 @@ impl Navigation {
 /// Returns a menu item for each of the first search results.
 pub fn search_results(params: &Settings) -> Vec<MenuItem> {
     let nodes = params.texts.search_results().into_iter().take(RESULTS_MAX);
-    nodes.map(|node| go_to(node).with_id(ActionId::GoToResult)).collect()
+    nodes.map(|node| go_to(params, node).with_id(ActionId::GoToResult)).collect()
 }
 
-fn go_to(node: &MapNode) -> MenuItem {
-    MenuItem::in_menu(select(node.id), tr!("Go to {name}", name = node.label()))
+fn go_to(params: &Settings, node: &MapNode) -> MenuItem {
+    MenuItem::in_menu(select(params, node, "show=map"), tr!("Go to {name}", name = node.label()))
 }
 
-fn select(id: &str) -> Action {
-    Action::Set(format!("show=map&at={id}"))
+/// Returns the action that applies `change` and selects a node. The control "limit" follows the
+/// selection, and the shown limit stays if it leads to the node.
+fn select(params: &Settings, node: &MapNode, change: &str) -> Action {
+    let limit = limit_above(Some(node), &[&[Path::new(params).limit.id][..], &LIMITS].concat());
+    let start = RouteStart::ALL.iter().find(|start| start.id() == limit.id);
+    let from = start.unwrap_or(&params.values.from).id();
+    Action::Set(format!("{change}&at={}&from={from}", node.id))
 }
 
 /// Returns the action that opens a node's example, on the workbench or in another diagram.
@@ -151,7 +163,7 @@ fn example_action(params: &Settings, node: &MapNode) -> Action {
         return Action::Open(node.run.to_owned());
     }
     let change = params.values.for_example(node.run).diff_query(&params.values);
-    Action::Set(format!("{change}&at={}", node.id))
+    select(params, node, &change)
 }
 
 /// Returns the actions for a node: its run, the table rows that mention it, and its path.

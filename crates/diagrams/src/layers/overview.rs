@@ -57,7 +57,7 @@ pub const SWITCHES: [Switch; 5] = [
 ];
 
 /// The usual limits. Any other chosen limit replaces the second.
-const LIMITS: [&str; 4] = ["flp", "silence", "cap", "liars"];
+pub const LIMITS: [&str; 4] = ["flp", "silence", "cap", "liars"];
 
 /// The positions of the switches that differ from a typical system's, each with the limit that it
 /// affects most. The most drastic comes first.

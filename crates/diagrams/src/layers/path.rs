@@ -1,7 +1,7 @@
 //! The chosen limit and the implementations to which it leads, on which the result reports.
 
 use super::focus::Settings;
-use super::map::{Edge, MapNode, NODES};
+use super::map::{Edge, MapNode, NODES, map_node};
 
 /// One limit and the nodes below it.
 pub struct Path {
@@ -16,16 +16,17 @@ pub fn reaches(limit: &MapNode, node: &MapNode) -> bool {
     limit.id == node.id || limit.edges().any(|edge| reaches(edge.to(), node))
 }
 
+/// Returns the first limit that leads to the selected node, starting with the `preferred` ones.
+pub fn limit_above(selected: Option<&MapNode>, preferred: &[&str]) -> &'static MapNode {
+    let mut limits = preferred.iter().copied().filter_map(map_node).chain(NODES);
+    limits.find(|limit| selected.is_none_or(|node| reaches(limit, node))).unwrap_or(&NODES[0])
+}
+
 impl Path {
     /// Returns the path of the chosen limit. If the selected node is not on that path, it returns
     /// the first path through the selected node instead.
     pub fn new(params: &Settings) -> Self {
-        let selected = params.texts.node();
-        let chosen = NODES.iter().filter(|node| node.id == params.values.from.id());
-        let limit = chosen
-            .chain(NODES)
-            .find(|limit| selected.is_none_or(|node| reaches(limit, node)))
-            .unwrap_or(&NODES[0]);
+        let limit = limit_above(params.texts.node(), &[params.values.from.id()]);
         let mut implementations: Vec<&MapNode> = Vec::new();
         for pattern in limit.edges().map(Edge::to) {
             for node in pattern.edges().map(Edge::to) {
