@@ -195,9 +195,12 @@ impl Outcome for CostOutcome<'_> {
                          (red).")
                 }
                 Fit::TooLong => {
-                    tr!("After a crash, the others wait out the lifetime of {lifetime}. A shorter \
-                         lifetime would save more downtime (red) than it costs in renewals \
-                         (blue).")
+                    let wait =
+                        self.costs.selected(self.params).downtime_text().replace(' ', "\u{a0}");
+                    tr!(
+                        "After a crash, the other nodes wait {wait}. A shorter lifetime would save \
+                         more downtime (red) than it costs in renewals (blue)."
+                    )
                 }
             },
             _ => self.headline().sentence,
