@@ -9,10 +9,11 @@ use crate::frontier::finding::Finding;
 use crate::frontier::measurement::Measurement;
 use crate::frontier::params::Axis;
 use crate::frontier::plans::{self, Plan, Product};
+use crate::frontier::store::StoreKind;
 use crate::frontier::target::FrontierTarget;
 use i18n::{tr, translate};
 use scene::chart::format_short;
-use scene::{Point, Rect, Shape, Style, Token};
+use scene::{Point, Rect, Shape, Style, Target, Token};
 
 /// The distance up to which two designs share a mark.
 const GROUP_RADIUS: f32 = 12.0;
@@ -131,6 +132,11 @@ impl Canvas<'_> {
     /// Draws an arrow from the user's design at `from` to a better design, and explains the change.
     fn draw_better(&mut self, from: Point, better: &Measurement) {
         let to = self.add_design(better, tr!("Better than yours"), "better");
+        // A neighbour's button would cover this mark, and take its clicks.
+        let target: Target = FrontierTarget::Design(self.chart.designs.number(better)).into();
+        for hit in self.scene.hits.iter_mut().filter(|hit| hit.symbol == "unbeaten") {
+            hit.focusable &= hit.target == target || hit.rect.distance(to) > GROUP_RADIUS;
+        }
         if from.distance(to) > ARROW_LENGTH_MIN {
             let tip = to.toward(from, 8.0);
             self.scene.line(from, tip, Style::stroke(Token::Surface, 7.0));
@@ -188,8 +194,20 @@ impl Canvas<'_> {
             (false, true) => Point::new(0.0, -16.0),
             (false, false) => Point::new(0.0, 13.0),
         };
-        let wordings = [&lines.join("\n"), &lines[0], name, &name.replace(' ', "\n")];
+        let names = lines.join("\n");
+        // The models move with the user's leader, so their label names its region too.
+        let (user_plan, mut placed) = (plans::user_design(params), names.clone());
+        let mut stores = group.products.iter().map(|(it, _)| it.store).chain([user_plan.store]);
+        if !(group.has_user || is_sparse || narrow) && stores.all(StoreKind::has_leader) {
+            placed = format!("{names}\n{}", self.summary(&user_plan));
+        }
+        let wordings = [&placed, &names, &lines[0], name, &name.replace(' ', "\n")];
         let is_brief = narrow && !is_sparse && !group.has_user && group.products.len() == 1;
-        self.label(&wordings[if is_brief { 2 } else { 0 }..], token, &[group.at], toward);
+        self.label(
+            &wordings[if is_brief { 3 } else { usize::from(placed == names) }..],
+            token,
+            &[group.at],
+            toward,
+        );
     }
 }
