@@ -58,6 +58,33 @@ impl DetectorOutcome<'_> {
         Headline::of(&self.input.accuracy_verdict(), title, sentence)
     }
 
+    fn past_headline(&self, change: &SuspicionChange, mistakes: u32) -> Headline {
+        let (plotted, nodes) = (self.input.params.pair(), self.input.params.nodes);
+        if change.pair() != plotted {
+            let (by, of) = text::ids(plotted);
+            let sentence = tr!(
+                "The plot shows only {by}'s view of {of}. The rest of the cluster had {count} \
+                 false suspicion."
+                    | "The plot shows only {by}'s view of {of}. The rest of the cluster had \
+                       {count} false suspicions."
+                        % mistakes
+            );
+            return Headline::new(Tone::Measured, tr!("False suspicions elsewhere"), sentence);
+        }
+        let title = if self.mistakes_of_pair(change) < mistakes as usize {
+            tr!("{count} false suspicion in all" | "{count} false suspicions in all" % mistakes)
+        } else {
+            tr!("{count} false suspicion" | "{count} false suspicions" % mistakes)
+        };
+        let sentence =
+            tr!("Among all {nodes} nodes, live ones were suspected {count} time, but none is \
+             now."
+                | "Among all {nodes} nodes, live ones were suspected {count} times, but \
+                   none is now."
+                    % mistakes);
+        Headline::new(Tone::Measured, title, sentence)
+    }
+
     fn mistake_reason(&self, kind: &'static str, change: &SuspicionChange) -> Reason {
         let (by, of) = change.pair();
         let link = RunTarget::Link(ServerPair(by.min(of), by.max(of))).into();
@@ -119,20 +146,7 @@ impl Outcome for DetectorOutcome<'_> {
                 Headline::of(&verdict, tr!("A crash is not yet detected"), &verdict.explanation)
             }
             Finding::PastMistakes(change, mistakes) => {
-                let title = if self.mistakes_of_pair(&change) < mistakes as usize {
-                    tr!("{count} false suspicion in all"
-                        | "{count} false suspicions in all" % mistakes)
-                } else {
-                    tr!("{count} false suspicion" | "{count} false suspicions" % mistakes)
-                };
-                let sentence = tr!(
-                    "Among all {nodes} nodes, live ones were suspected {count} time, but none is \
-                     now."
-                        | "Among all {nodes} nodes, live ones were suspected {count} times, but \
-                           none is now."
-                            % mistakes
-                );
-                Headline::new(Tone::Measured, title, sentence).explained_by("accurate")
+                self.past_headline(&change, mistakes).explained_by("accurate")
             }
             Finding::NoMistake(has_outlasted_restart) => {
                 let sentence = if has_outlasted_restart {
