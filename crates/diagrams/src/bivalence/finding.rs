@@ -237,7 +237,9 @@ impl Outcome for RunOutcome<'_> {
             // A coin toss or the stabilization may coincide with the delivery.
             _ => answer("settled", &tr!("The outcome has been settled since delivery {step}.")),
         };
-        let targets = [*now, step].map(|step| BivalenceTarget::Configuration(step).into());
+        let steps =
+            if step > 0 && only_value(valency).is_some() { [step - 1, step] } else { [*now, step] };
+        let targets = steps.map(|step| BivalenceTarget::Configuration(step).into());
         Some(Reason { targets: targets.into(), ..reason })
     }
 

@@ -95,11 +95,14 @@ impl PathView<'_> {
         };
         let moving = |step| column(step, (now - step) as f32 - lag);
         let first = now.saturating_sub(earlier);
-        // The configuration in which the outcome was last open stays in the first column.
+        // The configuration in which the outcome was last open stays in the first column. The one
+        // that settled it stays in the second, unless the current one needs that column.
         match trail.iter().rposition(|valency| *valency == Valency::Bivalent) {
             Some(last_open) if (last_open as u32) < first => {
-                let kept = column(last_open as u32, earlier as f32);
-                std::iter::once(kept).chain((first + 1..=now).map(moving)).collect()
+                let count = earlier.min(2);
+                let kept =
+                    (0..count).map(|it| column(last_open as u32 + it, (earlier - it) as f32));
+                kept.chain((first + count..=now).map(moving)).collect()
             }
             _ => (first.saturating_sub(1)..=now).map(moving).collect(),
         }
