@@ -146,6 +146,26 @@ impl<'a> TriangleOutcome<'a> {
         }
     }
 
+    /// Returns the effect of the property that the protocol gives up.
+    fn lesson(&self) -> &'static str {
+        match self.report.witness() {
+            Witness::AfterGst | Witness::Rounds if !self.is_failure() => {
+                tr!(
+                    "Once delays are bounded, an adversary cannot make a slow process look crashed."
+                )
+            }
+            Witness::Coin => tr!("An adversary can delay votes, but it cannot control the coins."),
+            Witness::WaitAll => {
+                tr!(
+                    "Waiting for every vote outlasts any delay, but one crash can block the others."
+                )
+            }
+            Witness::WaitOne => tr!("Processes that hear different votes can decide differently."),
+            Witness::AlwaysZero => tr!("Agreement is trivial if the votes may be ignored."),
+            _ => self.rule(),
+        }
+    }
+
     /// Returns true if the protocol guarantees a better result in a run without extra faults.
     fn is_failure(&self) -> bool {
         match self.finding.safety {
@@ -237,8 +257,8 @@ impl<'a> TriangleOutcome<'a> {
             [params.latency, params.length, params.gst].map(|it| duration(it.as_us()));
         is_short.then(|| match self.report.witness() {
             Witness::AfterGst => {
-                tr!("Delays are bounded by {delay} only from {gst} on. This run of {length} ends \
-                 before the outcome is known.")
+                tr!("Messages can take any time during the first {gst}, and up to {delay} after \
+                     that. This run of {length} ends before the outcome is known.")
             }
             _ => tr!(
                 "Each message takes about {delay}, so this run of {length} ends before the outcome \
@@ -380,7 +400,7 @@ impl Outcome for TriangleOutcome<'_> {
                 };
                 Reason::new("stalled", paragraph(&[self.rule(), restart]), targets)
             }
-            _ => Reason::new("progress", text, targets),
+            _ => Reason::new("progress", sentences(&self.event(), self.lesson()), targets),
         };
         let causes = match self.crash_cause() {
             Some(_) => [None, record.crash_cause(now)],

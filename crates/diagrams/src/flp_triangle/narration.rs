@@ -191,7 +191,7 @@ pub fn rule(witness: Witness) -> &'static str {
             tr!("They vote in rounds, and toss a coin only if they hear of no majority.")
         }
         Witness::AfterGst => {
-            tr!("In Paxos, timeouts choose a leader, which needs a majority's support.")
+            tr!("Paxos needs only a majority, and uses timeouts to suspect crashes.")
         }
         Witness::Adoption | Witness::Duel => {
             tr!("In Paxos, a value is chosen when a majority has accepted it in one ballot.")
