@@ -34,6 +34,7 @@ mod first_screen;
 mod flp_triangle;
 mod flp_triangle_causes;
 mod flp_triangle_paxos;
+mod follow_ups;
 mod forgery;
 mod frontier;
 mod frontier_causes;
