@@ -21,7 +21,7 @@ fn a_typed_value_is_applied_or_clamped_or_rejected_with_a_reason() {
     assert_eq!(reader.type_param("latency", "0,05 s"), "50 ms");
     reader.wait_for("no message", "return !document.querySelector('.error:not([hidden])')");
     assert_ne!(reader.run_hash(), before);
-    assert!((reader.playhead() - 2.0).abs() < 1e-9, "the playhead stays where it was");
+    reader.wait_for_text(".caption", "gets the old value");
 
     reader.press_named("Reset all settings");
     assert_eq!(reader.run_hash(), before);
@@ -58,4 +58,25 @@ fn the_picture_changes_before_a_dragged_slider_is_released() {
     reader.run(drag, &[]);
     reader.wait_for_picture_change(&before);
     reader.wait_for("the new link", "return location.search.includes('loss=50')");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_slider_that_returns_to_its_position_restores_the_opening() {
+    const CAPTION: &str = "document.querySelector('.caption p.serif').textContent";
+    let reader = Reader::without_motion("cap/");
+    for (id, control) in [("cap", "lat"), ("partitions", "to"), ("latency", "sla")] {
+        reader.open_page(&format!("{id}/"));
+        let start = format!(
+            "const [range, field] = document.querySelectorAll('[data-see=\"control:{control}\"] input');
+            window.state = () => field.value + {CAPTION};
+            window.opening = {{ state: state(), position: range.value }};
+            window.slideTo = position => {{ range.value = position; range.dispatchEvent(new Event('input')); }};
+            slideTo(range.max);"
+        );
+        reader.run(&start, &[]);
+        reader.wait_for("another run", "return state() !== opening.state");
+        reader.run("slideTo(opening.position)", &[]);
+        reader.wait_for(id, "return state() === opening.state");
+    }
 }

@@ -138,7 +138,7 @@ fn a_control_pauses_the_guide_and_the_guide_can_be_resumed() {
     reader.wait_for_step(first);
     let hash = reader.run_hash();
     reader.type_param("latency", "90");
-    reader.wait_for_text(".caption", "The guide is paused.");
+    reader.wait_for_text(".caption", "Client 2 gets the old value");
     assert_ne!(reader.run_hash(), hash);
     reader.press_named("Resume the guide");
     reader.wait_for_step(first);

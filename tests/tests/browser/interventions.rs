@@ -97,7 +97,7 @@ fn a_click_cuts_a_link_or_drops_a_message() {
 fn a_change_in_the_picture_is_undone() {
     let reader = Reader::on_desktop("guarantees/?chain=gateway,cache,store&t=1");
     let wait_for_chain = |chain| {
-        reader.wait_for(chain, &format!("return location.search.includes('chain={chain}&t=1')"))
+        reader.wait_for(chain, &format!("return location.search.includes('chain={chain}&t=')"))
     };
     reader.choose_from_menu("Cache 1, caches for 500 ms", "Remove cache 1");
     wait_for_chain("gateway,store");

@@ -61,7 +61,17 @@ export function adjustParameter(figure, id, value) {
   if (figure.notes?.tasks?.isActive) return setParameter(figure, id, value);
   if (id === entry.subject && !guide.isScripted && figure.notes?.openSubject(value)) return null;
   // A run that counts steps has no times to stretch.
-  if (entry.clock) return setParameter(figure, id, value, true);
+  const issue = entry.clock ? setParameter(figure, id, value, true) : adjustTimedRun(figure, id, value);
+  guide.resumeOpening();
+  return issue;
+}
+
+/**
+ * @param {Figure} figure
+ * @param {string} id
+ * @param {string} value
+ */
+function adjustTimedRun(figure, id, value) {
   const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
   // A reader who is watching the run goes on watching.

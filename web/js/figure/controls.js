@@ -42,6 +42,9 @@ export class Controls {
   /** @type {[any, string] | null} a row and its value, to be set in the next frame */
   pending = null;
 
+  /** @type {unknown} the row whose slider is setting its value */
+  #sliding = null;
+
   /** Whether a pointer is down. */
   down = false;
 
@@ -134,7 +137,11 @@ export class Controls {
     const raw = () => (log ? fromStop(spec, Number(range.value)) : Number(range.value));
     const range = h("input", { type: "range", id: row.id, ...ends });
     const field = h("input", { type: "text", autocomplete: "off", "aria-label": tr("{label}, typed", { label: spec.label }) });
-    range.addEventListener("input", () => this.soon(row, (WRITE[spec.kind] ?? String)(raw())));
+    // A value that the slider has not set may lie between its stops. Its position keeps that exact value.
+    let home = { position: "", text: "" };
+    let shown = "";
+    const chosen = () => (range.value === home.position ? home.text : (WRITE[spec.kind] ?? String)(raw()));
+    range.addEventListener("input", () => this.soon(row, chosen()));
     range.addEventListener("dblclick", () => this.set(row, spec.default));
     field.addEventListener("change", () => this.typed(row, field));
     field.addEventListener("focus", () => field.select());
@@ -143,6 +150,11 @@ export class Controls {
     row.put = (value) => {
       const at = log ? toStop(spec, value.raw) : value.raw;
       slide(range, at);
+      if (value.text !== shown && this.#sliding !== row) {
+        const isAtEnd = range.value === range.min || range.value === range.max;
+        home = { position: isAtEnd ? "" : range.value, text: value.text };
+      }
+      shown = value.text;
       range.setAttribute("aria-valuetext", value.display);
       field.value = spec.kind === "count" ? value.text : value.display;
       // The field fits a long unit. It never shrinks, which would resize the slider during a drag.
@@ -231,7 +243,9 @@ export class Controls {
     if (!this.pending) return;
     const [row, value] = this.pending;
     this.pending = null;
+    this.#sliding = row;
     this.set(row, value);
+    this.#sliding = null;
     this.figure.loop.frame(time);
   }
 

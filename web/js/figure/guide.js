@@ -147,6 +147,13 @@ export class Guide {
     this.render();
   }
 
+  /** Shows the example's opening again, if the controls of a page have returned to its run. */
+  resumeOpening() {
+    const { page, playing, plain } = this.figure;
+    const isRestored = this.index === OPENING && this.example?.steps[OPENING].link === plain;
+    if (page && isRestored && !playing && !this.story) this.steps?.goTo(OPENING, true);
+  }
+
   /** Forgets the open example, so that the caption describes only the run on the screen. */
   close() {
     this.example = null;
