@@ -179,7 +179,7 @@ impl<'a> ChainOutcome<'a> {
             | "{count} of {total} guarantees survive" % kept);
         // No store offers both visibility and the strongest order, so this is the best result.
         if kept + 1 == total && composition.offered[Axis::Visibility] == 0 {
-            let loss = tr!("The chain loses none, but the store does not offer visibility.");
+            let loss = tr!("The chain loses no guarantee, but the store lacks visibility.");
             let sentence = sentences(loss, &answers);
             return Headline::new(Tone::Holds, title, sentence).explained_by(COMPOSED.0);
         }
