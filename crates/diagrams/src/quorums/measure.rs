@@ -48,6 +48,11 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         return sample::make_steady(params.values.replicas, params, inputs);
     }
     let settings = &mut params.values;
+    // A thrifty script needs many attempts. Here they would outlast the partition, so that message
+    // loss would seem to prevent stale reads.
+    if settings.thrifty {
+        settings.clients.tries = 1;
+    }
     // The partitions keep a write on W replicas even if it is retried.
     (settings.clients.count, settings.thrifty) = (2, false);
     let (replicas, stores) = (settings.replicas as u8, settings.write_quorum as usize);

@@ -483,18 +483,27 @@ fn the_caption_follows_the_change_and_names_no_replica() {
     }
 }
 
+/// Moves a control in the opening's scene, with clients that wait a second for each attempt.
+fn with_long_timeout(key: &str, value: &str) -> Figure {
+    let mut figure = crate::helpers::opening(ENTRY.id);
+    for (id, text) in [("cache", "3s"), ("down", "100ms"), ("timeout", "1s")] {
+        figure.set_param(id, text).expect("a valid value");
+    }
+    figure.adjust(key, value);
+    while figure.work(10_000) {}
+    figure
+}
+
 #[test]
 fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
-    let mut figure = crate::agreeing_texts::after_change(ENTRY.id, "lat", "500ms");
+    let mut figure = with_long_timeout("lat", "500ms");
     let texts = crate::agreeing_texts::picture(&mut figure, "guarantees");
     assert!(texts.contains("linearizable\nx = 2") && texts.contains("stale read"), "{texts}");
 }
 
 #[test]
 fn the_caption_about_crashes_names_the_services() {
-    let mut figure = crate::helpers::opening("guarantees");
-    figure.adjust("crash", "30");
-    while figure.work(10_000) {}
+    let figure = with_long_timeout("crash", "30");
     let caption = figure.report().caption.expect("a caption");
     assert!(caption.starts_with("Crashes now hit the services."), "{caption}");
 }
