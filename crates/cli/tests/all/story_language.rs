@@ -109,7 +109,7 @@ fn translating_the_written_file_leaves_no_english_in_the_pictures() {
             let text =
                 texts.chain(between(&svg, "<desc>", "</desc>")).collect::<Vec<_>>().join(" ");
             let mut words = text.split(|c: char| !c.is_ascii_lowercase());
-            assert!(text.contains("QUORUM") && !words.any(|word| word.len() > 3), "{text}");
+            assert!(text.contains("WRITE") && !words.any(|word| word.len() > 3), "{text}");
         }
     }
 }

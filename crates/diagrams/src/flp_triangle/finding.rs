@@ -400,6 +400,9 @@ impl Outcome for TriangleOutcome<'_> {
                 };
                 Reason::new("stalled", paragraph(&[self.rule(), restart]), targets)
             }
+            (Progress::AllCrashed, _) if !self.is_failure() => {
+                Reason::new("progress", self.event(), targets).because(record.crash_cause(now))
+            }
             _ => Reason::new("progress", sentences(&self.event(), self.lesson()), targets),
         };
         let causes = match self.crash_cause() {

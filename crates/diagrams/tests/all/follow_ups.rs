@@ -59,7 +59,7 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
             scene.hits.iter().filter(|it| it.symbol == "unbeaten" && it.target != target);
         assert!(!ties.any(|it| it.focusable && it.rect.distance(centre) < 7.0), "{width}");
     }
-    assert!(picture(&mut figure, "designs").contains("FoundationDB model\nleader in Virginia"));
+    assert!(!picture(&mut figure, "designs").contains("FoundationDB model\nleader in"));
     click(&mut figure, &target);
     figure::image::run_to_end(&mut figure);
     let texts = picture(&mut figure, "designs");

@@ -195,10 +195,14 @@ impl Canvas<'_> {
             (false, false) => Point::new(0.0, 13.0),
         };
         let names = lines.join("\n");
-        // The models move with the user's leader, so their label names its region too.
+        // The models move with the user's leader, so their label names its new region.
         let (user_plan, mut placed) = (plans::user_design(params), names.clone());
         let mut stores = group.products.iter().map(|(it, _)| it.store).chain([user_plan.store]);
-        if !(group.has_user || is_sparse || narrow) && stores.all(StoreKind::has_leader) {
+        let has_moved = user_plan.regions[0] != plans::user_design(&Default::default()).regions[0];
+        if has_moved
+            && !(group.has_user || is_sparse || narrow)
+            && stores.all(StoreKind::has_leader)
+        {
             placed = format!("{names}\n{}", self.summary(&user_plan));
         }
         let wordings = [&placed, &names, &lines[0], name, &name.replace(' ', "\n")];
