@@ -467,7 +467,7 @@ impl Figure {
     /// Returns the action for a pointer trail over the most recently drawn scene, if any.
     ///
     /// The trail is a loop around replicas, the path of a drag, or the latest move of a pan
-    /// ([`Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
+    /// ([`crate::Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
     /// grabs the object under it.
     pub fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
         if self.shows_curve { None } else { self.instance.objects().gesture_action(trail) }
