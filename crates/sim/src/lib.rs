@@ -12,6 +12,7 @@ mod bottleneck;
 mod clock;
 mod intervention;
 mod network;
+mod observer;
 mod queue;
 mod rng;
 mod setup;
@@ -22,9 +23,10 @@ pub use intervention::{CodeError, INPUTS_MAX, Input, Intervention, NodeNames};
 pub use network::{
     BlockedLinks, DELAY_MAX, Delay, FaultWindow, LossReason, Network, UnstablePeriod,
 };
+pub use observer::{Observer, SimEvent};
 pub use queue::{InFlightMessage, MsgId};
 pub use rng::Rng;
 pub use setup::{Limits, PlannedIntervention, RandomCrashes, Setup};
 pub use timeline::{Recorder, Timeline};
 pub use trail::{MessageRecord, Trail};
-pub use world::{Observer, ProcessState, SimEvent, World};
+pub use world::{ProcessState, World};

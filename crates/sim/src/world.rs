@@ -9,7 +9,7 @@ mod interventions;
 use crate::bottleneck::LinkState;
 use crate::clock::ClockSpeed;
 use crate::queue::{Queue, QueueEntry, QueueKey};
-use crate::{BlockedLinks, InFlightMessage, Intervention, LossReason, MsgId, Rng, Setup};
+use crate::{BlockedLinks, InFlightMessage, LossReason, MsgId, Observer, Rng, Setup, SimEvent};
 use machine::{Effect, Effects, Event, Machine, NodeId, NodeSet, Time};
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};
@@ -53,46 +53,6 @@ impl<M: Machine> Hash for ProcessState<M> {
             Self::Down(disk) => (1u8, disk).hash(hasher),
         }
     }
-}
-
-/// An event that the simulator reports to its observer.
-pub enum SimEvent<'a, M: Machine> {
-    /// A message was sent. It may already be marked for loss.
-    Sent(&'a InFlightMessage<M::Msg>),
-    /// A message arrived, or is held for a paused process.
-    Arrived(&'a InFlightMessage<M::Msg>),
-    /// A message was lost.
-    Lost(&'a InFlightMessage<M::Msg>, LossReason),
-    /// A timer expired. The last field is the time at which it was last set.
-    TimedOut(NodeId, M::Timer, Time),
-    /// A process emitted a note.
-    Noted(NodeId, &'a M::Note),
-    /// A process crashed.
-    Crashed(NodeId),
-    /// A process restarted. The flag is true if its disk was wiped.
-    Restarted(NodeId, bool),
-    /// A process was paused.
-    Paused(NodeId),
-    /// A process was resumed.
-    Resumed(NodeId),
-    /// The connectivity changed. The field holds the links that are now blocked.
-    ConnectivityChanged(&'a BlockedLinks),
-    /// An intervention had no effect, because its message was not in flight or its process was in
-    /// the wrong state.
-    Ineffective(&'a Intervention),
-}
-
-/// A read-only observer of a run.
-pub trait Observer<M: Machine> {
-    /// Receives an event that happened at time `at`.
-    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>);
-    /// Receives the world after a process has finished a step, started or crashed.
-    fn on_step(&mut self, _world: &World<M>, _node: NodeId) {}
-}
-
-/// An observer that ignores all events.
-impl<M: Machine> Observer<M> for () {
-    fn on_event(&mut self, _at: Time, _event: &SimEvent<'_, M>) {}
 }
 
 #[derive(Clone)]
@@ -365,6 +325,7 @@ impl<M: Machine> World<M> {
             &mut self.effects,
         );
         let ProcessState::Up(state) = &mut self.nodes[me.index()].state else { return };
+        observer.on_input(self.now, me, &event, M::READS_CLOCK.then(|| self.effects.clock()));
         setup.machine.step(me, state, event, &mut self.effects);
         self.apply_effects(setup, me, observer);
         observer.on_step(self, me);
@@ -384,6 +345,7 @@ impl<M: Machine> World<M> {
             &mut self.effects,
         );
         let state = setup.machine.boot(me, disk, &mut self.effects);
+        observer.on_boot(self.now, me, &state, M::READS_CLOCK.then(|| self.effects.clock()));
         self.nodes[me.index()].state = ProcessState::Up(state);
         self.apply_effects(setup, me, observer);
         observer.on_step(self, me);
