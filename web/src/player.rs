@@ -11,6 +11,8 @@
 //!   into numbered *work items* for web workers.
 //! - The *narration* is a list of timed sentences that describe the run.
 
+mod sketch;
+
 use crate::js::{to_js, to_js_or_undefined};
 use figure::curves::SampledRun;
 use figure::wire;

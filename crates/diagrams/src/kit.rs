@@ -14,6 +14,7 @@
 //! - `parts` has the look of a replica, and common legend symbols, menu entries and text.
 //! - `bars` draws periods of time as bars, and `state_diagram` draws states with moving tokens.
 //! - `query` bundles a diagram's state with its run, to answer a figure's questions.
+//! - `sketch` records and draws the view of that name.
 //! - `views` declares a diagram's views.
 //! - `target` names the objects that a reader can point at in the shared views.
 //! - `batch` simulates auxiliary runs, which are measured but not displayed.
@@ -30,6 +31,7 @@
 pub mod history;
 pub mod lanes;
 pub mod sequence;
+pub(crate) mod sketch;
 
 pub(crate) mod agreement;
 pub(crate) mod bars;

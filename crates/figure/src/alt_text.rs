@@ -8,6 +8,9 @@ use i18n::tr;
 #[must_use]
 pub fn alt_text(figure: &Figure, view: Option<usize>, with_result: bool) -> String {
     let entry = figure.entry();
+    if entry.is_sketch(view) {
+        return figure.sheet().map_or_else(str::to_owned, |sheet| sheet.description(figure.now()));
+    }
     let is_timeless = entry.clock == Clock::Static
         || entry.is_many_runs(view)
         || view.and_then(|index| entry.views.get(index)).is_some_and(|view| view.timeless);

@@ -6,6 +6,7 @@
 use crate::curves::{Sample, SampledRun, sampling};
 use crate::diagram::Diagram;
 use crate::legend::LegendSymbol;
+use crate::sketch::{self, Sketcher};
 use crate::{Figure, View};
 use check::analysis::statistics::Summary;
 use i18n::tr;
@@ -64,6 +65,8 @@ pub struct Entry {
     pub clock: Clock,
     /// The views, in the order of their tabs and of the menu "Inspect". The first is the main picture.
     pub views: &'static [View],
+    /// The code that draws the view `sketch`, if the diagram offers that view.
+    pub sketcher: Option<Sketcher>,
     /// The ids of views that earlier releases had, each with the id of the view that it now opens.
     pub retired: &'static [(&'static str, &'static str)],
     /// True if clients use registers. Runs then have a history to export, and an imported history
@@ -118,6 +121,7 @@ impl Entry {
             legend: &[],
             clock: Clock::Time,
             views: &[],
+            sketcher: None,
             retired: &[],
             history: false,
             keeps_violations: false,
@@ -168,7 +172,22 @@ impl Entry {
 
     /// Returns the diagram's own views, followed by "Many runs" if its sliders have curves.
     pub fn tabs(&self) -> impl Iterator<Item = &'static View> + Clone + use<> {
-        self.views.iter().chain(self.sampler.map(|_| &MANY_RUNS))
+        self.views
+            .iter()
+            .chain(self.sampler.map(|_| &MANY_RUNS))
+            .chain(self.sketcher.map(|_| &sketch::VIEW))
+    }
+
+    /// Returns the index of the view `sketch`, if the diagram offers it.
+    #[must_use]
+    pub fn sketch_view(&self) -> Option<usize> {
+        self.sketcher.map(|_| self.views.len() + usize::from(self.sampler.is_some()))
+    }
+
+    /// Returns true if `view` is the index of the view `sketch`.
+    #[must_use]
+    pub fn is_sketch(&self, view: Option<usize>) -> bool {
+        view.is_some() && view == self.sketch_view()
     }
 
     /// Returns true if a value of [`Frame::view`](crate::Frame::view) means "Many runs".

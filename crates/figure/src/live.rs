@@ -11,32 +11,38 @@ mod adjust;
 mod any_params;
 mod experiment;
 mod instance;
+mod pair;
 mod pending_seek;
+mod picture;
 mod results;
 mod script;
 mod settings;
 mod sliders;
 mod stretch;
 
+pub use self::pair::second_link;
+
 use self::adjust::{Origin, Playhead};
 use self::any_params::{Params, TypedParams};
 use self::instance::Instance;
+use self::pair::Pair;
 use self::script::{Plan, Script};
 use self::sliders::Sliders;
+use crate::Fingerprint;
 use crate::action::{Action, Adjustment, InterventionRecord, MenuItem};
-use crate::curves::{Curves, draw_chart};
+use crate::curves::Curves;
 use crate::diagram::{Diagram, TimeJump};
 use crate::entry::Entry;
-use crate::highlight::highlight;
 use crate::link_inputs::{describe_time, unmarked, warning};
 use crate::names::Names;
 use crate::report::LogLine;
+use crate::sketch::Sheet;
 use crate::work_items::WorkItems;
-use crate::{Fingerprint, Frame};
 use i18n::tr;
 use machine::Time;
 use params::{Link, ShortHash, Warning};
-use scene::{Point, Scene, Target};
+use scene::{Point, Target};
+use std::cell::OnceCell;
 
 /// The number of events in one slice of computation.
 const SLICE: u32 = 4_096;
@@ -73,8 +79,8 @@ pub struct Figure {
     highlights: Vec<Target>,
     /// The time that the playhead moves to as soon as the run is computed that far.
     pending_seek: Option<Time>,
-    /// True if the link named that time, so that a time after the end causes a warning.
-    link_has_time: bool,
+    /// The time in the link, until the run changes. It causes a warning if it is after the end.
+    link_time: Option<Time>,
     /// True once the warnings about times after the end of the run have been added.
     is_end_checked: bool,
     /// True once the run is fully computed and its warnings have been added.
@@ -102,6 +108,11 @@ pub struct Figure {
     is_adjusted: bool,
     /// True if the last picture was the view "Many runs".
     shows_curve: bool,
+    /// True if the last picture was the sketch.
+    shows_sketch: bool,
+    /// The contents of the sketch, from their first use until a run changes or is checked.
+    sheet: OnceCell<Result<Sheet, String>>,
+    pair: Option<Box<Pair>>,
 }
 
 impl Figure {
@@ -130,7 +141,7 @@ impl Figure {
             last_step: None,
             highlights: Vec::new(),
             pending_seek: None,
-            link_has_time: link.moment.is_some(),
+            link_time: link.moment.map(Time::us),
             is_end_checked: false,
             is_complete: false,
             is_judged: false,
@@ -145,6 +156,9 @@ impl Figure {
             sliders: Sliders::default(),
             is_adjusted: false,
             shows_curve: false,
+            shows_sketch: false,
+            sheet: OnceCell::new(),
+            pair: None,
         };
         live.sliders.enlarged.clone_from(&link.curve);
         live.instance.sync_to_playhead();
@@ -167,7 +181,7 @@ impl Figure {
             let code = format!("{code}@{at}");
             self.warnings.push(warning(tr!("{code} is after the end of the run at {end}.")));
         }
-        if let Some(at) = self.pending_seek.filter(|at| self.link_has_time && *at > end) {
+        if let Some(at) = self.pending_seek.filter(|at| self.link_time.is_some() && *at > end) {
             let (at, end) = (describe_time(clock, at), describe_time(clock, end));
             let message = tr!("{at} is after the end of the run: {end} is shown.");
             self.warnings.push(Warning { key: "t".to_owned(), message });
@@ -178,7 +192,8 @@ impl Figure {
     /// Discards the warnings, the progress flags and the link's fingerprint after the run changes.
     fn reset_run_status(&mut self) {
         self.warnings.truncate(self.link_warning_count);
-        self.link_has_time = false;
+        self.link_time = None;
+        self.sheet.take();
         self.is_end_checked = false;
         self.is_complete = false;
         self.is_judged = false;
@@ -297,9 +312,11 @@ impl Figure {
             let compare = |link_fingerprint| self.instance.fingerprint().compare(link_fingerprint);
             self.warnings.extend(self.link_fingerprint.and_then(compare));
         }
-        let checking = self.instance.check_run(!running);
+        let checking = self.instance.check_run(!running)
+            || self.pair.as_mut().is_some_and(|pair| pair.figure.work(events));
         if !running && !checking && !self.is_judged {
             self.is_judged = true;
+            self.sheet.take();
             self.judge_linked_script();
         }
         checking || running
@@ -383,7 +400,7 @@ impl Figure {
     /// a warning for an invalid view code, or for a value as in [`Figure::set_param`].
     pub fn apply_action(&mut self, action: &Action) -> Result<(), Warning> {
         match action {
-            Action::Intervene(code) => self.intervene(code).map_err(warning),
+            Action::Intervene(code) => self.intervene_in_both(code).map_err(warning),
             Action::Set(query) => {
                 let (link, _) = Link::parse(query);
                 // An empty `ev=` removes all interventions, but parses like a missing one.
@@ -424,6 +441,7 @@ impl Figure {
     /// Removes the intervention at `index` and recomputes the run without it.
     pub fn remove_intervention(&mut self, index: usize) {
         let now = self.requested_time();
+        self.remove_from_partner(index);
         self.instance.remove_input(index);
         self.rebuild_for_inputs();
         self.forget_script();
@@ -470,22 +488,7 @@ impl Figure {
     /// ([`crate::Gesture::Pan`]). If a trail of a single point gives an action, a touch at that point
     /// grabs the object under it.
     pub fn gesture_action(&self, trail: &[Point]) -> Option<Action> {
-        if self.shows_curve { None } else { self.instance.objects().gesture_action(trail) }
-    }
-
-    /// Clears `into` and draws the run at the playhead.
-    pub fn draw(&mut self, frame: Frame, into: &mut Scene) {
-        into.clear(frame.width, frame.height);
-        self.shows_curve = self.entry.is_many_runs(frame.view);
-        if self.shows_curve {
-            // Called for its side effect of updating the curves.
-            self.current_curves();
-            return draw_chart(self.sliders.enlarged_curve(), into);
-        }
-        self.instance.draw(frame, into);
-        self.names.apply_to_scene(into);
-        highlight(into, &self.highlights, &|target| {
-            self.instance.objects().related_targets(target)
-        });
+        let has_gestures = !self.shows_curve && !self.shows_sketch;
+        has_gestures.then(|| self.instance.objects().gesture_action(trail))?
     }
 }

@@ -75,6 +75,12 @@ impl Names {
         self.0.iter().find(|(known, _)| known == id).map(|(_, name)| name.as_str())
     }
 
+    /// Returns the id that has this name. Any other text, and a text that is an id, stays as it is.
+    pub(crate) fn id_of<'a>(&'a self, name: &'a str) -> &'a str {
+        let named = self.0.iter().find(|(_, known)| known == name && kind_of(name).is_none());
+        named.map_or(name, |(id, _)| id)
+    }
+
     /// Replaces the ids in a text with their names.
     pub fn apply(&self, text: &mut String) {
         if self.0.is_empty() {

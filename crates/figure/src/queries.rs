@@ -2,6 +2,8 @@
 //! up to a given time.
 
 use crate::diagram::TimeJump;
+use crate::knowledge::{Incomparable, Knowledge};
+use crate::sketch::Sketch;
 use crate::{Action, Cue, Explanation, Headline, LogLine, Mark, MenuItem, Metric, Reason};
 #[cfg(feature = "files")]
 use crate::{HistoryEvent, TraceEvent};
@@ -64,6 +66,18 @@ pub trait Account {
     fn detail_log_lines(&self, between: (Time, Time)) -> Vec<LogLine> {
         let _ = between;
         Vec::new()
+    }
+    /// Records the run for the view `sketch`, if it is a run of a protocol.
+    fn sketch(&self) -> Option<Sketch> {
+        None
+    }
+    /// Records all that the node with the id `node` can know about the run.
+    ///
+    /// # Errors
+    /// Fails if the run has no such node or no such record.
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        let _ = node;
+        Err(Incomparable::NoRecord)
     }
     /// Calls `each` for every event of the trace, in order.
     #[cfg(feature = "files")]

@@ -36,6 +36,19 @@ targets! {
         Compared(usize) = "compared",
     }
 
+    /// The parts of a sketch.
+    #[derive(Copy)]
+    pub enum SketchTarget<'a> {
+        /// Every node and message that shows this value.
+        Value(&'a str) = "value",
+        /// The inbox of an observer.
+        Inbox = "inbox",
+        /// The sign between the inboxes, while no observer can tell the runs apart.
+        Equal = "equal",
+        /// That sign, from the first difference on.
+        Unequal = "unequal",
+    }
+
     /// The parts of the view of a client history.
     #[derive(Copy)]
     pub enum HistoryTarget {

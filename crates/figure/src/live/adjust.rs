@@ -34,6 +34,11 @@ pub struct Playhead {
 impl Figure {
     /// Applies a reader's change of settings. See [`Figure::adjust`].
     pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
+        // The runs of a pair share a clock, so neither may stretch its script.
+        if self.pair.is_some() {
+            self.forget_script();
+            return Adjustment { warning: self.change(pairs, None).err(), moment: None };
+        }
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
         let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();

@@ -20,6 +20,7 @@ impl Figure {
         self.instance.set_params(&*self.params);
         self.link_fingerprint = None;
         self.sliders.invalidate();
+        self.sheet.take();
         let preserved = self.params.preserved_since(&*before);
         if preserved == Preserved::Run && ev.is_none() {
             self.instance.sync_to_playhead();
@@ -83,9 +84,11 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
+        let partner_warning =
+            self.partner_to_change().and_then(|partner| partner.change(pairs, ev.clone()).err());
         let (params, warning) = Self::params_after(&self.params, pairs);
         let is_changed = *params != *self.params || ev.is_some();
         let removal_warning = if is_changed { self.rerun(params, ev) } else { None };
-        warning.or(removal_warning).map_or(Ok(()), Err)
+        warning.or(removal_warning).or(partner_warning).map_or(Ok(()), Err)
     }
 }

@@ -1,0 +1,117 @@
+//! The view `sketch`: one run, or two stacked runs with their observers' inboxes.
+//!
+//! [`Replay`] records a simulated run as a [`Sketch`], with a diagram's [`Labels`]. The other
+//! modules draw any sketch, and know no protocol.
+
+mod actors;
+mod inbox;
+mod inputs;
+mod layout;
+mod links;
+mod messages;
+mod replay;
+
+pub use replay::{Labels, Replay};
+
+use figure::sketch::{Sheet, Sketch, Sketcher};
+use i18n::tr;
+use layout::Layout;
+use machine::Time;
+use scene::layout::Span;
+use scene::{Rect, Scene, TextStyle};
+
+/// The value of [`figure::Entry::sketcher`] for a diagram with a sketch.
+pub const SKETCHER: Sketcher = Sketcher { height, draw };
+
+const TITLE: TextStyle = TextStyle::new(15.0).bold();
+const LABEL: TextStyle = TextStyle::new(13.0).middle().muted();
+
+/// The largest width of a sheet, and the smallest that has the inboxes beside the runs.
+const WIDTH_MAX: f32 = 720.0;
+const BESIDE_WIDTH_MIN: f32 = 560.0;
+/// The width of an inbox beside its run.
+const INBOX_WIDTH: f32 = 156.0;
+/// The room for the sign between the inboxes.
+const SIGN_SIZE: f32 = 30.0;
+/// The space at the left and right edges of a pair.
+const MARGIN: f32 = 4.0;
+
+/// The sizes of the parts of a pair, which are the same for both runs.
+struct PairSizes {
+    is_beside: bool,
+    title: f32,
+    /// The height of a run with its title.
+    run: f32,
+    /// The height between the runs.
+    middle: f32,
+}
+
+impl PairSizes {
+    fn new(sheet: &Sheet, width: f32) -> Self {
+        let is_beside = width >= BESIDE_WIDTH_MIN;
+        let run_width = if is_beside { width - INBOX_WIDTH } else { width };
+        let (mut title, mut picture) = (0.0_f32, 0.0_f32);
+        for (text, sketch) in &sheet.runs {
+            title = title.max(TITLE.font.wrapped_height(text, run_width) + 2.0);
+            picture = picture.max(layout::height(sketch, run_width));
+        }
+        let (run, middle) = if is_beside {
+            ((title + picture).max(inbox::height(sheet, INBOX_WIDTH)), SIGN_SIZE)
+        } else {
+            (title + picture, inbox::height(sheet, (width - SIGN_SIZE) / 2.0) + 16.0)
+        };
+        Self { is_beside, title, run, middle }
+    }
+}
+
+fn height(sheet: &Sheet, width: f32) -> f32 {
+    let width = width.min(WIDTH_MAX);
+    if let [(_, sketch)] = &sheet.runs[..] {
+        return layout::height(sketch, width);
+    }
+    let sizes = PairSizes::new(sheet, width - 2.0 * MARGIN);
+    2.0 * sizes.run + sizes.middle
+}
+
+fn draw(sheet: &Sheet, now: Time, scene: &mut Scene) {
+    let mut bounds = scene.bounds();
+    if now > sheet.end() {
+        let (row, rest) = bounds.split_top(18.0);
+        scene.fit_text(row, &[&tr!("The sketch ends at {time} s.", time = sheet.end())], LABEL);
+        bounds = rest;
+    }
+    let now = now.min(sheet.end());
+    let area = bounds.centered(bounds.w.min(WIDTH_MAX), bounds.h.min(height(sheet, bounds.w)));
+    if let [(_, sketch)] = &sheet.runs[..] {
+        return draw_run(scene, area, (sheet, sketch), now);
+    }
+    let area = area.inset(MARGIN, 0.0);
+    let sizes = PairSizes::new(sheet, area.w);
+    let around = |size| [Span::Share(1.0), Span::Fixed(size), Span::Share(1.0)];
+    let (runs, side) = area.split_left(if sizes.is_beside { area.w - INBOX_WIDTH } else { area.w });
+    let [top, middle, bottom] = runs.rows(around(sizes.middle), 0.0);
+    for ((title, sketch), row) in sheet.runs.iter().zip([top, bottom]) {
+        let (title_row, picture) = row.split_top(sizes.title);
+        scene.fit_text(title_row, &[title], TITLE);
+        draw_run(scene, picture, (sheet, sketch), now);
+    }
+    let rooms = if sizes.is_beside {
+        side.rows(around(SIGN_SIZE), 0.0)
+    } else {
+        middle.columns(around(SIGN_SIZE), 0.0)
+    };
+    inbox::draw(scene, sheet, rooms, now);
+}
+
+fn draw_run(scene: &mut Scene, area: Rect, (sheet, sketch): (&Sheet, &Sketch), now: Time) {
+    let layout = Layout::new(sketch, area);
+    let visible = messages::visible(sketch, now);
+    let barriers = links::draw(scene, &layout, &visible, now);
+    for (index, actor) in sketch.actors.iter().enumerate() {
+        let mut records = sheet.observations.iter().map(|it| &it.records[0]);
+        actors::draw(scene, &layout, index, now, records.any(|it| it.target == actor.target));
+    }
+    // An action applies to both runs of a pair, but a message's id belongs to only one.
+    let has_targets = sheet.runs.len() == 1;
+    messages::Traffic { layout: &layout, barriers, now, has_targets }.draw(scene, &visible);
+}

@@ -1,0 +1,108 @@
+//! Draws a sketch's nodes and clients, with their names and remarks.
+
+use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
+use crate::kit::parts::replica;
+use crate::kit::target::SketchTarget;
+use figure::sketch::{Fill, Look, Status, Value};
+use machine::Time;
+use scene::metrics::{text_width, wrap};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+
+/// The opacity of the fill of an unconfirmed value.
+const PALE_ALPHA: u8 = 48;
+
+/// Draws the actor at `index`.
+pub fn draw(scene: &mut Scene, layout: &Layout, index: usize, now: Time, is_observer: bool) {
+    let (actor, place) = (&layout.sketch.actors[index], &layout.places[index]);
+    let Some(look) = actor.look(now) else { return };
+    let Place { center, radius, .. } = *place;
+    if is_observer {
+        scene.circle(center, radius + HALO - 3.0, Style::stroke(Token::Yellow, 5.0));
+        scene.circle(center, radius + HALO - 0.5, Style::stroke(Token::Muted, 0.5));
+    }
+    let body = Rect::around(center, radius, radius);
+    if actor.home.is_some() {
+        draw_person(scene, center, radius * 0.75, look.status);
+    } else {
+        draw_node(scene, body, look);
+    }
+    let name_top = body.bottom() + HALO;
+    let (room, style) = text_room(place, &actor.name, TextStyle::new(14.0).middle().muted());
+    scene.fit_text(Rect { y: name_top, h: NAME_HEIGHT, ..room }, &[&actor.name], style);
+    if let Some((text, token)) = &look.remark {
+        let (room, style) =
+            text_room(place, text, TextStyle::new(15.0).middle().bold().token(*token));
+        let h = room.h.min(REMARK_HEIGHT);
+        let y = if place.has_remark_below { name_top + NAME_HEIGHT } else { body.y - HALO - h };
+        scene.fit_text(Rect { y, h, ..room }, &[text], style);
+    }
+    scene.add_hit(Hit::new(actor.target.clone(), actor.description(now), body));
+}
+
+/// Returns the box of a text that is centred on an actor as far as its room allows, and the text's
+/// style, which is smaller if one line is not enough. The caller sets the top of the box.
+fn text_room(place: &Place, text: &str, mut style: TextStyle) -> (Rect, TextStyle) {
+    let (left, right) = (place.room.0 + 1.0, place.room.1 - 1.0);
+    let width_max = (right - left).max(0.0);
+    if text_width(text, style.font) > width_max || place.radius < 20.0 {
+        style.font.size = 13.0;
+    }
+    let lines = wrap(text, style.font, width_max);
+    let w = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
+    let w = (w + 0.5).min(width_max);
+    let x = (place.center.x - w / 2.0).min(right - w).max(left);
+    (Rect::new(x, 0.0, w, lines.len() as f32 * style.font.line_height()), style)
+}
+
+fn draw_person(scene: &mut Scene, center: Point, size: f32, status: Status) {
+    let (style, _) = replica::Look::of(status == Status::Crashed, false).styles();
+    let at = |x: f32, y: f32| center.offset(x * size, y * size);
+    scene.circle(at(0.0, -0.5), 0.46 * size, style);
+    let body = scene.path().move_to(at(-0.82, 1.0));
+    body.cubic_to(at(-0.78, -0.15), at(0.78, -0.15), at(0.82, 1.0)).close().draw(style);
+}
+
+fn draw_node(scene: &mut Scene, body: Rect, look: &Look) {
+    let (center, radius) = (body.center(), body.w / 2.0);
+    if look.status == Status::Crashed {
+        scene.circle(center, radius, replica::Look::Crashed.styles().0);
+        return scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
+    }
+    let text = &look.value.text;
+    let large = TextStyle::new((radius * 0.78).round().max(13.0)).middle().bold();
+    let is_short = text_width(text, large.font) <= 1.35 * radius;
+    let style = if is_short { large } else { TextStyle::new(13.0).middle() };
+    // A small node widens for a word that its circle cannot hold.
+    let lines =
+        if radius >= 19.0 { wrap(text, style.font, 1.8 * radius) } else { vec![text.clone()] };
+    let width = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
+    let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
+    let ink = draw_disc(scene, body, &look.value);
+    scene.fit_text(body.inset(2.0, 2.0), &[text], style.token(ink));
+    if look.status == Status::Byzantine {
+        scene.rect(body, radius, Style::stroke(Token::Red, 3.0));
+        for side in [-1.0, 1.0] {
+            let at = |x: f32, y: f32| center.offset(side * x * radius, -y * radius);
+            let horn = [at(0.45, 0.89), at(0.98, 1.15), at(0.85, 0.53)];
+            scene.path().polyline(horn).close().draw(Style::fill(Token::Red));
+        }
+    } else if look.status == Status::Paused {
+        let corner = Point::new(body.right() + 2.0, body.y + 2.0);
+        scene.mark(corner, Shape::Bars, 5.0, Style::stroke(Token::Red, 3.0));
+    }
+}
+
+/// Draws the shape of a node or a message, and returns the colour for the text in it.
+pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
+    if !value.text.is_empty() {
+        scene.add_hit(Hit::pointer_only(SketchTarget::Value(&value.text), &value.text, body));
+    }
+    let (style, ink) = replica::Look::of(false, value.fill == Fill::Solid).styles();
+    if value.fill != Fill::Pale {
+        scene.rect(body, body.h / 2.0, style);
+        return ink;
+    }
+    scene.rect(body, body.h / 2.0, style.outlined(Token::Blue, 1.5));
+    scene.rect(body, body.h / 2.0, Style::fill(Token::Blue).alpha(PALE_ALPHA));
+    Token::Blue
+}

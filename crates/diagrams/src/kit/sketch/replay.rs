@@ -1,0 +1,145 @@
+//! Simulates a run again, to record it as a sketch. Runs that are not sketched pay nothing.
+
+use figure::RunTarget;
+use figure::names::node::marked;
+use figure::sketch::{Actor, CLIENTS_MAX, Ending, Look, Message, NODES_MAX, Sketch, Status, Value};
+use i18n::tr;
+use machine::{Machine, NodeId, NodeSet, Time};
+use sim::{InFlightMessage, LossReason, MsgId, NodeNames, Observer, Setup, SimEvent, World};
+
+/// The number of events after which a sketch ends, which keeps its recording short.
+const EVENTS_MAX: u64 = 50_000;
+
+/// The words and values with which a diagram shows its protocol in a sketch.
+pub trait Labels<M: Machine> {
+    /// Receives each event of the run, before any question about that event.
+    fn on_event(&mut self, _at: Time, _event: &SimEvent<'_, M>) {}
+    /// Returns the appearance of a node or a client. Crashes and pauses are added afterwards.
+    fn look(&self, world: &World<M>, node: NodeId) -> Look;
+    /// Returns the value of a message that was just sent, or `None` if the message is routine.
+    fn value(&self, message: &InFlightMessage<M::Msg>) -> Option<Value>;
+    /// Returns the label of a visible message, such as "late".
+    fn label(&self, _message: &InFlightMessage<M::Msg>) -> String {
+        String::new()
+    }
+    /// Returns the words for any message in an inbox, such as "2, from A".
+    fn inbox_text(&self, from: NodeId, message: &M::Msg) -> String;
+    /// Returns true if the protocol that runs reads clocks. A type that offers several protocols
+    /// has the constant set if any of them does.
+    fn reads_clock(&self) -> bool {
+        M::READS_CLOCK
+    }
+}
+
+/// A simulated run to record.
+pub struct Replay<'a, M: Machine> {
+    /// The run's configuration, with the reader's interventions.
+    pub setup: &'a Setup<M>,
+    /// The numbers of nodes and of all processes.
+    pub names: NodeNames,
+    /// The time up to which the run is recorded.
+    pub until: Time,
+}
+
+impl<M: Machine> Replay<'_, M> {
+    /// Returns a process without any appearance.
+    pub(super) fn actor(&self, node: NodeId) -> Actor {
+        let (id, servers) = (self.names.name(node), self.names.servers);
+        let client = node.0.checked_sub(servers);
+        let host = self.setup.colocated_with.get(node.index()).filter(|host| host.0 < servers);
+        Actor {
+            target: RunTarget::Process(&id).into(),
+            name: client
+                .map_or_else(|| marked(&id), |index| tr!("Client {number}", number = index + 1)),
+            home: client.map(|index| usize::from(host.map_or(index % servers, |host| host.0))),
+            looks: Vec::new(),
+        }
+    }
+
+    /// Records the run.
+    pub fn sketch(&self, labels: &mut dyn Labels<M>) -> Sketch {
+        let actors = NodeSet::first(self.names.nodes.into()).iter().map(|node| self.actor(node));
+        let sketch = Sketch { actors: actors.collect(), ..Sketch::default() };
+        if sketch.actors.len() > NODES_MAX + CLIENTS_MAX {
+            return sketch;
+        }
+        let mut recorder = Recorder { labels, sketch, ids: Vec::new() };
+        let mut world = World::new(self.setup, &mut recorder);
+        recorder.update_looks(&world);
+        while world.events() < EVENTS_MAX && world.next(self.setup, self.until, &mut recorder) {
+            recorder.update_looks(&world);
+        }
+        // An intervention may have delayed a message since it was sent.
+        world.in_flight_messages().for_each(|it| recorder.end(it, it.due, it.loss));
+        Sketch { end: world.now(), ..recorder.sketch }
+    }
+}
+
+struct Recorder<'a, M: Machine> {
+    labels: &'a mut dyn Labels<M>,
+    sketch: Sketch,
+    /// The id of each of the sketch's messages, in increasing order.
+    ids: Vec<MsgId>,
+}
+
+impl<M: Machine> Recorder<'_, M> {
+    /// Asks for the look of every actor, because a step of one can change the look of another.
+    fn update_looks(&mut self, world: &World<M>) {
+        for (actor, node) in self.sketch.actors.iter_mut().zip((0..).map(NodeId)) {
+            let mut look = self.labels.look(world, node);
+            if world.state(node).is_none() {
+                look.status = Status::Crashed;
+            } else if world.paused(node) {
+                look.status = Status::Paused;
+            }
+            actor.show(world.now(), look);
+        }
+    }
+
+    fn end(&mut self, flight: &InFlightMessage<M::Msg>, at: Time, loss: Option<LossReason>) {
+        let Ok(index) = self.ids.binary_search(&flight.id) else { return };
+        let message = &mut self.sketch.messages[index];
+        message.ended = at;
+        message.ending = match loss {
+            None => Ending::Delivered,
+            Some(LossReason::Down) => Ending::Undeliverable,
+            Some(_) => Ending::Lost,
+        };
+    }
+}
+
+impl<M: Machine> Observer<M> for Recorder<'_, M> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, M>) {
+        self.labels.on_event(at, event);
+        match *event {
+            SimEvent::Sent(flight) => {
+                let (from, to) = (flight.from.index(), flight.to.index());
+                let has_link = from != to && from.max(to) < self.sketch.actors.len();
+                let Some(value) = self.labels.value(flight).filter(|_| has_link) else { return };
+                self.ids.push(flight.id);
+                self.sketch.messages.push(Message {
+                    target: RunTarget::Message(flight.id.0).into(),
+                    from,
+                    to,
+                    sent: at,
+                    ended: flight.due,
+                    held: None,
+                    ending: Ending::Delivered,
+                    value,
+                    label: self.labels.label(flight),
+                });
+            }
+            SimEvent::Arrived(flight) => self.end(flight, at, None),
+            SimEvent::Lost(flight, reason) => self.end(flight, at, Some(reason)),
+            SimEvent::ConnectivityChanged(blocked) => {
+                let nodes = NodeSet::first(self.sketch.node_count());
+                let links = nodes.iter().flat_map(|from| nodes.iter().map(move |to| (from, to)));
+                let cuts = links.filter(|(from, to)| blocked.is_blocked(*from, *to));
+                self.sketch
+                    .cuts
+                    .push((at, cuts.map(|(from, to)| (from.index(), to.index())).collect()));
+            }
+            _ => {}
+        }
+    }
+}

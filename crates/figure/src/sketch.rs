@@ -1,0 +1,194 @@
+//! A *sketch*: a whole run as nodes, clients, messages and partitions, in the notation that all
+//! diagrams share. It contains no protocol types, so one piece of code can draw it at any time.
+
+mod description;
+mod pace;
+
+use crate::View;
+use crate::knowledge::Observation;
+use i18n::tr;
+use machine::Time;
+use scene::{Scene, Target, Token};
+
+/// The largest number of nodes in a sketch.
+pub const NODES_MAX: usize = 7;
+
+/// The largest number of clients in a sketch.
+pub const CLIENTS_MAX: usize = 6;
+
+/// The view that shows a sketch.
+pub static VIEW: View = View::new("sketch", tr!(const "Sketch")).about(tr!(
+    const "Each large circle is a node, and each small circle is a message. Routine messages are \
+           hidden."
+));
+
+/// The fill of a node or a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Fill {
+    /// An older value, or none.
+    #[default]
+    Hollow,
+    /// A value that is not confirmed.
+    Pale,
+    /// The newest value, or a decision.
+    Solid,
+}
+
+/// The contents of a node's or a message's circle.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Value {
+    /// A number or a short word, which may be empty. A node has room for two short words.
+    pub text: String,
+    /// The circle's fill.
+    pub fill: Fill,
+}
+
+impl Value {
+    /// Creates a value.
+    pub fn new(text: impl Into<String>, fill: Fill) -> Self {
+        Self { text: text.into(), fill }
+    }
+}
+
+/// The condition of a node.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Status {
+    /// The node follows its protocol.
+    #[default]
+    Running,
+    /// The node takes no steps for a while.
+    Paused,
+    /// The node has crashed.
+    Crashed,
+    /// The node may send anything.
+    Byzantine,
+}
+
+/// The appearance of a node or a client at one time.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Look {
+    /// A node's value. A client shows none.
+    pub value: Value,
+    /// The node's condition.
+    pub status: Status,
+    /// The last outcome in at most three words, such as "read 1: stale", with its colour.
+    pub remark: Option<(String, Token)>,
+}
+
+/// A node or a client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Actor {
+    /// The target that highlights and menus use.
+    pub target: Target,
+    /// The name below the actor, with its id [marked](crate::names::node::marked).
+    pub name: String,
+    /// The index of a client's own node. A node has `None`.
+    pub home: Option<usize>,
+    /// Each appearance with the time at which it begins, in order. The first begins at zero.
+    pub looks: Vec<(Time, Look)>,
+}
+
+impl Actor {
+    /// Gives the actor an appearance from `at` on. The times of successive calls must not decrease.
+    pub fn show(&mut self, at: Time, look: Look) {
+        self.looks.pop_if(|(since, _)| *since == at);
+        if self.looks.last().is_none_or(|(_, last)| *last != look) {
+            self.looks.push((at, look));
+        }
+    }
+
+    /// Returns the appearance at a time.
+    #[must_use]
+    pub fn look(&self, now: Time) -> Option<&Look> {
+        let begun = self.looks.partition_point(|(since, _)| *since <= now);
+        self.looks[..begun].last().map(|(_, look)| look)
+    }
+}
+
+/// The way in which a message ends.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Ending {
+    /// The message arrives.
+    Delivered,
+    /// The message arrives without effect, and stays in the picture beside its receiver.
+    Ignored,
+    /// The network loses the message.
+    Lost,
+    /// The message reaches a crashed node.
+    Undeliverable,
+}
+
+/// A visible message.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    /// The target that highlights and menus use.
+    pub target: Target,
+    /// The sender's index among the actors.
+    pub from: usize,
+    /// The receiver's index among the actors.
+    pub to: usize,
+    /// The send time.
+    pub sent: Time,
+    /// The time of arrival or loss. It may be after the end of the sketch.
+    pub ended: Time,
+    /// The interval in which the message waits before its receiver, if a scheduler holds it back.
+    pub held: Option<(Time, Time)>,
+    /// The way in which the message ends.
+    pub ending: Ending,
+    /// The value that the message carries.
+    pub value: Value,
+    /// A label beside the message, such as "late" or "m". Most messages have none.
+    pub label: String,
+}
+
+/// The links between nodes that are cut at one time, each as its sender and its receiver.
+pub type Cuts = Vec<(usize, usize)>;
+
+/// One run.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Sketch {
+    /// The nodes, followed by the clients.
+    pub actors: Vec<Actor>,
+    /// The visible messages, in the order of sending.
+    pub messages: Vec<Message>,
+    /// Each set of cut links with the time at which it begins, in order.
+    pub cuts: Vec<(Time, Cuts)>,
+    /// The time at which a repeating figure starts.
+    pub start: Time,
+    /// The time at which a repeating figure rests. The default is the time of the last new remark.
+    pub outcome: Option<Time>,
+    /// The time up to which the run is recorded.
+    pub end: Time,
+}
+
+impl Sketch {
+    /// Returns the number of nodes.
+    #[must_use]
+    pub fn node_count(&self) -> usize {
+        self.actors.iter().filter(|actor| actor.home.is_none()).count()
+    }
+
+    /// Returns the links that are cut at a time.
+    #[must_use]
+    pub fn cuts_at(&self, now: Time) -> &[(usize, usize)] {
+        self.cuts.iter().rfind(|(since, _)| *since <= now).map_or(&[], |(_, cuts)| cuts)
+    }
+}
+
+/// The contents of the view: one run, or two runs with their observers.
+#[derive(Default)]
+pub struct Sheet {
+    /// The runs, each with its title. A single run has an empty title.
+    pub runs: Vec<(String, Sketch)>,
+    /// The comparison of two runs for each observer.
+    pub observations: Vec<Observation>,
+}
+
+/// The functions that draw a sheet. Only the modules of diagrams with a sketch contain them.
+#[derive(Clone, Copy)]
+pub struct Sketcher {
+    /// Returns the height that a sheet needs at a width. It does not depend on the playhead.
+    pub height: fn(&Sheet, f32) -> f32,
+    /// Draws a sheet at a time into an empty scene.
+    pub draw: fn(&Sheet, Time, &mut Scene),
+}

@@ -1,0 +1,101 @@
+//! The speed of a repeating sketch. Each message takes long enough to be followed with the eye,
+//! and the time in which nothing moves is cut to a short pause.
+
+use super::{Ending, Message, Sheet, Sketch};
+use machine::Time;
+
+/// The playing time of the fastest message, and the limit for slower ones, in milliseconds.
+const FLIGHT_MS: f64 = 700.0;
+const FLIGHT_MS_MAX: f64 = 2_100.0;
+/// The playing time of an interval in which nothing moves.
+const PAUSE_MS: f64 = 450.0;
+/// The range of the total playing time. With the rest on the outcome, a loop takes 5 to 10 seconds.
+const TOTAL_MS: (f64, f64) = (3_500.0, 8_000.0);
+/// The smallest factor by which the playing times shrink. A run with many steps takes longer.
+const SCALE_MIN: f64 = 0.55;
+
+impl Message {
+    /// Returns the intervals in which the message moves.
+    fn motions(&self) -> impl Iterator<Item = (Time, Time)> {
+        let (stop, resume) = self.held.unwrap_or((self.ended, self.ended));
+        [(self.sent, stop), (resume, self.ended)].into_iter().filter(|(from, to)| from < to)
+    }
+}
+
+impl Sketch {
+    /// Returns the times at which something changes, starts to move or stops.
+    fn event_times(&self) -> impl Iterator<Item = Time> {
+        let looks = self.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
+        let motions = self.messages.iter().flat_map(Message::motions).flat_map(<[Time; 2]>::from);
+        looks.chain(motions).chain(self.cuts.iter().map(|(at, _)| *at))
+    }
+
+    /// Returns the time of the last new remark, fault or repair, or else of the last event.
+    fn outcome_time(&self) -> Time {
+        let changes = self.actors.iter().flat_map(|actor| actor.looks.array_windows());
+        let remarks = changes.clone().filter(|[(_, old), (_, new)]| old.remark != new.remark);
+        let Some(last_remark) = remarks.map(|[_, (at, _)]| *at).max() else {
+            return self.event_times().filter(|at| *at <= self.end).max().unwrap_or(self.end);
+        };
+        let crashes = changes.filter(|[(_, old), (_, new)]| old.status != new.status);
+        let faults = crashes.map(|[_, (at, _)]| *at).chain(self.cuts.iter().map(|(at, _)| *at));
+        let last = faults.fold(last_remark, Time::max);
+        // A message that is about to be lost completes its way, because the loss explains the outcome.
+        let is_doomed = |it: &&Message| it.sent <= last && it.ending != Ending::Delivered;
+        self.messages.iter().filter(is_doomed).map(|it| it.ended).fold(last, Time::max)
+    }
+}
+
+impl Sheet {
+    fn sketches(&self) -> impl Iterator<Item = &Sketch> {
+        self.runs.iter().map(|(_, sketch)| sketch)
+    }
+
+    /// Returns the time up to which all runs are recorded.
+    #[must_use]
+    pub fn end(&self) -> Time {
+        self.sketches().map(|sketch| sketch.end).min().unwrap_or(Time::ZERO)
+    }
+
+    /// Returns the time at which all runs show their outcomes, and any first difference.
+    #[must_use]
+    pub fn outcome_time(&self) -> Time {
+        let outcomes = self.sketches().map(|it| it.outcome.unwrap_or_else(|| it.outcome_time()));
+        let differences =
+            self.observations.iter().filter_map(|it| Some(it.difference.as_ref()?.at));
+        outcomes.chain(differences).max().unwrap_or(Time::ZERO).min(self.end())
+    }
+
+    /// Returns the [pace](crate::Narration::pace) from the start of the sketches to `end`.
+    #[must_use]
+    pub fn pace(&self, end: Time) -> Vec<(Time, u32)> {
+        let start = self.sketches().map(|sketch| sketch.start).fold(end, Time::min);
+        let events = self.sketches().flat_map(Sketch::event_times).chain([start, end]);
+        let mut times: Vec<Time> = events.filter(|at| (start..=end).contains(at)).collect();
+        machine::sort(&mut times);
+        times.dedup();
+        let length = |(from, to): (Time, Time)| (to - from).as_us() as f64;
+        let motions = || self.sketches().flat_map(|it| &it.messages).flat_map(Message::motions);
+        let shortest = motions().map(length).fold(f64::MAX, f64::min);
+        // The playing time of the interval that ends at each time, if something moves in it.
+        let mut durations: Vec<Option<f64>> = vec![None; times.len()];
+        for motion @ (from, to) in motions() {
+            let flight_ms =
+                (FLIGHT_MS * (length(motion) / shortest).sqrt().sqrt()).min(FLIGHT_MS_MAX);
+            let after = |time| times.partition_point(|at| *at <= time).max(1);
+            for index in after(from)..after(to) {
+                let ms = flight_ms * length((times[index - 1], times[index])) / length(motion);
+                durations[index] = Some(durations[index].map_or(ms, |other| other.max(ms)));
+            }
+        }
+        let durations = durations[1..].iter().map(|ms| ms.unwrap_or(PAUSE_MS));
+        let total: f64 = durations.clone().sum();
+        let scale = (total.clamp(TOTAL_MS.0, TOTAL_MS.1) / total).max(SCALE_MIN);
+        let (mut pace, mut elapsed) = (vec![(start, 0)], 0);
+        for (at, ms) in times[1..].iter().zip(durations) {
+            elapsed += ((ms * scale) as u32).max(1);
+            pace.push((*at, elapsed));
+        }
+        pace
+    }
+}
