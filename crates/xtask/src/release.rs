@@ -150,6 +150,10 @@ fn copy(from: &Path, to: &Path) -> Result<()> {
 /// Adds the README, the changelog, the project's licences and the version to a folder.
 fn add_documents(folder: &Path) -> Result<()> {
     run(command("cp").args(["CHANGELOG.md", "LICENSE-APACHE", "LICENSE-MIT"]).arg(folder))?;
+    // The changelog links to these pages.
+    let docs = folder.join("docs");
+    fs::create_dir_all(&docs)?;
+    run(command("cp").args(["docs/compatibility.md", "docs/corrected-results.md"]).arg(docs))?;
     run(command("cp").arg(README).arg(folder.join("README.md")))?;
     Ok(fs::write(folder.join("VERSION"), format!("{VERSION}\n"))?)
 }

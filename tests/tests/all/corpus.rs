@@ -108,11 +108,12 @@ fn the_corpus_is_not_edited() {
 
 #[test]
 fn every_correction_is_documented() {
-    let sections = include_str!("../../../CHANGELOG.md").split("\n#");
-    let tables: String =
-        sections.filter(|section| section.starts_with("## Corrected results")).collect();
+    let tables = include_str!("../../../docs/corrected-results.md");
     for link in CORRECTIONS.lines().map(link_of) {
         assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
-        assert!(tables.contains(&format!("`{link}`")), "CHANGELOG.md must list {link}");
+        assert!(
+            tables.contains(&format!("`{link}`")),
+            "docs/corrected-results.md must list {link}"
+        );
     }
 }

@@ -265,13 +265,15 @@ fn style_sheets_avoid_the_forms_that_webkit_ignores() {
 fn the_architecture_page_names_every_package_and_only_existing_paths() {
     let page = read(&root().join("ARCHITECTURE.md"));
     let quoted = page.split('`').skip(1).step_by(2).collect::<Vec<_>>();
-    let is_path = |word: &&&str| {
+    let is_path = |word: &&str| {
         let top = word.split_once('/').map_or("", |(top, _)| top);
         ["content", "crates", "docs", "static", "tests", "web"].contains(&top)
             && !word.contains("ID")
     };
-    for path in quoted.iter().filter(is_path) {
-        assert!(root().join(path).exists(), "ARCHITECTURE.md names {path}, which is not there");
+    for file in ["ARCHITECTURE.md", "docs/recipes.md", "docs/design.md"] {
+        for path in read(&root().join(file)).split('`').skip(1).step_by(2).filter(is_path) {
+            assert!(root().join(path).exists(), "{file} names {path}, which is not there");
+        }
     }
     for package in packages() {
         let manifest = PathBuf::from(text(&package["manifest_path"]));

@@ -10,6 +10,9 @@ const README_MAX: usize = 7_000;
 /// The largest length of a page of the manual, in words.
 const PAGE_WORDS_MAX: usize = 6_000;
 
+/// The largest length of the map of the code, in words.
+const ARCHITECTURE_WORDS_MAX: usize = 2_000;
+
 /// Returns the text of a file, given its path from the top of the repository.
 pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).expect(path)
@@ -140,6 +143,12 @@ fn no_page_is_too_long() {
         let words = read(&page).split_whitespace().count();
         assert!(words <= PAGE_WORDS_MAX, "{page} has {words} words");
     }
+}
+
+#[test]
+fn the_map_of_the_code_is_short() {
+    let words = read("ARCHITECTURE.md").split_whitespace().count();
+    assert!(words <= ARCHITECTURE_WORDS_MAX, "ARCHITECTURE.md has {words} words");
 }
 
 #[test]

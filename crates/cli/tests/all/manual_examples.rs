@@ -118,7 +118,8 @@ fn is_valid_cargo_call(args: &[&str]) -> bool {
         ["xtask", task, args @ ..] => is_valid_task(task, args),
         ["install", "--locked", "--path", path] => exists(format!("{path}/src/main.rs")),
         ["run", "--example", name] => exists(format!("tests/examples/{name}.rs")),
-        ["run", "--release", "-p", package, "--example", name] => {
+        ["run", "--release", "-p", package, "--example", name]
+        | ["run", "-p", package, "--example", name, "--", ..] => {
             let example = format!("crates/{package}/examples/{name}");
             exists(format!("{example}.rs")) || exists(format!("{example}/main.rs"))
         }

@@ -28,31 +28,56 @@ macro_rules! topics {
     };
 }
 
-/// The pages, in reading order.
-const TOPICS: &[Topic] = topics![
-    "getting-started": "Run the site, install the command and make a first run.",
-    "diagrams": "The parameters, views and verdicts of each diagram.",
-    "links": "How a link describes a run.",
-    "command-line": "Every command, with its options and exit statuses.",
-    "histories": "Check a history that you recorded from your own system.",
-    "your-data": "The encodings, tables and numbers that Bivalent reads.",
-    "sweeps": "Run a diagram with many seeds and parameter values.",
-    "model-checking": "Explore every schedule of a small model.",
-    "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
-    "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
-    "embedding": "Put a live figure in a web page.",
-    "books": "Put figures in books, documentation sites and notebooks.",
-    "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
-    "lessons": "The format of the files that hold examples, guided steps and tasks.",
-    "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
-    "deploying": "Build the site and publish it on a static host.",
-    "output-formats": "The fields of the output that is meant for programs.",
-    "limits": "The limits on size, nesting and count.",
-    "performance": "Measured speeds and sizes, with the commands that measure them.",
-    "compatibility": "The links and interfaces that stay stable between releases.",
-    "contributing": "The development commands, tests and conventions.",
-    "translating": "Correct a translation of the site, or add a language.",
-    "glossary": "Definitions of the technical terms.",
+/// The pages by audience, as in the README.
+const GROUPS: [(&str, &[Topic]); 4] = [
+    (
+        "For readers",
+        topics![
+            "getting-started": "Run the site, install the command and make a first run.",
+            "readers-guide": "Play, change and share a run.",
+            "diagrams": "The parameters, views and verdicts of each diagram.",
+            "accessibility": "Keyboard use, alt text, the checks that were made and the known gaps.",
+            "glossary": "Definitions of the technical terms.",
+        ],
+    ),
+    (
+        "For authors",
+        topics![
+            "small-steps": "Build an explanation from sketches and pairs of runs.",
+            "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
+            "embedding": "Put a live figure in a web page.",
+            "books": "Put figures in books, documentation sites and notebooks.",
+            "links": "How a link describes a run.",
+            "deploying": "Build the site and publish it on a static host.",
+            "translating": "Correct a translation of the site, or add a language.",
+        ],
+    ),
+    (
+        "For teachers",
+        topics![
+            "challenges": "Write your own protocol, and let an adversary search for a run that breaks it.",
+            "challenge-files": "Set your own challenge, share it as a link, and grade a class.",
+            "lessons": "The format of the files that hold examples, guided steps and tasks.",
+        ],
+    ),
+    (
+        "For developers",
+        topics![
+            "command-line": "Every command, with its options and exit statuses.",
+            "histories": "Check a history that you recorded from your own system.",
+            "your-data": "The encodings, tables and numbers that Bivalent reads.",
+            "sweeps": "Run a diagram with many seeds and parameter values.",
+            "model-checking": "Explore every schedule of a small model.",
+            "output-formats": "The fields of the output that is meant for programs.",
+            "limits": "The limits on size, nesting and count.",
+            "performance": "Measured speeds and sizes, with the commands that measure them.",
+            "compatibility": "The links and interfaces that stay stable between releases.",
+            "corrected-results": "The wrong results of earlier releases, and their corrections.",
+            "contributing": "The development commands, tests and conventions.",
+            "recipes": "Where to change the code, and how to add a diagram.",
+            "design": "The reasons for choices in the code.",
+        ],
+    ),
 ];
 
 macro_rules! diagram_topics {
@@ -72,7 +97,7 @@ const DIAGRAM_TOPICS: &[Topic] = diagram_topics!(
 );
 
 fn all_topics() -> impl Iterator<Item = &'static Topic> {
-    TOPICS.iter().chain(DIAGRAM_TOPICS)
+    GROUPS.iter().flat_map(|(_, topics)| *topics).chain(DIAGRAM_TOPICS)
 }
 
 const INDEX: Page<'_> = Page {
@@ -104,11 +129,16 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         Ok((topic, document.with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
     };
     let documents: Vec<(&Topic, Document)> = all_topics().map(convert).collect::<Result<_>>()?;
-    // The navigation lists only `TOPICS`, which come first in `documents`.
-    let pages = list(&documents[..TOPICS.len()], |(topic, document)| {
-        context! { name => topic.name, title => &document.title, summary => topic.summary }
+    let groups = list(GROUPS, |(title, topics)| {
+        let members =
+            documents.iter().filter(|(topic, _)| topics.iter().any(|it| it.name == topic.name));
+        let pages = list(members, |(topic, document)| {
+            context! { name => topic.name, title => &document.title, summary => topic.summary }
+        });
+        context! { title, pages }
     });
-    let mut files = vec![(INDEX.file(), site.render(&INDEX, context! { pages => &pages })?.into())];
+    let mut files =
+        vec![(INDEX.file(), site.render(&INDEX, context! { groups => &groups })?.into())];
     for (&Topic { name, summary, .. }, Document { title, sections, html }) in documents {
         let page = Page {
             template: "manual_page.html",
@@ -118,7 +148,7 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         };
         let content = context! {
             name,
-            pages => &pages,
+            groups => &groups,
             sections => list(sections, |it| context! { id => it.id, title => it.title }),
             html => Value::from_safe_string(html),
         };
@@ -155,6 +185,17 @@ mod tests {
         let pages: Vec<_> = DIAGRAM_TOPICS.iter().map(|topic| path(topic.name)).collect();
         let expected: Vec<_> = diagrams::ENTRIES.iter().map(|it| diagram_path(it.id)).collect();
         assert_eq!(pages, expected, "DIAGRAM_TOPICS must list the ids of ENTRIES");
+    }
+
+    #[test]
+    fn the_pages_are_grouped_as_in_the_readme() {
+        let readme = include_str!("../../../../README.md");
+        for (title, topics) in GROUPS {
+            let table = readme.split("\n\n").find(|it| it.starts_with(&format!("| {title} |")));
+            let links = table.expect(title).split("](docs/").skip(1);
+            let listed: Vec<_> = links.filter_map(|link| link.split('.').next()).collect();
+            assert_eq!(topics.iter().map(|it| it.name).collect::<Vec<_>>(), listed, "{title}");
+        }
     }
 
     #[test]
