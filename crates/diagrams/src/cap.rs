@@ -23,6 +23,7 @@ pub static ENTRY: Entry = Entry {
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     ..cluster::entry::<diagram::Cap>("cap", 3)
 };

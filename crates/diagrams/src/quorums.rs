@@ -60,6 +60,7 @@ pub static ENTRY: Entry = Entry {
     models: &["register"],
     claims: &[diagram::OVERLAP],
     views: VIEWS,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     ..cluster::entry::<diagram::Register>("quorums", 10)

@@ -22,6 +22,12 @@ impl Typed {
         let equals = |a: &dyn Any, b: &dyn Any| a.downcast_ref::<T>() == b.downcast_ref::<T>();
         Self { value: Box::new(value), equals }
     }
+
+    /// Returns the value, if it has the type `T`.
+    #[must_use]
+    pub fn get<T: 'static>(&self) -> Option<&T> {
+        self.value.downcast_ref()
+    }
 }
 
 impl PartialEq for Typed {
@@ -164,11 +170,12 @@ impl Observation {
 /// Rewords two different inputs whose short texts hide the difference.
 fn distinguish(first: &mut Input, second: &mut Input) {
     if first.has_contents_of(second) {
-        for input in [first, second] {
+        for input in [&mut *first, &mut *second] {
             let time = input.clock.map_or(input.at, |clock| clock.time);
             input.text = tr!("{input} (clock: {time} s)", input = input.text);
         }
-    } else if first.text == second.text {
+    }
+    if first.text == second.text {
         second.text = tr!("{input} (other contents)", input = second.text);
     }
 }

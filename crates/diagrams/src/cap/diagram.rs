@@ -3,12 +3,15 @@
 
 use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
-use super::params::{Conflict, Homes, Mode, Params};
+use super::params::{Conflict, Homes, Mode, Params, Size};
 use super::{ENTRY, ViewId};
+use crate::kit::cluster::param_groups::Partition;
 use crate::kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
     shared_view,
 };
+use figure::knowledge::{Incomparable, Knowledge};
+use figure::sketch::Sketch;
 use figure::{Entry, Frame, MenuItem, Outcome};
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -53,6 +56,14 @@ impl ClusterDiagram for Cap {
         }
     }
 
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        Some(at.sketch())
+    }
+
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        at.knowledge(node)
+    }
+
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn Outcome + 'a> {
         Box::new(CapOutcome::of(at))
     }
@@ -70,14 +81,27 @@ impl ClusterDiagram for Cap {
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        clamp_params(params)
+        let warning = fit_small_cluster(params);
+        warning.into_iter().chain(clamp_params(params)).collect()
     }
 
     fn propagate_change(before: &Params, after: &mut Params) {
+        if after.replicas != before.replicas && after.size == before.size {
+            after.size = Size::Many;
+        }
+        // A replica that joins a small cluster gets a copy too.
+        if before.size != Size::Many
+            && [before.replication, after.replication] == [before.servers(); 2]
+        {
+            after.replication = Params::default().replication.min(after.servers());
+        }
+        if after.size == Size::One && after.faults.partition == before.faults.partition {
+            after.faults.partition = Partition::None;
+        }
         // Lowering a limit also lowers the values that depend on it, without a warning.
-        if after.replicas < before.replicas {
-            after.replication = after.replication.min(after.replicas);
-            after.spare = after.spare.min(after.replicas - 1);
+        if after.servers() < before.servers() {
+            after.replication = after.replication.min(after.servers());
+            after.spare = after.spare.min(after.servers() - 1);
         }
         if after.replication < before.replication {
             after.read_quorum = after.read_quorum.min(after.replication);
@@ -99,6 +123,31 @@ impl ClusterDiagram for Cap {
     }
 }
 
+/// Adapts the defaults to one or two replicas. Returns a warning if they cannot have the scheduled
+/// partition that was asked for.
+fn fit_small_cluster(params: &mut Params) -> Option<Warning> {
+    let (defaults, servers) = (Params::default(), params.servers());
+    for (value, default) in [
+        (&mut params.replication, defaults.replication),
+        (&mut params.read_quorum, defaults.read_quorum),
+        (&mut params.write_quorum, defaults.write_quorum),
+    ] {
+        if *value == default {
+            *value = default.min(servers);
+        }
+    }
+    let asked = params.faults.partition;
+    params.faults.partition = match (params.size, asked) {
+        (Size::Many, _)
+        | (_, Partition::None)
+        | (Size::Two, Partition::Middle | Partition::Leader) => return None,
+        (Size::One, _) => Partition::None,
+        (Size::Two, _) => Partition::Middle,
+    };
+    let message = tr!("The cluster has too few replicas for this partition.").to_owned();
+    (asked != defaults.faults.partition).then(|| Warning { key: "part".to_owned(), message })
+}
+
 /// Clamps the parameters that limit each other, and returns a warning for each change.
 fn clamp_params(params: &mut Params) -> Vec<Warning> {
     let mut warnings = Vec::new();
@@ -108,7 +157,8 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
             *value = max;
         }
     };
-    clamp("copies", &mut params.replication, params.replicas, |max| {
+    let servers = params.servers();
+    clamp("copies", &mut params.replication, servers, |max| {
         tr!("Replication N is at most the number of replicas: {max} is shown.")
     });
     clamp("r", &mut params.read_quorum, params.replication, |max| {
@@ -117,8 +167,8 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
     clamp("w", &mut params.write_quorum, params.replication, |max| {
         tr!("The write quorum is at most N: {max} is shown.")
     });
-    let can_reconfigure = params.replicas <= ADMINISTERED_MAX.into();
-    let spare_max = if can_reconfigure { params.replicas - 1 } else { 0 };
+    let can_reconfigure = servers <= ADMINISTERED_MAX.into();
+    let spare_max = if can_reconfigure { servers - 1 } else { 0 };
     clamp("spare", &mut params.spare, spare_max, |max| {
         tr!("This cluster cannot have that many spare replicas: {max} is shown.")
     });
@@ -144,12 +194,13 @@ pub fn config_for(params: &Params, mode: Mode) -> ClusterConfig<'_, Store> {
     };
     ClusterConfig {
         server,
-        servers: params.replicas,
+        servers: params.servers(),
         network: params,
         faults: &params.faults,
         clients: &params.clients,
         clocks: Vec::new(),
         begin,
+        has_initial_write: params.is_stored,
         length: params.length,
         seed: params.seed,
     }
@@ -163,7 +214,7 @@ impl NetworkModel for Params {
 
     fn homes(&self) -> Vec<NodeId> {
         let spare = if self.mode == Mode::Cp { self.spare } else { 0 };
-        let members = self.replicas - spare;
+        let members = self.servers() - spare;
         let clients = self.clients.count;
         let home = |client| match self.homes {
             Homes::Ring => client * members / clients,
@@ -178,7 +229,7 @@ impl NetworkModel for Params {
 }
 
 fn raft(params: &Params) -> Raft {
-    let mut raft = Raft::new(params.replicas as u8);
+    let mut raft = Raft::new(params.servers() as u8);
     raft.election = params.election..=params.election * 2;
     raft.heartbeat = params.heartbeat.min(params.election / 2);
     raft.pre_vote = params.pre_vote;
@@ -192,7 +243,7 @@ fn dynamo(params: &Params) -> Dynamo {
     // A replica is suspected after 1.5 round trips, but within a third of the client's timeout.
     let suspect_after = (round_trip * 3 / 2).min(params.clients.timeout / 3).max(Time::ms(1));
     Dynamo {
-        servers: params.replicas as u8,
+        servers: params.servers() as u8,
         n: params.replication as u8,
         r: params.read_quorum as u8,
         w: params.write_quorum as u8,

@@ -35,13 +35,25 @@ choice! {
     }
 }
 
+choice! {
+    /// The size of the cluster.
+    pub enum Size {
+        /// The parameter `n` gives the number of replicas.
+        Many "n" => "three or more replicas",
+        /// A single server, which no partition can split.
+        One "1" => "one replica",
+        /// Two replicas. A partition leaves neither of them with a majority.
+        Two "2" => "two replicas",
+    }
+}
+
 params! {
     /// The CAP diagram.
     pub struct Params {
         /// The property that the store keeps during a partition. A consistent store refuses requests on a side without a majority. An available store answers them, and may return stale values. [Gilbert & Lynch 2002, Theorem 1]
         "mode" mode: Choice(Mode) = Mode::Ap, label "during a partition";
         /// Number of replicas, named A, B, C and so on.
-        "n" replicas: Count("replicas") = 5, in 3..=9, link 101, label "replicas";
+        "n" replicas: Count("replicas") = 5, in 3..=9, link 101, label "replicas", when ("nodes", "n");
         /// Number of replicas that store each key. They follow the key's position on the hash ring. [DeCandia 2007, sec. 4.3]
         "copies" replication: Count("copies") = 3, in 1..=9, link 101, label "replication N", when ("mode", "ap");
         /// Number of replicas that must answer a read. If R + W > N, hinted handoff is off and no replica loses its disk, every read quorum overlaps the quorum of every completed write. Even then the store is not linearizable. [DeCandia 2007, sec. 4.5]
@@ -55,7 +67,7 @@ params! {
         /// The faults.
         faults: Group(Faults);
         /// The clients and their workload.
-        clients: Group(Clients);
+        clients: Group(Clients) { "values", when ("stored", "off"); };
         /// Time between two heartbeats of a leader. [Ongaro 2014, sec. 3.4]
         "hb" heartbeat: Duration = ms(40), in ms(5)..=secs(1), link secs(60), log, label "heartbeat interval", when ("mode", "cp");
         /// A replica checks that it could win before it starts an election. [Ongaro 2014, sec. 9.6]
@@ -78,5 +90,20 @@ params! {
         "seed" seed: Seed = 7, label "seed", group "Run";
         /// The rule that chooses the replica to which each client sends its requests.
         "homes" homes: Choice(Homes) = Homes::Ring, label "client placement", group "Run";
+        /// A cluster of one or two replicas, in place of the three or more that `n` allows.
+        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on.
+        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+    }
+}
+
+impl Params {
+    /// Returns the number of replicas in the run.
+    pub fn servers(&self) -> u64 {
+        match self.size {
+            Size::Many => self.replicas,
+            Size::One => 1,
+            Size::Two => 2,
+        }
     }
 }

@@ -113,6 +113,7 @@ fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
         clients: &params.clients,
         clocks,
         begin: params.network.latency * 8,
+        has_initial_write: false,
         length: params.length,
         seed: params.seed,
     }

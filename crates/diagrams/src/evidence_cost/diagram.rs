@@ -50,6 +50,7 @@ pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Lock> {
         clients: &params.clients,
         clocks: Vec::new(),
         begin: params.network.latency * 8,
+        has_initial_write: false,
         length: params.run_length(),
         seed: params.seed,
     }

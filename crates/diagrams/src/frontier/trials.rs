@@ -132,6 +132,7 @@ fn trial(
         clients,
         clocks: Vec::new(),
         begin,
+        has_initial_write: false,
         length: end,
         seed: settings.seed + run,
     };

@@ -166,6 +166,7 @@ impl ClusterDiagram for Guarantees {
         let (server, settings) = (Graph::of(params).services, &params.values);
         ClusterConfig {
             begin: server.stores[0].raft.heartbeat * crate::kit::setups::WARM_UP_HEARTBEATS,
+            has_initial_write: false,
             server,
             servers: settings.replicas,
             network: &settings.network,

@@ -54,6 +54,7 @@ pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Store> {
         clients: if params.guard == Guard::Pbft { &NO_CLIENTS } else { &params.clients },
         clocks,
         begin,
+        has_initial_write: false,
         length: params.length,
         seed: params.seed,
     }

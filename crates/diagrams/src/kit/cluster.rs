@@ -45,6 +45,7 @@ mod monitor;
 mod overview;
 pub mod raft_admin;
 pub mod shared_view;
+mod sketch;
 pub(crate) mod text;
 mod text_alternative;
 

@@ -366,6 +366,7 @@ fn trial(strategy: Strategy, params: &Params) -> Trial<Strategy, Store> {
         clients: &clients,
         clocks: Vec::new(),
         begin,
+        has_initial_write: false,
         length: end,
         seed: settings.seed,
     };

@@ -158,6 +158,7 @@ impl ClusterDiagram for Latency {
             clients: &settings.clients,
             clocks: Vec::new(),
             begin: setups::client_start_time(sites),
+            has_initial_write: false,
             length: settings.length,
             seed: settings.seed,
         }

@@ -104,6 +104,7 @@ impl ClusterDiagram for OperatingModes {
             clocks: Vec::new(),
             // Clients start after three of Raft's shortest election timeouts.
             begin: params.network.latency * 21,
+            has_initial_write: false,
             length: params.length,
             seed: params.seed,
         }

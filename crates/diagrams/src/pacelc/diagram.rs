@@ -54,6 +54,7 @@ pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterCo
         clients: &settings.clients,
         clocks: Vec::new(),
         begin: setups::client_start_time(sites),
+        has_initial_write: false,
         length: settings.length,
         seed: settings.seed,
     }

@@ -16,7 +16,9 @@ use crate::kit::cluster::{
 };
 use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
+use figure::sketch::Sketch;
 use figure::{
     Action, ActionId, Claim, Cue, Entry, Frame, MenuItem, Metric, Verdict, VerdictStatus,
 };
@@ -78,6 +80,7 @@ pub fn cluster_config(params: &Params) -> ClusterConfig<'_, Abd> {
         clients: &settings.clients,
         clocks: Vec::new(),
         begin: Time::ZERO,
+        has_initial_write: settings.is_stored,
         length: settings.length,
         seed: settings.seed,
     }
@@ -129,6 +132,14 @@ impl ClusterDiagram for Register {
             Some(ViewId::Staleness) => self.staleness.draw(&context.params.values, bounds, scene),
             None => draw::all_views(&mut context, &self.staleness, frame.zoom, scene),
         }
+    }
+
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        Some(at.sketch())
+    }
+
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        at.knowledge(node)
     }
 
     fn outcome<'a>(&'a self, at: ClusterAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {

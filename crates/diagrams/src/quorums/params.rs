@@ -116,7 +116,7 @@ params! {
         /// The faults.
         faults: Group(Faults) { "part" = 0; "down", hide; };
         /// The clients and their workload.
-        clients: Group(Clients) { "reads" = percent(70); "keys", hide; "tries", in 1..=20; };
+        clients: Group(Clients) { "reads" = percent(70); "keys", hide; "tries", in 1..=20; "values", when ("stored", "off"); };
         /// The length of the run.
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
@@ -127,6 +127,8 @@ params! {
         /// A request goes only to the quorum next to its client, and to all replicas on a retry. The
         /// clients then connect from one end of the row to the other, where quorums overlap least.
         "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even");
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on.
+        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
     }
 }
 

@@ -13,7 +13,9 @@ use crate::kit::entry::base_entry;
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::names::node::marked;
+use figure::sketch::Sketch;
 use figure::work_items::WorkItems;
 use figure::{
     Account, Action, Cue, Entry, Frame, Gesture, LogLine, Mark, MenuItem, Metric, Objects,
@@ -205,6 +207,14 @@ impl<C: ClusterDiagram> Account for Query<'_, ClusterAdapter<C>> {
 
     fn narrate(&self) -> Vec<Cue> {
         self.diagram.specific.narrate(self.diagram.cluster_at(self.at))
+    }
+
+    fn sketch(&self) -> Option<Sketch> {
+        C::sketch(self.diagram.cluster_at(self.at))
+    }
+
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        C::knowledge(self.diagram.cluster_at(self.at), node)
     }
 
     fn marks(&self) -> Vec<Mark> {

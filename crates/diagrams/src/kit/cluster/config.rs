@@ -34,6 +34,8 @@ pub struct ClusterConfig<'a, S> {
     pub clocks: Vec<Clock>,
     /// The time at which clients start.
     pub begin: Time,
+    /// True if the first client writes the value 1 at `begin`. Later writes get 2, 3 and so on.
+    pub has_initial_write: bool,
     /// The length of the run.
     pub length: Time,
     /// The seed of all random choices.
@@ -100,6 +102,11 @@ fn scripted_writes(servers: u64, inputs: &[Input]) -> Vec<OpId> {
     writes
 }
 
+/// Adds a scheduled intervention after those with the same or an earlier time.
+fn schedule<M: machine::Machine>(setup: &mut Setup<M>, planned: PlannedIntervention<M>) {
+    setup.plan.insert(setup.plan.partition_point(|other| other.at <= planned.at), planned);
+}
+
 impl<S: ObservableStore> ClusterConfig<'_, S> {
     /// Builds the run with the interventions `inputs` and a limit of `events` events.
     pub fn run(&self, inputs: Vec<Input>, events: u64) -> Run<S> {
@@ -124,7 +131,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         setup.inputs = inputs;
         setup.limits.events = events;
         for planned in plan {
-            setup.plan.insert(setup.plan.partition_point(|other| other.at <= planned.at), planned);
+            schedule(&mut setup, planned);
         }
         let trail = (self.window() * TRAIL_WINDOWS).max(trail_min);
         SimRun::new(setup, self.length, trail, writer)
@@ -193,7 +200,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
             attempts: self.clients.tries as u8,
             homes: self.network.homes(),
             ordered_writes: Vec::new(),
-            increasing_values: self.clients.values == Values::Increasing,
+            increasing_values: self.has_initial_write || self.clients.values == Values::Increasing,
         }
     }
 
@@ -212,6 +219,15 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         setup.crashes = self.crashes();
         setup.has_fixed_crashes = self.faults.has_fixed_crashes;
         setup.plan = self.plan();
+        if self.has_initial_write {
+            let choose = |_: &World<S>, setup: &Setup<Cluster<S>>| {
+                vec![Intervention::Command {
+                    node: NodeId(setup.machine.workload.servers),
+                    code: 1,
+                }]
+            };
+            schedule(&mut setup, PlannedIntervention { at: self.begin, choose });
+        }
         setup.clocks.clone_from(&self.clocks);
         setup
     }

@@ -143,8 +143,8 @@ impl Replay {
         }
         let (mut world, mut isolation) = (World::new(main, &mut replay), None);
         while world.events() < events {
-            if replay.partition_at.is_some() {
-                isolation = (main.plan[0].choose)(&world, main).pop();
+            if let Some(planned) = main.plan.iter().find(|it| Some(it.at) == replay.partition_at) {
+                isolation = (planned.choose)(&world, main).pop();
             }
             if !world.next(main, config.length, &mut replay) {
                 break;

@@ -15,6 +15,8 @@ use figure::curves::{Measure, Sample};
 #[cfg(doc)]
 use figure::diagram::{Diagram, Sampling};
 use figure::diagram::{Preserved, TimeJump};
+use figure::knowledge::{Incomparable, Knowledge};
+use figure::sketch::Sketch;
 use figure::work_items::WorkItems;
 use figure::{Action, Cue, Entry, Frame, MenuItem, Metric, TextAlternative, Verdict};
 use machine::NodeSet;
@@ -89,6 +91,18 @@ pub trait ClusterDiagram: Default + 'static {
     /// Returns the sentences that narrate the run. See [`figure::Account::narrate`].
     fn narrate(&self, at: ClusterAt<'_, Self>) -> Vec<Cue> {
         Narrator::new(at.run, &at.report).all()
+    }
+
+    /// Returns [`ClusterAt::sketch`], if the diagram offers a sketch.
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        let _ = at;
+        None
+    }
+
+    /// Returns [`ClusterAt::knowledge`], if the diagram offers a sketch.
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        let _ = (at, node);
+        Err(Incomparable::NoRecord)
     }
 
     /// Returns the verdicts on the checked properties.

@@ -37,9 +37,11 @@ pub fn partition_button<S: ObservableStore>(run: &Run<S>, selected: NodeSet) -> 
     Menu { run, names: config::names(run), selected }.partition_item()
 }
 
-/// Returns the action that partitions the last servers, fewer than half, from the others.
+/// Returns the action that partitions the last servers, fewer than half or one of two, from the
+/// others.
 pub fn minority_partition_item(names: NodeNames) -> MenuItem {
-    let minority = (names.servers / 2 + 1..names.servers).map(NodeId).collect();
+    let first = (names.servers / 2 + 1).min(names.servers - 1);
+    let minority = (first..names.servers).map(NodeId).collect();
     menu::intervention_item(names, &Intervention::Partition(vec![minority]))
 }
 
@@ -77,6 +79,9 @@ impl<S: ObservableStore> Menu<'_, S> {
             return self.client_items(node);
         }
         let mut items = self.items(&menu::of_process(self.run.playhead(), node));
+        if self.servers() == 1 {
+            return items;
+        }
         items.push(self.item(&Intervention::Partition(vec![[node].into_iter().collect()])));
         let toggle = Action::ChangeView(format!("pick:{}", self.names.name(node)));
         let name = text::name(self.names, node);
@@ -101,7 +106,8 @@ impl<S: ObservableStore> Menu<'_, S> {
 
     /// Returns the partition of the selected group, or else of a minority if the cluster is whole.
     fn partition_item(&self) -> Option<MenuItem> {
-        let minority = || (!self.is_partitioned()).then(|| minority_partition_item(self.names));
+        let can_split = self.servers() > 1 && !self.is_partitioned();
+        let minority = || can_split.then(|| minority_partition_item(self.names));
         self.partition_selection_item().or_else(minority)
     }
 
