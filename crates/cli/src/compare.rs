@@ -1,5 +1,8 @@
 //! `bivalent compare`: prints the differences between two runs of one diagram.
 
+mod observer;
+
+use crate::parsers::{self, RunLength};
 use crate::text::{Align, table, wrapped};
 use crate::{ExitStatus, open};
 use anyhow::Result;
@@ -12,20 +15,34 @@ use std::io::Write;
 pub struct Args {
     /// The first run: a link such as cap?mode=cp, or the full URL of a diagram's page
     one: String,
-    /// The second run
+    /// The second run. With --observer, '&KEY=VALUE' lists only the keys that differ
     other: String,
+    /// Compare only what this node can know. Repeat the flag, or write B,C, for several nodes
+    #[arg(long, value_name = "NODE", value_delimiter = ',')]
+    observer: Vec<String>,
+    /// Compare the observer's inputs up to this time or step, instead of the shorter run's end
+    #[arg(long, value_name = "TIME", requires = "observer", value_parser = parsers::run_length)]
+    until: Option<RunLength>,
 }
 
 const NOTES: &str = "\
 Prints the first event at which the two runs diverge, and then every parameter, verdict and metric
 that differs. The exit status is 1 if there is any difference.
 
+With --observer, compares the node's initial state and all its inputs in order. The status is 0 if
+no observer can tell the runs apart, 1 if one can, and 2 if one received nothing. It is 3 for an
+unknown node, a diagram that records no inputs, or nodes with different protocols or settings.
+
 Examples:
   bivalent compare 'cap?mode=cp' 'cap?mode=ap'
-  bivalent compare 'cap?part=none' 'cap?part=none&ev=xA@0.5'";
+  bivalent compare 'cap?part=none' 'cap?part=none&ev=xA@0.5'
+  bivalent compare 'partitions?nodes=2' '&ev=xB@5' --observer A --until 8s";
 
 /// Computes both runs and prints their differences.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    if !args.observer.is_empty() {
+        return observer::run(args, out);
+    }
     let opened = Comparison::new([&args.one, &args.other]).map_err(|error| {
         let unknown = if let Error::NoDiagram(unknown) = &error { Some(unknown) } else { None };
         open::with_suggestion(&error, unknown)

@@ -1,4 +1,5 @@
-//! `bivalent compare` reports links that differ only in a text parameter.
+//! `bivalent compare` reports links that differ only in a text parameter, and compares the inputs
+//! of observers.
 
 use crate::call::bivalent;
 
@@ -15,5 +16,44 @@ fn a_different_text_parameter_is_listed_with_status_1() {
         assert!(output.status == 1 && output.out.lines().any(is_row), "{}", output.out);
         let same = bivalent(&format!("compare {first} {first}"));
         assert_eq!((same.status, same.out.as_str()), (0, "The two runs are the same.\n"));
+    }
+}
+
+/// No message reaches A from 1 s to 3 s.
+const DEAF: &str = "partitions?nodes=2&at=1s&for=2s&len=2s";
+
+#[test]
+fn the_status_reports_what_the_observers_can_know() {
+    for (arguments, status, text) in [
+        ("&ev=xB@1.5 --observer A", 0, "A cannot tell the runs apart up to 2 s."),
+        ("&ev=xB@1.5 --observer a --until 2.5s", 0, "A cannot tell the runs apart up to 2.5 s."),
+        ("&ev=xB@1.5 --observer B --until 1", 0, "both runs have the same events"),
+        ("&ev=xB@1.5 --observer A --until 4", 1, "A can tell the runs apart."),
+        ("&ev=xB@1.5 --observer A,B", 1, "second run:  its own crash, at 1.5 s"),
+        ("&ev=xB@1.5 --observer B --observer A", 1, "A cannot tell"),
+        ("&ev=xB@0 --observer A --until 1ms", 2, "A received no message and no request"),
+        ("&seed=1 --observer A --until 1ms", 1, "random choice"),
+    ] {
+        let output = bivalent(&format!("compare {DEAF} {arguments}"));
+        assert!(output.out.contains(text), "{arguments}: {}", output.out);
+        assert_eq!((output.status, &*output.err), (status, ""), "{arguments}");
+    }
+}
+
+#[test]
+fn an_impossible_comparison_has_status_3_and_prints_no_result() {
+    for (link, arguments, text) in [
+        (DEAF, "&seed=1 --observer A,C", "Nodes of both runs: A, B\n"),
+        (DEAF, "&seed=1&to=1s --observer A", "Settings that differ: to (350ms and 1s)\n"),
+        (DEAF, "hol --observer A", "different diagrams"),
+        (DEAF, "partitions --until 1", "--observer"),
+        (DEAF, "&seed=1 --observer A --until soon", "--until"),
+        (DEAF, "&seed=1 --observer A --until 9999", "maximum run length"),
+        ("hol", "hol --observer A", "does not record"),
+        ("bivalence", "&seed=1 --observer p1 --until 2s", "counts steps"),
+    ] {
+        let output = bivalent(&format!("compare {link} {arguments}"));
+        assert!(output.err.contains(text), "{arguments}: {}", output.err);
+        assert_eq!((output.status, &*output.out), (3, ""), "{arguments}");
     }
 }
