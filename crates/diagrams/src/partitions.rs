@@ -16,6 +16,7 @@
 //! - `table` measures every detector under every kind of fault.
 //! - `belief` computes the probability that a silent process is up.
 //! - `draw`, `legend` and `target` hold the views, the legend symbols and the tooltips.
+//! - `sketch` records the run as a sketch, and the inputs of one node.
 //! - `text`, `text_alternative`, `summary` and `trace` produce the textual output.
 
 mod belief;
@@ -32,6 +33,7 @@ mod preset;
 mod record;
 mod report;
 mod run;
+mod sketch;
 mod summary;
 mod table;
 #[cfg(feature = "files")]
@@ -63,6 +65,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     claims: &[report::COMPLETE, report::STABLE_LEADER],
     charts: CHARTS,
     summarize_sweep: Some(summary::summarize),

@@ -157,6 +157,8 @@ pub struct Sketch {
     pub start: Time,
     /// The time at which a repeating figure rests. The default is the time of the last new remark.
     pub outcome: Option<Time>,
+    /// True if a pair rests on its outcome even if the observer can tell the runs apart later.
+    pub ignores_later_difference: bool,
     /// The time up to which the run is recorded.
     pub end: Time,
 }

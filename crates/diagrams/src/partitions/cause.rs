@@ -47,7 +47,7 @@ pub struct Diagnosis {
 
 /// Returns true if the selected detector of `by` gets periodic heartbeats from `of` itself.
 pub fn has_heartbeats(params: &Params, (by, of): (NodeId, NodeId)) -> bool {
-    let is_predecessor = (of.0 + 1) % params.nodes as u8 == by.0;
+    let is_predecessor = (of.0 + 1) % params.nodes() as u8 == by.0;
     params.method() != Method::Swim && (params.topology == HeartbeatChoice::All || is_predecessor)
 }
 

@@ -8,17 +8,19 @@ use super::draw::Picture;
 use super::finding::Finding;
 use super::ground_truth::{FaultKind, GroundTruth};
 use super::outcome::DetectorOutcome;
-use super::params::{DetectorPanel, Params};
+use super::params::{DetectorPanel, Params, Size};
 use super::report::ReportInput;
 use super::run::{self, Run};
 use super::table::Table;
 use super::target::DetectorTarget;
-use super::{measure, preset, target, text, text_alternative};
+use super::{measure, preset, sketch, target, text, text_alternative};
 use crate::kit::parts::{menu, text as common};
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
+use figure::sketch::Sketch;
 use figure::{
     Account, Action, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects, RunTarget,
     ServerPair, TextAlternative, Verdict,
@@ -87,6 +89,9 @@ impl Diagram for Partitions {
     /// Applies a preset, and moves the 99th percentile in proportion to the median.
     fn propagate_change(before: &Params, after: &mut Params) {
         preset::follow_change(before, after);
+        if after.many_nodes != before.many_nodes && after.size == before.size {
+            after.size = Size::Many;
+        }
         if after.p50 != before.p50 && after.p99 == before.p99 && before.p50 < before.p99 {
             // The ratio is rounded to a whole percentage, so that rounding errors cannot add up.
             let percent = (before.p99 * 100 + before.p50 / 2).as_us() / before.p50.as_us();
@@ -172,6 +177,14 @@ impl Account for Query<'_, Partitions> {
     fn narrate(&self) -> Vec<Cue> {
         let at = self.at;
         report_input(at).narration(at.run.inputs())
+    }
+
+    fn sketch(&self) -> Option<Sketch> {
+        Some(sketch::sketch(&report_input(self.at), self.at.run.setup()))
+    }
+
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        sketch::knowledge(&report_input(self.at), self.at.run.setup(), node)
     }
 
     fn marks(&self) -> Vec<Mark> {

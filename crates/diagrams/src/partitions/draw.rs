@@ -101,7 +101,7 @@ impl Picture<'_> {
 
     /// Returns, for each process, the processes that its detector `method` suspects.
     pub fn suspects(&self, method: Method) -> Vec<NodeSet> {
-        let (record, nodes) = (&self.run.record().record, self.params.nodes as usize);
+        let (record, nodes) = (&self.run.record().record, self.params.nodes() as usize);
         super::report::suspects(record, nodes, method, self.now())
     }
 }

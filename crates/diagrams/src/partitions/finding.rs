@@ -51,7 +51,7 @@ impl ReportInput<'_> {
     /// Returns the start of a current suspicion of a live node. One that began while that node
     /// was down comes last.
     pub fn suspicion_of_live_node(&self) -> Option<SuspicionChange> {
-        let up = NodeSet::first(self.params.nodes as usize).minus(self.truth.down(self.now));
+        let up = NodeSet::first(self.params.nodes() as usize).minus(self.truth.down(self.now));
         let pairs = up.iter().flat_map(|by| up.iter().map(move |of| (by, of)));
         let changes =
             pairs.filter_map(|it| self.record.last_change(it, self.params.method(), self.now));

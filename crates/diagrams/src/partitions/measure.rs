@@ -120,12 +120,12 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
 fn detection_allowance(params: &Params) -> Time {
     let wait = match params.method() {
         Method::Fixed => params.timeout + params.heartbeat,
-        Method::Swim => params.swim_period * (params.nodes * 3) + params.suspicion_timeout,
+        Method::Swim => params.swim_period * (params.nodes() * 3) + params.suspicion_timeout,
         // These detectors lengthen their timeouts under message loss.
         _ => params.timeout + params.heartbeat * 50,
     };
     let is_ring = params.topology != HeartbeatChoice::All;
-    let ring_delay = if is_ring { params.heartbeat * params.nodes } else { Time::ZERO };
+    let ring_delay = if is_ring { params.heartbeat * params.nodes() } else { Time::ZERO };
     // The remaining terms allow for slow messages.
     wait + ring_delay + params.p99 * 2 + params.extra_delay + params.jitter * 5
 }
@@ -138,7 +138,7 @@ pub fn sample(params: &Params, inputs: Vec<Input>, events: u64) -> Sample {
     if world.exhausted(&setup) {
         return Sample::new();
     }
-    let (record, nodes) = (&writer.record, params.nodes as usize);
+    let (record, nodes) = (&writer.record, params.nodes() as usize);
     let quality = record.quality(nodes, params.method(), params.length);
     // Behind a dead link, the timeout starts before the crash, and detects the link's failure.
     let truth = GroundTruth { network: &setup.network, record };

@@ -59,7 +59,7 @@ impl DetectorOutcome<'_> {
     }
 
     fn past_headline(&self, change: &SuspicionChange, mistakes: u32) -> Headline {
-        let (plotted, nodes) = (self.input.params.pair(), self.input.params.nodes);
+        let (plotted, nodes) = (self.input.params.pair(), self.input.params.nodes());
         if change.pair() != plotted {
             let (by, of) = text::ids(plotted);
             let sentence = tr!(
@@ -122,7 +122,7 @@ impl DetectorOutcome<'_> {
 
 impl Outcome for DetectorOutcome<'_> {
     fn headline(&self) -> Headline {
-        let (input, nodes) = (&self.input, self.input.params.nodes as usize);
+        let (input, nodes) = (&self.input, self.input.params.nodes() as usize);
         let headline = match self.finding {
             Finding::Leaders(ref won) => self.leader_headline(won),
             Finding::Suspected(change, others) => self.suspicion_headline(change.pair(), others),

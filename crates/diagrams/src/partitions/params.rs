@@ -98,6 +98,16 @@ choice! {
     }
 }
 
+choice! {
+    /// The size of the cluster.
+    pub enum Size {
+        /// The parameter `n` gives the number of nodes.
+        Many "n" => "three or more nodes",
+        /// Only A and B. With a custom fault, the main picture omits the five kinds of fault.
+        Two "2" => "two nodes",
+    }
+}
+
 params! {
     /// Kinds of partition, and the detectors that watch.
     pub struct Params {
@@ -122,7 +132,8 @@ params! {
         /// The chart in the Detectors view.
         "show" panel: Choice(DetectorPanel) = DetectorPanel::Levels, label "chart under Detectors";
         /// The number of nodes. They are named A, B, C and so on.
-        "n" nodes: Count("nodes") = 5, in 3..=9, label "nodes", group "Run";
+        "n" many_nodes: Count("nodes") = 5, in 3..=9,
+            label "nodes", when ("nodes", "n"), group "Run";
         /// Time from the start of one faulty phase to the start of the next.
         "per" period: Duration = secs(2), in ms(50)..=secs(20), log,
             label "flapping period", when ("flap", "on"), group "Faults";
@@ -199,6 +210,8 @@ params! {
         /// Random crashes per minute, across all nodes. A crashed node restarts after 3 s.
         "crashes" crashes: Rate("/min") = 0, in 0..=rate(60),
             label "node crashes", group "Faults", fault;
+        /// A cluster of two nodes, in place of the three or more that `n` allows.
+        "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
     }
 }
 
@@ -206,9 +219,17 @@ params! {
 const Z99: f64 = 2.326_347_874;
 
 impl Params {
+    /// Returns the number of nodes in the run.
+    pub fn nodes(&self) -> u64 {
+        match self.size {
+            Size::Many => self.many_nodes,
+            Size::Two => 2,
+        }
+    }
+
     /// Returns the names of the processes in intervention codes.
     pub fn names(&self) -> sim::NodeNames {
-        sim::NodeNames { servers: self.nodes as u8, nodes: self.nodes as u8 }
+        sim::NodeNames { servers: self.nodes() as u8, nodes: self.nodes() as u8 }
     }
 
     /// Returns the selected detector.
@@ -220,9 +241,9 @@ impl Params {
     /// Returns the selected monitoring and monitored processes, which always differ.
     pub fn pair(&self) -> (NodeId, NodeId) {
         // The parameters count from 1, and may exceed the number of nodes.
-        let last = self.nodes - 1;
+        let last = self.nodes() - 1;
         let (by, of) = ((self.by - 1).min(last), (self.of - 1).min(last));
-        let of = if of == by { (by + 1) % self.nodes } else { of };
+        let of = if of == by { (by + 1) % self.nodes() } else { of };
         (NodeId(by as u8), NodeId(of as u8))
     }
 
@@ -230,7 +251,7 @@ impl Params {
     pub fn detectors(&self) -> HeartbeatMonitor {
         let period = self.swim_period;
         HeartbeatMonitor {
-            nodes: self.nodes as u8,
+            nodes: self.nodes() as u8,
             tuning: Tuning {
                 interval: self.heartbeat,
                 timeout: self.timeout,
@@ -255,7 +276,7 @@ impl Params {
     pub fn raft(&self) -> Raft {
         let election = self.election..=self.election * 2;
         let heartbeat = (self.election / 4).max(Time::ms(1));
-        let raft = Raft::new(self.nodes as u8);
+        let raft = Raft::new(self.nodes() as u8);
         Raft { election, heartbeat, pre_vote: self.pre_vote, ..raft }
     }
 
@@ -321,7 +342,7 @@ impl Params {
     pub fn links(&self) -> Vec<NodeSet> {
         // A's side is the first `side_size` nodes: the largest minority, or else A alone.
         let side_size = match self.faulty_links {
-            FaultyLinks::Side => (self.nodes as u8).div_ceil(2) - 1,
+            FaultyLinks::Side => ((self.nodes() as u8).div_ceil(2) - 1).max(1),
             _ => 1,
         };
         let is_faulty = |from: u8, to: u8| match self.faulty_links {
@@ -335,7 +356,7 @@ impl Params {
             Direction::In => from > to,
             Direction::Out => from < to,
         };
-        let nodes = self.nodes as u8;
+        let nodes = self.nodes() as u8;
         let faulty_from = |from: u8| {
             (0..nodes).filter(move |&to| is_faulty(from, to) && has_faulty_direction(from, to))
         };

@@ -68,7 +68,7 @@ impl ReportInput<'_> {
     }
 
     fn nodes(&self) -> usize {
-        self.params.nodes as usize
+        self.params.nodes() as usize
     }
 
     /// Returns the suspects of each process at the playhead, according to the selected detector.

@@ -30,10 +30,10 @@ pub fn open(params: &Params, inputs: Vec<Input>, events: u64) -> Run {
 pub fn setup(params: &Params, inputs: Vec<Input>, events: u64) -> (Setup<Cluster>, RecordWriter) {
     let detectors = params.detectors();
     // Raft has no clients.
-    let workload = Workload::new(params.nodes as u8, 0);
+    let workload = Workload::new(params.nodes() as u8, 0);
     let raft = params.raft.then(|| System { server: params.raft(), workload });
     let cluster = Cluster { detectors, raft };
-    let nodes = params.nodes as usize;
+    let nodes = params.nodes() as usize;
     let mut setup = Setup::new(cluster, nodes, params.seed, params.network());
     setup.inputs = inputs;
     setup.limits = Limits { events, checkpoints: CHECKPOINTS, ..Limits::default() };

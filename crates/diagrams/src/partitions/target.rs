@@ -69,7 +69,7 @@ pub fn describe(picture: &Picture<'_>, target: &Target) -> Option<String> {
 
 /// Returns the targets that are highlighted together with `target`.
 pub fn related(picture: &Picture<'_>, target: &Target) -> Vec<Target> {
-    let (params, nodes) = (picture.params, NodeSet::first(picture.params.nodes as usize));
+    let (params, nodes) = (picture.params, NodeSet::first(picture.params.nodes() as usize));
     let all_pairs = || nodes.iter().flat_map(|by| nodes.iter().map(move |of| (by, of)));
     let suspicion_target = |(by, of)| Target::from(DetectorTarget::Suspicion(ServerPair(by, of)));
     // The target is decoded twice: as the shared type, and as this diagram's type.
@@ -116,7 +116,7 @@ fn outcome(picture: &Picture<'_>, (by, of): (NodeId, NodeId)) -> DetectionOutcom
 }
 
 fn describe_process(picture: &Picture<'_>, node: NodeId) -> Option<String> {
-    let (nodes, world) = (NodeSet::first(picture.params.nodes as usize), picture.run.playhead());
+    let (nodes, world) = (NodeSet::first(picture.params.nodes() as usize), picture.run.playhead());
     let monitors: NodeSet = nodes.iter().filter(|by| suspects(picture, (*by, node))).collect();
     let suspected: NodeSet = nodes.iter().filter(|of| suspects(picture, (node, *of))).collect();
     let (name, names) = (text::id(node), |set| list(picture.params.names(), set));

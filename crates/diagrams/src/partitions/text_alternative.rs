@@ -27,7 +27,7 @@ pub fn text_alternative(picture: &Picture<'_>) -> TextAlternative {
 /// under each other detector.
 fn of_suspicions(picture: &Picture<'_>) -> TextAlternative {
     let (params, now) = (picture.params, picture.now());
-    let all = NodeSet::first(params.nodes as usize);
+    let all = NodeSet::first(params.nodes() as usize);
     let up = all.minus(picture.truth.down(now));
     let pairs = up.iter().flat_map(|by| all.iter().map(move |of| (by, of)));
     let pairs = pairs.filter(|(by, of)| by != of);

@@ -63,6 +63,8 @@ impl Sheet {
         let outcomes = self.sketches().map(|it| it.outcome.unwrap_or_else(|| it.outcome_time()));
         let differences =
             self.observations.iter().filter_map(|it| Some(it.difference.as_ref()?.at));
+        let differences =
+            differences.filter(|_| !self.sketches().all(|it| it.ignores_later_difference));
         outcomes.chain(differences).max().unwrap_or(Time::ZERO).min(self.end())
     }
 

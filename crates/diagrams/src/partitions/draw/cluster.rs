@@ -27,7 +27,7 @@ const BADGE_RADIUS: f32 = 8.0;
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (top_margin, vertical_margins) = (14.0, 48.0);
     let field = Rect { y: area.y + top_margin, h: area.h - vertical_margins, ..area };
-    let nodes = picture.params.nodes as usize;
+    let nodes = picture.params.nodes() as usize;
     let view = ClusterView { picture, ring: ring(field.inset(44.0, 14.0), nodes) };
     view.draw_links(scene);
     view.draw_messages(scene);

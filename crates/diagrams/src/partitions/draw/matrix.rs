@@ -16,7 +16,7 @@ use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
 
 /// Draws the table into `area`.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    let count = picture.params.nodes as usize;
+    let count = picture.params.nodes() as usize;
     let (names_width, gap, size) =
         if area.is_narrow() { (60.0, 4.0, 13.0) } else { (110.0, 6.0, 15.0) };
     let area = area.inset(2.0 * gap, 8.0);

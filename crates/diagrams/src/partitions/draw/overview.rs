@@ -8,7 +8,7 @@ use super::{CRASHED, Picture, UP, WRONG, cards, wire};
 use crate::kit::lanes::draw_axis;
 use crate::kit::parts::label::try_fit;
 use crate::partitions::ground_truth::{FaultKind, LinkState};
-use crate::partitions::params::HeartbeatChoice;
+use crate::partitions::params::{FaultPreset, HeartbeatChoice};
 use crate::partitions::target::DetectorTarget;
 use crate::partitions::text;
 use figure::{RunTarget, ServerPair};
@@ -48,12 +48,14 @@ pub fn draw(picture: &Picture<'_>, canvas: Rect, zoom: f32, scene: &mut Scene) {
     let (margin, names_width, size) =
         if is_narrow { (8.0, 62.0, 13.0) } else { (16.0, 106.0, 14.0) };
     let (gap, bar_height) = (canvas.h / 15.0 - 12.0, (canvas.h * 0.08).max(30.0));
-    let wire_height =
-        (canvas.h * 0.2).max(64.0) + if is_narrow { wire::OTHERS_HEIGHT } else { 0.0 };
-    let rows = [Fixed(28.0), Fixed(wire_height), Share(1.0)];
+    let wire_height = (canvas.h * 0.2).max(64.0) + wire::others_height(picture, canvas);
+    let has_cards = params.nodes() > 2 || params.kind != FaultPreset::Custom;
+    let rows = [Fixed(if has_cards { 28.0 } else { 0.0 }), Fixed(wire_height), Share(1.0)];
     let [cards, wire, timeline] = canvas.inset(margin, 6.0).rows(rows, gap.clamp(4.0, 20.0));
     let (by, of) = text::ids(params.pair());
-    cards::draw(FaultKind::of(params), cards, scene);
+    if has_cards {
+        cards::draw(FaultKind::of(params), cards, scene);
+    }
     wire::draw(picture, wire, scene);
 
     let rows = [Fixed(bar_height), Share(1.0), Fixed(bar_height), Fixed(14.0)];

@@ -24,15 +24,22 @@ const DIRECTION_OFFSET: f32 = 6.0;
 /// The height of a line of text.
 const LINE: f32 = 16.0;
 /// The height of the row that the other nodes have in a narrow picture.
-pub const OTHERS_HEIGHT: f32 = 26.0;
+const OTHERS_HEIGHT: f32 = 26.0;
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
+
+/// Returns the height of the row for the other nodes, or zero if the picture needs no such row.
+pub fn others_height(picture: &Picture<'_>, area: Rect) -> f32 {
+    if area.is_narrow() && picture.params.nodes() > 2 { OTHERS_HEIGHT } else { 0.0 }
+}
 
 /// Draws the other nodes, the monitoring node and the monitored node, from the left of `area`. A
 /// narrow picture has the other nodes in a row below.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let (by, of) = picture.params.pair();
-    let (area, below) = area.split_top(area.h - if area.is_narrow() { OTHERS_HEIGHT } else { 0.0 });
+    let (area, below) = area.split_top(area.h - others_height(picture, area));
     let (slot, others_width) = if area.is_narrow() { (84.0, 0.0) } else { (110.0, 190.0) };
+    let has_others = picture.params.nodes() > 2;
+    let others_width = if has_others { others_width } else { 0.0 };
     let columns = [Fixed(others_width), Fixed(slot), Share(1.0), Fixed(slot)];
     let [others, left, _, right] = area.columns(columns, 0.0);
     let suspects = picture.suspects(picture.params.method());
@@ -59,8 +66,11 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         draw_direction(picture, nodes, ends, Rect { y: label_y, h: LINE, ..link }, scene);
         draw_messages(picture, nodes, ends, scene);
     }
+    if !has_others {
+        return;
+    }
     let [body, status] = if area.is_narrow() {
-        let width = (picture.params.nodes - 2) as f32 * OTHERS_HEIGHT;
+        let width = (picture.params.nodes() - 2) as f32 * OTHERS_HEIGHT;
         below.inset(0.0, 1.0).columns([Fixed(width), Share(1.0)], 6.0)
     } else {
         others.rows([Share(1.0), Fixed(LINE)], 2.0)
@@ -109,7 +119,7 @@ fn draw_opinion(
 fn draw_others(picture: &Picture<'_>, body: Rect, edge: Option<Point>, scene: &mut Scene) {
     let ((by, of), down) = (picture.params.pair(), picture.truth.down(picture.now()));
     let others =
-        NodeSet::first(picture.params.nodes as usize).minus([by, of].into_iter().collect());
+        NodeSet::first(picture.params.nodes() as usize).minus([by, of].into_iter().collect());
     let count = others.iter().count();
     // More than four nodes take two rows.
     let columns = if count > 4 && edge.is_some() { count.div_ceil(2) } else { count };
