@@ -19,10 +19,13 @@
 //! - `narration` narrates the run. `finding` decides its result, and puts it into words.
 //! - `target` and `menu` provide tooltips and menus. `text`, `text_alternative` and `trace`
 //!   describe the run as text.
+//! - `sketch` turns the run into a sketch, and `knowledge` records the inputs of an observer.
+//!   `order` parses an author's exact order of deliveries.
 //! - `replay` turns a counterexample from the model checker into a link to this diagram.
 //! - `params` declares the parameters, and `diagram` implements the `Diagram` trait.
 
 mod fault_model;
+mod order;
 mod params;
 
 mod detector_game;
@@ -38,8 +41,10 @@ mod snapshot;
 mod state_graph;
 
 mod finding;
+mod knowledge;
 mod narration;
 mod report;
+mod sketch;
 mod tasks;
 #[cfg(feature = "files")]
 mod trace;
@@ -94,6 +99,7 @@ pub static ENTRY: Entry = Entry {
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
     views: VIEWS,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     claims: &[("decided", tr!(const "a process has decided")), ("validity", tr!(const "validity"))],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],

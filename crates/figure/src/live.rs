@@ -128,7 +128,7 @@ impl Figure {
         warnings.extend(params.normalize());
         warnings.extend(entry.view_index(link.view.as_deref()).err());
         let instance = params.start(&link.ev, events, &mut warnings);
-        let names = Names::parse(&link.names, &mut warnings);
+        let names = Names::parse(&link.names, &mut warnings).with_aliases(entry.process);
         let warnings: Vec<Warning> = warnings.into_iter().map(unmarked).collect();
         let mut live = Self {
             entry,

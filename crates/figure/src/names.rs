@@ -13,7 +13,9 @@ pub mod value;
 
 use self::abbreviation::{abbreviations, are_distinct, prefix, truncations};
 use crate::report::{Report, TextAlternative};
+use crate::sketch::NODES_MAX;
 use i18n::tr;
+use machine::NodeId;
 use params::Warning;
 use scene::id_marks::unmark;
 use scene::{Hit, Item, Scene, Unfitted};
@@ -35,9 +37,9 @@ const SHORTENING_STEPS: [&[(Kind, usize)]; 5] = [
     &[(Kind::Process, 1), (Kind::Value, 0)],
 ];
 
-/// The names, as pairs of an id and its name.
+/// The names, as pairs of an id and its name, and the pairs of ids that mean the same node.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Names(Vec<(String, String)>);
+pub struct Names(Vec<(String, String)>, Vec<[String; 2]>);
 
 impl Names {
     /// Parses the value of the link key `names`, such as `A:Oslo,c1:Alice,x:balance`. An invalid
@@ -71,8 +73,19 @@ impl Names {
         items.join(",")
     }
 
+    /// Lets a name apply to both ids of a node: its letter in a sketch, and the diagram's own id.
+    #[must_use]
+    pub fn with_aliases(mut self, own_id: fn(NodeId) -> String) -> Self {
+        let ids = (0..NODES_MAX as u8).map(NodeId).map(|node| [node.to_string(), own_id(node)]);
+        self.1 = ids.filter(|[letter, own]| letter != own).collect();
+        self
+    }
+
     fn name_of(&self, id: &str) -> Option<&str> {
-        self.0.iter().find(|(known, _)| known == id).map(|(_, name)| name.as_str())
+        let find = |id: &str| self.0.iter().find(|(known, _)| known == id);
+        let aliases = self.1.iter().filter(|ids| ids.iter().any(|alias| alias == id));
+        let found = find(id).or_else(|| aliases.flatten().find_map(|alias| find(alias)));
+        found.map(|(_, name)| name.as_str())
     }
 
     /// Returns the id that has this name. Any other text, and a text that is an id, stays as it is.

@@ -282,7 +282,8 @@ impl CausalGraph {
 
     /// Describes the events of `path`, latest first.
     fn describe_path(&self, figure: &mut Figure, path: &BTreeSet<usize>) -> Vec<Cause> {
-        let names = Names::parse(&figure.link(false).names, &mut Vec::new());
+        let names = Names::parse(&figure.link(false).names, &mut Vec::new())
+            .with_aliases(figure.entry().process);
         let playhead = figure.now();
         let mut causes = Vec::new();
         for event in path.iter().map(|index| &self.events[*index]) {

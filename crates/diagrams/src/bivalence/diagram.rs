@@ -7,6 +7,7 @@
 use super::ENTRY;
 use super::draw::{Camera, DragRegions, ExplanationTab, LEVELS, Picture};
 use super::finding::{RunOutcome, Searching};
+use super::order::Settings;
 use super::params::{CoinRule, Params, Protocol};
 use super::play::{self, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
@@ -19,7 +20,9 @@ use super::{target, text};
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
+use figure::sketch::Sketch;
 use figure::{
     Account, Action, Cue, Entry, Frame, LogLine, Mark, Metric, Objects, TextAlternative, Verdict,
 };
@@ -61,7 +64,7 @@ impl Bivalence {
         let played = at.run.played()?;
         Some(ReportInput {
             state_graph: &at.run.state_graph,
-            params: at.params,
+            params: &at.params.values,
             run: &played.run,
             curves: played.curves.as_ref(),
             snapshot: &self.snapshot,
@@ -81,10 +84,10 @@ impl Bivalence {
 
 impl Diagram for Bivalence {
     const ENTRY: &'static Entry = &ENTRY;
-    type Params = Params;
+    type Params = Settings;
     type Run = Schedule;
 
-    fn notation(_params: &Params) -> ScheduleNotation {
+    fn notation(_params: &Settings) -> ScheduleNotation {
         ScheduleNotation
     }
 
@@ -96,18 +99,19 @@ impl Diagram for Bivalence {
         run.change(plan.params, plan.inputs);
     }
 
-    fn fingerprint(_params: &Params, run: &Schedule) -> Fingerprint {
+    fn fingerprint(_params: &Settings, run: &Schedule) -> Fingerprint {
         run.fingerprint()
     }
 
-    fn new(_params: &Params) -> Self {
+    fn new(_params: &Settings) -> Self {
         let camera = Camera::default();
         let view = ViewState { levels: LEVELS, siblings: true, tab: None, camera, picked: None };
         Self { snapshot: Snapshot::default(), view, drag_regions: DragRegions::default() }
     }
 
     /// Disables clocks if the coin is revealed early, because that graph is too large to search.
-    fn normalize(params: &mut Params) -> Vec<Warning> {
+    fn normalize(settings: &mut Settings) -> Vec<Warning> {
+        let params = &mut settings.values;
         let is_too_large =
             params.protocol == Protocol::BenOr && params.toss == CoinRule::Early && params.clocks;
         if !is_too_large {
@@ -121,15 +125,19 @@ impl Diagram for Bivalence {
     }
 
     /// Discards the user's choices when the game changes, because they may be impossible in it.
-    fn preserved_on_change(before: &Params, after: &Params) -> Preserved {
+    fn preserved_on_change(before: &Settings, after: &Settings) -> Preserved {
         let game = |params: &Params| {
             let Params { protocol, toss, crashed, clocks, .. } = *params;
             (protocol, toss, crashed, clocks, params.seed, params.inputs, params.player)
         };
-        if game(before) == game(after) { Preserved::Inputs } else { Preserved::Nothing }
+        if game(&before.values) == game(&after.values) && before.texts.order == after.texts.order {
+            Preserved::Inputs
+        } else {
+            Preserved::Nothing
+        }
     }
 
-    fn sync_to_playhead(&mut self, _params: &Params, run: &mut Schedule) {
+    fn sync_to_playhead(&mut self, _params: &Settings, run: &mut Schedule) {
         let step = run.step_now();
         self.view.picked = self.view.picked.filter(|(picked_step, _)| *picked_step == step);
         let picked = self.view.picked.map(|(_, endpoints)| endpoints);
@@ -139,8 +147,8 @@ impl Diagram for Bivalence {
     }
 
     /// Computes the probability curves, a few runs at a time. Returns true if more work remains.
-    fn work_auxiliary(&mut self, params: &Params, run: &mut Schedule, events: u32) -> bool {
-        let Some((state_graph, played, _)) = run.parts() else { return false };
+    fn work_auxiliary(&mut self, _params: &Settings, run: &mut Schedule, events: u32) -> bool {
+        let Some((state_graph, played, params)) = run.parts() else { return false };
         if played.curves.is_none() {
             played.curves = UndecidedCurves::of(state_graph, &played.layers, params);
         }
@@ -177,7 +185,7 @@ impl Diagram for Bivalence {
         self.view.picked = None;
     }
 
-    fn intervention_label(_params: &Params, input: &ScheduleInput) -> String {
+    fn intervention_label(_params: &Settings, input: &ScheduleInput) -> String {
         text::choice(input.choice)
     }
 
@@ -187,7 +195,7 @@ impl Diagram for Bivalence {
             return;
         };
         // Where the theorem does not apply, the interesting question is how soon a run decides.
-        let default_tab = if at.params.has_coin_or_oracle() {
+        let default_tab = if at.params.values.has_coin_or_oracle() {
             ExplanationTab::Probability
         } else {
             ExplanationTab::Delay
@@ -195,11 +203,12 @@ impl Diagram for Bivalence {
         let picture = Picture {
             snapshot: &self.snapshot,
             curves: played.curves.as_ref(),
-            params: at.params,
+            params: &at.params.values,
             run: &played.run,
             state_graph: &at.run.state_graph,
             layers: &played.layers,
-            tab: self.view.tab.unwrap_or(default_tab),
+            tab: at.params.texts.proof.or(self.view.tab).unwrap_or(default_tab),
+            is_tab_fixed: at.params.texts.proof.is_some(),
             camera: self.view.camera,
             siblings: self.view.siblings,
             is_users_turn: at.run.is_users_turn(),
@@ -243,7 +252,7 @@ impl Account for Query<'_, Bivalence> {
         let now = step_of(at.now);
         let tasks = TaskChecker {
             state_graph: &at.run.state_graph,
-            params: at.params,
+            params: &at.params.values,
             run: &played.run,
             now,
         };
@@ -263,6 +272,15 @@ impl Account for Query<'_, Bivalence> {
 
     fn narrate(&self) -> Vec<Cue> {
         self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.narration())
+    }
+
+    fn sketch(&self) -> Option<Sketch> {
+        Some(self.diagram.report_input(self.at)?.sketch())
+    }
+
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        let report = self.diagram.report_input(self.at).ok_or(Incomparable::NoRecord)?;
+        super::knowledge::knowledge(report.params, report.run, node, report.now)
     }
 
     fn marks(&self) -> Vec<Mark> {

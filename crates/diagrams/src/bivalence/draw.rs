@@ -49,6 +49,8 @@ pub struct Picture<'a> {
     pub layers: &'a GraphLayers,
     /// The explanation tab to show.
     pub tab: ExplanationTab,
+    /// True if the link asks for that tab alone.
+    pub is_tab_fixed: bool,
     /// The zoom and centre of the graph view.
     pub camera: Camera,
     /// True if the tree also shows the deliveries that were not chosen.

@@ -58,6 +58,22 @@ struct InFlight {
     sent_step: u32,
 }
 
+/// An input that a process's state machine has received.
+#[derive(Clone, PartialEq)]
+pub enum Observed {
+    /// A message, with its sender.
+    Message(NodeId, Msg),
+    /// The outcome of a coin toss.
+    Coin(u32),
+    /// The failure detector's commands for one suspicion.
+    Suspicion(Vec<u32>),
+    /// The clock becomes reliable.
+    Clock {
+        /// True if the clock reveals a crash, so that the process waits for fewer messages.
+        reveals_crash: bool,
+    },
+}
+
 /// The states of all processes and the messages in flight, at one step of a run.
 #[derive(Clone)]
 pub struct Execution {
@@ -68,6 +84,9 @@ pub struct Execution {
     messages: Vec<InFlight>,
     next_id: u32,
     notes: Vec<(NodeId, Note)>,
+    /// The process whose inputs are recorded, if any.
+    observer: Option<NodeId>,
+    observed: Vec<Observed>,
 }
 
 impl Execution {
@@ -84,6 +103,8 @@ impl Execution {
             messages: Vec::new(),
             next_id: 0,
             notes: Vec::new(),
+            observer: None,
+            observed: Vec::new(),
             machine,
         };
         for node in (0..nodes as u8).map(NodeId) {
@@ -93,6 +114,21 @@ impl Execution {
             execution.apply_effects(node, out, NO_TOSS, 0);
         }
         execution
+    }
+
+    /// Starts to record the inputs of a process, and returns its state.
+    pub fn observe(&mut self, node: NodeId) -> ProcessState<Protocol> {
+        self.observer = Some(node);
+        self.states[node.index()].clone()
+    }
+
+    /// Returns the inputs that were recorded since the last call.
+    pub fn take_observed(&mut self) -> Vec<Observed> {
+        std::mem::take(&mut self.observed)
+    }
+
+    fn record(&mut self, node: NodeId, input: impl FnOnce() -> Observed) {
+        self.observed.extend((self.observer == Some(node)).then(input));
     }
 
     /// Returns true if the receiver would process the message now rather than in a later phase.
@@ -126,6 +162,7 @@ impl Execution {
     fn suspect(&mut self, me: NodeId, step: u32) {
         let alive = self.states[me.index()].as_ref();
         let commands = alive.map(|alive| self.machine.inner.suspicion(&alive.state));
+        self.record(me, || Observed::Suspicion(commands.clone().unwrap_or_default()));
         for code in commands.into_iter().flatten() {
             let mut out = Effects::default();
             self.machine.step(me, &mut self.states[me.index()], Event::Command(code), &mut out);
@@ -157,6 +194,7 @@ impl Execution {
                         self.next_id += 1;
                     }
                     Effect::Choose { .. } => {
+                        self.record(me, || Observed::Coin(coin_outcome));
                         let mut out = Effects::default();
                         let state = &mut self.states[me.index()];
                         self.machine.step(me, state, Event::Chosen(coin_outcome), &mut out);
@@ -179,6 +217,11 @@ impl Execution {
     /// machines'.
     pub fn deliver(&mut self, delivery: &Delivery, shift: u32, step: u32) {
         if delivery.is_clock() {
+            let reveals_crash = self.machine.dead.is_some();
+            // Only a running process with a clock can notice the stabilization.
+            if self.machine.synchronous.is_some() && self.machine.dead != Some(delivery.to) {
+                self.record(delivery.to, || Observed::Clock { reveals_crash });
+            }
             let state = &mut self.states[delivery.to.index()];
             let mut out = Effects::default();
             return self.machine.step(delivery.to, state, Event::Timeout(()), &mut out);
@@ -189,10 +232,22 @@ impl Execution {
         }
         let Some(index) = self.find(delivery, shift) else { return };
         let InFlight { from, to, msg, .. } = self.messages.remove(index);
+        self.receive((to, from), msg, delivery.outcome, step);
+    }
+
+    /// Delivers a given message, which may be obsolete.
+    pub fn deliver_exactly(&mut self, message: &PendingMessage, coin_outcome: u32, step: u32) {
+        self.notes.clear();
+        self.messages.retain(|other| other.id != message.id);
+        self.receive((message.to, message.from), message.payload.clone(), coin_outcome, step);
+    }
+
+    fn receive(&mut self, (to, from): (NodeId, NodeId), msg: Msg, coin_outcome: u32, step: u32) {
+        self.record(to, || Observed::Message(from, msg.clone()));
         let mut out = Effects::default();
         let state = &mut self.states[to.index()];
         self.machine.step(to, state, Event::Message { from, msg }, &mut out);
-        self.apply_effects(to, out, delivery.outcome, step);
+        self.apply_effects(to, out, coin_outcome, step);
     }
 
     /// Returns a summary of each process.

@@ -104,6 +104,12 @@ pub fn name(node: NodeId) -> String {
     }
 }
 
+/// Returns the process with an id such as `p2`, or with its letter in a sketch, such as `B`.
+#[must_use]
+pub fn process(id: &str) -> Option<NodeId> {
+    (0..PROCESSES).map(NodeId).find(|node| id == name(*node) || id == node.to_string())
+}
+
 /// Returns the name of an event: `p2 → p1` or `p2 suspects p1`.
 #[must_use]
 pub fn event(to: NodeId, from: NodeId) -> String {

@@ -30,6 +30,7 @@ fn delivery(turn: &Turn) -> String {
             tr!("You deliver the message from {from} to {to}.")
         }
         (Chooser::Adversary, _) => tr!("The adversary delivers the message from {from} to {to}."),
+        (Chooser::Order, _) => tr!("The message from {from} to {to} arrives."),
         (Chooser::Random, _) => tr!("By chance, the message from {from} to {to} arrives next."),
     }
 }
@@ -139,7 +140,8 @@ impl ReportInput<'_> {
         let Some(before) = step.checked_sub(1) else { return Some(self.opening_cue()) };
         let turn = &self.run.turns[before as usize];
         let decided = self.state_graph.decided(turn.to);
-        if decided != self.state_graph.decided(self.run.state(before)) {
+        let is_ordered_decision = turn.by == Chooser::Order && self.decision(step).is_some();
+        if is_ordered_decision || decided != self.state_graph.decided(self.run.state(before)) {
             let (node, value) = self.decision(step)?;
             let process = name(node);
             let decision = if decided == BOTH_DECIDED {

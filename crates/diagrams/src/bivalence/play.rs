@@ -5,8 +5,12 @@
 //! [`Execution`]). The graph stays finite by subtracting completed rounds on some edges. A turn's
 //! `shift` is the total that has been subtracted so far.
 
-use super::execution::Execution;
+mod ordered;
+
+use self::ordered::Annotations;
+use super::execution::{Execution, PendingMessage};
 use super::game::{Delivery, PROCESSES, event};
+use super::order::Item;
 use super::params::{Params, Player};
 use super::snapshot::Endpoints;
 use super::state_graph::{Move, StateGraph};
@@ -61,6 +65,26 @@ pub struct Turn {
     pub shift: u32,
     /// A threat that the adversary avoided with this delivery, which kept the run bivalent.
     pub avoided: Option<Threat>,
+    /// The message, if the graph has no edge for its delivery. Only an order makes such deliveries.
+    pub outside_graph: Option<PendingMessage>,
+}
+
+impl Turn {
+    /// Returns true if the message arrives too late to have an effect.
+    pub fn is_ignored(&self) -> bool {
+        self.outside_graph.as_ref().is_some_and(|message| !message.is_ready)
+    }
+
+    /// Performs the turn on the real state machines. `shift` is that of the turn before.
+    pub fn execute(&self, execution: &mut Execution, shift: u32, step: u32) {
+        match &self.outside_graph {
+            Some(message) => execution.deliver_exactly(message, self.delivery.outcome, step),
+            None => execution.deliver(&self.delivery, shift, step),
+        }
+        for node in (0..PROCESSES).filter(|_| self.stabilized) {
+            execution.deliver(&Delivery::clock(NodeId(node)), 0, step);
+        }
+    }
 }
 
 /// A possible delivery or suspicion that would settle the outcome.
@@ -83,6 +107,8 @@ pub enum Chooser {
     Random,
     /// The shortest schedule to a decision, which the user asked for.
     Shortcut,
+    /// The author's order.
+    Order,
 }
 
 /// A run: a path through the state graph, with the execution at each step.
@@ -101,9 +127,29 @@ pub struct Run {
     pub rejection: Option<String>,
     /// The scheduler that is in control at the end of the run.
     pub player: Player,
+    /// The letters, silences and starting step of the author's order.
+    pub annotations: Annotations,
 }
 
 impl Run {
+    /// Returns the input value of a process.
+    pub fn input(&self, node: NodeId) -> u8 {
+        (self.inputs >> (PROCESSES - 1 - node.0)) as u8 & 1
+    }
+
+    /// Returns the number of rounds that the graph has subtracted after `step` deliveries.
+    pub fn shift(&self, step: u32) -> u32 {
+        step.checked_sub(1).map_or(0, |last| self.turns[last as usize].shift)
+    }
+
+    /// Returns the message that arrives after `step` deliveries, or `None` for a suspicion.
+    pub fn message(&self, step: u32) -> Option<PendingMessage> {
+        let (turn, execution) = (&self.turns[step as usize], &self.executions[step as usize]);
+        turn.outside_graph.clone().or_else(|| {
+            execution.messages().into_iter().nth(execution.find(&turn.delivery, self.shift(step))?)
+        })
+    }
+
     /// Returns the state after `step` deliveries.
     #[must_use]
     pub fn state(&self, step: u32) -> u32 {
@@ -119,8 +165,7 @@ impl Run {
     /// Returns the number of rounds that all processes have completed after `step` deliveries.
     #[must_use]
     pub fn rounds(&self, state_graph: &mut StateGraph, step: u32) -> u32 {
-        let shift = step.checked_sub(1).map_or(0, |last| self.turns[last as usize].shift);
-        shift + state_graph.completed_rounds(self.state(step))
+        self.shift(step) + state_graph.completed_rounds(self.state(step))
     }
 
     /// Returns the number of deliveries for which each process has been idle at `step`.
@@ -142,8 +187,13 @@ impl Run {
     }
 }
 
-/// Builds the run that the parameters and the user's choices determine.
-pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleInput]) -> Run {
+/// Builds the run that the parameters, the author's order and the user's choices determine.
+pub fn play(
+    state_graph: &mut StateGraph,
+    params: &Params,
+    order: &[(Item, String)],
+    choices: &[ScheduleInput],
+) -> Run {
     let inputs = params.inputs as u32;
     let start = state_graph.start(inputs);
     let mut builder = RunBuilder {
@@ -155,7 +205,9 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
             applied_choices: 0,
             rejection: None,
             player: params.player,
+            annotations: Annotations::default(),
         },
+        order,
         state_graph,
         seed: params.seed,
         gst: params.stabilization_step(),
@@ -164,6 +216,7 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
     };
     let mut choices = choices.iter().peekable();
     loop {
+        builder.annotate();
         let step = builder.run.len();
         if let Some(input) = choices.next_if(|input| input.at == step) {
             if let Err(reason) = builder.apply_choice(input.choice, params.length as u32) {
@@ -171,6 +224,9 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
                 break;
             }
             builder.run.applied_choices += 1;
+            continue;
+        }
+        if builder.follow_order() {
             continue;
         }
         // If choices remain for later steps, the scheduler must continue until it reaches them.
@@ -194,6 +250,8 @@ pub fn play(state_graph: &mut StateGraph, params: &Params, choices: &[ScheduleIn
 struct RunBuilder<'a> {
     run: Run,
     state_graph: &'a mut StateGraph,
+    /// The remaining items of the author's order. A choice of the user discards them.
+    order: &'a [(Item, String)],
     seed: u64,
     /// The number of deliveries after which the clocks or failure detectors are reliable.
     gst: Option<u32>,
@@ -211,6 +269,7 @@ impl RunBuilder<'_> {
     /// Applies a choice of the user. A scheduler that takes over makes up to `length` deliveries.
     fn apply_choice(&mut self, choice: UserChoice, length: u32) -> Result<(), String> {
         self.plan.clear();
+        self.order = &[];
         let (code, step) = (write(choice), self.run.len());
         match choice {
             UserChoice::Deliver(to, from) => {
@@ -264,6 +323,7 @@ impl RunBuilder<'_> {
                 delivery,
                 edge.map_or((step.to, 0), |edge| (edge.to, edge.by.rounds())),
                 by,
+                None,
             );
             return true;
         }
@@ -326,34 +386,33 @@ impl RunBuilder<'_> {
         let outcome = (random % candidate.edges.len() as u64) as u32;
         let edge = candidate.edge(outcome);
         let delivery = Delivery { outcome, ..candidate.delivery.clone() };
-        self.push_turn(delivery, (edge.to, edge.by.rounds()), by);
+        self.push_turn(delivery, (edge.to, edge.by.rounds()), by, None);
     }
 
-    fn push_turn(&mut self, delivery: Delivery, (to, subtracted_rounds): (u32, u32), by: Chooser) {
-        let shift = self.run.turns.last().map_or(0, |turn| turn.shift);
+    fn push_turn(
+        &mut self,
+        delivery: Delivery,
+        (to, subtracted_rounds): (u32, u32),
+        by: Chooser,
+        outside_graph: Option<PendingMessage>,
+    ) {
+        let earlier_shift = self.run.shift(self.run.len());
         let mut execution = self.run.executions[self.run.turns.len()].clone();
         let step = self.run.len() + 1;
-        execution.deliver(&delivery, shift, step);
         let stabilized = self.gst == Some(step);
         let to = if stabilized { self.state_graph.stabilized(to) } else { to };
         if stabilized {
             // Stabilization changes the state, so the planned path no longer starts here.
             self.plan.clear();
-            (0..PROCESSES)
-                .for_each(|node| execution.deliver(&Delivery::clock(NodeId(node)), 0, step));
         }
         let keeps_open =
             by == Chooser::Adversary && self.state_graph.valency(to) == Valency::Bivalent;
         let avoided = if keeps_open { self.threat() } else { None };
+        let shift = earlier_shift + subtracted_rounds;
+        let turn = Turn { delivery, by, to, stabilized, shift, avoided, outside_graph };
+        turn.execute(&mut execution, earlier_shift, step);
         self.run.executions.push(execution);
-        self.run.turns.push(Turn {
-            delivery,
-            by,
-            to,
-            stabilized,
-            shift: shift + subtracted_rounds,
-            avoided,
-        });
+        self.run.turns.push(turn);
     }
 
     /// Returns the first threat in the current state that involves no coin toss.

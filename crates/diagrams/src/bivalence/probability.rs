@@ -71,7 +71,7 @@ impl UndecidedCurves {
             let seed = stable_hash(&(params.seed, index));
             let length = gst.map_or(LENGTH, |gst| u64::from(gst + STABILIZED_MAX));
             let params = Params { player: Player::Random, seed, length, ..params.clone() };
-            let run = play::play(state_graph, &params, &[]);
+            let run = play::play(state_graph, &params, &[], &[]);
             let decided = run.decided_at(state_graph);
             self.measured.push(match (decided, gst) {
                 (None, _) => NEVER,

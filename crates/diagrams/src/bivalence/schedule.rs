@@ -3,6 +3,7 @@
 
 use super::game;
 use super::layers::GraphLayers;
+use super::order::{Item, Settings};
 use super::params::{Params, Player};
 use super::play::{self, Run, ScheduleInput, UserChoice};
 use super::probability::UndecidedCurves;
@@ -24,6 +25,7 @@ pub struct Schedule {
     /// The protocol's state graph.
     pub state_graph: StateGraph,
     params: Params,
+    order: Vec<(Item, String)>,
     choices: Vec<ScheduleInput>,
     /// `None` until the search of the graph is complete.
     played: Option<PlayedRun>,
@@ -43,10 +45,12 @@ pub struct PlayedRun {
 
 impl Schedule {
     /// Starts the search of the game's graph, and plays the choices once the graph is complete.
-    pub fn open(params: &Params, choices: Vec<ScheduleInput>) -> Self {
+    pub fn open(settings: &Settings, choices: Vec<ScheduleInput>) -> Self {
+        let params = &settings.values;
         let mut schedule = Self {
             state_graph: StateGraph::new(game::open(params)),
             params: params.clone(),
+            order: settings.texts.order.clone(),
             choices,
             played: None,
             playhead: Time::ZERO,
@@ -56,14 +60,16 @@ impl Schedule {
     }
 
     /// Applies new parameters and choices. Keeps the graph unless the game or the seed changes.
-    pub fn change(&mut self, params: &Params, choices: Vec<ScheduleInput>) {
+    pub fn change(&mut self, settings: &Settings, choices: Vec<ScheduleInput>) {
+        let params = &settings.values;
         let game = |params: &Params| (params.protocol, params.toss, params.crashed, params.clocks);
         if game(params) != game(&self.params) || params.seed != self.params.seed {
-            *self = Self::open(params, choices);
+            *self = Self::open(settings, choices);
             return;
         }
         let same_stabilization = params.stabilization_step() == self.params.stabilization_step();
         (self.params, self.choices) = (params.clone(), choices);
+        self.order.clone_from(&settings.texts.order);
         if let Some(played) = &mut self.played {
             played.curves = played.curves.take().filter(|_| same_stabilization);
             self.play();
@@ -134,7 +140,7 @@ impl Schedule {
 
     /// Rebuilds the run, and clamps the playhead to its end.
     fn play(&mut self) {
-        let run = play::play(&mut self.state_graph, &self.params, &self.choices);
+        let run = play::play(&mut self.state_graph, &self.params, &self.order, &self.choices);
         self.playhead = self.playhead.min(Time::s(run.len().into()));
         // The layout and the curves depend on the processes' inputs, but not on the choices.
         let (layers, curves) = match self.played.take() {
@@ -243,11 +249,12 @@ impl RunTrait for Schedule {
     }
 
     fn warnings(&self, _notation: &ScheduleNotation) -> Vec<Warning> {
-        let rejection = self.rejection().map(|reason| {
-            let message = sentences(reason, tr!("The run is shown up to that point."));
-            Warning { key: "ev".to_owned(), message }
+        let order = self.played.as_ref().and_then(|it| it.run.annotations.rejection.as_ref());
+        let warnings = [("order", order), ("ev", self.rejection())].map(|(key, reason)| {
+            let message = sentences(reason?, tr!("The run is shown up to that point."));
+            Some(Warning { key: key.to_owned(), message })
         });
-        rejection.into_iter().collect()
+        warnings.into_iter().flatten().collect()
     }
 }
 

@@ -187,9 +187,14 @@ impl StateGraph {
 
     fn level(&mut self, run: &Run, step: u32, is_current: bool) -> Level {
         let state = run.state(step);
-        let branches = self.branches(state);
+        let mut branches = self.branches(state);
         let turn = run.turns.get(step as usize).filter(|_| !is_current);
         let taken = turn.and_then(|turn| {
+            if turn.outside_graph.is_some() {
+                let (delivery, status) = (turn.delivery.clone(), self.status(turn.to));
+                branches.push(Branch { delivery, status, tossed: false });
+                return Some((branches.len() - 1, turn.by));
+            }
             let pair = (turn.delivery.to, turn.delivery.from);
             branches.iter().position(|branch| branch.pair() == pair).map(|index| (index, turn.by))
         });

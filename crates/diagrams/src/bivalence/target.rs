@@ -1,12 +1,12 @@
 //! The targets that the user can point at, with their descriptions and related targets.
 
 use super::execution::PendingMessage;
-use super::game::{Payload, event, name};
+use super::game::{self, Payload, event, name};
 use super::play::{self, Run, ScheduleInput, UserChoice};
 use super::protocol::Msg;
 use super::snapshot::{Endpoints, Snapshot};
 use super::state_graph::StateGraph;
-use super::text;
+use super::{sketch, text};
 use crate::kit::parts::text::paragraph;
 use i18n::tr;
 
@@ -92,11 +92,15 @@ impl TargetContext<'_> {
         if let Some(RunTarget::Message(id)) = target.decode() {
             return self.describe_message(id);
         }
+        if let Some(RunTarget::Process(id)) = target.decode() {
+            let node = game::process(id)?;
+            return self.process(node.index(), &sketch::name(node));
+        }
         match target.decode()? {
             BivalenceTarget::Pending(Deliverable(to, from)) => self.pending((to, from)),
             BivalenceTarget::Configuration(step) => self.configuration(step),
             BivalenceTarget::Turn(step) => self.turn(step),
-            BivalenceTarget::Process(index) => self.process(index.into()),
+            BivalenceTarget::Process(index) => self.process(index.into(), &name(NodeId(index))),
             BivalenceTarget::Valency(symbol) => Some(text::meaning(symbol).to_owned()),
             BivalenceTarget::Lens(tab) => Some(text::tab_description(tab).to_owned()),
             _ => None,
@@ -113,6 +117,11 @@ impl TargetContext<'_> {
                     vec![BivalenceTarget::Pending(Deliverable(message.to, message.from)).into()]
                 },
             );
+        }
+        if let Some(RunTarget::Process(id)) = target.decode() {
+            let forms =
+                |node: NodeId| [sketch::target(node), BivalenceTarget::Process(node.0).into()];
+            return game::process(id).into_iter().flat_map(forms).collect();
         }
         let messages_to = |process: NodeId| {
             self.snapshot.messages.iter().filter(move |message| message.to == process)
@@ -158,8 +167,8 @@ impl TargetContext<'_> {
         Some(text::turn(self.state_graph, self.run, before))
     }
 
-    fn process(&self, index: usize) -> Option<String> {
-        let (summary, process) = (self.snapshot.summaries.get(index)?, name(NodeId(index as u8)));
+    fn process(&self, index: usize, process: &str) -> Option<String> {
+        let summary = self.snapshot.summaries.get(index)?;
         if summary.dead {
             return Some(tr!("{process} crashed before its first step."));
         }

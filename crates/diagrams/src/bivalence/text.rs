@@ -8,7 +8,8 @@ use super::play::{Chooser, Run, UserChoice, only_value};
 use super::probability::{CurveUnit, UndecidedCurves};
 use super::protocol::Msg;
 use super::snapshot::{
-    BOTH_DECIDED, Branch, ConfigStatus, DelayExplanation, ONE_DECIDED, ZERO_DECIDED, decided_value,
+    BOTH_DECIDED, Branch, ConfigStatus, DelayExplanation, Endpoints, ONE_DECIDED, ZERO_DECIDED,
+    decided_value,
 };
 use super::state_graph::StateGraph;
 use explore::valency::Valency;
@@ -108,7 +109,11 @@ pub fn pending(branch: &Branch) -> String {
 
 /// Returns the sentences of a caption on why an event must be delayed, or on its effect.
 #[must_use]
-pub fn delay_caption(delay: &DelayExplanation, current: ConfigStatus) -> Vec<String> {
+pub fn delay_caption(
+    delay: &DelayExplanation,
+    current: ConfigStatus,
+    event_name: &dyn Fn(Endpoints) -> String,
+) -> Vec<String> {
     let ConfigStatus { valency, decided } = delay.if_delivered;
     if decided != 0 && delay.path.is_empty() || current.valency == Valency::Bivalent {
         let mut sentences = vec![match (decided, only_value(valency)) {
@@ -124,8 +129,8 @@ pub fn delay_caption(delay: &DelayExplanation, current: ConfigStatus) -> Vec<Str
         }];
         // The path ends with the delayed event itself, unless that arrives too late.
         let earlier = delay.path.len().saturating_sub(usize::from(!delay.late));
-        if let Some(&((to, from), _)) = delay.path[..earlier].first() {
-            let first = event(to, from);
+        if let Some(&(pair, _)) = delay.path[..earlier].first() {
+            let first = event_name(pair);
             sentences.push(match earlier - 1 {
                 0 => tr!("With {first} first, both values can."),
                 count => tr!("With {first} and {count} more first, both values can."),
@@ -312,8 +317,10 @@ pub fn turn(state_graph: &StateGraph, run: &Run, step: u32) -> String {
     let mut items = vec![match turn.by {
         Chooser::User | Chooser::Shortcut => tr!("you, delivery {number}: {event}"),
         Chooser::Adversary => tr!("the adversary, delivery {number}: {event}"),
+        Chooser::Order => tr!("given order, delivery {number}: {event}"),
         Chooser::Random => tr!("random order, delivery {number}: {event}"),
     }];
+    items.extend(turn.is_ignored().then(|| tr!("ignored").to_owned()));
     items.extend(suspected(from).map(|_| payload(from, &turn.delivery.payload)));
     for &(node, note) in run.executions[number as usize].notes() {
         let process = name(node);

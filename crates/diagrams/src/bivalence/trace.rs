@@ -27,15 +27,12 @@ pub fn trace(state_graph: &StateGraph, run: &Run, each: &mut dyn FnMut(&TraceEve
 }
 
 fn delivery(state_graph: &StateGraph, run: &Run, step: u32) -> TraceEvent {
-    let (delivery, execution) =
-        (&run.turns[step as usize].delivery, &run.executions[step as usize]);
-    let shift = run.turns[..step as usize].last().map_or(0, |turn| turn.shift);
+    let delivery = &run.turns[step as usize].delivery;
     let is_suspicion = game::suspected(delivery.from).is_some();
     let kind = if is_suspicion { TraceKind::Suspected } else { TraceKind::Arrived };
     let (at, text) = (Time::s(u64::from(step) + 1), line(state_graph, run, step));
     let mut event = TraceEvent::new(at, kind, Some(id(delivery.to)), text);
-    event.message =
-        execution.find(delivery, shift).map(|index| trace_message(&execution.messages()[index]));
+    event.message = run.message(step).as_ref().map(trace_message);
     let targets = [BivalenceTarget::Turn(step + 1), BivalenceTarget::Process(delivery.to.0)];
     event.with_targets(targets).with_details(details(run, step))
 }
@@ -51,6 +48,7 @@ fn line(state_graph: &StateGraph, run: &Run, step: u32) -> String {
     let scheduler = match turn.by {
         Chooser::User | Chooser::Shortcut => "you",
         Chooser::Adversary => "the adversary",
+        Chooser::Order => "given order",
         Chooser::Random => "random order",
     };
     let to = id(turn.delivery.to);

@@ -8,7 +8,7 @@
 
 use super::{ExplanationTab, MARGIN, Picture, glyph, heading};
 use crate::bivalence::game::{self, event};
-use crate::bivalence::snapshot::{ConfigStatus, DelayExplanation, Diamond};
+use crate::bivalence::snapshot::{ConfigStatus, DelayExplanation, Diamond, Endpoints};
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
 use explore::valency::Valency;
@@ -38,12 +38,13 @@ const LABELLED_ROW_MIN: f32 = 24.0;
 
 /// Draws all steps side by side if `area` is large enough, and otherwise the chosen step.
 pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
-    if area.w >= GRID_WIDTH && area.h >= GRID_HEIGHT {
+    if area.w >= GRID_WIDTH && area.h >= GRID_HEIGHT && !picture.is_tab_fixed {
         return draw_all(picture, area, scene);
     }
-    let tabs_height = if scene.print { 6.0 } else { 30.0 };
+    let has_tabs = !scene.print && !picture.is_tab_fixed;
+    let tabs_height = if has_tabs { 30.0 } else { 6.0 };
     let (body, tabs) = area.split_top(area.h - tabs_height);
-    if !scene.print {
+    if has_tabs {
         draw_tabs(picture, scene, tabs);
     }
     match picture.tab {
@@ -115,6 +116,14 @@ fn glyph_radius(area: Rect) -> f32 {
     ((area.h - RESERVED_HEIGHT) * 0.1).clamp(14.0, 18.0)
 }
 
+/// Names an event that is possible now, by the author's letter if its message has one.
+fn pending_name(picture: &Picture<'_>, (to, from): Endpoints) -> String {
+    let mut messages = picture.snapshot.messages.iter();
+    let message = messages.find(|it| it.is_ready && (it.to, it.from) == (to, from));
+    let letter = message.and_then(|message| picture.run.annotations.letter(message));
+    letter.map_or_else(|| event(to, from), String::from)
+}
+
 fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let levels = &picture.snapshot.levels;
     let current = levels.last().map(|level| level.status);
@@ -124,7 +133,7 @@ fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
         return draw_caption(scene, area, lines);
     };
     let (receiver, sender) = delay.pair;
-    let name = event(receiver, sender);
+    let name = pending_name(picture, delay.pair);
     let must_wait = !delay.path.is_empty();
     let process = game::name(receiver);
     let title = match (must_wait, game::suspected(sender).is_some()) {
@@ -137,25 +146,29 @@ fn draw_delay(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let radius = glyph_radius(area);
     let top = Point::new(area.center().x, area.y + HEADING_HEIGHT + radius);
     if must_wait {
-        draw_detour(scene, area, (top, current, radius), delay);
+        draw_detour(picture, scene, area, (top, current, radius), delay);
     } else {
         let end = Point::new(top.x, area.y + area.h * 0.62);
         draw_edge(scene, (top, end, radius), (&name, true));
         glyph::draw(scene, end, delay.if_delivered, (radius, glyph::OPAQUE));
     }
     glyph::draw(scene, top, current, (radius, glyph::OPAQUE));
-    draw_caption(scene, area, text::delay_caption(delay, current));
+    draw_caption(
+        scene,
+        area,
+        text::delay_caption(delay, current, &|pair| pending_name(picture, pair)),
+    );
 }
 
 /// Draws the immediate delivery on the right, and the path that stays bivalent on the left.
 fn draw_detour(
+    picture: &Picture<'_>,
     scene: &mut Scene,
     area: Rect,
     (top, current, radius): (Point, ConfigStatus, f32),
     delay: &DelayExplanation,
 ) {
-    let (receiver, sender) = delay.pair;
-    let name = event(receiver, sender);
+    let name = pending_name(picture, delay.pair);
     let bottom = area.bottom() - CAPTION_HEIGHT - radius;
     let (detour_share, immediate_share) = (0.27, 0.74);
     let right = Point::new(area.x + area.w * immediate_share, top.y + (bottom - top.y) * 0.5);
@@ -166,6 +179,7 @@ fn draw_detour(
     // A message that arrives too late is drawn as an extra step that changes nothing.
     let mut path: Vec<(String, ConfigStatus)> =
         delay.path.iter().map(|((to, from), status)| (event(*to, *from), *status)).collect();
+    path[0].0 = pending_name(picture, delay.path[0].0);
     if delay.late {
         let last = path.last().map_or(current, |(_, status)| *status);
         path.push((tr!("{name}, late, ignored"), last));
@@ -235,7 +249,7 @@ fn draw_commuting(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
     let half_width = (area.w * 0.25).min(110.0);
     let (up, down) = (Point::new(x, top), Point::new(x, bottom));
     let (left, right) = (Point::new(x - half_width, middle), Point::new(x + half_width, middle));
-    let names = events.map(|(to, from)| event(to, from));
+    let names = events.map(|pair| pending_name(picture, pair));
     for (from, to, name) in [
         (up, left, &names[0]),
         (up, right, &names[1]),

@@ -97,6 +97,8 @@ impl<'a> Layout<'a> {
         let (mut track, mut first_return) = (Vec::new(), None);
         for state in (0..=picture.run.len()).map(|step| picture.run.state(step)) {
             match track.iter().position(|visited| *visited == state) {
+                // A delivery outside the graph stays in its state, and closes no cycle.
+                Some(index) if index + 1 == track.len() => {}
                 Some(index) => _ = first_return.get_or_insert((index, track.len())),
                 None => track.push(state),
             }
@@ -207,7 +209,7 @@ impl<'a> Layout<'a> {
         let (mut taken, mut names) = (Vec::new(), Vec::new());
         for (step, turn) in (0..now).zip(&run.turns) {
             let edge = (run.state(step), turn.to);
-            if !taken.contains(&edge) {
+            if edge.0 != edge.1 && !taken.contains(&edge) {
                 if taken.len() >= self.ring_start && self.ring_length() <= NAMED_RING_MAX {
                     names.push((edge, turn));
                 }

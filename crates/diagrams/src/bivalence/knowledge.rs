@@ -1,0 +1,76 @@
+//! Records the inputs of one process, by repeating a run on the real state machines.
+
+use super::execution::Observed;
+use super::game::{self, suspected};
+use super::params::{Params, Protocol};
+use super::play::Run;
+use super::protocol::Msg;
+use super::sketch::{bit, name, target};
+use super::text;
+use figure::knowledge::{Incomparable, Input, InputKind, Knowledge, Typed};
+use i18n::tr;
+use machine::{NodeId, Time};
+use protocols::consensus::{ben_or, chandra_toueg};
+
+/// Returns the record of the process `id`, such as `B` or `p2`, after `end` deliveries.
+pub fn knowledge(
+    params: &Params,
+    run: &Run,
+    id: &str,
+    end: u32,
+) -> Result<Knowledge, Incomparable> {
+    let node = game::process(id).ok_or_else(|| Incomparable::UnknownNode(id.to_owned()))?;
+    let input = |step: u32, kind, value, text| {
+        let is_listed = step > run.annotations.start;
+        Input { at: Time::s(step.into()), kind, value, clock: None, text, is_listed }
+    };
+    let mut execution = run.executions[0].clone();
+    let state = execution.observe(node);
+    let text = match state {
+        Some(_) => tr!("starts with {value}", value = bit(run.input(node))),
+        None => tr!("crashed").to_owned(),
+    };
+    let mut inputs = vec![input(0, InputKind::Start, Typed::new(state), text)];
+    for (step, turn) in (1..=end).zip(&run.turns) {
+        turn.execute(&mut execution, run.shift(step - 1), step);
+        inputs.extend(execution.take_observed().into_iter().map(|observed| {
+            let (kind, text) = match &observed {
+                Observed::Message(from, message) => (InputKind::Message, describe(*from, message)),
+                Observed::Coin(value) => (InputKind::Choice, tr!("the coin shows {value}")),
+                Observed::Suspicion(_) => {
+                    let suspect = suspected(turn.delivery.from).map(name).unwrap_or_default();
+                    (InputKind::Timeout, tr!("suspects {suspect}"))
+                }
+                Observed::Clock { .. } => (InputKind::Timeout, tr!("reliable timeouts").to_owned()),
+            };
+            input(step, kind, Typed::new(observed), text)
+        }));
+    }
+    let rules = (params.protocol == Protocol::BenOr).then_some((params.toss, params.clocks));
+    let program = Typed::new((params.protocol, rules));
+    Ok(Knowledge { target: target(node), name: name(node), program, inputs })
+}
+
+/// Describes a message for an inbox. Ben-Or's two phases are called votes and reports here.
+fn describe(from: NodeId, message: &Msg) -> String {
+    use ben_or::Payload::{Coin, CoinRequest, Proposal, Report};
+    use chandra_toueg::Message::{Ack, Alive, Decide, Estimate, Nack, Propose};
+    let sender = name(from);
+    match *message {
+        Msg::Naive(input) => tr!("{value}, from {sender}", value = bit(input.0)),
+        Msg::BenOr(ben_or::Msg { payload, .. }) => match payload {
+            Report(value) => tr!("{sender} votes {value}", value = bit(value)),
+            Proposal(Some(value)) => tr!("{sender} reports {value}", value = bit(value)),
+            Proposal(None) => tr!("{sender}: no majority"),
+            Coin(_) | CoinRequest => text::paraphrase(message),
+        },
+        Msg::ChandraToueg(payload) => match payload {
+            Estimate(_, value, _) => tr!("{sender} votes {value}", value = bit(value)),
+            Propose(_, value) => tr!("{sender} proposes {value}", value = bit(value)),
+            Decide(value) => tr!("{process} decides {value}", process = sender, value = bit(value)),
+            Ack(_) => tr!("{sender} accepts"),
+            Nack(_) => tr!("{sender} refuses"),
+            Alive => text::paraphrase(message),
+        },
+    }
+}

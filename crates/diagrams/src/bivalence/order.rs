@@ -1,0 +1,121 @@
+//! The link keys with which an author stages a run: an exact order of deliveries, and a single step
+//! of the proof.
+
+use super::draw::ExplanationTab;
+use super::game::PROCESSES;
+use super::params::Params;
+use figure::page_text;
+use i18n::tr;
+use machine::NodeId;
+use params::{TextParams, TextSpec, WithTexts};
+
+/// The largest number of items in an order.
+const ITEMS_MAX: usize = 200;
+
+/// The index of the key `order` in [`Staging::ALL`].
+const ORDER: usize = 0;
+
+/// The values of the key `proof`.
+const PROOF_STEPS: [(&str, ExplanationTab); 3] = [
+    ("inputs", ExplanationTab::Inputs),
+    ("reorder", ExplanationTab::Diamond),
+    ("delay", ExplanationTab::Delay),
+];
+
+/// All settings in a link.
+pub type Settings = WithTexts<Params, Staging>;
+
+/// The author's settings, which have no controls.
+#[derive(Clone, Default, PartialEq)]
+pub struct Staging {
+    /// The items that the run follows before its scheduler takes over, each with its text.
+    pub order: Vec<(Item, String)>,
+    /// The only step that the view of the proof shows.
+    pub proof: Option<ExplanationTab>,
+}
+
+/// One item of an order.
+#[derive(Clone, Copy, PartialEq)]
+pub enum Item {
+    /// `AC`, `AC:m`, `AC:late` or `AC:m:late` delivers a message from A to C.
+    Deliver {
+        /// The sender.
+        from: NodeId,
+        /// The receiver.
+        to: NodeId,
+        /// The author's letter for the message.
+        letter: Option<char>,
+        /// True for a message that another has overtaken, so that its receiver ignores it.
+        is_late: bool,
+    },
+    /// `C:silent` holds back all messages from and to C.
+    Silence(NodeId),
+    /// `start` marks the step at which a sketch starts.
+    Start,
+    /// `rest` delivers the oldest messages, until all processes but a silent one have decided.
+    Rest,
+}
+
+impl Item {
+    fn read(text: &str) -> Option<Self> {
+        let node = |byte: u8| byte.checked_sub(b'A').filter(|it| *it < PROCESSES).map(NodeId);
+        let late = text.strip_suffix(":late");
+        let (from, to, letter) = match *late.unwrap_or(text).as_bytes() {
+            _ if text == "start" => return Some(Self::Start),
+            _ if text == "rest" => return Some(Self::Rest),
+            [id, ..] if text.get(1..) == Some(":silent") => return node(id).map(Self::Silence),
+            [from, to] => (from, to, None),
+            [from, to, b':', letter @ b'a'..=b'z'] => (from, to, Some(letter.into())),
+            _ => return None,
+        };
+        Some(Self::Deliver { from: node(from)?, to: node(to)?, letter, is_late: late.is_some() })
+    }
+}
+
+impl TextParams for Staging {
+    const ALL: &'static [TextSpec] = &[
+        TextSpec {
+            id: "order",
+            help: page_text(tr!(
+                const "the first deliveries, each as its sender and its receiver: `AB,CA,rest`."
+            )),
+        },
+        TextSpec {
+            id: "proof",
+            help: page_text(tr!(
+                const "the only step in the view of the proof: `inputs`, `reorder` or `delay`."
+            )),
+        },
+    ];
+
+    fn text(&self, index: usize) -> Option<String> {
+        if index == ORDER {
+            let items: Vec<&str> = self.order.iter().map(|(_, text)| text.as_str()).collect();
+            return (!items.is_empty()).then(|| items.join(","));
+        }
+        PROOF_STEPS.iter().find(|(_, tab)| Some(*tab) == self.proof).map(|(id, _)| (*id).to_owned())
+    }
+
+    fn parse_text(&mut self, index: usize, text: &str) -> Result<(), String> {
+        if index != ORDER {
+            self.proof = PROOF_STEPS.iter().find(|(id, _)| *id == text).map(|(_, tab)| *tab);
+            if self.proof.is_none() && !text.is_empty() {
+                return Err(tr!("proof: the value must be inputs, reorder or delay.").to_owned());
+            }
+            return Ok(());
+        }
+        self.order.clear();
+        for text in text.split(',').map(str::trim).filter(|text| !text.is_empty()) {
+            let Some(item) = Item::read(text).filter(|_| self.order.len() < ITEMS_MAX) else {
+                return Err(tr!(
+                    "order: item {number} and all later items were ignored. Give at most {limit} \
+                     items, such as AC, AC:m, AC:late, C:silent, start or rest.",
+                    number = self.order.len() + 1,
+                    limit = ITEMS_MAX
+                ));
+            };
+            self.order.push((item, text.to_owned()));
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,184 @@
+//! Sketches of `bivalence`, an author's order of deliveries, and the pairs of runs in the FLP proof.
+
+use crate::first_screen::draw;
+use crate::helpers::{intervene, metric_text, run};
+use figure::Figure;
+use figure::knowledge::{Incomparable, InputKind};
+use figure::sketch::{Ending, Fill, Sketch};
+use machine::Time;
+use scene::{Item, Target};
+
+const M_FIRST: &str = "order=CA,AB,BC,CA,start,AC:m,BC:k:late,C:silent,rest";
+const K_FIRST: &str = "order=CA,AB,BC,CA,start,BC:k,AC:m:late,C:silent,rest";
+
+fn staged(keys: &str) -> Figure {
+    let figure = run(&format!("bivalence?player=hand&{keys}"));
+    assert!(figure.warnings().is_empty(), "{keys}: {:?}", figure.warnings());
+    figure
+}
+
+fn sketch(figure: &Figure) -> &Sketch {
+    &figure.sheet().expect("a sketch").runs[0].1
+}
+
+/// Returns the remark of each node at the playhead.
+fn remarks(figure: &Figure) -> Vec<&str> {
+    let looks = sketch(figure).actors.iter().filter_map(|actor| actor.look(figure.now()));
+    looks.map(|look| look.remark.as_ref().map_or("", |(text, _)| text)).collect()
+}
+
+/// Returns the kind of the first input by which a node can tell two runs apart.
+fn difference([first, second]: &[Figure; 2], node: &str) -> Option<InputKind> {
+    let seen = first.observe(second, node, None).expect("comparable runs");
+    let index = seen.difference?.index;
+    seen.records.iter().find_map(|record| Some(record.inputs.get(index)?.kind))
+}
+
+/// Returns the texts and the labels of a view.
+fn texts(figure: &mut Figure, view: &str) -> Vec<String> {
+    let view = figure.entry().view_ids().position(|id| id == view).expect("a view");
+    let scene = draw(figure, view, (900.0, 480.0));
+    assert_eq!(scene.validate(), Ok(()));
+    let text = |item| if let Item::Text { text, .. } = item { Some(text) } else { None };
+    let labels = scene.hits.into_iter().map(|hit| hit.label);
+    scene.items.into_iter().filter_map(text).chain(labels).collect()
+}
+
+#[test]
+fn two_starts_that_differ_in_a_silent_node_look_the_same_to_the_others() {
+    let runs = ["110", "111"].map(|inputs| staged(&format!("inputs={inputs}&order=C:silent,rest")));
+    let found = ["A", "p2", "C"].map(|node| difference(&runs, node));
+    assert_eq!(found, [None, None, Some(InputKind::Start)]);
+    for figure in &runs {
+        assert_eq!(remarks(figure), ["decides 1", "decides 1", "silent"]);
+        assert_eq!(metric_text(&figure.report(), "crashes"), "0");
+        let fills: Vec<Fill> = sketch(figure).messages.iter().map(|it| it.value.fill).collect();
+        assert_eq!(fills, [Fill::Hollow, Fill::Hollow, Fill::Pale, Fill::Pale]);
+    }
+}
+
+#[test]
+fn the_order_of_two_messages_to_a_silent_node_is_invisible_to_the_others() {
+    let mut runs = [M_FIRST, K_FIRST].map(staged);
+    let found = ["A", "B", "C"].map(|node| difference(&runs, node));
+    assert_eq!(found, [None, None, Some(InputKind::Message)]);
+    assert_eq!(runs[0].end(), runs[1].end());
+    for (figure, (first, late)) in runs.iter_mut().zip([("got m", "k"), ("got k", "m")]) {
+        assert_eq!(remarks(figure), ["decides 0", "decides 0", "silent"]);
+        let ignored = sketch(figure).messages.iter().filter(|it| it.ending == Ending::Ignored);
+        assert_eq!(ignored.map(|it| &it.label).collect::<Vec<_>>(), [late]);
+        assert_eq!(sketch(figure).start, Time::s(4));
+        figure.seek(Time::s(5));
+        assert_eq!(remarks(figure), ["", "", first]);
+    }
+    let starts = [staged(M_FIRST), run("bivalence?len=4")];
+    assert_eq!(["A", "B", "C"].map(|node| difference(&starts, node)), [None; 3]);
+}
+
+#[test]
+fn a_node_knows_its_senders_but_not_the_steps_of_others() {
+    let commuted = ["order=AB,BC", "order=BC,AB"].map(staged);
+    assert_eq!(["B", "C"].map(|node| difference(&commuted, node)), [None; 2]);
+    assert_eq!(difference(&["order=AC", "order=BC"].map(staged), "C"), Some(InputKind::Message));
+    // Only after a crash does the graph renumber the rounds of A and B.
+    let slow = ["inputs=100&order=C:silent,rest", "inputs=100&crashed=p3&order=rest"].map(staged);
+    assert_eq!(["A", "B"].map(|node| difference(&slow, node)), [None; 2]);
+    let error = |keys, node| slow[0].observe(&staged(keys), node, None).err();
+    assert_eq!(error("coin=parity", "A"), Some(Incomparable::DifferentPrograms));
+    assert_eq!(error("order=AB", "D"), Some(Incomparable::UnknownNode("D".into())));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_node_knows_its_coins_clocks_and_suspicions() {
+    let tossed =
+        |seed| staged(&format!("coin=local&crashed=p3&inputs=100&order=AB,BA,BA&seed={seed}"));
+    let found = (1..8).map(|seed| {
+        let runs = [0, seed].map(tossed);
+        let has_same_vote = sketch(&runs[0]).actors[0] == sketch(&runs[1]).actors[0];
+        assert_eq!(difference(&runs, "A"), (!has_same_vote).then_some(InputKind::Choice));
+        has_same_vote
+    });
+    assert!((1..7).contains(&found.filter(|same| *same).count()));
+    let clocks = ["none", "p3"].map(|it| staged(&format!("clocks=on&gst=1&order=AB&crashed={it}")));
+    assert_eq!(difference(&clocks, "A"), Some(InputKind::Timeout));
+    let figure = run("bivalence?protocol=chandra-toueg&crashed=p3");
+    let records = ["A", "B"].map(|node| figure.observe(&figure, node, None).expect("a record"));
+    let inputs = records.iter().flat_map(|seen| &seen.records[0].inputs);
+    let count = inputs.filter(|input| input.kind == InputKind::Timeout).count();
+    assert!(count > 0);
+    assert_eq!(count.to_string(), metric_text(&figure.report(), "suspicions"));
+}
+
+#[test]
+fn a_sketch_shows_the_outcome_of_each_node() {
+    for (keys, expected) in [
+        ("protocol=wait-all&order=rest", ["decides 0"; 3]),
+        ("protocol=wait-all&crashed=p3&order=rest", ["blocked", "blocked", ""]),
+        ("protocol=wait-all&order=C:silent,rest", ["", "", "silent"]),
+        ("protocol=wait-all&order=C:silent,rest,CA", ["decides 0", "", ""]),
+        ("protocol=wait-one&order=AB,BA,AC", ["decides 1", "decides 1", "decides 0"]),
+        ("order=AB,BA,AB,BA,rest", ["decides 1"; 3]),
+        ("order=CA,CB,rest", ["decides 0"; 3]),
+    ] {
+        assert_eq!(remarks(&staged(keys)), expected, "{keys}");
+    }
+}
+
+#[test]
+fn a_bad_order_warns_and_a_reader_can_leave_a_good_one() {
+    for item in ["AD", "AA", "é", "C:silent:late", "AC:mm", "CB", "AB:late", "AC:late"] {
+        let figure = run(&format!("bivalence?player=hand&order=AB,{item},BA"));
+        assert_eq!((figure.warnings().len(), figure.end()), (1, Time::s(1)), "{item}");
+    }
+    let bounded = run("bivalence?player=hand&coin=own&inputs=100&order=C:silent,rest");
+    assert_eq!(bounded.warnings().len(), 1);
+    let mut figure = staged(M_FIRST);
+    figure.seek(Time::s(4));
+    assert!(figure.apply_action(&intervene("32")).is_ok());
+    let replayed = run(&figure.link(false).to_string());
+    assert_eq!((replayed.end(), &*metric_text(&replayed.report(), "bivalent")), (Time::s(5), "5"));
+}
+
+#[test]
+fn letters_replace_the_ids_in_every_view_at_every_step() {
+    for keys in ["len=16", M_FIRST, "player=chance", "protocol=wait-all&crashed=p1"] {
+        let mut figure = run(&format!("bivalence?names=p1:A,p2:B,p3:C&{keys}"));
+        let mut all: Vec<String> = figure.narration().cues.into_iter().map(|it| it.text).collect();
+        for step in 0..=16 {
+            figure.seek(Time::s(step));
+            for view in ["path", "schedule", "processes", "why", "graph", "sketch"] {
+                all.extend(texts(&mut figure, view));
+            }
+            let report = figure.report();
+            all.extend(report.caption.into_iter().chain([report.headline.sentence]));
+            all.extend(report.verdicts.into_iter().map(|it| it.explanation));
+            all.extend(figure.text_alternative().rows.concat());
+            all.extend(figure.take_log_lines().into_iter().map(|line| line.text));
+        }
+        all.retain(|text| ["p1", "p2", "p3"].iter().any(|id| text.contains(id)));
+        assert!(all.is_empty(), "{keys}: {all:?}");
+    }
+}
+
+#[test]
+fn both_ids_of_a_node_name_and_highlight_it() {
+    let mut figure = staged("names=p1:Oslo,C:p&order=AB");
+    let names: Vec<&str> = sketch(&figure).actors.iter().map(|it| &*it.name).collect();
+    assert_eq!(names, ["Oslo", "B", "p"]);
+    let view = figure.entry().sketch_view().expect("a sketch");
+    let [none, letter, id] = ["n:D", "n:B", "n:p2"].map(|target| {
+        figure.set_highlights(vec![Target::parse(target)]);
+        draw(&mut figure, view, (600.0, 300.0)).items
+    });
+    assert!(letter == id && letter != none);
+}
+
+#[test]
+fn one_step_of_the_proof_appears_alone_with_the_authors_letters() {
+    let mut figure = staged(&format!("proof=delay&{K_FIRST}"));
+    figure.seek(Time::s(4));
+    let shown = texts(&mut figure, "why").join("\n");
+    assert!(shown.contains("Why m must wait") && shown.contains("With k first"), "{shown}");
+    assert!(!shown.contains("commute") && !shown.contains("reorder"), "{shown}");
+}
