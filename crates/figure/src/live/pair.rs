@@ -27,6 +27,12 @@ pub fn second_link(first: &str, against: &str) -> String {
 }
 
 impl Figure {
+    /// Returns the end of the computed part that a reader can see. A run that ends with its last
+    /// decision is computed beyond that end.
+    pub fn recorded_until(&self) -> Time {
+        self.computed_until().min(self.instance.known_end().unwrap_or(Time::MAX))
+    }
+
     /// Compares all that `node` can know in two computed runs, up to `until` or else to the end of
     /// the shorter run.
     ///
@@ -41,7 +47,7 @@ impl Figure {
         if self.entry.id != other.entry.id {
             return Err(Incomparable::DifferentPrograms);
         }
-        let end = self.computed_until().min(other.computed_until());
+        let end = self.recorded_until().min(other.recorded_until());
         let until = until.map_or(end, |until| until.min(end));
         let node = self.names.id_of(node);
         let [first, second] = [self, other].map(|run| run.instance.account(until).knowledge(node));

@@ -91,7 +91,7 @@ impl Figure {
 
     /// Returns the sketch of a run, with this figure's names.
     fn sketch_of(&self, run: &Self) -> Result<Sketch, String> {
-        let sketch = run.instance.account(run.computed_until()).sketch();
+        let sketch = run.instance.account(run.recorded_until()).sketch();
         let mut sketch = sketch.ok_or(tr!("A sketch needs a run of a protocol."))?;
         let nodes = sketch.node_count();
         if nodes > NODES_MAX || sketch.actors.len() - nodes > CLIENTS_MAX {
