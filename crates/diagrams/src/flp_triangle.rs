@@ -6,6 +6,8 @@
 //! - `claim` defines the assumptions, and gives the result and the witness for each combination.
 //! - `protocol` combines the witnesses into one state machine, so that the page needs only one copy
 //!   of the simulator.
+//! - `voting` adds timeouts to Ben-Or's protocol.
+//! - `sketch` has the values and the remarks of the sketch.
 //! - `run` configures the simulation: the network, the crash and the adversary. The adversary is a
 //!   list of planned interventions that inspect the messages in flight.
 //! - `competition` configures and narrates the runs of Paxos in which two proposers compete.
@@ -30,6 +32,8 @@ mod protocol;
 
 mod report;
 mod run;
+mod sketch;
+mod voting;
 
 mod diagram;
 mod draw;
@@ -72,6 +76,7 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[VALID, DECIDED],
     gesture: Gesture::Drag,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     ..base_entry::<diagram::Triangle>("flp-triangle", 1)
 };
 

@@ -19,6 +19,7 @@
 //! - `protocol` combines the protocols into one state machine, `labels` names their messages,
 //!   and `states` describes their processes.
 //! - `atomic_commit` adds the request to prepare and the no vote to two-phase commit.
+//! - `quorum_vote` is the smallest protocol that shows the bounds on the number of processes.
 //! - `normalize` corrects incompatible parameters. `setup` builds the simulation, and `schedule`
 //!   adds the network, the adversaries and the crashes.
 //! - `workbench` draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
@@ -44,6 +45,7 @@ mod params;
 mod path;
 mod pbft_log;
 mod protocol;
+mod quorum_vote;
 mod route;
 mod run;
 mod schedule;
@@ -79,7 +81,7 @@ pub static ENTRY: Entry = Entry {
     controls: &[
         "from", "views", "bound", "order", "attack", "rounds", "type", "join", "pay", "meet",
         "quorum", "async", "loss", "crash", "lie", "det", "requests", "deep", "bad", "early",
-        "veto", "n", "f", "drop", "down",
+        "veto", "voters", "zeros", "n", "f", "drop", "down",
     ],
     choices: 12,
     clock: Clock::Steps(tr!(const "step")),
@@ -87,6 +89,7 @@ pub static ENTRY: Entry = Entry {
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: VIEWS,
     legend: &FULL_LEGEND,
+    sketcher: Some(crate::kit::sketch::SKETCHER),
     ..base_entry::<diagram::Layers>("layers", 14)
 };
 

@@ -146,12 +146,19 @@ impl Assumption {
     }
 }
 
+impl Params {
+    /// Returns true if an adversary delays messages, even if the witness needs none.
+    pub fn has_adversary(&self) -> bool {
+        self.keeps_adversary || Witness::of(self).has_adversary()
+    }
+}
+
 impl GivenUp {
     /// Returns the property that determines the witness.
     pub fn of(params: &Params) -> Self {
         match Witness::of(params) {
             Witness::Coin => Self::Determinism,
-            Witness::AfterGst | Witness::Rounds => Self::Asynchrony,
+            Witness::AfterGst | Witness::Rounds | Witness::Timeouts => Self::Asynchrony,
             Witness::WaitAll => Self::Crash,
             Witness::Undecided | Witness::Adoption | Witness::Duel => Self::Liveness,
             Witness::WaitOne | Witness::AlwaysZero => Self::Safety,
@@ -178,6 +185,8 @@ pub enum Witness {
     AfterGst,
     /// With synchrony: FloodSet, in synchronous rounds.
     Rounds,
+    /// With synchrony and the adversary: Ben-Or's protocol with timeouts instead of a coin.
+    Timeouts,
     /// Without crashes: each process waits for all inputs.
     WaitAll,
     /// Without liveness: Ben-Or's protocol without a coin, which an adversary keeps undecided.
@@ -211,7 +220,7 @@ pub struct Claim {
 impl Witness {
     /// Returns true if the witness runs Ben-Or's protocol, with or without a random coin.
     pub fn is_ben_or(self) -> bool {
-        matches!(self, Self::Coin | Self::Undecided | Self::Impossible)
+        matches!(self, Self::Coin | Self::Timeouts | Self::Undecided | Self::Impossible)
     }
 
     /// Returns true if an adversary runs against Ben-Or's protocol without a coin.
@@ -240,6 +249,7 @@ impl Witness {
             Self::Coin
         } else if is_dropped(Assumption::Asynchrony) {
             match params.timing {
+                _ if params.keeps_adversary => Self::Timeouts,
                 Timing::Partial => Self::AfterGst,
                 Timing::Always => Self::Rounds,
             }
@@ -273,7 +283,7 @@ impl Witness {
                 tr!("Several properties are given up. A coin alone is enough: Ben-Or's protocol \
                      meets the others.")
             }
-            Self::AfterGst | Self::Rounds => {
+            Self::AfterGst | Self::Rounds | Self::Timeouts => {
                 tr!("Several properties are given up. Giving up asynchrony alone is enough: this \
                      protocol meets the others.")
             }
@@ -294,6 +304,7 @@ impl Witness {
         match self {
             Self::Coin => tr!("Ben-Or's protocol"),
             Self::AfterGst | Self::Adoption | Self::Duel => tr!("Paxos"),
+            Self::Timeouts => tr!("Ben-Or with timeouts"),
             Self::Rounds => tr!("FloodSet"),
             Self::WaitAll => tr!("\"wait for all\""),
             Self::Undecided | Self::Impossible => tr!("Ben-Or without a coin"),
@@ -334,6 +345,7 @@ impl Witness {
                 expected_to_hold: [true; 3],
             },
             Self::Rounds => rounds_claim(),
+            Self::Timeouts => timeouts_claim(),
             Self::WaitAll => Claim {
                 title: tr!("Possible without crashes: wait for all"),
                 sentence: tr!(
@@ -393,6 +405,19 @@ fn rounds_claim() -> Claim {
              enough."
         ),
         source: tr!("Lynch 1996, sec. 6.2.1; Aguilera & Toueg 1999"),
+        expected_to_hold: [true; 3],
+    }
+}
+
+/// Returns the result for voting with timeouts.
+fn timeouts_claim() -> Claim {
+    Claim {
+        title: tr!("Possible with timeouts: wait for late votes"),
+        sentence: tr!(
+            "The timeout exceeds every delay, so in a round without a crash all processes count \
+             the same votes."
+        ),
+        source: tr!("Dwork, Lynch & Stockmeyer 1988"),
         expected_to_hold: [true; 3],
     }
 }

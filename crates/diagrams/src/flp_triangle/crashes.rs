@@ -12,7 +12,7 @@ const EXTRA_MAX: u64 = 2;
 /// adversary's runs of Ben-Or's protocol and of Paxos need no crash.
 pub fn has_own_crash(params: &Params) -> bool {
     let witness = Witness::of(params);
-    params.crash && !witness.is_tied() && !witness.is_competition()
+    params.crash && !params.keeps_adversary && !witness.is_tied() && !witness.is_competition()
 }
 
 /// Returns the number of scheduled crashes. One process always stays up.

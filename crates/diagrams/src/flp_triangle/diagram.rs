@@ -16,6 +16,8 @@ use crate::kit::parts::{menu, text as common};
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
+use figure::knowledge::{Incomparable, Knowledge};
+use figure::sketch::Sketch;
 use figure::{
     Account, Action, ActionId, Cue, Entry, Frame, LogLine, Mark, MenuItem, Metric, Objects,
     RunTarget, TextAlternative, Verdict,
@@ -181,6 +183,14 @@ impl Account for Query<'_, Triangle> {
     fn text_alternative(&self) -> TextAlternative {
         let at = self.at;
         text_alternative::text_alternative(at.params, at.run)
+    }
+
+    fn sketch(&self) -> Option<Sketch> {
+        Some(report_input(self.at).sketch())
+    }
+
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        narrator(self.at).knowledge(node, self.at.now)
     }
 
     fn narrate(&self) -> Vec<Cue> {

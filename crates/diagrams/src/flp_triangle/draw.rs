@@ -97,7 +97,7 @@ impl Picture<'_> {
 
     /// Returns true if the adversary has delayed a message that takes this long.
     fn is_held(&self, delay: Time) -> bool {
-        Witness::of(self.params).has_adversary() && delay > self.params.latency
+        self.params.has_adversary() && delay > self.params.latency
     }
 
     /// Returns the *victim* of a kind of message: the receiver for which the adversary's delay
@@ -108,7 +108,7 @@ impl Picture<'_> {
             matches!(msg, Msg::BenOr(it) if matches!(it.payload, Payload::Proposal(_)));
         let victim = NodeId(if is_proposal { self.params.processes as u8 - 1 } else { 1 });
         let is_up = self.run.playhead().state(victim).is_some();
-        (Witness::of(self.params).has_adversary() && is_up).then_some(victim)
+        (self.params.has_adversary() && is_up).then_some(victim)
     }
 
     /// Returns true if the adversary runs Ben-Or's protocol. The triangle then shows only the

@@ -5,6 +5,7 @@ use super::competition::{self, Chosen, MIDDLE};
 use super::crashes::has_own_crash;
 use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
+use super::protocol::Timer;
 use super::report::ReportInput;
 use super::text;
 use crate::kit::agreement::{DECIDED, EventKind, Record};
@@ -64,10 +65,15 @@ pub enum Progress {
 }
 
 /// Returns the time from which the run has been stalled, if it is stalled at `now`.
-fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
+pub fn stalled_since(report: &ReportInput<'_>, now: Time) -> Option<Time> {
     let (record, witness) = (report.record(), report.witness());
-    let has_timers = witness.is_paxos() || witness == Witness::Rounds;
-    let last_event = record.events_until(now).last().map_or(Time::ZERO, |event| event.at);
+    let has_timeout = |node| report.run.frontier().timer(node, Timer::BenOr(())).is_some();
+    let has_timers = witness.is_paxos()
+        || witness == Witness::Rounds
+        || record.running(now).iter().any(has_timeout);
+    // A timeout can still lead to a decision after the last message.
+    let horizon = if witness == Witness::Timeouts { Time::MAX } else { now };
+    let last_event = record.events_until(horizon).last().map_or(Time::ZERO, |event| event.at);
     let since = record.silent_since()?.max(last_event).max(Time::us(1));
     (!has_timers && since <= now && !record.undecided(now).is_empty()).then_some(since)
 }
@@ -149,7 +155,7 @@ impl<'a> TriangleOutcome<'a> {
     /// Returns the effect of the property that the protocol gives up.
     fn lesson(&self) -> &'static str {
         match self.report.witness() {
-            Witness::AfterGst | Witness::Rounds if !self.is_failure() => {
+            Witness::AfterGst | Witness::Rounds | Witness::Timeouts if !self.is_failure() => {
                 tr!(
                     "Once delays are bounded, an adversary cannot make a slow process look crashed."
                 )

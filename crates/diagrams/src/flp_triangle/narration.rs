@@ -196,6 +196,7 @@ pub fn rule(witness: Witness) -> &'static str {
         Witness::Adoption | Witness::Duel => {
             tr!("In Paxos, a value is chosen when a majority has accepted it in one ballot.")
         }
+        Witness::Timeouts => tr!("Each waits for a timeout, so even the late votes count."),
         Witness::Rounds => tr!("They exchange all known values twice, and decide the smallest."),
         Witness::WaitAll => tr!("Each waits for every vote, and decides the smallest."),
         Witness::WaitOne => {

@@ -114,5 +114,7 @@ params! {
         "crashes" crashes: Count("") = 0, in 0..=2, link 3, label "node crashes", group "Faults";
         /// Runs Paxos without a leader, so that the proposers A and C compete. This gives up liveness, and needs three processes.
         "paxos" competition: Choice(Competition) = Competition::Off, label "competing Paxos proposers", group "Protocol";
+        /// Giving up a property keeps the adversary, and adds no crash. Without asynchrony, the processes keep their rules of voting, and wait for a timeout that exceeds every delay.
+        "same" keeps_adversary: Switch = false, label "same adversary for every choice", group "Protocol";
     }
 }

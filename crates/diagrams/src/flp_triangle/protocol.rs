@@ -2,6 +2,7 @@
 //! as text.
 
 use super::competition;
+use super::voting::Voting;
 use crate::kit::agreement::ObservableConsensus;
 use crate::kit::one_of::one_of;
 use crate::kit::parts::text::series;
@@ -9,7 +10,7 @@ use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::consensus::Note;
-use protocols::consensus::ben_or::{self, BenOr, Payload, Phase};
+use protocols::consensus::ben_or::{self, Payload, Phase};
 use protocols::consensus::flood_set::{FloodSet, Values};
 use protocols::consensus::naive::{Input, NaiveConsensus};
 use protocols::consensus::paxos::{Message, Paxos};
@@ -18,7 +19,7 @@ use sim::World;
 use std::hash::{Hash, Hasher};
 
 // Defines the enums `Protocol`, `State` and `Msg`, each with one variant for each protocol.
-one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(BenOr));
+one_of!(Naive(NaiveConsensus), Paxos(Paxos), FloodSet(Rounds<FloodSet>), BenOr(Voting));
 
 impl ObservableConsensus for Protocol {
     #[cfg(feature = "files")]

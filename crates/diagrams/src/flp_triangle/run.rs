@@ -9,6 +9,7 @@ use super::competition;
 use super::crashes::has_own_crash;
 use super::params::{Params, Victim};
 use super::protocol::{Msg, Protocol};
+use super::voting::Voting;
 use crate::kit::agreement::{ConsensusRun, RecordWriter};
 use crate::kit::lanes::longest_span;
 use figure::run::{Run as _, SimRun};
@@ -73,8 +74,10 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
     let inputs = proposals(witness, params.processes as usize);
     let naive = |rule, inputs| Protocol::Naive(NaiveConsensus { rule, inputs });
     match witness {
-        Witness::Coin => ben_or(inputs, Coin::Local),
-        Witness::Undecided | Witness::Impossible => ben_or(inputs, Coin::Zero),
+        Witness::Coin => ben_or(inputs, Coin::Local, None),
+        // The adversary's longest delay is one and a half latencies.
+        Witness::Timeouts => ben_or(inputs, Coin::Zero, Some(params.latency * 2)),
+        Witness::Undecided | Witness::Impossible => ben_or(inputs, Coin::Zero, None),
         Witness::WaitAll => naive(Rule::WaitAll, inputs),
         Witness::WaitOne => naive(Rule::WaitOne, inputs),
         Witness::AlwaysZero => naive(Rule::AlwaysZero, inputs),
@@ -92,9 +95,9 @@ fn protocol(witness: Witness, params: &Params) -> Protocol {
     }
 }
 
-fn ben_or(inputs: Vec<Bit>, coin: Coin) -> Protocol {
+fn ben_or(inputs: Vec<Bit>, coin: Coin, timeout: Option<Time>) -> Protocol {
     let tolerated_crashes = 1;
-    Protocol::BenOr(BenOr::new(inputs, tolerated_crashes, coin))
+    Protocol::BenOr(Voting { ben_or: BenOr::new(inputs, tolerated_crashes, coin), timeout })
 }
 
 /// Returns the network. Asynchronous delays have an exponential tail. Bounded delays are uniform up
@@ -105,7 +108,7 @@ fn network(witness: Witness, params: &Params) -> Network {
     if witness.is_competition() {
         return Network::uniform(Delay::Fixed(competition::tick(params) * 2));
     }
-    if witness.has_adversary() {
+    if params.has_adversary() {
         return Network::uniform(Delay::Fixed(latency));
     }
     let half = latency / 2;
@@ -128,7 +131,7 @@ fn plan(witness: Witness, params: &Params) -> Vec<PlannedIntervention<Protocol>>
     let mut plan = Vec::new();
     if witness.is_competition() {
         plan = competition::plan(params);
-    } else if witness.has_adversary() {
+    } else if params.has_adversary() {
         let phase_count = params.length.as_us() / params.latency.as_us().max(1);
         let phases = (0..=phase_count).map(|phase| params.latency * phase);
         plan.extend(phases.map(|at| PlannedIntervention { at, choose: delay_messages }));

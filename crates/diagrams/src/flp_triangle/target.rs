@@ -46,7 +46,7 @@ pub fn describe(params: &Params, run: &Run, target: &Target) -> Option<String> {
     if let Some(RunTarget::Message(id)) = target.decode() {
         let message = narrator.message(id)?;
         let extra_delay = (message.until - message.sent).saturating_sub(params.latency);
-        let is_held = Witness::of(params).has_adversary() && extra_delay > Time::ZERO;
+        let is_held = params.has_adversary() && extra_delay > Time::ZERO;
         let (description, delay) = (narrator.describe(target)?, ms(extra_delay));
         let note =
             if is_held { tr!("The adversary delayed it by {delay}.") } else { String::new() };

@@ -4,7 +4,7 @@
 //! [`ObservableConsensus`] for it. The module `record` records the decisions of each process,
 //! `narrator` describes the run in text and links related objects, `cues` narrates it, and
 //! `lanes` draws its sequence diagram. `causes` puts recorded faults into words, and `terms` has
-//! the texts that depend on the protocol's terms.
+//! the texts that depend on the protocol's terms. `sketch` records its sketch and its nodes' inputs.
 
 mod causes;
 mod cues;
@@ -13,6 +13,7 @@ mod lanes;
 mod legend;
 mod narrator;
 mod record;
+mod sketch;
 mod terms;
 #[cfg(feature = "files")]
 mod trace;
@@ -29,6 +30,7 @@ pub use record::{
     ConsensusRun, DECIDED, EventKind, FirstMessage, Record, RecordWriter, RecordedEvent,
     Recurrence, Step, VALID,
 };
+pub use sketch::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 pub use terms::{DecisionTerm, RoundTerm};
 #[cfg(feature = "files")]
 pub use trace::Tracer;

@@ -10,7 +10,7 @@
 macro_rules! one_of {
     ($($variant:ident($machine:ty)),+) => {
         /// The chosen protocol. All processes run the same one.
-        #[derive(Clone)]
+        #[derive(Clone, PartialEq)]
         pub enum Protocol { $($variant($machine)),+ }
 
         /// The state of a process that is up.

@@ -27,7 +27,7 @@ pub const COMMIT: Bit = 1;
 pub const ABORT: Bit = 0;
 
 /// The configuration, the same at every process.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct AtomicCommit(pub TwoPhaseCommit);
 
 /// The state of a running process. A participant has none until it votes or aborts.

@@ -25,6 +25,8 @@ use crate::kit::parts::text as common;
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
+use figure::knowledge::{Incomparable, Knowledge};
+use figure::sketch::Sketch;
 use figure::work_items::WorkItems;
 use figure::{
     Account, Claim, Cue, Entry, Frame, LogLine, MenuItem, Metric, Objects, TextAlternative,
@@ -84,7 +86,7 @@ impl Diagram for Layers {
 
     fn notation(params: &Settings) -> NodeNames {
         let nodes =
-            if params.values.show == Subject::Map { 0 } else { params.values.processes as u8 };
+            if params.values.show == Subject::Map { 0 } else { params.values.node_count() as u8 };
         NodeNames { servers: nodes, nodes }
     }
 
@@ -278,6 +280,20 @@ impl Account for Query<'_, Layers> {
                 .map(str::to_owned)
                 .into(),
             rows: NODES.iter().map(row).collect(),
+        }
+    }
+
+    fn sketch(&self) -> Option<Sketch> {
+        match current_view(self.at) {
+            CurrentView::Map(_) => None,
+            CurrentView::Workbench(workbench) => Some(workbench.sketch()),
+        }
+    }
+
+    fn knowledge(&self, node: &str) -> Result<Knowledge, Incomparable> {
+        match current_view(self.at) {
+            CurrentView::Map(_) => Err(Incomparable::NoRecord),
+            CurrentView::Workbench(workbench) => workbench.narrator().knowledge(node, self.at.now),
         }
     }
 

@@ -49,6 +49,7 @@ pub fn message_label(msg: &Msg) -> String {
         Msg::Bank(escrow::Message::Request(_)) => tr!("one more?").to_owned(),
         Msg::Bank(escrow::Message::Answer(_, true)) => tr!("granted").to_owned(),
         Msg::Bank(escrow::Message::Answer(_, false)) => tr!("none left").to_owned(),
+        Msg::Vote(value) => tr!("vote {value}"),
         Msg::Commit(msg) => msg.label().to_owned(),
     }
 }
@@ -115,7 +116,7 @@ pub fn describe_message(msg: &Msg) -> String {
             Payload::Confirm(None) => tr!("confirmation of no single value in round {round}"),
             Payload::Share => tr!("a share of the coin of round {round}"),
         },
-        Msg::Log(_) | Msg::Bank(_) | Msg::Commit(_) => message_label(msg),
+        Msg::Log(_) | Msg::Bank(_) | Msg::Commit(_) | Msg::Vote(_) => message_label(msg),
     }
 }
 
@@ -229,6 +230,7 @@ pub fn message_purpose(msg: &Msg) -> &'static str {
         Msg::Data(_) | Msg::Operations(_) => {
             tr!(const "The receiver merges that data with its own.")
         }
+        Msg::Vote(_) => tr!(const "A decision needs equal votes from all processes but one."),
         Msg::Gossip(_) => tr!(const "Gossip goes to a random peer."),
         // Two-phase commit has its own narration, which needs no purposes.
         Msg::Commit(_) => "",

@@ -1,7 +1,7 @@
 //! Corrects workbench parameters that are incompatible, and explains each correction in a warning.
 //! Too many Byzantine processes only cause a warning, so that the user can see the protocol fail.
 
-use super::params::{ByzantineBehaviour, Params, Scheduler, Subject};
+use super::params::{ByzantineBehaviour, Params, Scheduler, Subject, Voter};
 use figure::sentences;
 use i18n::tr;
 use params::Warning;
@@ -20,6 +20,8 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
         ("f", byzantine(params)),
         ("down", crashes(params)),
         ("veto", vetoes(params)),
+        ("dead", voter(&mut params.crashed_voter, params.voters)),
+        ("byz", voter(&mut params.byzantine_voter, params.voters)),
         ("how", behaviour(params)),
         ("sched", scheduler(params)),
         ("f", resilience(params)),
@@ -63,9 +65,16 @@ fn vetoes(params: &mut Params) -> Option<String> {
         | "The coordinator does not vote, so only {count} participants vote no." % max))
 }
 
+fn voter(choice: &mut Voter, voters: u64) -> Option<String> {
+    choice.node().filter(|node| u64::from(node.0) >= voters)?;
+    *choice = Voter::None;
+    Some(tr!("This process does not take part, so its fault is ignored.").to_owned())
+}
+
 fn behaviour(params: &mut Params) -> Option<String> {
     let explanation = match (params.show, params.how) {
         (_, ByzantineBehaviour::TwoFaced) | (Subject::Pbft | Subject::HotStuff, _) => return None,
+        (Subject::Vote, _) => tr!("A Byzantine node can only equivocate in this protocol."),
         (show, _) if !show.has_byzantine() => tr!("This protocol has no Byzantine nodes."),
         (Subject::Chain, _) => tr!("Miners cast no votes, so attackers withhold blocks instead."),
         (_, ByzantineBehaviour::Denying) => {
@@ -93,6 +102,7 @@ fn scheduler(params: &mut Params) -> Option<String> {
         | Subject::Rabin
         | Subject::Local => (params.processes > ADVERSARY_PROCESSES_MAX)
             .then_some(tr!("The adversary supports at most 13 processes."))?,
+        Subject::Vote => tr!("The adversary does not support the quorum vote."),
         Subject::Commit => tr!("The adversary does not support two-phase commit."),
         _ => tr!("The adversary has no votes to delay in this protocol."),
     };

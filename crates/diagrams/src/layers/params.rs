@@ -42,6 +42,24 @@ choice! {
         Bank "bank" => "bank balance",
         /// Atomic commit, which blocks if its coordinator crashes. [Gray & Lamport 2006]
         Commit "commit" => "two-phase commit",
+        /// One round of voting, in which equal votes from all processes but one decide.
+        Vote "vote" => "quorum vote",
+    }
+}
+
+choice! {
+    /// A process of the quorum vote.
+    pub enum Voter {
+        /// No process has this fault.
+        None "none" => "none",
+        /// The first process.
+        A "a" => "A",
+        /// The second process.
+        B "b" => "B",
+        /// The third process.
+        C "c" => "C",
+        /// The fourth process.
+        D "d" => "D",
     }
 }
 
@@ -200,7 +218,13 @@ choice! {
 }
 
 /// The `when` condition of the parameters that apply to every protocol, but not to the map.
-const ANY_PROTOCOL: (&str, &str) =
+const ANY_PROTOCOL: (&str, &str) = (
+    "show",
+    "pbft|hotstuff|bracha|coin|rabin|local|flood|close|chain|gossip|data|bank|commit|vote",
+);
+
+/// The same condition without the quorum vote, which has its own size and faults.
+const EXCEPT_VOTE: (&str, &str) =
     ("show", "pbft|hotstuff|bracha|coin|rabin|local|flood|close|chain|gossip|data|bank|commit");
 
 params! {
@@ -245,7 +269,7 @@ params! {
         /// majority proposes 1, and the others propose 0. In two-phase commit, the first
         /// process is the coordinator, and the others are participants.
         "n" processes: Count("processes") = 4, in 4..=13, link 100,
-            label "processes", when ANY_PROTOCOL, group "Processes";
+            label "processes", when EXCEPT_VOTE, group "Processes";
         /// The number of Byzantine nodes: first A, then the last process, then B, and so on. Most
         /// protocols here tolerate fewer than a third.
         "f" byzantine: Count("nodes") = 1, in 0..=6, link 99,
@@ -330,10 +354,10 @@ params! {
         /// The number of honest processes that crash, starting with the first. They count against
         /// the same fault bound as Byzantine nodes.
         "down" down: Count("processes") = 0, in 0..=6, link 99,
-            label "node crashes", when ANY_PROTOCOL, group "Faults";
+            label "node crashes", when EXCEPT_VOTE, group "Faults";
         /// The step in which the processes crash. They crash halfway through it.
         "when" crash_step: Count("steps") = 1, in 1..=60,
-            label "crash step", when ANY_PROTOCOL, group "Faults";
+            label "crash step", when EXCEPT_VOTE, group "Faults";
         /// The time that the first leader has to reach a decision, in steps. It doubles with each
         /// new leader. In two-phase commit, it limits the wait for the votes, and for the request
         /// to prepare.
@@ -357,15 +381,37 @@ params! {
         /// no vote aborts the transaction.
         "veto" vetoes: Count("participants") = 0, in 0..=3, link 99,
             label "participants that vote no", when ("show", "commit"), group "Processes";
+        /// The number of processes that vote. Agreement needs three, or four if one is Byzantine.
+        "voters" voters: Count("processes") = 3, in 2..=7,
+            label "voting processes", when ("show", "vote"), group "Processes";
+        /// The number of processes that propose 0, starting with the first. The others propose 1.
+        "zeros" zeros: Count("processes") = 1, in 0..=3, link 7,
+            label "processes that propose 0", when ("show", "vote"), group "Processes";
+        /// The process that crashes before it votes.
+        "dead" crashed_voter: Choice(Voter) = Voter::None,
+            label "crashing process", when ("show", "vote"), group "Faults";
+        /// The process that sends the vote 0 to the first half of the processes, and 1 to the rest.
+        "byz" byzantine_voter: Choice(Voter) = Voter::None,
+            label "Byzantine process", when ("show", "vote"), group "Faults";
+        /// The extra delay between the first and the last process. A process waits 2.5 steps for
+        /// all votes.
+        "slow" slow_steps: Count("steps") = 0, in 0..=9,
+            label "extra delay of the slow link", when ("show", "vote"), group "Faults";
     }
 }
 
 impl Subject {
-    /// Returns true if the protocol can have Byzantine processes.
+    /// Returns true if the parameter `f` sets the protocol's Byzantine processes.
     pub fn has_byzantine(self) -> bool {
         !matches!(
             self,
-            Self::Map | Self::Gossip | Self::Data | Self::Flood | Self::Bank | Self::Commit
+            Self::Map
+                | Self::Gossip
+                | Self::Data
+                | Self::Flood
+                | Self::Bank
+                | Self::Commit
+                | Self::Vote
         )
     }
 
@@ -393,6 +439,7 @@ impl Subject {
             Self::Rabin => tr!("Rabin's protocol"),
             Self::Bank => tr!("Bank balance"),
             Self::Commit => tr!("Two-phase commit"),
+            Self::Vote => tr!("Quorum vote"),
             Self::Gossip => tr!("Gossip"),
             Self::Data => tr!("Replicated data"),
             Self::Coin => tr!("Agreement with a common coin"),

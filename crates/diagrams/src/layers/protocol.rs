@@ -1,6 +1,7 @@
 //! Combines the workbench's protocols into one state machine.
 
 use super::atomic_commit::{self, ABORT, AtomicCommit, NO, YES};
+use super::quorum_vote::QuorumVote;
 use crate::kit::agreement::ObservableConsensus;
 use crate::kit::one_of::one_of;
 use machine::{NodeId, NodeSet};
@@ -38,7 +39,8 @@ one_of!(
     Rabin(ByzantineSystem<Rabin>),
     Operations(OperationBasedCrdt),
     Bank(Bank),
-    Commit(AtomicCommit)
+    Commit(AtomicCommit),
+    Vote(QuorumVote)
 );
 
 impl Protocol {
@@ -53,6 +55,7 @@ impl Protocol {
             | Self::Local(ByzantineSystem { byzantine: nodes, .. })
             | Self::Close(ByzantineSystem { byzantine: nodes, .. })
             | Self::Rabin(ByzantineSystem { byzantine: nodes, .. })
+            | Self::Vote(QuorumVote { byzantine: nodes, .. })
             | Self::Chain(LongestChain { attackers: nodes, .. }) => *nodes,
             _ => NodeSet::default(),
         }
@@ -71,6 +74,7 @@ impl Msg {
             Self::Coin(msg) | Self::Rabin(msg) => CommonCoin::claim(msg),
             Self::Local(msg) => LocalCoin::claim(msg),
             Self::Close(msg) => ApproximateAgreement::claim(msg),
+            Self::Vote(value) => MessageClaim::Vote(*value),
             Self::Chain(chain) => MessageClaim::Proposal(chain.value),
             Self::Commit(atomic_commit::Message::VoteYes) => MessageClaim::Vote(YES),
             Self::Commit(atomic_commit::Message::VoteNo) => MessageClaim::Vote(NO),

@@ -26,12 +26,20 @@ pub fn network(params: &Params) -> Network {
         network.delays.push(Delay::Uniform(STEP * 3, STEP * 13));
         network.kinds =
             (0..n * n).map(|link| byzantine.contains(NodeId((link / n) as u8)).into()).collect();
+    } else if params.show == Subject::Vote {
+        let (n, extra) = (params.voters, STEP * params.slow_steps);
+        let slow_links = [n - 1, (n - 1) * n];
+        network.delays.push(Delay::Uniform(fastest + extra, STEP + extra));
+        network.kinds = (0..n * n).map(|link| slow_links.contains(&link).into()).collect();
     }
     network
 }
 
 /// Returns the planned interventions, which act on the messages in flight and crash processes.
 pub fn plan(params: &Params) -> Vec<PlannedIntervention<Protocol>> {
+    if params.show == Subject::Vote {
+        return vec![PlannedIntervention { at: Time::ZERO, choose: start_vote }];
+    }
     let mut plan = Vec::new();
     let mut repeat = |count: u64, start, interval: Time, choose| {
         plan.extend(
@@ -54,6 +62,16 @@ pub fn plan(params: &Params) -> Vec<PlannedIntervention<Protocol>> {
     repeat(params.down, STEP * params.crash_step - STEP / 2, Time::ZERO, crash_next);
     machine::sort_by_key(&mut plan, |planned| planned.at);
     plan
+}
+
+/// Crashes the chosen process of a quorum vote, and asks the others to propose their values.
+fn start_vote(_: &World<Protocol>, setup: &Setup<Protocol>) -> Vec<Intervention> {
+    let Protocol::Vote(vote) = &setup.machine else { return Vec::new() };
+    let start = |node: NodeId| match vote.crashed == Some(node) {
+        true => Intervention::Crash(node),
+        false => Intervention::Command { node, code: vote.inputs[node.index()].into() },
+    };
+    NodeSet::first(setup.nodes).iter().map(start).collect()
 }
 
 /// Crashes the first honest process that is up.

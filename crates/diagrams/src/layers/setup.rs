@@ -7,6 +7,7 @@ use super::params::{
     ReplicationMode, Subject, TimerStart,
 };
 use super::protocol::Protocol;
+use super::quorum_vote::QuorumVote;
 use super::schedule::{network, plan};
 use crate::kit::agreement::{ConsensusRun, Record, RecordWriter};
 use machine::{NodeId, NodeSet, Time};
@@ -47,7 +48,7 @@ const RETRY_STEPS: u64 = 3;
 
 /// Builds the run for these parameters and inputs.
 pub fn build_run(params: &Params, inputs: Vec<Input>, events: u64) -> ConsensusRun<Protocol> {
-    let nodes = params.processes as usize;
+    let nodes = params.node_count() as usize;
     let mut setup = Setup::new(protocol(params), nodes, params.seed, network(params));
     setup.clocks = clocks(params);
     setup.plan = plan(params);
@@ -77,10 +78,11 @@ fn commit_end(record: &Record) -> Option<Time> {
 /// Returns the proposal of each process. By default, a bare majority proposes 1 and the rest 0. In
 /// broadcast and gossip, only the first process has a value.
 fn proposals(params: &Params) -> Vec<Option<Bit>> {
-    let nodes = params.processes as usize;
+    let nodes = params.node_count() as usize;
     let proposal = |node: usize| match params.show {
         // Only the last processes propose less than the maximum.
         Subject::Flood => (nodes - 1 - node).min(params.values as usize) as Bit,
+        Subject::Vote => Bit::from(node as u64 >= params.zeros),
         Subject::Local => Bit::from(node < nodes / 2),
         _ => Bit::from(node < nodes / 2 + 1),
     };
@@ -95,6 +97,9 @@ fn proposals(params: &Params) -> Vec<Option<Bit>> {
 /// some in each half of the processes.
 pub fn byzantine(params: &Params) -> NodeSet {
     let (nodes, byzantine) = (params.processes as u8, params.byzantine as u8);
+    if params.show == Subject::Vote {
+        return params.byzantine_voter.node().into_iter().collect();
+    }
     if !params.show.has_byzantine() {
         return NodeSet::default();
     }
@@ -153,14 +158,12 @@ fn protocol(params: &Params) -> Protocol {
         Subject::Chain => Protocol::Chain(miners(params, inputs)),
         Subject::Bank => Protocol::Bank(bank(params, inputs)),
         Subject::Commit => Protocol::Commit(commit(params)),
-        Subject::Gossip => {
-            let exchange = match params.meet {
-                GossipMode::Both => Exchange::PushPull,
-                GossipMode::Push => Exchange::Push,
-                GossipMode::Pull => Exchange::Pull,
-            };
-            Protocol::Gossip(Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 })
-        }
+        Subject::Gossip => Protocol::Gossip(gossip(params, inputs)),
+        Subject::Vote => Protocol::Vote(QuorumVote {
+            inputs,
+            byzantine: byzantine(params),
+            crashed: params.crashed_voter.node(),
+        }),
         Subject::Close => Protocol::Close(with_byzantine(
             params,
             ApproximateAgreement::new(approximate_inputs(params)),
@@ -195,6 +198,15 @@ pub fn miners(params: &Params, inputs: Vec<Bit>) -> LongestChain {
     }
 }
 
+fn gossip(params: &Params, inputs: Vec<Bit>) -> Gossip {
+    let exchange = match params.meet {
+        GossipMode::Both => Exchange::PushPull,
+        GossipMode::Push => Exchange::Push,
+        GossipMode::Pull => Exchange::Pull,
+    };
+    Gossip { inputs, exchange, round: STEP, rounds: params.length as u32 }
+}
+
 fn bank(params: &Params, inputs: Vec<Bit>) -> Bank {
     let rule = match params.pays {
         PaymentRule::Merge => Rule::Merge,
@@ -226,7 +238,7 @@ fn replicated(params: &Params, inputs: Vec<Bit>) -> StateBasedCrdt {
 /// Returns the physical clocks. The first is exact, and the last is ahead by the full skew. Only
 /// the hybrid clocks in the metrics read them; no protocol here does.
 fn clocks(params: &Params) -> Vec<Clock> {
-    let last = params.processes - 1;
+    let last = params.node_count() - 1;
     let ahead = |node: u64| (params.skew.of(STEP) * node / last).as_us() as i64;
     (0..=last).map(|node| Clock { offset_us: ahead(node), ..Clock::default() }).collect()
 }

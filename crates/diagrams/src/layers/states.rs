@@ -48,6 +48,7 @@ pub fn describe(state: &State) -> String {
             refused = state.refused,
             rights = state.rights
         ),
+        State::Vote(state) => state.to_string(),
         State::Commit(state) => state.to_string(),
     }
 }

@@ -8,6 +8,7 @@ mod headline;
 mod metrics;
 mod monitors;
 mod narration;
+mod sketch;
 
 use super::atomic_commit::COORDINATOR;
 use super::params::{Params, Subject};
@@ -127,7 +128,7 @@ impl<'a> Workbench<'a> {
     /// Draws the sequence diagram.
     pub fn draw(self, area: Rect, scene: &mut Scene) {
         // With many processes, opaque lines would merge into one grey area.
-        let vote = if self.params.processes > 13 {
+        let vote = if self.params.node_count() > 13 {
             MessageStyle { line: VOTE.line.alpha(60), ..VOTE }
         } else {
             VOTE

@@ -109,13 +109,15 @@ fn liveness(picture: &Picture<'_>, finding: &Finding) -> Status {
 /// Describes the delays. Asynchrony is an assumption about the network, so it has no verdict.
 fn asynchrony(picture: &Picture<'_>) -> Status {
     let params = picture.params;
-    let is_synchronous = params.timing == Timing::Always;
+    let is_synchronous = params.timing == Timing::Always || params.keeps_adversary;
+    // The adversary adds half a latency.
+    let bound = if params.keeps_adversary { params.latency * 3 / 2 } else { params.latency };
     if params.asynchrony {
         (Unknown, tr!("any message can be late").to_owned(), tr!("no delay limit"))
     } else if is_synchronous || picture.now() >= params.gst {
         (
             Unknown,
-            tr!("delays are at most {time}", time = duration(params.latency.as_us())),
+            tr!("delays are at most {time}", time = duration(bound.as_us())),
             tr!("limited delays"),
         )
     } else {

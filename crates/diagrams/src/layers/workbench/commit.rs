@@ -21,7 +21,7 @@ use protocols::consensus::{Bit, Note};
 use scene::{Hit, Rect};
 
 pub use causes::obstacle_cause;
-pub use phases::{Period, Phase};
+pub use phases::{Period, Phase, periods};
 
 /// Returns the explanation of a verdict that waits for the first decision.
 fn no_decision() -> &'static str {
@@ -47,7 +47,7 @@ impl Workbench<'_> {
 
     /// Returns the periods of the participants that are blocked now.
     pub(super) fn blocked(self) -> Vec<Period> {
-        let mut periods = phases::periods(self.run);
+        let mut periods = periods(self.run);
         periods.retain(|period| period.phase == Phase::Blocked && period.contains(self.now));
         periods
     }
@@ -250,11 +250,7 @@ impl Workbench<'_> {
                 hit: hit.symbol(phase.symbol_id()),
             }
         };
-        phases::periods(self.run)
-            .into_iter()
-            .filter(|period| period.start <= now)
-            .map(band)
-            .collect()
+        periods(self.run).into_iter().filter(|period| period.start <= now).map(band).collect()
     }
 
     /// Returns the vote that a process has cast, for the picture's text alternative.

@@ -61,6 +61,7 @@ impl Workbench<'_> {
             Subject::Chain => self.mining(),
             Subject::Bank => self.withdrawals(),
             Subject::Commit => self.commit_metrics(),
+            Subject::Vote => Vec::new(),
             _ => self.costs(signatures),
         });
         metrics

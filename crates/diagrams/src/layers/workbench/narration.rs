@@ -23,9 +23,8 @@ impl Workbench<'_> {
             return self.commit_cues();
         }
         let narrator = self.narrator();
-        let opening =
-            tr!("{count} process takes part."
-                | "{count} processes take part." % self.params.processes);
+        let opening = tr!("{count} process takes part."
+            | "{count} processes take part." % self.params.node_count());
         let mut cues =
             vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
         for (first, msg) in narrator.first_messages(self.now) {

@@ -1,0 +1,178 @@
+//! The sketch of a consensus run, and the knowledge of its nodes.
+//!
+//! A node shows its proposal or its current vote hollow, and its decision solid.
+
+use super::{DecisionTerm, Narrator, ObservableConsensus};
+use crate::kit::sketch::{Labels, Replay};
+use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};
+use figure::names::node::marked;
+use figure::sketch::{Ending, Fill, Look, Sketch, Status, Value};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::consensus::{Bit, Note};
+use scene::Token;
+use sim::{InFlightMessage, NodeNames, SimEvent, World};
+
+/// A consensus protocol whose runs can be sketched and compared.
+pub trait SketchedConsensus: ObservableConsensus + PartialEq {
+    /// Returns the configuration without the proposals and the faults of all nodes but `node`.
+    fn known_to(&self, node: Option<NodeId>) -> Self;
+
+    /// Returns the contents of a message's circle.
+    fn message_value(msg: &Self::Msg) -> Value;
+}
+
+/// Erases every proposal except the one at the index `own`.
+pub fn erase_others<T: Default>(proposals: &mut [T], own: Option<usize>) {
+    let others = proposals.iter_mut().enumerate().filter(|(index, _)| Some(*index) != own);
+    others.for_each(|(_, proposal)| *proposal = T::default());
+}
+
+/// A running, honest node at one time.
+pub struct NodeAt<'a, S> {
+    /// The node.
+    pub node: NodeId,
+    /// The time.
+    pub now: Time,
+    /// The node's state.
+    pub state: &'a S,
+    /// The coin value with which the node began its current round, if it used one.
+    pub coin: Option<Bit>,
+}
+
+/// A function that adds a protocol's own values and remarks to the usual look of a node.
+type Refine<'a, S> = &'a dyn Fn(&NodeAt<'_, S>, &mut Look);
+
+/// A diagram's choices for the sketch of a run.
+pub struct SketchStyle<'a, S> {
+    /// The longest delay of a message that is not labelled as late.
+    pub timely: Time,
+    /// The number of different values that the nodes may decide.
+    pub decisions_max: usize,
+    /// The protocol's own values and remarks.
+    pub refine: Refine<'a, S>,
+}
+
+/// The latest notes of one node.
+#[derive(Clone, Copy, Default)]
+struct Notes {
+    vote: Option<Bit>,
+    decision: Option<Bit>,
+    coin: Option<(Time, Bit)>,
+}
+
+struct ConsensusLabels<'a, P: SketchedConsensus> {
+    narrator: Narrator<'a, P>,
+    style: &'a SketchStyle<'a, P::State>,
+    notes: Vec<Notes>,
+    /// The different values that have been decided.
+    decided: Vec<Bit>,
+}
+
+impl<'a, P: SketchedConsensus> Narrator<'a, P> {
+    fn replay(self, until: Time) -> Replay<'a, P> {
+        let setup = self.run.setup();
+        let nodes = setup.nodes as u8;
+        Replay { setup, names: NodeNames { servers: nodes, nodes }, until }
+    }
+
+    fn labels(self, style: &'a SketchStyle<'a, P::State>) -> ConsensusLabels<'a, P> {
+        let notes = self.record().proposals.iter().map(|&vote| Notes { vote, ..Notes::default() });
+        ConsensusLabels { narrator: self, style, notes: notes.collect(), decided: Vec::new() }
+    }
+
+    /// Returns the sketch of the run up to a time.
+    pub fn sketch(self, until: Time, style: &'a SketchStyle<'a, P::State>) -> Sketch {
+        let mut sketch = self.replay(until).sketch(&mut self.labels(style));
+        // An adversary delays a message after it is sent, so only the whole run shows that it is late.
+        for message in &mut sketch.messages {
+            if message.ended - message.sent > style.timely && message.ending != Ending::Lost {
+                let rest = style.timely / 5;
+                message.held = Some((message.sent + style.timely - rest, message.ended - rest));
+                tr!("late").clone_into(&mut message.label);
+            }
+        }
+        sketch
+    }
+
+    /// Returns all that the node with the id `name` knows at a time.
+    pub fn knowledge(self, name: &str, until: Time) -> Result<Knowledge, Incomparable> {
+        let style = SketchStyle { timely: Time::MAX, decisions_max: 1, refine: &|_, _| () };
+        let setup = self.run.setup();
+        let program = Typed::new(setup.machine.known_to(None));
+        let mut knowledge =
+            self.replay(until).knowledge(name, program, &mut self.labels(&style))?;
+        let mut nodes = NodeSet::first(setup.nodes).iter();
+        let node = nodes.find(|node| node.to_string().eq_ignore_ascii_case(name));
+        let proposal = node.and_then(|node| self.record().proposals[node.index()]);
+        for input in &mut knowledge.inputs {
+            // Some protocols read a node's proposal or fault from their configuration when they
+            // need it, so the state alone does not contain it.
+            if input.kind == InputKind::Start {
+                let state = std::mem::replace(&mut input.value, Typed::new(()));
+                input.value = Typed::new((state, setup.machine.known_to(node)));
+            }
+            match (input.kind, proposal) {
+                (InputKind::Start, Some(value)) => input.text = tr!("initial value {value}"),
+                (InputKind::Request, Some(value)) => input.text = tr!("request: propose {value}"),
+                _ => {}
+            }
+        }
+        Ok(knowledge)
+    }
+}
+
+impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
+        let SimEvent::Noted(node, note) = *event else { return };
+        let notes = &mut self.notes[node.index()];
+        match *note {
+            Note::Adopted(value) => notes.vote = Some(value),
+            Note::Flipped(value) => notes.coin = Some((at, value)),
+            Note::EnteredRound(_) => notes.coin = notes.coin.filter(|(since, _)| *since == at),
+            Note::Decided(value) => {
+                notes.decision = Some(value);
+                if !self.decided.contains(&value) {
+                    self.decided.push(value);
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn look(&self, world: &World<P>, node: NodeId) -> Look {
+        if self.narrator.record().byzantine.contains(node) {
+            return Look { status: Status::Byzantine, ..Look::default() };
+        }
+        let Notes { vote, decision, coin } = self.notes[node.index()];
+        let (mut look, shows_values) = (Look::default(), self.narrator.shows_values);
+        if let Some(value) = decision.or(vote).filter(|_| shows_values) {
+            look.value.text = value.to_string();
+        }
+        // A decided value still counts after a crash, so its remark stays.
+        if let Some(value) = decision.filter(|_| shows_values || world.state(node).is_some()) {
+            let remark = match self.narrator.decision_term {
+                DecisionTerm::Decides => tr!("decides {value}"),
+                DecisionTerm::Delivers => tr!("delivers {value}"),
+                DecisionTerm::ReceivesRumour => tr!("informed").to_owned(),
+                _ => tr!("done").to_owned(),
+            };
+            let disagree = shows_values && self.decided.len() > self.style.decisions_max;
+            look.remark = Some((remark, if disagree { Token::Red } else { Token::Blue }));
+            look.value.fill = Fill::Solid;
+        }
+        if let Some(state) = world.state(node) {
+            let coin = coin.map(|(_, value)| value);
+            (self.style.refine)(&NodeAt { node, now: world.now(), state, coin }, &mut look);
+        }
+        look
+    }
+
+    fn value(&self, message: &InFlightMessage<P::Msg>) -> Option<Value> {
+        (!P::is_heartbeat(&message.msg)).then(|| P::message_value(&message.msg))
+    }
+
+    fn inbox_text(&self, from: NodeId, message: &P::Msg) -> String {
+        tr!("{value}, from {name}", value = P::message_label(message), name = marked(from))
+    }
+}

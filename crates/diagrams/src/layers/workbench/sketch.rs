@@ -1,0 +1,147 @@
+//! The values and the remarks of the workbench's protocols in a sketch.
+
+use super::commit::{Period, periods};
+use super::{Phase, Workbench};
+use crate::kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
+use crate::layers::atomic_commit::Message as CommitMessage;
+use crate::layers::labels::message_label;
+use crate::layers::params::Subject;
+use crate::layers::protocol::{Msg, Protocol, State};
+use crate::layers::setup::STEP;
+use crate::layers::states;
+use figure::sketch::{Fill, Look, Sketch, Value};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::longest_chain::Attack;
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, MessageClaim};
+use protocols::consensus::gossip;
+use scene::Token;
+
+/// Erases the faults of a system for an honest node, and returns the system's protocol.
+fn erase_faults<M>(system: &mut ByzantineSystem<M>, is_honest: bool) -> &mut M {
+    if is_honest {
+        (system.byzantine, system.strategy) = (NodeSet::default(), ByzantineStrategy::Silence);
+    }
+    &mut system.machine
+}
+
+impl SketchedConsensus for Protocol {
+    /// A Byzantine node also knows the other Byzantine nodes, and their strategy.
+    fn known_to(&self, node: Option<NodeId>) -> Self {
+        let is_honest = node.is_none_or(|node| !self.byzantine().contains(node));
+        let (mut known, own) = (self.clone(), node.map(NodeId::index));
+        let erase = |inputs: &mut [u8]| erase_others(inputs, own);
+        match &mut known {
+            Self::Pbft(it) => erase(&mut erase_faults(it, is_honest).inputs),
+            // The inputs of a log are its requests, which every leader reads.
+            Self::Log(it) => _ = erase_faults(it, is_honest),
+            Self::HotStuff(it) => erase(&mut erase_faults(it, is_honest).inputs),
+            Self::Broadcast(it) => erase(&mut erase_faults(it, is_honest).inputs),
+            Self::Coin(it) => erase(&mut erase_faults(it, is_honest).inputs),
+            Self::Local(it) => erase(&mut erase_faults(it, is_honest).broadcast.inputs),
+            Self::Rabin(it) => erase(&mut erase_faults(it, is_honest).inputs),
+            Self::Close(it) => erase_others(&mut erase_faults(it, is_honest).values, own),
+            Self::Flood(it) => erase(&mut it.protocol.inputs),
+            Self::Gossip(it) => erase(&mut it.inputs),
+            Self::Chain(it) => {
+                erase(&mut it.inputs);
+                if is_honest {
+                    (it.attackers, it.attack) = (NodeSet::default(), Attack::Withhold);
+                    it.intervals.1 = Time::ZERO;
+                }
+            }
+            Self::Vote(it) => {
+                erase(&mut it.inputs);
+                it.byzantine = node.filter(|_| !is_honest).into_iter().collect();
+                it.crashed = None;
+            }
+            // The coordinator, process 0, has no vote.
+            Self::Commit(it) => erase_others(&mut it.0.votes, own.and_then(|it| it.checked_sub(1))),
+            Self::Data(_) | Self::Operations(_) | Self::Bank(_) => {}
+        }
+        known
+    }
+
+    fn message_value(msg: &Msg) -> Value {
+        let text = match (msg, msg.claim()) {
+            (Msg::Commit(CommitMessage::Commit | CommitMessage::Abort), _) => {
+                return Value::new(message_label(msg), Fill::Solid);
+            }
+            (Msg::Gossip(gossip::Message::Push), _) => return Value::new("", Fill::Solid),
+            (Msg::Commit(CommitMessage::VoteYes), _) => tr!("yes").to_owned(),
+            (Msg::Commit(CommitMessage::VoteNo), _) => tr!("no").to_owned(),
+            (Msg::Commit(_) | Msg::Bank(_), _) => message_label(msg),
+            (Msg::Flood(msg), _) => msg.payload().minimum.to_string(),
+            (Msg::Close(value), _) => value.to_string(),
+            (Msg::Data(_) | Msg::Operations(_), _) | (_, MessageClaim::None) => String::new(),
+            (_, MessageClaim::Proof(value)) => return Value::new(value.to_string(), Fill::Pale),
+            // In agreement with local coins, 2 encodes "no value".
+            (_, MessageClaim::Proposal(2..) | MessageClaim::Vote(2..)) => "?".to_owned(),
+            (_, MessageClaim::Proposal(value) | MessageClaim::Vote(value)) => value.to_string(),
+        };
+        Value::new(text, Fill::Hollow)
+    }
+}
+
+impl Workbench<'_> {
+    /// Returns the sketch of the run.
+    pub fn sketch(self) -> Sketch {
+        let show = self.params.show;
+        let periods = if show == Subject::Commit { periods(self.run) } else { Vec::new() };
+        let refine = |at: &NodeAt<'_, State>, look: &mut Look| {
+            let is_undecided = look.remark.is_none();
+            if let Some(text) = data(at.state) {
+                look.value.text = text;
+            } else if let Some(value) = vote(at.state).filter(|_| is_undecided) {
+                look.value.text = value.to_string();
+            } else if matches!(at.state, State::Vote(it) if it.has_waited && is_undecided) {
+                look.remark = Some((tr!("undecided").to_owned(), Token::Ink));
+            }
+            if let Some(period) =
+                periods.iter().find(|it| it.node == at.node && it.contains(at.now))
+            {
+                *look = commit_look(period);
+            }
+        };
+        let decisions_max = if show == Subject::Flood { self.params.values as usize } else { 1 };
+        let style = SketchStyle { timely: STEP, decisions_max, refine: &refine };
+        self.narrator().sketch(self.now, &style)
+    }
+}
+
+/// Returns the data of a process whose protocol decides no single value.
+fn data(state: &State) -> Option<String> {
+    Some(match state {
+        State::Close(state) => state.now.to_string(),
+        State::Bank(state) => state.rights.to_string(),
+        State::Data(state) => states::data(&state.replica.data),
+        State::Operations(state) => states::data(&state.replica.replica.data),
+        _ => return None,
+    })
+}
+
+/// Returns the value that a process currently supports, if its state has one.
+fn vote(state: &State) -> Option<u8> {
+    match state {
+        State::Pbft(state) => state.accepted,
+        State::HotStuff(state) => state.prepared.map(|it| it.value),
+        State::Broadcast(state) => state.ready.or(state.echoed),
+        State::Coin(state) => Some(state.estimate),
+        State::Rabin(state) => Some(state.value),
+        State::Flood(state) => Some(state.inner().message.minimum),
+        State::Chain(state) => (state.chain.length > 0).then_some(state.chain.value),
+        _ => None,
+    }
+}
+
+fn commit_look(period: &Period) -> Look {
+    let (text, fill, remark) = match period.phase {
+        Phase::Collecting => ("", Fill::Hollow, Some((tr!("coordinator"), Token::Ink))),
+        Phase::Prepared => (tr!("yes"), Fill::Hollow, None),
+        Phase::Blocked => (tr!("yes"), Fill::Hollow, Some((tr!("blocked"), Token::Red))),
+        Phase::Committed => (tr!("yes"), Fill::Solid, Some((tr!("committed"), Token::Blue))),
+        Phase::Aborted => (tr!("no"), Fill::Solid, Some((tr!("aborted"), Token::Ink))),
+    };
+    let remark = remark.map(|(text, token)| (text.to_owned(), token));
+    Look { value: Value::new(text, fill), remark, ..Look::default() }
+}
