@@ -92,7 +92,7 @@ params! {
         "homes" homes: Choice(Homes) = Homes::Ring, label "client placement", group "Run";
         /// A cluster of one or two replicas, in place of the three or more that `n` allows.
         "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
-        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on.
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
     }
 }

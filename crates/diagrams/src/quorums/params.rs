@@ -127,7 +127,7 @@ params! {
         /// A request goes only to the quorum next to its client, and to all replicas on a retry. The
         /// clients then connect from one end of the row to the other, where quorums overlap least.
         "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even");
-        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on.
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
     }
 }

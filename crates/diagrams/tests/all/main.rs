@@ -82,6 +82,7 @@ mod random_runs;
 mod random_use;
 mod resting;
 mod scene_stays;
+mod sketch_pictures;
 mod slider_helpers;
 mod store_sketches;
 mod storm_recovery;

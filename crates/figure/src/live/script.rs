@@ -18,6 +18,10 @@ use params::{Kind, Spec};
 /// The link key of the latency in the diagrams that set it as a duration.
 const LATENCY: &str = "lat";
 
+/// The link key of a scene that starts with a stored value. Its steps do not scale with the latency,
+/// because such a scene exists to show that the latency changes the outcome.
+const STORED: &str = "stored";
+
 /// The number of message delays within which a step can race with the messages of the step before.
 const RACE_DELAYS: u64 = 8;
 
@@ -173,6 +177,9 @@ impl Script {
     /// Returns `None` if a run is too long.
     pub fn plan(&mut self, chosen: Time) -> Option<Plan> {
         let waiting = self.plan_with(chosen, (1, 1))?;
+        if self.values(STORED).is_some_and(|(opened, _)| opened != 0) {
+            return Some(waiting);
+        }
         // Some steps must happen while a message is in flight, so waiting makes them miss it. They
         // keep their order if all distances change with the latency.
         let latencies = self.values(LATENCY).filter(|(opened, present)| opened != present);

@@ -12,9 +12,11 @@ use super::text;
 use crate::kit::sketch::Replay;
 use figure::knowledge::{Incomparable, Input, InputKind, Knowledge, Typed};
 use figure::sketch::{Sketch, Status};
+use i18n::tr;
 use labels::StoreLabels;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Timer, Workload};
+use scene::number;
 use stores::SketchedStore;
 
 /// The time by which a sketch starts before the first event of its scene.
@@ -65,7 +67,9 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         // A server knows the length of a timeout that `program` leaves out, once it has expired.
         for input in inputs.iter_mut().filter(|input| input.kind == InputKind::Timeout) {
             let Some(&Timer::Server(timer)) = input.value.get() else { continue };
-            input.value = Typed::new((timer, system.server.tuned_timeout(timer)));
+            let Some(length) = system.server.tuned_timeout(timer) else { continue };
+            input.value = Typed::new((timer, length));
+            input.text = tr!("a timeout of {length}", length = number::duration(length.as_us()));
         }
         // A written value depends on the other clients' writes, so it is an input of its client.
         for &ClientOperation { id, op, invoked: at, .. } in self.report.operations() {

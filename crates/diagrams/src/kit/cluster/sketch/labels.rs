@@ -10,7 +10,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome, Value, WireMessage};
 use scene::Token;
-use sim::{InFlightMessage, SimEvent};
+use sim::{InFlightMessage, MsgId, SimEvent};
 
 /// The number of received values that are remembered for each process.
 const RECEIVED_MAX: usize = 32;
@@ -37,6 +37,9 @@ struct Progress<'a> {
     waits_since: Option<Time>,
     /// The latest values that have reached the process, newest first.
     received: Vec<Value>,
+    /// The values that other servers have sent to the process, until they arrive.
+    expected: Vec<(MsgId, Value)>,
+    is_down: bool,
     /// True if the last message that arrived had a value.
     owes_ack: bool,
     /// The sender, the contents and the operation of each sender's last message, if it was lost.
@@ -165,6 +168,7 @@ impl<'a, S: SketchedStore> StoreLabels<'a, S> {
             client.waits_since.get_or_insert(now);
         }
         let receiver = &mut self.processes[flight.to.index()];
+        receiver.expected.retain(|(id, _)| *id != flight.id);
         if is_lost && matches!(payload, Payload::Routine | Payload::Repair(_)) {
             return;
         }
@@ -195,10 +199,24 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
             }) => {
                 self.on_response(id, outcome);
             }
+            SimEvent::Sent(it) if it.loss.is_none() => {
+                if let Payload::Copy(value) | Payload::Repair(value) =
+                    self.payload(it.from, it.to, &it.msg)
+                {
+                    self.processes[it.to.index()].expected.push((it.id, value));
+                }
+            }
             SimEvent::Arrived(flight) => self.on_message_end(flight, false),
             SimEvent::Lost(flight, _) => self.on_message_end(flight, true),
-            SimEvent::Crashed(node) => self.processes[node.index()].operation = None,
-            SimEvent::Restarted(node, true) => self.processes[node.index()].received.clear(),
+            SimEvent::Crashed(node) => {
+                let process = &mut self.processes[node.index()];
+                (process.operation, process.is_down) = (None, true);
+            }
+            SimEvent::Restarted(node, is_wiped) => {
+                let process = &mut self.processes[node.index()];
+                process.is_down = false;
+                process.received.retain(|_| !is_wiped);
+            }
             _ => {}
         }
     }
@@ -216,8 +234,12 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
     fn value(&self, message: &InFlightMessage<Msg<S>>) -> Option<sketch::Value> {
         let [sender, receiver] = [message.from, message.to].map(|it| &self.processes[it.index()]);
         let (identity @ (_, payload, _), is_lost) =
-            (self.identity(message), message.loss.is_some());
-        let is_news = |value| value != NEVER_WRITTEN && !receiver.received.contains(&value);
+            (self.identity(message), message.loss.is_some() || receiver.is_down);
+        let is_news = |value| {
+            value != NEVER_WRITTEN
+                && !receiver.received.contains(&value)
+                && !receiver.expected.iter().any(|it| it.1 == value && it.0 != message.id)
+        };
         let word = match payload {
             // One lost message represents all its lost repetitions.
             _ if is_lost && receiver.missed.contains(&identity) => return None,
