@@ -106,11 +106,13 @@ fn draw(sheet: &Sheet, now: Time, scene: &mut Scene) {
 fn draw_run(scene: &mut Scene, area: Rect, (sheet, sketch): (&Sheet, &Sketch), now: Time) {
     let layout = Layout::new(sketch, area);
     let visible = messages::visible(sketch, now);
-    let barriers = links::draw(scene, &layout, &visible, now);
+    let mut texts = Vec::new();
     for (index, actor) in sketch.actors.iter().enumerate() {
         let mut records = sheet.observations.iter().map(|it| &it.records[0]);
-        actors::draw(scene, &layout, index, now, records.any(|it| it.target == actor.target));
+        let is_observer = records.any(|it| it.target == actor.target);
+        texts.extend(actors::draw(scene, &layout, index, now, is_observer));
     }
+    let barriers = links::draw(scene, &layout, &visible, &texts, now);
     // An action applies to both runs of a pair, but a message's id belongs to only one.
     let has_targets = sheet.runs.len() == 1;
     messages::Traffic { layout: &layout, barriers, now, has_targets }.draw(scene, &visible);

@@ -72,23 +72,33 @@ impl Sheet {
     #[must_use]
     pub fn pace(&self, end: Time) -> Vec<(Time, u32)> {
         let start = self.sketches().map(|sketch| sketch.start).fold(end, Time::min);
-        let events = self.sketches().flat_map(Sketch::event_times).chain([start, end]);
+        let events =
+            self.sketches().flat_map(Sketch::event_times).chain([start, start + Time::us(1), end]);
         let mut times: Vec<Time> = events.filter(|at| (start..=end).contains(at)).collect();
         machine::sort(&mut times);
         times.dedup();
         let length = |(from, to): (Time, Time)| (to - from).as_us() as f64;
-        let motions = || self.sketches().flat_map(|it| &it.messages).flat_map(Message::motions);
-        let shortest = motions().map(length).fold(f64::MAX, f64::min);
+        let messages = || self.sketches().flat_map(|it| &it.messages);
+        let shortest = messages().flat_map(Message::motions).map(length).fold(f64::MAX, f64::min);
         // The playing time of the interval that ends at each time, if something moves in it.
         let mut durations: Vec<Option<f64>> = vec![None; times.len()];
-        for motion @ (from, to) in motions() {
-            let flight_ms =
-                (FLIGHT_MS * (length(motion) / shortest).sqrt().sqrt()).min(FLIGHT_MS_MAX);
+        for (message, motion @ (from, to)) in
+            messages().flat_map(|it| it.motions().map(move |motion| (it, motion)))
+        {
+            // The release of a held message with a label is the point of its sketch.
+            let is_release =
+                !message.label.is_empty() && message.held.is_some_and(|(_, resume)| resume == from);
+            let slowness = if is_release { 3.0 } else { (length(motion) / shortest).sqrt().sqrt() };
+            let flight_ms = (FLIGHT_MS * slowness).min(FLIGHT_MS_MAX);
             let after = |time| times.partition_point(|at| *at <= time).max(1);
             for index in after(from)..after(to) {
                 let ms = flight_ms * length((times[index - 1], times[index])) / length(motion);
                 durations[index] = Some(durations[index].map_or(ms, |other| other.max(ms)));
             }
+        }
+        // The first picture stays for a moment, unless a pause follows anyway.
+        if let [_, first, Some(_), ..] = &mut durations[..] {
+            *first = Some(3.0 * PAUSE_MS);
         }
         let durations = durations[1..].iter().map(|ms| ms.unwrap_or(PAUSE_MS));
         let total: f64 = durations.clone().sum();

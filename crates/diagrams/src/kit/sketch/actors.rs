@@ -11,10 +11,16 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 /// The opacity of the fill of an unconfirmed value.
 const PALE_ALPHA: u8 = 48;
 
-/// Draws the actor at `index`.
-pub fn draw(scene: &mut Scene, layout: &Layout, index: usize, now: Time, is_observer: bool) {
+/// Draws the actor at `index`, and returns the rectangles of its name and its remark.
+pub fn draw(
+    scene: &mut Scene,
+    layout: &Layout,
+    index: usize,
+    now: Time,
+    is_observer: bool,
+) -> Vec<Rect> {
     let (actor, place) = (&layout.sketch.actors[index], &layout.places[index]);
-    let Some(look) = actor.look(now) else { return };
+    let Some(look) = actor.look(now) else { return Vec::new() };
     let Place { center, radius, .. } = *place;
     if is_observer {
         scene.circle(center, radius + HALO - 3.0, Style::stroke(Token::Yellow, 5.0));
@@ -28,15 +34,23 @@ pub fn draw(scene: &mut Scene, layout: &Layout, index: usize, now: Time, is_obse
     }
     let name_top = body.bottom() + HALO;
     let (room, style) = text_room(place, &actor.name, TextStyle::new(14.0).middle().muted());
-    scene.fit_text(Rect { y: name_top, h: NAME_HEIGHT, ..room }, &[&actor.name], style);
+    // In a square, the names of A and B make way for the vertical links.
+    let x = match (layout.sketch.node_count(), index) {
+        (4, 0) => (center.x - room.w - 14.0).max(place.room.0),
+        (4, 1) => (center.x + 14.0).min(place.room.1 - room.w),
+        _ => room.x,
+    };
+    let mut texts =
+        vec![scene.fit_text(Rect::new(x, name_top, room.w, NAME_HEIGHT), &[&actor.name], style)];
     if let Some((text, token)) = &look.remark {
         let (room, style) =
             text_room(place, text, TextStyle::new(15.0).middle().bold().token(*token));
         let h = room.h.min(REMARK_HEIGHT);
         let y = if place.has_remark_below { name_top + NAME_HEIGHT } else { body.y - HALO - h };
-        scene.fit_text(Rect { y, h, ..room }, &[text], style);
+        texts.push(scene.fit_text(Rect { y, h, ..room }, &[text], style));
     }
     scene.add_hit(Hit::new(actor.target.clone(), actor.description(now), body));
+    texts
 }
 
 /// Returns the box of a text that is centred on an actor as far as its room allows, and the text's
@@ -78,7 +92,11 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) {
     let width = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
     let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
     let ink = draw_disc(scene, body, &look.value);
-    scene.fit_text(body.inset(2.0, 2.0), &[text], style.token(ink));
+    scene.fit_text(
+        body.centered((width + 0.5).min(body.w - 4.0), body.h - 4.0),
+        &[text],
+        style.token(ink),
+    );
     if look.status == Status::Byzantine {
         scene.rect(body, radius, Style::stroke(Token::Red, 3.0));
         for side in [-1.0, 1.0] {
@@ -104,5 +122,5 @@ pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
     }
     scene.rect(body, body.h / 2.0, style.outlined(Token::Blue, 1.5));
     scene.rect(body, body.h / 2.0, Style::fill(Token::Blue).alpha(PALE_ALPHA));
-    Token::Blue
+    ink
 }

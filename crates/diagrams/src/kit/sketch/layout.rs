@@ -19,7 +19,7 @@ const RADIUS_MIN: f32 = 11.0;
 /// The width below which everything is smaller.
 const NARROW_WIDTH: f32 = 440.0;
 /// The smallest width for the texts of a client.
-const CLIENT_WIDTH_MIN: f32 = 70.0;
+const CLIENT_WIDTH_MIN: f32 = 78.0;
 
 /// The place of one node or client.
 pub struct Place {
@@ -85,6 +85,11 @@ fn full_radius(sketch: &Sketch, width: f32) -> f32 {
     }
 }
 
+/// Returns the height that a triangle saves because its lower node fits between the upper two.
+fn overlap(sketch: &Sketch) -> f32 {
+    if (sketch.node_count(), sketch.actors.len()) == (3, 3) { 36.0 } else { 0.0 }
+}
+
 /// Returns the height that a sketch needs at a width.
 pub fn height(sketch: &Sketch, width: f32) -> f32 {
     let extra = match sketch.node_count() {
@@ -92,7 +97,7 @@ pub fn height(sketch: &Sketch, width: f32) -> f32 {
         3 | 4 => RING_EXTRA,
         _ => REMARK_HEIGHT,
     };
-    row_count(sketch) * (2.0 * full_radius(sketch, width) + ROW_EXTRA) + extra
+    row_count(sketch) * (2.0 * full_radius(sketch, width) + ROW_EXTRA) + extra - overlap(sketch)
 }
 
 impl<'a> Layout<'a> {
@@ -100,9 +105,10 @@ impl<'a> Layout<'a> {
     pub fn new(sketch: &'a Sketch, area: Rect) -> Self {
         let (nodes, columns) = (sketch.node_count(), client_columns(sketch));
         let (last_row, has_clients) = (nodes.saturating_sub(1) / 2, sketch.actors.len() > nodes);
-        let fitting_radius = (area.h / row_count(sketch) - ROW_EXTRA) / 2.0;
+        let height = area.h + overlap(sketch);
+        let fitting_radius = (height / row_count(sketch) - ROW_EXTRA) / 2.0;
         let radius = fitting_radius.clamp(RADIUS_MIN, full_radius(sketch, area.w));
-        let spare = area.h - row_count(sketch) * (2.0 * radius + ROW_EXTRA);
+        let spare = height - row_count(sketch) * (2.0 * radius + ROW_EXTRA);
         let has_room_below = nodes > 2 && spare >= REMARK_HEIGHT - 0.5;
         let top = area.y + REMARK_HEIGHT + HALO + radius;
         let below = if has_room_below { REMARK_HEIGHT } else { 0.0 };

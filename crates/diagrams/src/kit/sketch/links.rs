@@ -32,7 +32,13 @@ pub fn crossing((a, b): Line, (c, d): Line) -> Option<f32> {
 
 /// Draws the links and the barriers, and returns the barriers. A client has a link to its own node,
 /// and to another node only while a message uses it.
-pub fn draw(scene: &mut Scene, layout: &Layout, messages: &[&Message], now: Time) -> Vec<Line> {
+pub fn draw(
+    scene: &mut Scene,
+    layout: &Layout,
+    messages: &[&Message],
+    texts: &[Rect],
+    now: Time,
+) -> Vec<Line> {
     let (actors, cuts) = (&layout.sketch.actors, layout.sketch.cuts_at(now));
     let partition = partition(layout, cuts);
     let mut barriers = partition.clone().unwrap_or_default();
@@ -42,7 +48,14 @@ pub fn draw(scene: &mut Scene, layout: &Layout, messages: &[&Message], now: Time
             continue;
         }
         let line @ (from, to) = layout.link(a, b, 0.0);
-        scene.line(from, to, LINK);
+        let nodes = layout.sketch.node_count();
+        let crosses_ring = nodes > 4 && b < nodes && b - a > 1 && b - a < nodes - 1;
+        draw_around(
+            scene,
+            line,
+            texts,
+            if crosses_ring && !is_used() { LINK.alpha(90) } else { LINK },
+        );
         if actors[b].home.is_none() {
             let target = RunTarget::Link(ServerPair(NodeId(a as u8), NodeId(b as u8)));
             let label = tr!("Link between {a} and {b}", a = actors[a].name, b = actors[b].name);
@@ -51,8 +64,7 @@ pub fn draw(scene: &mut Scene, layout: &Layout, messages: &[&Message], now: Time
         let (forward, back) = (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
         let middle = from.lerp(to, 0.5);
         if (forward || back) && partition.is_none() {
-            let reach =
-                if layout.sketch.node_count() == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
+            let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
             barriers.push((aside(middle, line, -reach), aside(middle, line, reach)));
         }
         if forward != back {
@@ -72,6 +84,18 @@ pub fn draw(scene: &mut Scene, layout: &Layout, messages: &[&Message], now: Time
         scene.add_hit(if is_upright { hit } else { hit.along(from, to) });
     }
     barriers
+}
+
+/// Draws a line with a gap for each text in its way.
+fn draw_around(scene: &mut Scene, (from, to): Line, texts: &[Rect], style: Style) {
+    let steps = (from.distance(to) / 3.0).max(1.0) as u16;
+    let points: Vec<Point> =
+        (0..=steps).map(|it| from.lerp(to, f32::from(it) / f32::from(steps))).collect();
+    for part in points.split(|at| texts.iter().any(|text| text.inset(-2.0, 0.0).contains(*at))) {
+        if let [first, .., last] = part {
+            scene.line(*first, *last, style);
+        }
+    }
 }
 
 fn bounds((from, to): Line) -> Rect {

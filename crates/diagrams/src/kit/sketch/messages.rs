@@ -25,10 +25,13 @@ const CROSS_ROOM: f32 = 22.0;
 const VISIBLE_MAX: usize = 64;
 
 /// Returns the messages that the picture shows at a time, oldest first. A lost message stays until
-/// its fault is over, or until another message takes its link.
+/// its fault is over, or until another message takes its link. In a large ring, each sender
+/// keeps only one.
 pub fn visible(sketch: &Sketch, now: Time) -> Vec<&Message> {
     let sent = &sketch.messages[..sketch.messages.partition_point(|it| it.sent < now)];
     let (count, cuts) = (sketch.actors.len(), sketch.cuts_at(now));
+    let is_large = sketch.node_count() > 4;
+    let mut has_loss = vec![false; count];
     let mut has_newer = vec![false; count * count];
     let is_visible = |it: &&Message| {
         let is_last = !std::mem::replace(&mut has_newer[it.from * count + it.to], true);
@@ -43,7 +46,12 @@ pub fn visible(sketch: &Sketch, now: Time) -> Vec<&Message> {
                 Ending::Undeliverable => is_last && is_down(),
             }
     };
-    let mut messages: Vec<_> = sent.iter().rev().filter(is_visible).take(VISIBLE_MAX).collect();
+    let has_room = |it: &&Message| {
+        let is_lost = it.ended <= now && it.ending != Ending::Ignored;
+        !(is_large && is_lost && std::mem::replace(&mut has_loss[it.from], true))
+    };
+    let mut messages: Vec<_> =
+        sent.iter().rev().filter(is_visible).filter(has_room).take(VISIBLE_MAX).collect();
     messages.reverse();
     messages
 }
@@ -87,7 +95,9 @@ impl Traffic<'_> {
             if let Some(rect) = body.or(dot) {
                 taken.push(rect);
                 placed.push((*message, rect));
-                self.draw_tail(scene, message, rect);
+                if !self.is_ignored(message) {
+                    self.draw_tail(scene, message, rect);
+                }
             }
         }
         for (message, body) in &placed {
@@ -98,7 +108,7 @@ impl Traffic<'_> {
             // Neighbours with the same label share it.
             let key = (message.from, message.to, self.label(message));
             if !key.2.is_empty() && !labelled.contains(&key) {
-                self.draw_label(scene, &taken, &key.2, body);
+                self.draw_label(scene, &taken, message, body);
                 labelled.push(key);
             }
         }
@@ -181,17 +191,25 @@ impl Traffic<'_> {
         }
     }
 
+    fn is_ignored(&self, message: &Message) -> bool {
+        message.ending == Ending::Ignored && self.now >= message.ended
+    }
+
     fn label(&self, message: &Message) -> String {
-        match (message.ending == Ending::Ignored && self.now >= message.ended, &*message.label) {
+        match (self.is_ignored(message), &*message.label) {
+            _ if message.held.is_some_and(|(stop, _)| self.now < stop) => String::new(),
             (false, label) => label.to_owned(),
             (true, "") => tr!("ignored").to_owned(),
             (true, label) => tr!("{label}: ignored"),
         }
     }
 
-    fn draw_label(&self, scene: &mut Scene, taken: &[Rect], text: &str, body: Rect) {
+    fn draw_label(&self, scene: &mut Scene, taken: &[Rect], message: &Message, body: Rect) {
+        let text = &self.label(message);
         let style = LABEL.token(Token::Ink);
         let (dx, dy) = (body.w.midpoint(text_width(text, style.font)) + 4.0, body.h / 2.0 + 11.0);
+        // The outside of a ring has fewer links.
+        let dx = dx.copysign(body.center().x - self.layout.area.center().x);
         let sides = [
             (0.0, -dy),
             (0.0, dy),
@@ -208,7 +226,15 @@ impl Traffic<'_> {
             self.has_room(scene, taken, rect)
                 && places.all(|it| !Rect::around(it.center, it.radius, it.radius).overlaps(rect))
         };
-        match sides.into_iter().map(|(dx, dy)| body.center().offset(dx, dy)).find(is_clear) {
+        let link = self.layout.link(message.from, message.to, 0.0);
+        let covers_link = |at: &Point| {
+            let Rect { x, y, w, h } = extent(*at, text, style);
+            [(y, y + h), (y + h, y)].iter().any(|(left, right)| {
+                crossing(link, (Point::new(x, *left), Point::new(x + w, *right))).is_some()
+            })
+        };
+        let spots = sides.into_iter().map(|(dx, dy)| body.center().offset(dx, dy));
+        match spots.filter(is_clear).min_by_key(covers_link) {
             Some(at) => scene.text_middle(at, text, style),
             None => scene.report_dropped(&[text]),
         }

@@ -1,0 +1,157 @@
+//! The drawing and the pace of sketches, and the pair of runs in one figure.
+
+use crate::first_screen::draw;
+use crate::helpers::{assert_none, finish, intervene, open, run};
+use figure::{Figure, second_link};
+use machine::Time;
+use scene::{Item, Scene, Unfitted};
+
+const STORE: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
+
+/// Returns the pair of the CAP proof: only the second run has a write.
+fn cap_pair(observers: &str) -> Figure {
+    let link = format!("{STORE}&ev=pB@0.9,ic2-0@1.1");
+    let mut figure = open(&link);
+    let second = open(&second_link(&link, "&ev=pB@0.9,ic1-1@1,ic2-0@1.1"));
+    figure.pair_with(second, observers, "Nobody writes|The writer writes 2");
+    finish(&mut figure);
+    figure
+}
+
+fn small_sketches() -> Vec<Figure> {
+    let links = [
+        &*format!("{STORE}&lat=200ms&ev=ic1-1@1,ic2-0@1.1"),
+        "quorums?n=3&r=2&w=2&stored=on&clients=2&pace=manual&jitter=0&ev=ic1-1@1,ic2-0@1.2",
+        "partitions?nodes=2&by=2&det=fixed&hb=300ms&to=750ms&len=4s&ev=xA@0.6",
+        "flp-triangle?same=on",
+        "bivalence?inputs=110&order=C:silent,rest",
+        "layers?show=commit&down=1&when=2",
+    ];
+    links.map(run).into()
+}
+
+fn picture(figure: &mut Figure, width: f32) -> Scene {
+    let (view, height) = (figure.entry().sketch_view().unwrap(), figure.sketch_height(width));
+    draw(figure, view, (width, height))
+}
+
+/// Returns pictures from the whole of a loop.
+fn frames(figure: &mut Figure, width: f32) -> Vec<Scene> {
+    let cycle = figure.cycle(figure.entry().sketch_view());
+    let frame = |index| {
+        figure.seek(cycle.time_after(cycle.duration_ms() * index / 24));
+        picture(figure, width)
+    };
+    (0..=24).map(frame).collect()
+}
+
+fn texts(scene: &Scene) -> Vec<&str> {
+    scene
+        .items
+        .iter()
+        .filter_map(|item| match item {
+            Item::Text { text, .. } => Some(&**text),
+            _ => None,
+        })
+        .collect()
+}
+
+fn shows(scene: &Scene, target: &str) -> bool {
+    scene.hits.iter().any(|hit| hit.target.as_str() == target)
+}
+
+#[test]
+fn sketches_of_up_to_seven_nodes_are_legible_at_every_width() {
+    let links = (3..=7).flat_map(|n| {
+        [
+            format!("cap?n={n}&len=3s"),
+            format!("cap?mode=cp&n={n}&len=3s"),
+            format!("partitions?n={n}&len=10s"),
+            format!("flp-triangle?n={n}"),
+            format!("layers?show=vote&voters={n}&byz=b"),
+        ]
+    });
+    let mut problems = Vec::new();
+    for mut figure in links.map(|link| run(&link)).chain(small_sketches()).chain([cap_pair("B")]) {
+        assert!(figure.sheet().is_ok(), "{}", figure.link(false));
+        for scene in [320.0, 450.0, 570.0, 700.0].map(|width| frames(&mut figure, width)).concat() {
+            let cut = scene.unfitted.iter().filter(|it| matches!(it, Unfitted::Truncated(_)));
+            let found = cut
+                .map(|it| format!("{it:?}"))
+                .chain(scene.illegible_texts(13.0))
+                .chain(scene.covered_texts());
+            problems.extend(
+                found.map(|it| format!("{} at {} px: {it}", figure.link(false), scene.width)),
+            );
+        }
+    }
+    problems.sort();
+    problems.dedup();
+    assert_none(&problems);
+}
+
+#[test]
+fn a_small_sketch_has_few_words_and_a_short_loop() {
+    for mut figure in small_sketches() {
+        let link = figure.link(false);
+        for scene in frames(&mut figure, 700.0) {
+            let text = texts(&scene).join(" ");
+            let words =
+                text.split(' ').filter(|word| word.matches(char::is_alphabetic).count() > 1);
+            assert!(words.count() <= 15, "{link}: {text}");
+            assert_eq!(scene.unfitted, [], "{link}");
+        }
+        let cycle = figure.cycle(figure.entry().sketch_view());
+        assert!((3_000..=8_100).contains(&cycle.duration_ms()), "{link}: {cycle:?}");
+        assert!(cycle.pace.is_sorted_by(|a, b| a.0 < b.0 && a.1 < b.1), "{link}");
+    }
+}
+
+#[test]
+fn idle_time_does_not_lengthen_a_loop() {
+    let [soon, late] = ["1.5", "5"].map(|read| {
+        let figure = run(&format!("{STORE}&len=9s&ev=ic1-1@1,ic2-0@{read}"));
+        figure.cycle(figure.entry().sketch_view()).duration_ms()
+    });
+    assert_eq!(soon, late);
+}
+
+#[test]
+fn a_heal_applies_to_both_runs_and_turns_the_sign() {
+    let mut figure = cap_pair("B");
+    assert!(frames(&mut figure, 700.0).iter().all(|scene| shows(scene, "equal")));
+    figure.apply_action(&intervene("h")).unwrap();
+    finish(&mut figure);
+    assert!(figure.partner().unwrap().link(false).ev.contains("h@"));
+    let at = figure.sheet().unwrap().observations[0].difference.as_ref().unwrap().at;
+    figure.seek(at - Time::us(1));
+    assert!(shows(&picture(&mut figure, 700.0), "equal"));
+    for (time, width) in [(at, 700.0), (figure.end(), 320.0)] {
+        figure.seek(time);
+        let scene = picture(&mut figure, width);
+        assert!(shows(&scene, "unequal") && texts(&scene).contains(&"2, from A"));
+    }
+    figure.remove_intervention(figure.interventions().len() - 1);
+    assert!(!figure.partner().unwrap().link(false).ev.contains("h@"));
+}
+
+#[test]
+fn a_control_applies_to_both_runs() {
+    let mut figure = cap_pair("B");
+    figure.adjust("lat", "60ms");
+    finish(&mut figure);
+    assert_eq!(figure.partner().unwrap().param_value("lat").unwrap(), "60ms");
+    assert!(shows(&picture(&mut figure, 700.0), "equal"));
+}
+
+#[test]
+fn a_run_without_a_sketch_shows_the_reason() {
+    let cases = [
+        (cap_pair("Q"), "not a node"),
+        (run("cap?n=9&len=1s"), "at most 7 nodes"),
+        (run("layers"), "needs a run"),
+    ];
+    for (mut figure, reason) in cases {
+        assert!(texts(&picture(&mut figure, 700.0)).join(" ").contains(reason), "{reason}");
+    }
+}
