@@ -1,5 +1,5 @@
 // Shows an author's steps in a live figure: a story in the guide, or steps in the page's prose.
-// The element loads this script only if it has steps.
+// The element loads this script only if it has steps or linked words.
 
 import { stepFinding } from "../story/mistakes.js";
 import { stepPictures } from "../story/pictures.js";
@@ -9,9 +9,11 @@ import { checkProse, openLinkedStory, showStep, showStory } from "../story/story
 import { FormulaCopies } from "./formula-copies.js";
 import { STEP_PICTURE } from "./markup.js";
 import { ScrollSteps } from "./scroll-steps.js";
+import { WORD } from "./word-markup.js";
 import { FORMULAS } from "../figure/formulas.js";
 import { tr } from "../i18n.js";
 
+export { applyPhrase, connectWords, describeWord, highlightTargets } from "./live-words.js";
 export { linkedChoice } from "../story/story.js";
 
 /** @import { Issue, Step } from "../../types/page.d.ts" */
@@ -226,7 +228,7 @@ function findSteps(root, selector) {
   } catch {
     throw new Error(tr('"{selector}" is not a CSS selector', { selector }));
   }
-  const steps = matches.filter((el) => STEP_ATTRIBUTES.some((name) => el.hasAttribute(name)));
+  const steps = matches.filter((el) => !el.matches(WORD) && STEP_ATTRIBUTES.some((name) => el.hasAttribute(name)));
   if (!steps.length) throw new Error(tr('no element that matches "{selector}" has the attribute data-t', { selector }));
   const mistakes = [...new Set(matches.flatMap(attributeMistakes))].map((message) => ({ key: `${selector}:`, message }));
   return { steps: /** @type {HTMLElement[]} */ (steps), mistakes };

@@ -33,6 +33,9 @@ const PAUSE_AFTER = 6;
 /** The most slices of auxiliary runs to compute. If a picture needs more, its highlights are not checked. */
 const AUXILIARY_SLICES = 2000;
 
+/** The number of evenly spaced pictures in which a whole run is searched for targets. */
+const SAMPLES = 32;
+
 /** @type {WeakMap<Figure, Map<string, object>>} the latest check of each figure's story and of its prose */
 const latest = new WeakMap();
 
@@ -124,8 +127,13 @@ function unknown(key, value, valid) {
   return words.map((word) => ({ key, message: tr('The id "{id}" is unknown. The ids are: {ids}.', { id: word, ids: valid.join(", ") }) }));
 }
 
+const yieldToPage = () =>
+  new Promise((resume) => {
+    setTimeout(resume);
+  });
+
 /** A second copy of a run, so that the check does not move the reader's playhead. */
-class TrialRun {
+export class TrialRun {
   #figure;
   #isWanted;
   #isComplete = false;
@@ -175,6 +183,25 @@ class TrialRun {
   }
 
   /**
+   * Adds the targets that a view draws in the course of the run to `drawn`.
+   * @param {number} view @param {Set<string>} drawn
+   */
+  async collectTargets(view, drawn) {
+    const { player } = this;
+    await this.#computeUntil(() => player.has_fingerprint() && ++this.#auxiliarySlices > AUXILIARY_SLICES);
+    const [[width, height]] = SIZES;
+    player.frame(width, height, 1, view);
+    // A message may be in flight only between two changes of the pace.
+    const busy = player.cycle().pace.map(([at], index, pace) => (at + (pace[index + 1]?.[0] ?? at)) / 2);
+    for (const at of [...Array.from({ length: SAMPLES + 1 }, (_, index) => (player.end() * index) / SAMPLES), ...busy]) {
+      if (!this.#isWanted()) return;
+      player.seek(at);
+      for (const target of player.targets()) drawn.add(target);
+      await yieldToPage();
+    }
+  }
+
+  /**
    * Returns the items that are not in a picture, and the items that are.
    * @param {string[]} items @param {number} at @param {number} view
    */
@@ -194,9 +221,7 @@ class TrialRun {
     let pause = 0;
     while (!this.#isComplete && this.#isWanted() && !isEnough()) {
       if (performance.now() > pause) {
-        await new Promise((resume) => {
-          setTimeout(resume);
-        });
+        await yieldToPage();
         pause = performance.now() + PAUSE_AFTER;
       }
       this.#isComplete = !this.player.work(SLICE);

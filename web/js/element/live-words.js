@@ -1,0 +1,133 @@
+// The effects of linked words on a live figure, and the check for their mistakes. No word stops the playback.
+
+import { withKey } from "./attributes.js";
+import { settingsOf, targetsOf, wordMistakes } from "./word-markup.js";
+import { h } from "../figure/shell.js";
+import { report, TrialRun } from "../story/mistakes.js";
+import { tr } from "../i18n.js";
+
+/** @import { WordData } from "./word-markup.js" */
+/** @import { Figure } from "../figure/figure.js" */
+
+/** @typedef {WordData & { text: string }} Word */
+
+/**
+ * For each figure: the status line for screen readers, the words that were last checked, and the notice about them.
+ * @type {WeakMap<Figure, { status: HTMLElement, checked: string, notice: Node | null }>}
+ */
+const states = new WeakMap();
+
+/** @param {Figure} figure @param {string[]} targets */
+export function highlightTargets(figure, targets) {
+  const items = [...new Set(targets)].map((item) => (/^(result$|control:)/.test(item) ? item : `focus:${item}`));
+  if (String(items) !== String(figure.highlights.of("words"))) figure.highlights.set("words", items);
+}
+
+/**
+ * Gives a word the present description of its objects, for a reader who cannot see the highlight.
+ * @param {Figure[]} figures
+ * @param {HTMLElement} word
+ */
+export function describeWord(figures, word) {
+  const targets = targetsOf(word.dataset);
+  const objects = figures.flatMap((figure) => figure.call("objects") ?? []).filter(({ target }) => targets.includes(target));
+  word.setAttribute("aria-description", [...new Set(objects.map(({ label }) => label))].join("; "));
+}
+
+/**
+ * Changes settings as if they were keys of the link. A new script of interventions plays from its start.
+ * @param {Figure[]} figures
+ * @param {WordData} phrase
+ */
+export function applyPhrase(figures, phrase) {
+  const settings = settingsOf(phrase);
+  for (const figure of figures) {
+    const now = figure.moment;
+    // Without `ev`, a single run would stretch its script as it does for a slider. Each run of a pair keeps its own.
+    const script = settings.has("ev") || figure.call("partner_link") ? "" : `&ev=${/[?&]ev=([^&]*)/.exec(figure.plain)?.[1] ?? ""}`;
+    const issue = figure.call("act", "set", phrase.set + script);
+    const restarts = figure.playing && settings.has("ev");
+    figure.rerun(restarts ? 0 : now);
+    if (restarts && figure.cycle) figure.playback.awaitCycle("opening");
+    if (!figure.player) continue;
+    const values = figure.call("values");
+    const changes = figure.entry.specs.flatMap(({ id, label }, at) => (settings.has(id) ? [`${label}: ${values[at].display}`] : []));
+    const lines = [tr("The figure has new settings."), ...changes, ...(issue ? [issue.message] : [])];
+    states.get(figure)?.status.replaceChildren(...lines.map((line) => h("p", {}, line)));
+  }
+}
+
+/**
+ * Prepares a figure for its words, and reports their mistakes if the words have changed.
+ * @param {HTMLElement} host
+ * @param {Figure[]} figures the element's figure, or its two figures
+ * @param {HTMLElement[]} elements
+ */
+export function connectWords(host, figures, elements) {
+  const [figure] = figures;
+  if (!figure) return;
+  // A small figure hides its own status line from screen readers too.
+  const state = states.get(figure) ?? { status: figure.root.appendChild(h("div.hide", { role: "status" })), checked: "", notice: null };
+  states.set(figure, state);
+  const words = elements.map(({ dataset: { highlight, set, look }, textContent }) => ({ highlight, set, look, text: textContent ?? "" }));
+  const checked = JSON.stringify(words);
+  if (state.checked === checked) return;
+  state.checked = checked;
+  if (state.notice && state.notice === figure.notice.el.firstChild) figure.notice.show("", []);
+  figure.useLanguage();
+  const issues = words.flatMap((word) => mistakesOf(figure, word).map((message) => ({ key: `${word.text}:`, message })));
+  if (issues.length) {
+    report(figure, tr("The text that drives this figure has mistakes:"), issues);
+    state.notice = figure.notice.el.firstChild;
+  }
+  checkTargets(figures, words, host.getAttribute("observer") ?? "", () => Boolean(figure.player) && state.checked === checked);
+}
+
+/** @param {string} link @param {WordData} word */
+const withSettings = (link, word) => [...settingsOf(word)].reduce((changed, [key, value]) => withKey(changed, key, value), link);
+
+/** @param {Figure} figure @param {Word} word */
+function mistakesOf(figure, word) {
+  const parameters = figure.entry.specs.map(({ id }) => id);
+  const mistakes = wordMistakes(word, parameters);
+  if (mistakes.length || !word.set) return mistakes;
+  const player = new figure.Player(withSettings(figure.plain, word));
+  const issues = player.issues().filter(({ key }) => settingsOf(word).has(key));
+  player.free();
+  return issues.map(({ message }) => message);
+}
+
+/**
+ * Warns about the targets that are never drawn, not even after a phrase. As for a step, only the console gets the warning.
+ * @param {Figure[]} figures
+ * @param {Word[]} words
+ * @param {string} observers
+ * @param {() => boolean} isWanted
+ */
+async function checkTargets(figures, words, observers, isWanted) {
+  const [figure] = figures;
+  const [{ id, specs }, partner] = [figure.entry, observers && figure.call("partner_link")];
+  const drawn = new Set(figure.call("objects")?.map(({ target }) => target));
+  const elsewhere = ["result", ...specs.map((spec) => `control:${spec.id}`)];
+  const missing = (/** @type {Word} */ word) => targetsOf(word).filter((item) => !drawn.has(item) && !elsewhere.includes(item));
+  const isNeeded = () => isWanted() && words.some((word) => missing(word).length);
+  const links = figures.map(({ plain }) => plain);
+  for (const phrase of [{}, ...words.filter(({ set }) => set)]) {
+    for (const link of links) {
+      if (!isNeeded()) return;
+      const run = new TrialRun(figure, withSettings(link, phrase), isNeeded);
+      if (partner) run.player.pair_with(withSettings(partner, phrase), observers, "");
+      await run.collectTargets(figure.stage.view, drawn).finally(() => run.player.free());
+    }
+  }
+  if (!isNeeded()) return;
+  figure.useLanguage();
+  const valid = [...drawn].sort().join(" ");
+  for (const word of words) {
+    const items = missing(word)
+      .map((item) => `"${item}"`)
+      .join(", ");
+    const message = tr("It cannot highlight {items}. The items are: {valid}.", { items, valid });
+    if (items) console.warn(`Bivalent, ${id}: "${word.text}": ${message}`);
+  }
+}
