@@ -50,6 +50,10 @@ fn the_dialog_offers_links_and_embed_code() {
                  width=\"700\" height=\"560\" title=\"CAP: what a partition forces\"></iframe>"
             ),
             format!("```bivalent\ncap?v=1&mode=cp&seed=11&t=1.5&fp={fp}\n```"),
+            format!(
+                "<script type=\"module\" src=\"{base}bivalent.js\"></script>\n\
+                 <bivalent-figure bare repeat src=\"cap?v=1&amp;mode=cp&amp;seed=11\"></bivalent-figure>"
+            ),
         ]
     );
     drop(reader.clipboard());
@@ -75,6 +79,7 @@ fn a_run_without_clients_exports_pictures_and_a_trace_but_no_history() {
     let reader = Reader::on_desktop("hol/?t=0.7");
     reader.open_share_dialog();
     let text = reader.run("return document.querySelector('dialog').textContent", &[]);
+    assert!(!text.to_string().contains("Embed as a sketch"), "{text}");
     let (_, files) =
         text.as_str().and_then(|text| text.split_once("Save as a file")).expect("files");
     let compact: String = files.chars().filter(|character| !character.is_whitespace()).collect();

@@ -36,6 +36,8 @@ export async function linkSection(figure, closed) {
   const { story: shown, storyStep } = figure.guide;
   const status = h("p.hide", { role: "status" });
   const fields = labels().map((label) => new CopyField(label, status));
+  const rows = h("div", {}, ...fields.map(({ el }) => el));
+  const sketch = new CopyField(tr("Embed as a sketch"), status);
   const pending = h(
     "p",
     { role: "status", hidden: true },
@@ -53,6 +55,10 @@ export async function linkSection(figure, closed) {
     if (number !== updates) return;
     figure.useLanguage();
     values.forEach((value, at) => fields[at].show(value));
+    const code = told ? "" : sketchCode(figure, base);
+    if (code) sketch.show(code);
+    if (!code) sketch.el.remove();
+    else if (!sketch.el.parentNode) rows.append(sketch.el);
     const start = told
       ? tr("The first link and the embed codes open at step {number} of {total}.", { number: storyStep, total: told.steps.length })
       : tr("The first link and the embed codes open at this moment and in this view.");
@@ -78,7 +84,7 @@ export async function linkSection(figure, closed) {
   const choice =
     shown &&
     h("label.pinned", {}, include, shown.title ? tr("Include the story “{title}”", { title: shown.title }) : tr("Include the story"));
-  const parts = [choice, warning, about, ...fields.map(({ el }) => el), await versions, pending, status];
+  const parts = [choice, warning, about, rows, await versions, pending, status];
   const address = () => {
     const told = story();
     return told
@@ -122,11 +128,28 @@ async function runSnippets(figure, base) {
   const values = [
     await packed(here),
     await packed(start),
-    `<script type="module" src="${new URL("bivalent.js", base)}"></script>\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
+    `${scriptTag(base)}\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
     iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, 560),
     `\`\`\`bivalent\n${run}\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
   ];
   return { values, problem };
+}
+
+/** @param {URL} base */
+const scriptTag = (base) => `<script type="module" src="${new URL("bivalent.js", base)}"></script>`;
+
+/**
+ * Returns the code that embeds the run as a sketch, or "" if it has none. Without a moment, the loop rests on the outcome.
+ * @param {Figure} figure
+ * @param {URL} base
+ */
+function sketchCode(figure, base) {
+  if (!figure.player || figure.stage.tabs.indexOf("sketch") == null || figure.call("sketch_error")) return "";
+  const against = figure.call("partner_link");
+  const pair = against ? { against, observer: figure.host.getAttribute("observer"), titles: figure.host.getAttribute("titles") } : {};
+  const values = Object.entries({ src: figure.plain, ...pair, language: figure.language?.folder.slice(0, -1) });
+  const attributes = values.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : ""));
+  return `${scriptTag(base)}\n<bivalent-figure bare repeat${attributes.join("")}></bivalent-figure>`;
 }
 
 /**
