@@ -9,6 +9,9 @@ use minijinja::{Value, context};
 /// The manual's folder, both in the repository and in the site.
 pub const FOLDER: &str = "docs";
 
+/// The page whose examples run above their code.
+const LIVE_TOPIC: &str = "small-steps";
+
 /// A page of the manual.
 struct Topic {
     /// The file name without `.md`, which is also the page's folder.
@@ -125,7 +128,8 @@ fn path(name: &str) -> String {
 /// Returns the path and content of every file of the manual.
 pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
     let convert = |topic: &'static Topic| {
-        let document = markdown::convert(topic.markdown, resolve);
+        let live = (topic.name == LIVE_TOPIC).then(|| with_live_examples(topic.markdown));
+        let document = markdown::convert(live.as_deref().unwrap_or(topic.markdown), resolve);
         Ok((topic, document.with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
     };
     let documents: Vec<(&Topic, Document)> = all_topics().map(convert).collect::<Result<_>>()?;
@@ -148,6 +152,7 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         };
         let content = context! {
             name,
+            has_figures => name == LIVE_TOPIC,
             groups => &groups,
             sections => list(sections, |it| context! { id => it.id, title => it.title }),
             html => Value::from_safe_string(html),
@@ -155,6 +160,23 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         files.push((page.file(), site.render(&page, content)?.into()));
     }
     Ok(files)
+}
+
+/// Repeats each HTML code block that has a figure as raw HTML, above the block.
+fn with_live_examples(markdown: &str) -> String {
+    const FENCE: &str = "\n```html\n";
+    let mut parts = markdown.split(FENCE);
+    let mut page = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let code = part.split("\n```").next().unwrap_or_default();
+        if code.contains("<bivalent-figure") {
+            // A blank line would end the raw HTML.
+            let lines: Vec<_> = code.lines().filter(|line| !line.trim().is_empty()).collect();
+            page.extend(["\n<div class=\"live-example\">\n", &lines.join("\n"), "\n</div>\n"]);
+        }
+        page.extend([FENCE, part]);
+    }
+    page
 }
 
 /// Maps a link in `docs/NAME.md` to its target as seen from the page `docs/NAME/`.
@@ -195,6 +217,26 @@ mod tests {
             let links = table.expect(title).split("](docs/").skip(1);
             let listed: Vec<_> = links.filter_map(|link| link.split('.').next()).collect();
             assert_eq!(topics.iter().map(|it| it.name).collect::<Vec<_>>(), listed, "{title}");
+        }
+    }
+
+    #[test]
+    fn only_a_block_with_a_figure_runs_above_its_code() {
+        let source = "# T\n\n```html\n<hr>\n```\n\n```html\n<br>\n\n*a*<bivalent-figure>\n```\n";
+        let html = markdown::convert(&with_live_examples(source), resolve).unwrap().html;
+        assert!(html.contains("<br>\n*a*<bivalent-figure>\n</div>\n<pre>"), "{html}");
+        assert!(html.contains("&lt;bivalent-figure&gt;") && !html.contains("<hr>"), "{html}");
+    }
+
+    #[test]
+    fn the_live_figures_are_short_and_need_no_script() {
+        const END: &str = "</bivalent-figure>";
+        let topic = all_topics().find(|topic| topic.name == LIVE_TOPIC).unwrap();
+        let html = markdown::convert(&with_live_examples(topic.markdown), resolve).unwrap().html;
+        assert!(html.contains(END) && !html.contains("<script"), "{html}");
+        for (start, _) in html.match_indices("<bivalent-figure") {
+            let figure = html[start..].split_inclusive(END).next().unwrap();
+            assert!(figure.chars().count() <= 500, "{figure}");
         }
     }
 
