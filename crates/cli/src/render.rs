@@ -5,18 +5,23 @@
 
 pub mod gif;
 pub mod options;
+mod sketch;
 
 use crate::{ExitStatus, open, parsers, terminal};
 use anyhow::{Result, anyhow, bail, ensure};
-use figure::Figure;
 use figure::image::{self, PrintOptions};
+use figure::{Entry, Figure};
 use gif::Gif;
 use lab::slides::{Excerpt, Slides};
 use lessons::story::locale::localized;
 use machine::Time;
-use options::{PictureArgs, check_pixels, rasterizer_for, warn_of_missing_characters};
+use options::{
+    PictureArgs, check_frame_pixels, check_pixels, rasterizer_for, warn_of_missing_characters,
+};
+use params::Link;
 use site::files;
 use site::raster::Rasterizer;
+use sketch::PairArgs;
 use std::io::Write;
 use std::path::Path;
 
@@ -34,6 +39,10 @@ pub struct Args {
     /// the time in the link, or else the moment that makes the run's point
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     at: Option<Time>,
+    /// Draw the moment on which a repeating figure rests. This is the default for
+    /// a sketch
+    #[arg(long, verbatim_doc_comment, conflicts_with = "at")]
+    outcome: bool,
     /// The time at which the time axis starts. The default is the view's usual
     /// span, multiplied by the zoom in the link
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
@@ -44,14 +53,17 @@ pub struct Args {
     file: String,
     #[command(flatten)]
     picture: PictureArgs,
+    #[command(flatten)]
+    pair: PairArgs,
 }
 
 const NOTES: &str = "\
 The link that replays the run is printed below the image. If LINK is a full URL, the printed link
-includes the address of the site.
+includes the address of the site. For two runs, it replays the first.
 
 A GIF opens on the moment that makes the run's point, and then plays the run with its narration as
-captions. It plays the whole run, or the part that starts at --from and ends at --at.
+captions. It plays the whole run, or the part that starts at --from and ends at --at. A GIF of
+a sketch has no captions, and plays up to the outcome at the speed of a repeating figure.
 
 Examples:
   bivalent render cap --opening --no-link -o cap.png --scale 2
@@ -75,8 +87,14 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if args.opening && opening.is_none() {
         terminal::print_stderr(COMPLETE_RUN);
     }
-    let (parsed, _) = params::Link::parse(link);
-    let view = args.picture.view_index(figure.entry(), parsed.view.as_deref())?;
+    let (mut parsed, _) = Link::parse(link);
+    let second = args.pair.second_link(link, args.opening)?;
+    let view = args.view(figure.entry(), &parsed, second.as_ref())?;
+    let is_sketch = figure.entry().is_sketch(view);
+    if let Some(at) = args.at.filter(|_| is_sketch) {
+        // The link's time ends a sketch's loop.
+        parsed.moment = Some(at.as_us());
+    }
     // The time comes from the link, not from the playhead: opening a link computes only the start
     // of a long run, so the playhead may not have reached that time yet.
     let link_time = parsed.moment.map(|us| Time::us(us).min(figure.end()));
@@ -87,16 +105,28 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let options = args.picture.print_options(view, link);
     let mut rasterizer = rasterizer_for(locale.as_ref());
     let picture = localized(locale.as_ref(), || {
-        if locale.is_some() {
+        if locale.is_some() || is_sketch {
             // The first figure has given its warnings in English. A run keeps the texts that it has
             // computed, so the picture needs a new figure.
             figure = figure.entry().open(&parsed);
+            if let Some(second) = &second {
+                args.pair.add_run(&mut figure, second);
+            }
             image::run_to_end(&mut figure);
+        }
+        if is_sketch && let Err(reason) = figure.sheet() {
+            bail!("{reason}");
         }
         if is_gif {
             return args.animation(figure, &options, &mut rasterizer);
         }
-        let time = args.at.or(link_time);
+        let outcome = || figure.cycle(view).time_after(u32::MAX);
+        let time = args
+            .outcome
+            .then(outcome)
+            .or(args.at)
+            .or(link_time)
+            .or_else(|| is_sketch.then(outcome));
         figure.seek(time.unwrap_or_else(|| lessons::opening_time(&figure)));
         args.static_image(&mut figure, options, png_scale, &mut rasterizer)
     })?;
@@ -110,6 +140,24 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 }
 
 impl Args {
+    /// Returns the view to draw. With a second run, that is the sketch.
+    fn view(&self, entry: &Entry, first: &Link, second: Option<&Link>) -> Result<Option<usize>> {
+        let Some(second) = second else {
+            return self.picture.view_index(entry, first.view.as_deref());
+        };
+        let (id, other) = (entry.id, &second.diagram);
+        ensure!(id == other, "--against: {id} and {other} are different diagrams");
+        ensure!(entry.sketch_view().is_some(), "--observer: {id} has no sketch");
+        let view = self.picture.view_index(entry, Some(figure::sketch::VIEW.id))?;
+        ensure!(entry.is_sketch(view), "--observer needs the view sketch; remove --view");
+        Ok(view)
+    }
+
+    /// Returns true if the image is a sketch that chooses its own height.
+    fn fits_sketch(&self, figure: &Figure, options: &PrintOptions) -> bool {
+        self.picture.size.is_none() && figure.entry().is_sketch(options.view)
+    }
+
     /// PNG pixels per CSS pixel, or `None` if the output is SVG.
     fn png_scale(&self) -> Result<Option<f32>> {
         if !self.file.ends_with(".png") {
@@ -143,6 +191,9 @@ impl Args {
         }
         let replay_url = options.replay_url(figure, &self.link);
         options.link = (!self.picture.no_link).then(|| replay_url.clone());
+        if self.fits_sketch(figure, &options) {
+            options.size = sketch::fitted_size(figure, options.link.as_deref());
+        }
         match png_scale {
             Some(scale) => {
                 let svg = checked_svg(figure, &options, scale)?;
@@ -162,11 +213,17 @@ impl Args {
         // A size limit may have stopped the run before its planned end.
         let end = figure.computed_until().min(figure.end());
         let from = self.from.unwrap_or(Time::ZERO);
-        let to = self.at.unwrap_or(end).min(end);
+        let outcome = self.outcome.then(|| figure.cycle(options.view).time_after(u32::MAX));
+        let to = self.at.or(outcome).unwrap_or(end).min(end);
         ensure!(from <= to, "the animation would start at {from} s, after its end at {to} s");
         figure.seek(from);
         let replay_url = options.replay_url(&figure, &self.link);
-        let gif = Gif::new(&self.picture, (!self.picture.no_link).then_some(&*replay_url))?;
+        let mut gif = Gif::new(&self.picture, (!self.picture.no_link).then_some(&*replay_url))?;
+        if self.fits_sketch(&figure, options) {
+            let (width, height) = sketch::fitted_size(&figure, gif.format.link);
+            gif.format.size.1 = (height * gif.format.size.0 / width).ceil();
+            check_frame_pixels(gif.format.size, self.picture.scale.unwrap_or(1.0))?;
+        }
         let poster = lessons::opening_time(&figure);
         let excerpt = Excerpt { view: options.view, zoom: options.zoom, from, to, poster };
         gif.encode(Slides::of_run(figure, excerpt, &gif.format), rasterizer, &replay_url)

@@ -7,6 +7,7 @@
 mod caption;
 mod layout;
 mod run;
+mod sketch;
 mod story;
 
 pub use run::Excerpt;

@@ -17,7 +17,8 @@ pub struct PictureArgs {
     #[arg(long, verbatim_doc_comment, hide_possible_values = true, default_value = "auto", value_parser = parsers::one_of(&THEMES))]
     theme: Coloring,
     /// Image size in CSS pixels, from 160x120 to 8192x8192 [default: 640x440,
-    /// or 915x472 for all views, or 1280x720 for a GIF]
+    /// or 915x472 for all views, or 1280x720 for a GIF; a sketch is as high as
+    /// it needs]
     #[arg(long, verbatim_doc_comment, value_name = "WxH", value_parser = parse_size)]
     pub size: Option<(f32, f32)>,
     /// PNG or GIF pixels per CSS pixel, from 0.1 to 10. A PNG is limited to 16384

@@ -26,6 +26,7 @@ mod released_stories;
 mod released_translations;
 mod render;
 mod render_print;
+mod render_sketch;
 mod render_slides;
 mod run;
 mod serve;

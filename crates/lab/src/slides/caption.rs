@@ -63,7 +63,7 @@ impl Caption {
 }
 
 /// The lines of a caption that are shown together.
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub struct Page(Vec<Vec<Glyph>>);
 
 impl Page {

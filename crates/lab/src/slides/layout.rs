@@ -2,7 +2,7 @@
 
 use super::Format;
 use super::caption::{Band, Caption, MARGIN_X, Page};
-use figure::image::{PrintedLink, append_scene};
+use figure::image::{BOOK_SIZE, PrintedLink, append_scene};
 use figure::{Headline, Report, Tone, VerdictStatus};
 use scene::metrics::{ellipsize, text_width};
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};
@@ -51,6 +51,8 @@ pub struct Layout {
     pub link: Option<PrintedLink>,
     title_height: f32,
     result_height: f32,
+    /// True if the slide has only its picture and its link.
+    is_bare: bool,
 }
 
 impl Layout {
@@ -72,11 +74,27 @@ impl Layout {
         let link_height = link.as_ref().map_or(0.0, PrintedLink::reserved_height);
         let texts_height = title_height + result_height + band.height() + link_height;
         let picture_size = (width, height - texts_height);
-        Self { band, picture_size, scale, link, title_height, result_height }
+        Self { band, picture_size, scale, link, title_height, result_height, is_bare: false }
+    }
+
+    /// Fills a slide with a picture. `height_at` returns the height that it needs at a width.
+    pub fn bare(format: &Format<'_>, height_at: impl Fn(f32) -> f32) -> Self {
+        let link_in = |size| format.link.map(|it| PrintedLink::new(it, size, format.is_size_exact));
+        let link_height = |size| link_in(size).map_or(0.0, |link| link.reserved_height());
+        let (width, height) = format.size;
+        let needed = height_at(BOOK_SIZE.0) + link_height(BOOK_SIZE);
+        let scale = (width / BOOK_SIZE.0).min(height / needed);
+        let size = (width / scale, height / scale);
+        let picture_size = (size.0, size.1 - link_height(size));
+        let empty = Self::new(format, std::iter::empty(), false);
+        Self { picture_size, scale, link: link_in(size), is_bare: true, ..empty }
     }
 
     /// Draws a slide around a picture of [`Layout::picture_size`].
     pub fn draw(&self, picture: Scene, texts: &Texts<'_>) -> Scene {
+        if self.is_bare {
+            return picture;
+        }
         let (width, height) = self.picture_size;
         let title_row = Rect::new(0.0, 0.0, width, self.title_height);
         let result_row = Rect::new(0.0, title_row.bottom() + height, width, self.result_height);

@@ -27,6 +27,9 @@ impl Slides {
     /// Animates an excerpt of a completely computed run.
     #[must_use]
     pub fn of_run(figure: Figure, excerpt: Excerpt, format: &Format<'_>) -> Self {
+        if figure.entry().is_sketch(excerpt.view) {
+            return Self::of_sketch(figure, excerpt, format);
+        }
         let Excerpt { view, zoom, from, to, poster } = excerpt;
         let (entry, narration) = (figure.entry(), figure.narration());
         let whole = Part { narration: &narration, from, to };

@@ -1,0 +1,46 @@
+//! The options that add a second run to a sketch, and the size of a sketch's image.
+
+use crate::open;
+use anyhow::Result;
+use figure::Figure;
+use figure::image::{BOOK_SIZE, PrintedLink};
+use params::Link;
+
+#[derive(clap::Args)]
+pub struct PairArgs {
+    /// Draw a second run below the first, as a sketch. A value that starts with &
+    /// lists only the keys that differ from the first link
+    #[arg(long, verbatim_doc_comment, value_name = "LINK", requires = "observer")]
+    against: Option<String>,
+    /// The nodes whose inputs are compared in the two runs, such as B or B,C
+    #[arg(long, value_name = "NODES", requires = "against")]
+    observer: Option<String>,
+    /// The titles of the two runs, separated by |
+    #[arg(long, value_name = "TITLES", requires = "observer")]
+    titles: Option<String>,
+}
+
+impl PairArgs {
+    /// Returns the link of the second run, if there is one, and prints its warnings.
+    pub fn second_link(&self, first: &str, opening: bool) -> Result<Option<Link>> {
+        let Some(against) = &self.against else { return Ok(None) };
+        let link = figure::second_link(first, against);
+        let link = opening.then(|| lessons::with_opening(&link)).flatten().unwrap_or(link);
+        let (mut figure, _) = open::link(&link)?;
+        open::complete(&mut figure);
+        Ok(Some(figure.link(false)))
+    }
+
+    /// Adds the run of `second` to a figure of the same diagram.
+    pub fn add_run(&self, figure: &mut Figure, second: &Link) {
+        let [observers, titles] =
+            [&self.observer, &self.titles].map(|it| it.as_deref().unwrap_or_default());
+        figure.pair_with(figure.entry().open(second), observers, titles);
+    }
+}
+
+/// Returns the default size of a sketch's image, with room for a link below it.
+pub fn fitted_size(figure: &Figure, link: Option<&str>) -> (f32, f32) {
+    let below = link.map_or(0.0, |link| PrintedLink::new(link, BOOK_SIZE, false).reserved_height());
+    (BOOK_SIZE.0, figure.sketch_height(BOOK_SIZE.0) + below)
+}
