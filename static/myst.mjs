@@ -6,10 +6,11 @@ import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { formulaText, gapAfterScript } from "../web/js/story/formula-text.js";
+import { linkedWords } from "./myst-words.mjs";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
-const TEXTS = ["against", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment", "language"];
-const SWITCHES = ["autoplay", "controls", "compact", "opening"];
+const TEXTS = ["against", "observer", "titles", "theme", "reveal", "view", "verdicts", "params", "transport", "actions", "clock", "steps", "names", "moment", "language"];
+const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
 
 /** The folder for generated files, in the project's folder. */
 const OUTPUT = resolve("_build", "bivalent");
@@ -250,19 +251,22 @@ function labelsOf(link, locale) {
   return JSON.parse(command(["story", "messages", "-", "--json"], input) ?? "{}");
 }
 
+/** Returns true if the run at an address has a sketch. @param {string} address */
+const hasSketch = (address) => spawnSync("bivalent", ["render", "--view=sketch", "--", address]).status === 0;
+
 /**
  * Checks a figure and draws its steps, or else its runs.
- * @param {{ src: string, against?: string, view?: string, names?: string, opening?: boolean, language?: string }} model
+ * @param {{ src: string, against?: string, observer?: string, titles?: string, bare?: boolean, repeat?: boolean, view?: string, names?: string, opening?: boolean, language?: string }} model
  * @param {{ steps: Step[], verdicts?: string, controls?: string, language?: string, messages?: string }} story
  * @param {(message: string) => void} warn
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
-function draw({ src, against, view: views, names, opening, language }, { steps, ...choices }, warn) {
-  const view = idsOf(views ?? "")[0];
+function draw({ src, against, observer, titles, bare, repeat, view: views, names, opening, language }, { steps, ...choices }, warn) {
+  const view = idsOf(views ?? "")[0] ?? (bare && !/[?&]view=/.test(src) && hasSketch(src) ? "sketch" : undefined);
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
   const named = (link) => (value ? link.replace(/^[^#]*/, add) : link);
-  const folder = folderFor([src, against, view, names, opening, steps, choices]);
+  const folder = folderFor([src, against, observer, titles, repeat, view, names, opening, steps, choices]);
   if (steps.length) {
     // As in the element, a step without a view has the figure's view.
     const ownView = view ?? /[?&]view=([^&#]+)/.exec(src)?.[1];
@@ -273,10 +277,11 @@ function draw({ src, against, view: views, names, opening, language }, { steps, 
     const image = (file, index) => ({ file, alt: attributesOf(tags[index] ?? "").alt });
     return files?.trim().split(/\r?\n/).map(image) ?? null;
   }
-  const files = [src, against].filter(Boolean).map((link, index) => {
+  const pair = observer ? [`--against=${against}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
+  const files = [src, !observer && against].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
-    const chosen = [opening && "--opening", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
-    const options = ["--no-link", ...chosen, "--", named(link)];
+    const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
+    const options = ["--no-link", ...chosen, ...pair, "--", named(link)];
     if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
     return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "").replaceAll("\u200b", "") };
@@ -336,6 +341,9 @@ const webOnly = (children) => ({ type: "block", data: { tags: ["no-pdf"] }, chil
 
 /** MyST writes a figure's images as Typst code, but a block around them as markup. */
 const asTypstCode = (images) => [{ type: "raw", typst: "#{" }, ...images, { type: "raw", typst: "}" }];
+
+/** Ends a picture outside a figure, whose label MyST does not write in Typst. @param {string} [id] */
+const typstEnd = (id) => ({ type: "raw", typst: `${id ? `#label(${JSON.stringify(id)})` : ""}\n\n` });
 
 /** Returns code that only the exports contain. @param {{ typst: string, tex?: string }} code */
 const raw = (code) => ({ type: "span", class: "hidden", children: [{ type: "raw", ...code }] });
@@ -402,6 +410,8 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   if (storyName && ownList) throw new Error("a story file has its own steps; remove them from the directive");
   if (ownList && !/<\/ol>\s*$/.test(ownList)) throw new Error("the directive must end with the steps' </ol>; put the caption before them");
   if (attributes.opening && (storyName || ownList)) throw new Error("opening cannot be combined with a story, which has its own run");
+  if (attributes.observer && !attributes.against) throw new Error("observer needs the option against");
+  if (attributes.titles && !attributes.observer) throw new Error("titles needs the option observer");
   const story = storyName ? readStory(storyName, folder) : null;
   const src = story ? site + story.src.replace(/^(?:[^?#]*\/)?([a-z0-9-]+)\/?(?=[?#]|$)/, "$1/") : arg;
   const model = { src, ...story?.attributes, story: story?.list ?? ownList, ...attributes, ...(alt && { alt }) };
@@ -421,12 +431,15 @@ function figure({ arg, options: { label, enumerated, alt, story: storyName, ...a
   const fallback = plainText({ children: lead }) || "A run of a Bivalent diagram";
   const images = files.map((image, index) => ({ type: "image", url: local(image.file), alt: describe(index) || fallback }));
   const widget = { type: "anywidget", id: crypto.randomUUID(), esm: local(widgetModule(site)), model };
+  const anchor = label && { label, identifier: label.trim().toLowerCase() };
+  // Typst numbers every figure, so a picture without a caption must not be one.
+  if (model.bare && !prose.trim() && !steps.length && !enumerated) return [{ type: "div", ...anchor, children: [webOnly([widget]), printOnly([...images, typstEnd(anchor?.identifier)])] }];
   const container = {
     type: "container",
     kind: "figure",
     // A figure that does not set this key follows the book's numbering settings.
     ...((enumerated || !isNumbered) && { enumerated: isNumbered }),
-    ...(label && { label, identifier: label.trim().toLowerCase() }),
+    ...anchor,
     children: [
       { type: "block", children: [webOnly([widget]), printOnly(asTypstCode(steps.length ? images.slice(0, 1) : images))] },
       { type: "caption", children: [paragraph(...lead, text(" "), ...link(src, literal(labels["Open the run"] ?? "Open this run")))] },
@@ -460,4 +473,4 @@ const bivalent = {
   },
 };
 
-export default { name: "Bivalent", directives: [bivalent] };
+export default { name: "Bivalent", directives: [bivalent], transforms: [linkedWords] };

@@ -8,6 +8,7 @@
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
 use diagrams::ENTRIES;
+use figure::sketch::VIEW as SKETCH;
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -42,7 +43,7 @@ pub struct BlockOption {
 const PREPROCESSOR_OPTIONS: [&str; 5] = ["caption", "instruction", "expect", "label", "story"];
 
 /// The attributes that are on or off.
-const SWITCHES: [&str; 4] = ["autoplay", "controls", "compact", "opening"];
+const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
 
 /// The attributes that take one of a few values.
 const CHOICES: [(&str, &[&str]); 3] = [
@@ -52,8 +53,10 @@ const CHOICES: [(&str, &[&str]); 3] = [
 ];
 
 /// The attributes that take any text.
-const TEXT_ATTRIBUTES: [&str; 11] = [
+const TEXT_ATTRIBUTES: [&str; 13] = [
     "against",
+    "observer",
+    "titles",
     "view",
     "verdicts",
     "params",
@@ -97,8 +100,9 @@ impl Block {
                 block.add_option(line, text).map_err(at_line)?;
             }
         }
+        block.check_pair()?;
         let has_story = block.option("story").is_some() || !block.steps.is_empty();
-        if let Some(opening) = block.opening().filter(|_| has_story) {
+        if let Some(opening) = block.switch("opening").filter(|_| has_story) {
             let message = "opening cannot be combined with a story, which has its own run";
             return Err(BlockError::new(opening.line, message));
         }
@@ -126,15 +130,44 @@ impl Block {
         self.option(key).map(|option| option.value.as_str()).filter(|value| !value.is_empty())
     }
 
-    /// Returns the switch `opening` if it is on.
-    fn opening(&self) -> Option<&BlockOption> {
-        self.option("opening").filter(|option| option.value.is_empty())
+    /// Returns a switch if it is on.
+    pub fn switch(&self, key: &str) -> Option<&BlockOption> {
+        self.option(key).filter(|option| option.value.is_empty())
+    }
+
+    /// Returns false for a bare figure without a caption of its own. It has no number either.
+    pub fn has_caption(&self) -> bool {
+        self.switch("bare").is_none() || self.value("caption").is_some()
+    }
+
+    /// Checks that the options for two runs in one sketch fit together.
+    fn check_pair(&self) -> Result<(), BlockError> {
+        for (key, needed) in [("observer", "against"), ("titles", "observer")] {
+            if let (Some(option), None) = (self.option(key), self.option(needed)) {
+                return Err(BlockError::new(
+                    option.line,
+                    format!("{key} needs the option {needed}"),
+                ));
+            }
+        }
+        match (self.option("observer"), self.option("view"), self.option("against")) {
+            (Some(_), Some(view), _) if view.value != SKETCH.id => {
+                Err(BlockError::new(view.line, "observer needs the view sketch; remove view"))
+            }
+            (None, _, Some(against)) if against.value.starts_with('&') => Err(BlockError::new(
+                against.line,
+                "against needs a whole link, unless the block has an observer",
+            )),
+            _ => Ok(()),
+        }
     }
 
     /// Returns the link to the run that the element shows for `link`, which is the block's own link
     /// or that of `against`. They differ if the block has the switch `opening`.
     pub fn shown_link(&self, link: &str) -> String {
-        self.opening().and_then(|_| lessons::with_opening(link)).unwrap_or_else(|| link.to_owned())
+        self.switch("opening")
+            .and_then(|_| lessons::with_opening(link))
+            .unwrap_or_else(|| link.to_owned())
     }
 
     /// Returns the author's names for nodes, clients and keys, from the option or from the link.
@@ -143,12 +176,17 @@ impl Block {
     }
 
     /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
-    /// else the link's view.
+    /// else the link's view. An observer implies the sketch, which is also a bare figure's default.
     pub fn view(&self) -> Option<String> {
         let link = Link::parse(&self.shown_link(&self.link)).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
+        let sketch = entry.sketch_view().map(|_| SKETCH.id.to_owned());
+        if self.option("observer").is_some() {
+            return sketch;
+        }
+        let default = link.view.or(self.switch("bare").and(sketch));
         let chosen = self.option("view").and_then(|option| option.ids().next());
-        chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(link.view)
+        chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(default)
     }
 
     /// Returns the options that become attributes of the element.

@@ -1,11 +1,15 @@
 //! The value of a block's option `expect`: a claim about the block's run, or about a variant of it.
 
+use crate::block::Block;
+use crate::comparison;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
+use crate::run::Runs;
 use figure::Figure;
 use lessons::{Expectations, Observed, Unmet};
 use machine::Time;
 use params::Link;
+use std::collections::BTreeSet;
 
 /// Adds a problem to the book's warnings, or returns it as an error.
 ///
@@ -21,11 +25,35 @@ pub fn report(
     Ok(())
 }
 
+/// The runs that a claim is about.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Scope {
+    First,
+    Second,
+    Both,
+}
+
+impl Scope {
+    /// Splits the prefix `against:` or `both:` from a text. Without one, the scope stays as it is.
+    fn split(self, text: &str) -> (Self, &str) {
+        match text.trim().split_once(':') {
+            Some(("against", rest)) if self == Self::First => (Self::Second, rest),
+            Some(("both", rest)) if self == Self::First => (Self::Both, rest),
+            _ => (self, text),
+        }
+    }
+}
+
+/// The subjects of the claims that compare two runs for an observer.
+const SAME: &str = "indistinguishable";
+const DIFFERENT: &str = "distinguishable";
+
 /// One claim, such as `with n=3: metric stale: > 0`.
 pub struct Claim<'a> {
     /// The link keys that the claim overrides, such as `loss=20%&n=3`. It may be empty.
     pub overrides: &'a str,
-    /// The text before the colon: `result`, `log`, `tone`, `event`, `metric ID` or a verdict's id.
+    scope: Scope,
+    /// The text before the colon, such as `result`, `event`, `metric ID` or a verdict's id.
     subject: &'a str,
     /// The expected status, value or text.
     expected: &'a str,
@@ -37,6 +65,7 @@ impl<'a> Claim<'a> {
     /// # Errors
     /// Fails if the prefix `with` is malformed.
     pub fn parse(text: &'a str) -> Result<Self, String> {
+        let (scope, text) = Scope::First.split(text);
         let (overrides, claim) = match text.trim().strip_prefix("with ") {
             // A colon without a space can be part of a value, as in `names=A:Oslo`.
             Some(rest) => rest
@@ -45,33 +74,84 @@ impl<'a> Claim<'a> {
                 .ok_or("expected \"with KEY=VALUE&KEY=VALUE: CLAIM\"")?,
             None => ("", text),
         };
+        let (scope, claim) = scope.split(claim);
         let (subject, expected) = claim.split_once(':').unwrap_or((claim, ""));
-        Ok(Self { overrides: overrides.trim(), subject: subject.trim(), expected: expected.trim() })
+        Ok(Self {
+            overrides: overrides.trim(),
+            scope,
+            subject: subject.trim(),
+            expected: expected.trim(),
+        })
     }
 
-    /// Returns the link with the claim's keys overridden, or `None` if the claim has no such keys.
-    pub fn variant_of(&self, link: &Link) -> Option<String> {
-        if self.overrides.is_empty() {
-            return None;
+    /// Returns false if the claim is only about the first run.
+    pub fn needs_second_run(&self) -> bool {
+        self.scope != Scope::First || [SAME, DIFFERENT].contains(&self.subject)
+    }
+
+    /// Returns the time `t` among the overridden keys.
+    fn moment(&self) -> Option<Time> {
+        Link::parse(self.overrides).0.moment.map(Time::us)
+    }
+
+    /// Returns the time at which to check the claim: its own `t`, or else `default`.
+    fn moment_within(&self, end: Time, default: Time) -> Result<Time, String> {
+        match self.moment() {
+            Some(moment) if moment > end => {
+                Err(format!("t: {moment} s is after the end of the run at {end} s"))
+            }
+            moment => Ok(moment.unwrap_or(default).min(end)),
         }
-        let key = |pair: &str| pair.split('=').next().unwrap_or_default().to_owned();
-        let overridden: Vec<_> = self.overrides.split('&').map(key).collect();
-        // The fingerprint and the moment belong to the original run. The variant may be shorter.
-        let query = Link { fingerprint: None, moment: None, ..link.clone() }.query();
-        let kept = query.split('&').filter(|pair| !overridden.contains(&key(pair)));
-        Some(format!("{}?{}&{}", link.diagram, kept.collect::<Vec<_>>().join("&"), self.overrides))
     }
 
-    /// Checks the claim at the end of a computed run, or at the time `t` among the overridden keys.
+    /// Returns the end of the span in which a block compares this claim's runs, if it does so.
+    /// `end` is the end of the shorter run.
+    fn compared_until(&self, block: &Block, end: Time) -> Option<Time> {
+        let keys = |claim: &Claim<'_>| -> BTreeSet<String> {
+            let pairs = claim.overrides.split_terminator('&');
+            pairs.filter(|pair| !pair.starts_with("t=")).map(str::to_owned).collect()
+        };
+        let texts = block.options.iter().filter(|option| option.key == "expect");
+        let claims = texts.filter_map(|option| Claim::parse(&option.value).ok());
+        let comparisons = claims.filter(|it| it.subject == SAME && keys(it) == keys(self));
+        let ends = comparisons.map(|it| it.moment().unwrap_or(end));
+        ends.chain(block.option("observer").map(|_| end)).min()
+    }
+
+    /// Checks the claim at the time `t` among the overridden keys. Without it, a claim about two
+    /// compared runs is checked at the end of the comparison, and any other at the end of its run.
     ///
     /// # Errors
     /// Fails if the claim is malformed or false.
-    pub fn check(&self, figure: &mut Figure) -> Result<(), Unmet> {
-        let moment = Link::parse(self.overrides).0.moment.map_or(figure.end(), Time::us);
-        if moment > figure.end() {
-            let end = figure.end();
-            return Err(format!("t: {moment} s is after the end of the run at {end} s").into());
+    pub fn check(&self, Runs { first, second }: &mut Runs, block: &Block) -> Result<(), Unmet> {
+        let first = &mut first.figure;
+        if !self.needs_second_run() {
+            return self.check_run(first, self.moment_within(first.end(), first.end())?);
         }
+        let Some(second) = second.as_mut().map(|run| &mut run.figure) else {
+            return Err("this claim needs a second run in the option against".to_owned().into());
+        };
+        let end = first.end().min(second.end());
+        if [SAME, DIFFERENT].contains(&self.subject) {
+            let (until, is_same) = (self.moment_within(end, end)?, self.subject == SAME);
+            let checked = comparison::check([first, second], self.expected, until, is_same);
+            return checked.map_err(|reason| format!("{}: {reason}", self.subject).into());
+        }
+        let until = self.compared_until(block, end);
+        let runs = [("first", first), ("second", second)].into_iter();
+        let mut failures = Vec::new();
+        for (name, figure) in runs.skip(usize::from(self.scope == Scope::Second)) {
+            let end = if until.is_some() { end } else { figure.end() };
+            let moment = self.moment_within(end, until.unwrap_or(end))?;
+            failures.extend(self.check_run(figure, moment).err().map(|unmet| Unmet {
+                message: format!("in the {name} run, up to {moment} s: {}", unmet.message),
+                ..unmet
+            }));
+        }
+        failures.into_iter().min_by_key(|unmet| unmet.is_warning).map_or(Ok(()), Err)
+    }
+
+    fn check_run(&self, figure: &mut Figure, moment: Time) -> Result<(), Unmet> {
         // Rewind and discard the log, so that the next seek logs the run from its start.
         figure.seek(Time::ZERO);
         figure.take_log_lines();

@@ -9,7 +9,7 @@ use crate::markup::Embedding;
 use crate::output::{OutputTarget, Site};
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
-use crate::{language, links, markup, story};
+use crate::{language, links, markup, story, words};
 use lessons::story::Story;
 use lessons::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
@@ -35,13 +35,20 @@ pub fn expand_in(
     book: OutputTarget<'_>,
 ) -> Result<String, Vec<BlockError>> {
     let reference = ReferenceWriter::new(book);
-    let mut writer =
-        Writer { book, language, reference, needs_script: true, labels: BTreeSet::new() };
+    let mut writer = Writer {
+        book,
+        language,
+        reference,
+        needs_script: true,
+        labels: BTreeSet::new(),
+        figures: Vec::new(),
+    };
     let linked_site = book.site.filter(|_| book.site_links);
     let with_site_links = linked_site.map(|site| links::to_site(chapter, site));
     localized(language::of_book(language).as_ref(), || {
         let expanded = expand_with(with_site_links.as_deref().unwrap_or(chapter), &mut writer)?;
-        Ok(expanded + &writer.reference.answers())
+        words::check(chapter, &writer.figures, book)?;
+        Ok(words::expand(&expanded, book.html) + &writer.reference.answers())
     })
 }
 
@@ -55,6 +62,8 @@ struct Writer<'a> {
     needs_script: bool,
     /// The labels of the chapter's figures so far.
     labels: BTreeSet<String>,
+    /// The chapter's figures so far, to which its words may refer.
+    figures: Vec<Block>,
 }
 
 impl Writer<'_> {
@@ -66,7 +75,10 @@ impl Writer<'_> {
         let markdown = markdown.map_err(|message| BlockError { line, message })?;
         // The generated Markdown has only figure blocks, so this recurses once. Its lines are not
         // in the author's file, so its first error is reported at this block's line.
-        expand_with(&markdown, self).map_err(|mut errors| BlockError { line, ..errors.remove(0) })
+        let earlier = self.figures.len();
+        let expanded = expand_with(&markdown, self);
+        self.figures[earlier..].iter_mut().for_each(|block| block.line = line);
+        expanded.map_err(|mut errors| BlockError { line, ..errors.remove(0) })
     }
 
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
@@ -83,31 +95,33 @@ impl Writer<'_> {
             return Err(BlockError::new(against.line, message));
         }
         let locale = language::load(&mut block, story.as_ref(), self.language, self.book.folder)?;
-        localized(locale.as_ref(), || {
-            self.write_figure(block, story.as_ref(), locale.as_ref(), line)
-        })
+        let written = localized(locale.as_ref(), || {
+            self.write_figure(&mut block, story.as_ref(), locale.as_ref(), line)
+        });
+        self.figures.push(block);
+        written
     }
 
     /// Draws and writes a valid block. `locale` is its language, unless that is the book's.
     fn write_figure(
         &mut self,
-        mut block: Block,
+        block: &mut Block,
         story: Option<&Story>,
         locale: Option<&Locale>,
         line: usize,
     ) -> Result<String, BlockError> {
         let translation = locale.and_then(|locale| locale.own.as_ref());
-        let pictures = Pictures::of(&block, story, self.book)?;
-        if let Some(count) = self.book.figure_count {
+        let pictures = Pictures::of(block, story, self.book)?;
+        if let Some(count) = self.book.figure_count.filter(|_| block.has_caption()) {
             count.update(|count| count + 1);
             block.number = Some(count.get());
         }
         if !self.book.html {
             let base = self.book.site.map(Site::url);
-            return Ok(markup::print(&block, &pictures, base.as_deref(), &mut self.reference));
+            return Ok(markup::print(block, &pictures, base.as_deref(), &mut self.reference));
         }
         if self.book.page.is_some() {
-            return Ok(markup::element(&block, &pictures, translation, Embedding::InHostPage));
+            return Ok(markup::element(block, &pictures, translation, Embedding::InHostPage));
         }
         let Some(site) = self.book.site else {
             let message = "book.toml does not set the URL of the Bivalent site; add base = \
@@ -120,7 +134,7 @@ impl Writer<'_> {
             String::new()
         };
         Ok(markup::element(
-            &block,
+            block,
             &pictures,
             translation,
             Embedding::Standalone { script: &script },

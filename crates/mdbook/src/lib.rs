@@ -18,6 +18,7 @@
 mod block;
 mod caption;
 mod claim;
+mod comparison;
 mod error;
 mod expansion;
 mod language;
@@ -26,8 +27,10 @@ mod markup;
 mod output;
 mod pictures;
 mod reference;
+mod run;
 mod steps;
 mod story;
+mod words;
 
 pub use error::BlockError;
 pub use expansion::{expand, expand_in};

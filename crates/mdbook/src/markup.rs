@@ -6,7 +6,7 @@
 use crate::block::Block;
 use crate::language;
 use crate::output::Site;
-use crate::pictures::{POSTER_SIZE, Picture, Pictures};
+use crate::pictures::{Image, Picture, Pictures};
 use crate::reference::ReferenceWriter;
 use crate::steps::BlockStep;
 use i18n::tr;
@@ -17,6 +17,9 @@ use translations::Translation;
 
 /// The script that loads the element from a relative `base`.
 const RELATIVE_LOADER: &str = include_str!("relative-loader.js");
+
+/// The screens that get the narrow image of a sketch.
+const NARROW_SCREEN: &str = "screen and (max-width:480px)";
 
 /// Returns the `<script>` that defines the element.
 pub fn script(site: Site<'_>) -> String {
@@ -55,18 +58,14 @@ pub fn element(
     let posters = if pictures.steps.is_empty() { &pictures.runs[..] } else { &pictures.steps[..1] };
     let poster_images = |attributes: &str| -> String {
         let alt = block.value("alt");
-        posters.iter().map(|it| image(attributes, it, alt.unwrap_or(&it.description))).collect()
+        posters
+            .iter()
+            .map(|it| image(attributes, it, alt.unwrap_or(&it.description), embedding))
+            .collect()
     };
-    let (script, image_attributes, poster_html) = match embedding {
-        Embedding::Standalone { script } => {
-            (script, String::new(), poster_images(" slot=\"poster\""))
-        }
-        Embedding::InHostPage => {
-            let (width, height) = POSTER_SIZE;
-            let lazy = format!(" loading=\"lazy\" width=\"{width}\" height=\"{height}\"");
-            let images = poster_images(&lazy);
-            ("", lazy, format!("<div slot=\"poster\">{images}</div>"))
-        }
+    let (script, poster_html) = match embedding {
+        Embedding::Standalone { script } => (script, poster_images(" slot=\"poster\"")),
+        Embedding::InHostPage => ("", format!("<div slot=\"poster\">{}</div>", poster_images(""))),
     };
     let mut html = format!("<div{id}>{script}<bivalent-figure src=\"{}\"", escaped(&block.link));
     for option in block.attributes() {
@@ -74,26 +73,45 @@ pub fn element(
     }
     let label = block.number.map(markdown::figure_label);
     let number = label.map(|label| format!("<b>{}</b> ", escaped(&label))).unwrap_or_default();
-    _ = write!(html, ">{poster_html}<div slot=\"caption\">{number}{}</div>", escaped(caption));
+    _ = write!(html, ">{poster_html}");
+    if block.has_caption() {
+        _ = write!(html, "<div slot=\"caption\">{number}{}</div>", escaped(caption));
+    }
     if let Some(text) = block.value("instruction") {
         // The element reveals it, so that it stays hidden in print and without scripts.
         _ = write!(html, "<div slot=\"instruction\" hidden>{}</div>", escaped(text));
     }
     if !block.steps.is_empty() {
-        let item = |(index, step)| list_item(step, pictures.steps.get(index), &image_attributes);
+        let item = |(index, step)| list_item(step, pictures.steps.get(index), embedding);
         let items: String = block.steps.iter().enumerate().map(item).collect();
         _ = write!(html, "{}{items}</ol>", list_start(translation));
     }
     html + "</bivalent-figure></div>"
 }
 
-/// Returns an `<img>`. Each of the extra `attributes` starts with a space.
-fn image(attributes: &str, picture: &Picture, alt: &str) -> String {
-    format!("<img{attributes} src=\"{}\"{}>", picture.url, attribute("alt", alt))
+/// Returns an `<img>`, or a `<picture>` if there are two widths. Each of the extra `attributes`
+/// starts with a space.
+fn image(attributes: &str, picture: &Picture, alt: &str, embedding: Embedding<'_>) -> String {
+    let size = |Image { size: (width, height), .. }: &Image| {
+        format!(" width=\"{width}\" height=\"{height}\"")
+    };
+    let layout = match embedding {
+        Embedding::InHostPage => format!(" loading=\"lazy\"{}", size(&picture.image)),
+        Embedding::Standalone { .. } if picture.narrow.is_none() => String::new(),
+        // The element's styles do not reach inside a `<picture>`.
+        Embedding::Standalone { .. } => {
+            let style = "display:block;margin:auto;max-width:100%;object-fit:contain";
+            size(&picture.image) + &attribute("style", style)
+        }
+    };
+    let rest = format!("{layout} src=\"{}\"{}", picture.image.url, attribute("alt", alt));
+    let Some(narrow) = &picture.narrow else { return format!("<img{attributes}{rest}>") };
+    let source = format!("media=\"{NARROW_SCREEN}\"{} srcset=\"{}\"", size(narrow), narrow.url);
+    format!("<picture{attributes}><source {source}><img{rest}></picture>")
 }
 
-fn list_item(step: &BlockStep, picture: Option<&Picture>, image_attributes: &str) -> String {
-    let image = picture.map(|it| image(image_attributes, it, &it.description));
+fn list_item(step: &BlockStep, picture: Option<&Picture>, embedding: Embedding<'_>) -> String {
+    let image = picture.map(|it| image("", it, &it.description, embedding));
     step.html(&image.unwrap_or_default())
 }
 
@@ -114,7 +132,7 @@ pub fn print(
     let base = base.map(|base| base.to_owned() + &language::site_folder(block));
     let base = base.as_deref();
     let captioned = |picture: &Picture, alt: &str, caption: &str| {
-        let Picture { url, link, .. } = picture;
+        let Picture { image: Image { url, .. }, link, .. } = picture;
         let address = base.map(|base| format!("{base}{}/?{}{zoom}", link.diagram, link.query()));
         captioned_image(url, alt, caption, address)
     };
@@ -129,7 +147,8 @@ pub fn print(
             };
             let own = block.value("alt").map(of_run);
             let alt = own.unwrap_or_else(|| picture.description.clone());
-            parts.push(captioned(picture, &alt, &format!("{figure_prefix}{}", of_run(caption))));
+            let caption = format!("{figure_prefix}{}", of_run(caption));
+            parts.push(captioned(picture, &alt, if block.has_caption() { &caption } else { "" }));
         }
     } else {
         let label = block.number.map(|it| markdown::label_text(&markdown::figure_label(it)) + " ");
@@ -156,9 +175,12 @@ pub fn print(
 }
 
 /// Returns an image above its caption. The caption links to the run if its address is known.
+/// Without a caption, the image itself is the link.
 fn captioned_image(url: &str, alt: &str, caption: &str, address: Option<String>) -> String {
     let (image, caption) = (format!("![{}]({url})", literal(alt)), literal(caption));
     match address {
+        Some(address) if caption.is_empty() => format!("[{image}](<{address}>)"),
+        None if caption.is_empty() => image,
         Some(address) => format!("{image}  \n[*{caption}*](<{address}>)"),
         None => format!("{image}  \n*{caption}*"),
     }

@@ -10,12 +10,17 @@ use std::ops::Range;
 /// The options of a `bivalent` block that readers see.
 const TEXT_OPTIONS: [&str; 3] = ["caption", "instruction", "alt"];
 
+/// The options whose values are lists of such texts, each with its separator.
+const LIST_OPTIONS: [(&str, char); 2] = [("titles", '|'), ("names", ',')];
+
 /// The syntax that surrounds a text.
 #[derive(Clone, Copy)]
 enum Syntax {
     Markdown,
     /// The quoted value of a block's option.
     Option,
+    /// An item of an option's list, which has this separator.
+    Item(char),
     /// The text or an attribute of a block's step.
     Html,
 }
@@ -44,6 +49,8 @@ pub fn translate(markdown: &str) -> String {
         let text = match syntax {
             Syntax::Markdown => with_working_emphasis(text.trim()),
             Syntax::Option => format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\"")),
+            Syntax::Item(separator) if text.contains(separator) => continue,
+            Syntax::Item(_) => text.replace('\\', "\\\\").replace('"', "\\\""),
             Syntax::Html if key.contains('<') => text,
             Syntax::Html => text.replace('<', "&lt;").replace('"', "&quot;"),
         };
@@ -52,14 +59,19 @@ pub fn translate(markdown: &str) -> String {
     translated
 }
 
-/// Checks that a translation has no link, HTML or kind of block that the English text lacks.
+/// Checks that a translation has no link, HTML or kind of block that the English text lacks, and
+/// that it keeps the links to figures.
 pub(crate) fn check(english: &str, translation: &str) -> Result<(), String> {
     let cells = |text: &str| text.matches('|').count();
     if english.starts_with('|') && cells(english) != cells(translation) {
         return Err("the translation must have the same table cells as the English text".to_owned());
     }
-    let allowed = markup(english);
-    match markup(translation.trim()).into_iter().find(|item| !allowed.contains(item)) {
+    let (allowed, found) = (markup(english), markup(translation.trim()));
+    let mut words = allowed.iter().filter(|item| item.starts_with("a link to fig:"));
+    if let Some(item) = words.find(|item| !found.contains(item)) {
+        return Err(format!("the English text has {item}, but the translation does not"));
+    }
+    match found.into_iter().find(|item| !allowed.contains(item)) {
         Some(item) => Err(format!("the translation has {item}, but the English text does not")),
         None => Ok(()),
     }
@@ -68,6 +80,10 @@ pub(crate) fn check(english: &str, translation: &str) -> Result<(), String> {
 fn markup(text: &str) -> Vec<String> {
     let describe = |event| match event {
         Event::Html(html) | Event::InlineHtml(html) => Some(format!("the HTML {html}")),
+        // The title of a linked word is the id of its look.
+        Event::Start(Tag::Link { dest_url, title, .. }) if dest_url.starts_with("fig:") => {
+            Some(format!("a link to {dest_url} \"{title}\""))
+        }
         Event::Start(Tag::Link { dest_url, .. }) => Some(format!("a link to {dest_url}")),
         Event::Start(Tag::Image { dest_url, .. }) => Some(format!("the image {dest_url}")),
         Event::Start(Tag::Paragraph | Tag::Emphasis | Tag::Strong) => None,
@@ -173,6 +189,26 @@ fn block_texts(line: &str, start: usize) -> Vec<Text> {
         let key = quoted.map_or_else(|| value.to_owned(), unescape);
         return vec![Text { range: offset(value)..offset(""), key, syntax: Syntax::Option }];
     }
+    if let Some((name, value)) = line.split_once('=')
+        && let Some(&(name, separator)) = LIST_OPTIONS.iter().find(|(it, _)| *it == name.trim())
+    {
+        let value = value.trim_start();
+        let quoted = value.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
+        let mut next = offset(value) + usize::from(quoted.is_some());
+        let text = |item: &str| {
+            let end = next + item.trim_end().len();
+            next += item.len() + 1;
+            // A name follows its id, as in `c1:Writer`.
+            let text =
+                item.split_once(':').filter(|_| name == "names").map_or(item, |it| it.1).trim();
+            Text {
+                range: end - text.len()..end,
+                key: unescape(text),
+                syntax: Syntax::Item(separator),
+            }
+        };
+        return quoted.unwrap_or(value).split(separator).map(text).collect();
+    }
     let html = |rest: &str, ends: &[&str]| {
         let length = ends.iter().filter_map(|end| rest.find(end)).min().unwrap_or(rest.len());
         let range = offset(rest)..offset(rest) + length;
@@ -209,6 +245,26 @@ mod tests {
             "Title;One *long* line.;Title;An item;| A | B |;| c | d |;A \"cut\";Step;Image";
         assert_eq!(texts(PAGE).join(";"), expected);
         assert_eq!(translate(PAGE), PAGE);
+    }
+
+    #[test]
+    fn titles_and_names_are_translated_one_by_one_and_linked_words_stay() {
+        let word = "See [B](fig:n:B \"node\").";
+        let page = format!(
+            "{word}\n\n```bivalent\ncap\ntitles = \"One: a | Two\"\nnames = c1:Writer, c2:Reader\n```\n"
+        );
+        assert_eq!(texts(&page), [word, "One: a", "Two", "Writer", "Reader"]);
+        let pairs = [(word, "见[B](fig:n:B \"node\")。"), ("Two", "二"), ("Reader", "读者")];
+        let mut translation = Translation::empty("zh").expect("a language");
+        translation.messages.extend(pairs.map(|(key, text)| (key.to_owned(), text.to_owned())));
+        translation.messages.extend([("Writer".to_owned(), "写,者".to_owned())]);
+        i18n::set_catalogue(Some(translation.catalogue()));
+        let expected = pairs.iter().fold(page.clone(), |page, (key, text)| page.replace(key, text));
+        assert_eq!(translate(&page), expected);
+        i18n::set_catalogue(None);
+        assert!(
+            check(word, "见 B。").is_err() && check(word, "见[B](fig:n:B \"节点\")。").is_err()
+        );
     }
 
     #[test]

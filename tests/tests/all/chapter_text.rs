@@ -185,7 +185,9 @@ fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
 #[test]
 fn the_text_refers_to_every_figure_by_its_number() {
     let (prose, _) = prose_and_references();
-    let blocks: String = pieces().into_iter().skip(1).step_by(2).collect();
+    // A bare figure without a caption has no number, and stays in its place.
+    let has_number = |block: &String| !block.contains("\nbare\n") || block.contains("\ncaption = ");
+    let blocks: String = pieces().into_iter().skip(1).step_by(2).filter(has_number).collect();
     let labels = blocks.lines().filter_map(|line| line.strip_prefix("label = "));
     let links = (1..)
         .zip(labels)

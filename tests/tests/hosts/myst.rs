@@ -137,3 +137,15 @@ fn a_wrong_step_is_an_error_that_names_the_page_and_the_step() {
         assert!(!succeeded, "{output}");
     }
 }
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn a_bare_pair_is_one_picture_without_a_number_and_its_words_are_text() {
+    let options = ":against: &ev=xA@1\n:observer: B\n:bare:\n:repeat:\n:label: fig-two";
+    let figure =
+        format!(":::{{bivalent}} {}partitions/?nodes=2&len=4s\n{options}\n:::\n", site::url());
+    let project =
+        project("myst-sketch", &format!("Node [B](fig:n:B \"observer\") waits.\n\n{figure}"));
+    let latex = latex(&project, 1);
+    assert!(latex.contains("Node B waits.") && !latex.contains("\\caption"), "{latex}");
+}

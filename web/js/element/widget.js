@@ -5,7 +5,7 @@ import { tr } from "../i18n.js";
 
 /** The same list as in attributes.js. */
 const ATTRIBUTES =
-  "src against names theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening".split(
+  "src against observer titles names theme reveal steps clock moment alt language view verdicts params transport actions autoplay controls compact opening bare repeat".split(
     " ",
   );
 
@@ -19,6 +19,8 @@ function render({ model, el }) {
   const figure = document.createElement("bivalent-figure");
   // JupyterLab captures its shortcuts before they reach the figure, except under this attribute.
   figure.setAttribute("data-lm-suppress-shortcuts", "true");
+  // Linked words in MyST name the figure by this id.
+  if (model.get("anchor")) figure.setAttribute("id", model.get("anchor"));
   /** The address that the figure last sent to the model. The figure already shows that run. */
   let sent = "";
   const listeners = ATTRIBUTES.map((name) => {

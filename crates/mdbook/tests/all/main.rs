@@ -1,4 +1,5 @@
 //! The preprocessor's library, through its public interface.
 
+mod sketches;
 mod steps;
 mod stories;

@@ -1,0 +1,222 @@
+//! The computed runs of a block, and the check of its options against them.
+
+use crate::block::{Block, BlockOption, link_from_address};
+use crate::claim::{self, Claim};
+use crate::error::BlockError;
+use crate::output::OutputTarget;
+use diagrams::ENTRIES;
+use figure::{Figure, image, second_link};
+use lessons::Unmet;
+use machine::Time;
+use params::Link;
+use std::collections::btree_map::{BTreeMap, Entry};
+
+/// The runs of a block.
+pub struct Runs {
+    /// The run of the block's link.
+    pub first: Run,
+    /// The run of the option `against`.
+    pub second: Option<Run>,
+}
+
+impl Runs {
+    /// Computes the runs of a block.
+    pub fn of(block: &Block) -> Result<Self, BlockError> {
+        let first = Run::new(&block.shown_link(&block.link), &block.names())
+            .map_err(|message| BlockError::new(block.line, message))?;
+        let second = block.option("against").map(|against| {
+            link_from_address(&second_link(&block.shown_link(&block.link), &against.value))
+                .and_then(|link| first.comparison_run(&block.shown_link(&link)))
+                .map_err(|message| BlockError::new(against.line, format!("against: {message}")))
+        });
+        Ok(Self { second: second.transpose()?, first })
+    }
+
+    /// Computes both runs with some link keys replaced, as in `loss=20%&n=3`.
+    pub fn variant(&self, overrides: &str) -> Result<Self, String> {
+        let vary = |run: &Run| run.variant(overrides);
+        Ok(Self { first: vary(&self.first)?, second: self.second.as_ref().map(vary).transpose()? })
+    }
+
+    /// Returns one run for each picture. With an observer, the first run also draws the second.
+    pub fn into_shown(self, block: &Block) -> Result<Vec<Run>, BlockError> {
+        match (self, block.option("observer")) {
+            (Self { mut first, second: Some(second) }, Some(observer)) => {
+                let titles = block.value("titles").unwrap_or_default();
+                first.figure.pair_with(second.figure, &observer.value, titles);
+                image::run_to_end(&mut first.figure);
+                let error = |reason| BlockError::new(observer.line, format!("observer: {reason}"));
+                first.figure.sheet().map_err(error)?;
+                Ok(vec![first])
+            }
+            (Self { first, second }, _) => Ok([first].into_iter().chain(second).collect()),
+        }
+    }
+
+    /// Checks the block's claims, and the ids in its other options. An unknown id is a warning.
+    pub fn check_options(
+        &mut self,
+        block: &Block,
+        book: OutputTarget<'_>,
+    ) -> Result<(), BlockError> {
+        let mut variants = BTreeMap::new();
+        for option in &block.options {
+            let at_line = |message| BlockError::new(option.line, message);
+            if option.key == "expect" {
+                if let Err(unmet) = self.check_claim(&option.value, block, &mut variants) {
+                    let error = at_line(format!("expect: {}", unmet.message));
+                    claim::report(error, unmet.is_warning, book)?;
+                }
+            } else if let Err(message) = self.first.check_option_ids(option) {
+                let is_warning = true;
+                claim::report(at_line(message), is_warning, book)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Checks a claim against these runs, or against the variant that the claim names. `variants`
+    /// keeps those runs for the block's other claims.
+    fn check_claim(
+        &mut self,
+        text: &str,
+        block: &Block,
+        variants: &mut BTreeMap<String, Self>,
+    ) -> Result<(), Unmet> {
+        let claim = Claim::parse(text)?;
+        if claim.overrides.is_empty() {
+            return claim.check(self, block);
+        }
+        let runs = match variants.entry(claim.overrides.to_owned()) {
+            Entry::Occupied(cached) => cached.into_mut(),
+            Entry::Vacant(slot) => {
+                slot.insert(Self { first: self.first.variant(claim.overrides)?, second: None })
+            }
+        };
+        // The keys of a claim about the first run need not fit the second.
+        if claim.needs_second_run() && runs.second.is_none() {
+            runs.second = self.second.as_ref().map(|it| it.variant(claim.overrides)).transpose()?;
+        }
+        claim.check(runs, block).map_err(|unmet| Unmet {
+            message: format!("with {}: {}", claim.overrides, unmet.message),
+            ..unmet
+        })
+    }
+}
+
+/// A completely computed run.
+pub struct Run {
+    /// The figure that holds the run.
+    pub figure: Figure,
+    /// The author's link, with the block's names for nodes, clients and keys.
+    pub link: Link,
+}
+
+impl Run {
+    /// Computes the run of a link. `names`, unless empty, replaces the link's own names. Any
+    /// warning about the link or the run is an error.
+    fn new(link_text: &str, names: &str) -> Result<Self, String> {
+        let (mut link, mut warnings) = Link::parse(link_text);
+        if !names.is_empty() {
+            names.clone_into(&mut link.names);
+        }
+        let Some(entry) = ENTRIES.iter().find(|entry| entry.id == link.diagram) else {
+            let ids = ENTRIES.iter().map(|entry| entry.id).collect::<Vec<_>>().join(", ");
+            return Err(format!("unknown diagram {:?}; expected one of {ids}", link.diagram));
+        };
+        let mut figure = entry.open(&link);
+        warnings.extend_from_slice(figure.warnings());
+        warnings.extend(image::run_to_end(&mut figure));
+        warnings.extend(figure.replay_warning().cloned());
+        if let Some(warning) = warnings.first() {
+            return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
+        }
+        Ok(Self { figure, link })
+    }
+
+    fn variant(&self, overrides: &str) -> Result<Self, String> {
+        // The moment belongs to the original run. The variant may be shorter.
+        let link = Link { moment: None, ..self.link.clone() }.to_string();
+        Self::new(&second_link(&link, &format!("&{overrides}")), "")
+    }
+
+    /// Computes another run of the same diagram, with the same names.
+    fn comparison_run(&self, link: &str) -> Result<Self, String> {
+        let other = Self::new(link, &self.link.names)?;
+        let (first, second) = (&self.link.diagram, &other.link.diagram);
+        if first != second {
+            let rule = "both runs must use the same diagram";
+            return Err(format!("{first} and {second} are different diagrams; {rule}"));
+        }
+        Ok(other)
+    }
+
+    /// Checks that the run has each id that an option names.
+    fn check_option_ids(&mut self, option: &BlockOption) -> Result<(), String> {
+        self.figure.seek(self.figure.end());
+        let entry = self.figure.entry();
+        let known: Vec<_> = match option.key {
+            "view" if option.ids().all(|id| entry.view_index(Some(id)).is_ok()) => return Ok(()),
+            "view" => entry.view_ids().collect(),
+            "params" => entry.specs.iter().map(|spec| spec.id).collect(),
+            "transport" => vec!["full", "play", "none"],
+            "verdicts" => self.figure.report().verdicts.iter().map(|it| it.id).collect(),
+            // The values of the other options are not checked against the run.
+            _ => return Ok(()),
+        };
+        option.ids().try_for_each(|id| require_one_of(option.key, id, &known))
+    }
+
+    /// Sets up the view "Many runs", if the block selects it. That view enlarges the curve of one
+    /// slider. Fails if the link's `curve` names a slider that the figure does not show.
+    pub fn choose_curve(&mut self, block: &Block) -> Result<(), String> {
+        let entry = self.figure.entry();
+        if !entry.view_index(block.view().as_deref()).is_ok_and(|it| entry.is_many_runs(it)) {
+            return Ok(());
+        }
+        let params = block.option("params").into_iter().flat_map(BlockOption::ids);
+        self.figure.choose_curves(params.map(str::to_owned).collect());
+        if self.figure.enlarged_curve().is_none() {
+            // The option `params` gave no curve, so use the diagram's default controls.
+            self.figure.choose_curves(entry.controls.iter().map(|id| (*id).to_owned()).collect());
+        }
+        match (self.link.curve.as_deref(), self.figure.enlarged_curve()) {
+            (Some(requested), enlarged) if enlarged != Some(requested) => Err(format!(
+                "curve: the figure has no slider {requested:?}; name a slider in params"
+            )),
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the index of the view in which a block shows this run.
+    pub fn view(&self, block: &Block) -> Result<Option<usize>, String> {
+        let (entry, id) = (self.figure.entry(), block.view().or_else(|| self.link.view.clone()));
+        let view = entry.view_index(id.as_deref()).map_err(|it| it.message)?;
+        if entry.is_sketch(view) {
+            self.figure.sheet()?;
+        }
+        Ok(view)
+    }
+
+    /// Seeks to the moment of the static image. A repeating figure shows the moment on which it
+    /// rests. With `moment = poster`, the run of a built-in example opens where that example does.
+    pub fn seek_opening(&mut self, block: &Block, view: Option<usize>) {
+        let outcome = || self.figure.cycle(view).time_after(u32::MAX);
+        let moment = match self.link.moment {
+            _ if block.switch("repeat").is_some() => outcome(),
+            Some(moment) => Time::us(moment),
+            None if self.figure.entry().is_sketch(view) => outcome(),
+            None if block.value("moment") == Some("poster") => lessons::opening_time(&self.figure),
+            None => self.figure.representative_time(),
+        };
+        self.figure.seek(moment);
+    }
+}
+
+/// Fails with a list of the known ids, unless `id` is one of them.
+pub fn require_one_of(key: &str, id: &str, known: &[&str]) -> Result<(), String> {
+    if known.contains(&id) {
+        return Ok(());
+    }
+    Err(format!("invalid value {id:?} for {key}; expected one of {}", known.join(", ")))
+}

@@ -1,0 +1,181 @@
+//! Sketches in a book: their images, the claims about two runs, and linked words.
+
+use base64::Engine;
+use base64::engine::general_purpose::STANDARD;
+use mdbook_bivalent::{HostPage, OutputTarget, Site, expand, expand_in};
+use std::cell::{Cell, RefCell};
+
+const HTML: OutputTarget<'static> = OutputTarget {
+    html: true,
+    site: Some(Site { from_root: "https://example.org/", depth: 0 }),
+    folder: None,
+    site_links: false,
+    figure_count: None,
+    page: None,
+    warnings: None,
+    highlight_warnings: None,
+};
+const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
+
+/// B is partitioned, and answers a read.
+const RUN: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1\
+                   &ev=pB@0.9,ic2-0@1.1";
+/// In the second run, a write finishes at A before that read.
+const PAIR: &str = "against = &ev=pB@0.9,ic1-1@1,ic2-0@1.1\nobserver = B";
+
+fn block(options: &str) -> String {
+    format!("```bivalent\n{RUN}\nbare\n{options}\n```\n")
+}
+
+/// Returns the first error as `LINE: MESSAGE`, or an empty string.
+fn error(chapter: &str) -> String {
+    expand(chapter, HTML)
+        .err()
+        .map(|it| format!("{}: {}", it[0].line, it[0].message))
+        .unwrap_or_default()
+}
+
+fn images(text: &str) -> Vec<String> {
+    let decode = |rest: &str| {
+        let data = rest.split([')', '"']).next().unwrap_or_default();
+        String::from_utf8(STANDARD.decode(data).expect("base64")).expect("UTF-8")
+    };
+    text.split(";base64,").skip(1).map(decode).collect()
+}
+
+#[test]
+fn a_pair_is_one_picture_of_its_outcome_with_a_narrow_version_in_html() {
+    let chapter = block(&format!("{PAIR}\nrepeat\ntitles = Idle|Busy"));
+    for (book, widths) in [(HTML, &[350, 640][..]), (PAPER, &[640])] {
+        let images = images(&expand(&chapter, book).expect("a pair"));
+        assert_eq!(images.len(), widths.len());
+        for (svg, width) in images.iter().zip(widths) {
+            for part in [">Idle<", ">Busy<", "stale<", &format!("viewBox=\"0 0 {width} ")] {
+                assert!(svg.contains(part), "{part}: {svg}");
+            }
+        }
+    }
+    let early = expand(&chapter.replace("cap?", "cap?t=1.05&"), PAPER).expect("a pair");
+    assert!(!images(&early)[0].contains("stale"));
+}
+
+#[test]
+fn a_translated_host_page_gets_both_images_as_files() {
+    struct Page(RefCell<Vec<String>>);
+    impl HostPage for Page {
+        fn wants_images(&self, _: &str) -> bool {
+            true
+        }
+        fn add_image(&self, svg: String) -> String {
+            self.0.borrow_mut().push(svg);
+            format!("{}.svg", self.0.borrow().len())
+        }
+    }
+    let page = Page(RefCell::default());
+    let chapter = format!("见[B](fig:n:B)\n{}", block(&format!("{PAIR}\ntitles = 甲|乙")));
+    let html = expand_in(Some("zh-Hans"), &chapter, OutputTarget { page: Some(&page), ..HTML })
+        .expect("a pair");
+    assert!(
+        html.starts_with("见<span ") && html.contains("srcset=\"2.svg\"><img loading="),
+        "{html}"
+    );
+    // The site's content security policy forbids style attributes.
+    assert!(!html.contains("style=") && page.0.take().iter().all(|svg| svg.contains(">乙<")));
+}
+
+#[test]
+fn a_bare_figure_has_a_number_only_with_a_caption() {
+    for book in [HTML, PAPER] {
+        let count = Cell::new(0);
+        let book = OutputTarget { figure_count: Some(&count), ..book };
+        let plain = expand(&block("label = fig-a"), book).expect("a sketch");
+        assert!(plain.contains(" id=\"fig-a\"") && !plain.contains("CAP: "), "{plain}");
+        assert!(book.html || plain.contains("view=sketch"), "{plain}");
+        assert!(expand(&block("caption = Two"), book).expect("a sketch").contains("Figure 1."));
+    }
+}
+
+#[test]
+fn claims_about_two_runs_are_checked() {
+    for (claim, expected) in [
+        ("indistinguishable: B", ""),
+        ("distinguishable: A", ""),
+        ("against: linearizable: violated", ""),
+        ("with t=1.05: both: metric stale: = 0", ""),
+        ("both: with w=2&sloppy=off: metric stale: = 0", ""),
+        ("indistinguishable: B,A", "A can tell the runs apart at 1.002 s"),
+        ("distinguishable: A,B", "B cannot tell the runs apart"),
+        ("indistinguishable: Z", "\"Z\" is not a node"),
+        ("with t=0.95: indistinguishable: B", "identical up to 0.95 s"),
+        ("with ev=pB@0.9: indistinguishable: B", "identical"),
+        ("with stored=off&t=1.05: indistinguishable: B", "B has received nothing"),
+        ("with t=99: indistinguishable: B", "after the end"),
+        ("both: linearizable: violated", "in the first run"),
+        ("both: linearizable: holds", "in the second run"),
+        ("against: metric stale: > 0\nexpect = with t=1.05: indistinguishable: B", "up to 1.05 s"),
+    ] {
+        let found = error(&block(&format!("{PAIR}\nexpect = {claim}")));
+        let is_right = found.starts_with("6: expect: ") && found.contains(expected);
+        assert!(if expected.is_empty() { found.is_empty() } else { is_right }, "{claim}: {found}");
+    }
+}
+
+#[test]
+fn the_keys_of_a_claim_about_the_first_run_need_not_fit_the_second() {
+    let options = "against = cap?n=5&len=2s&ev=xE@1\nexpect = with n=3: metric stale: = 0";
+    assert_eq!(error(&block(options)), "");
+}
+
+#[test]
+fn the_options_of_a_pair_must_fit_together() {
+    for (options, expected) in [
+        ("observer = B", "4: observer needs the option against"),
+        ("titles = a|b", "4: titles needs the option observer"),
+        ("against = &w=2", "4: against needs a whole link"),
+        ("expect = indistinguishable: B", "4: expect: this claim needs a second run"),
+        ("against = &ev=\nobserver = Z", "5: observer: The observer \"Z\""),
+        ("against = &ev=\nobserver = B\nview = lanes", "6: observer needs the view sketch"),
+    ] {
+        let found = error(&block(options));
+        assert!(found.starts_with(expected), "{found}");
+    }
+}
+
+#[test]
+fn a_word_becomes_a_span_except_in_code() {
+    let prose = "[*B*](fig:n:B,cut\n\"observer\") `[x](fig:x)` [\\*](fig:?lat=9ms&r=2#a) [2][]";
+    // The value 2 appears only after the last phrase.
+    let rest = "\n[Write](fig:value:%3F?ev=ic1-1@1#a)\n\n[2]: fig:value:2 \"new\"\n";
+    let chapter = format!("{prose}\n\n{}{rest}", block("label = a"));
+    let live = "<span data-figure=\"\" data-highlight=\"n:B cut\" data-look=\"observer\">*B*</span> \
+                `[x](fig:x)` <span data-figure=\"a\" data-set=\"lat=9ms&amp;r=2\">\\*</span> \
+                <span data-figure=\"\" data-highlight=\"value:2\" data-look=\"new\">2</span>";
+    let printed = "<span class=\"bivalent-observer\">*B*</span> `[x](fig:x)` \
+                   <span class=\"bivalent-word\">\\*</span> <span class=\"bivalent-new\">2</span>";
+    for (book, expected) in [(HTML, live), (PAPER, printed)] {
+        assert_eq!(expand(&chapter, book).expect("valid words").lines().next(), Some(expected));
+    }
+}
+
+#[test]
+fn a_wrong_word_fails_at_its_line() {
+    for (link, expected) in [
+        ("n:B#b", "has the label b"),
+        ("n:B \"bold\"", "\"bold\" for the look"),
+        ("?speed=1", "\"speed\" for a setting"),
+        ("?lat=soon", "lat: "),
+        ("n:B,value:2", "never shows \"value:2\""),
+        ("", "expected a target"),
+    ] {
+        let found = error(&format!("One\n[word](fig:{link})\n{}", block("")));
+        assert!(found.starts_with("2: fig: ") && found.contains(expected), "{link}: {found}");
+    }
+    assert!(error(&(block("") + "[B](fig:n:B)")).starts_with("6: fig: no figure follows"));
+}
+
+#[test]
+fn the_example_of_the_manual_builds() {
+    let manual = include_str!("../../../../docs/books.md");
+    let example = manual.split("````").find(|part| part.contains("](fig:")).expect("an example");
+    assert_eq!(error(example), "");
+}

@@ -1,0 +1,28 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { linkedWords } from "../../static/myst-words.mjs";
+
+/** Converts a link that comes before or after a figure. */
+function convert(url, title, isAfter = false) {
+  const [link, model, messages] = [{ type: "link", url, title }, { src: "cap" }, []];
+  const figure = { type: "div", identifier: "fig-a", children: [{ type: "anywidget", model }] };
+  const file = { message: (text) => messages[messages.push({ text }) - 1] };
+  linkedWords.plugin()({ type: "root", children: isAfter ? [figure, link] : [link, figure] }, file);
+  return { link, model, errors: messages.filter(({ fatal }) => fatal).map(({ text }) => text) };
+}
+
+test("the MyST plugin turns a word into a span that names its figure", () => {
+  assert.deepEqual(convert("fig:n:B#Fig-A", "observer", true), {
+    link: { type: "span", class: "bivalent-word fig:n:B#bivalent-fig-a look:observer" },
+    model: { src: "cap", anchor: "bivalent-fig-a" },
+    errors: [],
+  });
+  assert.equal(convert("fig:?lat=1s").link.class, "bivalent-word fig:?lat=1s");
+  for (const url of ["https://example.org", "fig:raft"]) assert.equal(convert(url).link.type, "link");
+});
+
+test("the MyST plugin fails for an unknown figure or look", () => {
+  assert.match(convert("fig:cut#b").errors[0], /label b/);
+  assert.match(convert("fig:cut", "bold").errors[0], /"bold" is unknown/);
+  assert.match(convert("fig:cut", "", true).errors[0], /no figure follows/);
+});
