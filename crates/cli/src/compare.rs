@@ -17,10 +17,10 @@ pub struct Args {
     one: String,
     /// The second run. With --observer, '&KEY=VALUE' lists only the keys that differ
     other: String,
-    /// Compare only what this node can know. Repeat the flag, or write B,C, for several nodes
+    /// Compare only what this node can know. Repeat it, or write B,C, for more
     #[arg(long, value_name = "NODE", value_delimiter = ',')]
     observer: Vec<String>,
-    /// Compare the observer's inputs up to this time or step, instead of the shorter run's end
+    /// Compare up to this time or step, instead of the end of the shorter run
     #[arg(long, value_name = "TIME", requires = "observer", value_parser = parsers::run_length)]
     until: Option<RunLength>,
 }

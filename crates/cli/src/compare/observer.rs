@@ -58,7 +58,7 @@ fn compute(link: &str, until: Option<RunLength>) -> Result<(Figure, Option<Time>
             }
             (RunLength::Time(time), _) => time,
         };
-        if time > run.end() {
+        if time > run.computed_until() {
             set_length(&mut run, until)?;
             while run.work(image::SLICE) {}
         }

@@ -193,7 +193,9 @@ impl Labels<Cluster> for Heartbeats<'_> {
         match is_heartbeat(message).then(|| self.unread.borrow_mut().pop_front()).flatten() {
             Some(number) if self.params.nodes() == 2 => tr!("heartbeat {number}"),
             Some(number) => tr!("heartbeat {number}, from {from}"),
-            None => tr!("{content}, from {from}", content = text::message(message)),
+            None => {
+                tr!("{contents}, from {sender}", sender = from, contents = text::message(message))
+            }
         }
     }
 }

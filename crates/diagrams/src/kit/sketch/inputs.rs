@@ -105,3 +105,62 @@ impl<M: Machine + 'static> Observer<M> for Recorder<'_, M> {
         self.inputs.push(Input { at, kind, value, clock, text, is_listed });
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use figure::knowledge::Observation;
+    use figure::sketch::{Look, Value};
+    use machine::Effects;
+    use sim::{Delay, InFlightMessage, Intervention, Network, NodeNames, Setup};
+
+    /// A node that may read its clock, and does nothing else.
+    #[derive(Clone)]
+    struct Idle;
+
+    impl Machine for Idle {
+        type State = ();
+        type Disk = ();
+        type Msg = ();
+        type Timer = ();
+        type Note = ();
+        const READS_CLOCK: bool = true;
+
+        fn boot(&self, _: NodeId, (): (), _: &mut Effects<Self>) {}
+        fn step(&self, _: NodeId, (): &mut (), _: Event<Self>, _: &mut Effects<Self>) {}
+        fn crash(&self, (): ()) {}
+    }
+
+    impl Labels<Self> for Idle {
+        fn look(&self, _: &World<Self>, _: NodeId) -> Look {
+            Look::default()
+        }
+        fn value(&self, _: &InFlightMessage<()>) -> Option<Value> {
+            None
+        }
+        fn inbox_text(&self, _: NodeId, (): &()) -> String {
+            String::new()
+        }
+    }
+
+    /// Records a request that arrives after `ms`, at a node whose clock has the given speed.
+    fn record((ms, percent): (u64, u16)) -> Knowledge {
+        let (node, names) = (NodeId(0), NodeNames { servers: 1, nodes: 1 });
+        let mut setup = Setup::new(Idle, 1, 0, Network::uniform(Delay::Fixed(Time::ZERO)));
+        setup.inputs = vec![
+            sim::Input { at: Time::ZERO, intervention: Intervention::ClockRate { node, percent } },
+            sim::Input { at: Time::ms(ms), intervention: Intervention::Command { node, code: 0 } },
+        ];
+        let replay = Replay { setup: &setup, names, until: Time::s(1) };
+        replay.knowledge("A", Typed::new(()), &mut Idle).expect("a record")
+    }
+
+    #[test]
+    fn the_clock_reading_counts_but_the_true_time_does_not() {
+        for (other, differs) in [((200, 100), true), ((100, 50), true), ((200, 50), false)] {
+            let observation =
+                Observation::new([(100, 100), other].map(record)).expect("one program");
+            assert_eq!(observation.difference.is_some(), differs, "{other:?}");
+        }
+    }
+}
