@@ -117,8 +117,7 @@ export class Stage {
 
   /** True if the picture is the enlarged curve of a slider. */
   get showsManyRuns() {
-    const { curves, views } = this.figure.entry;
-    return curves && this.view === views.length - 1;
+    return this.figure.entry.curves && this.tabs.idOf(this.view) === "runs";
   }
 
   /**
@@ -146,6 +145,8 @@ export class Stage {
   look(view) {
     this.point(null);
     this.view = view;
+    // A sketch has no gestures.
+    this.part.disabled = this.tabs.idOf(view) === "sketch";
     this.figure.controls.followView(view === 0 || view === ALL_VIEWS);
     this.figure.transport.setTimeless(this.isTimeless);
     this.frame();
@@ -408,7 +409,7 @@ export class Stage {
     this.trail = place;
     this.down = event.pointerId;
     this.resume = null;
-    const free = event.pointerType === "mouse" && this.gesture !== "drag";
+    const free = event.pointerType === "mouse" && this.gesture !== "drag" && !this.part.disabled;
     this.draws = this.drawing || free || this.grips(this.trail);
     if (this.draws) this.area.setPointerCapture(event.pointerId);
   }

@@ -61,8 +61,8 @@ export class Curves {
   }
 
   #enlarge() {
-    const { stage, entry } = this.#figure;
-    stage.openTab(entry.views.length - 1);
+    const { stage } = this.#figure;
+    stage.openTab(stage.tabs.indexOf("runs") ?? 0);
     stage.area.scrollIntoView({ block: "nearest" });
   }
 

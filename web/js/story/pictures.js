@@ -43,7 +43,7 @@ export function* stepPictures(figure, steps) {
       players.set(step.link, player);
       const view = figure.stage.tabs.indexOf(step.view) ?? 0;
       while (player.work(EVENTS)) yield null;
-      while (figure.entry.curves && view === figure.entry.views.length - 1 && sample(player)) yield null;
+      while (figure.entry.curves && figure.stage.tabs.idOf(view) === "runs" && sample(player)) yield null;
       const canvas = paint(player, step, view);
       yield { index, canvas, alt: step.alt || player.alt_text(!step.question) };
     }
