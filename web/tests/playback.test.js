@@ -232,3 +232,68 @@ test("a hurried stretch keeps the proportions of the pace", () => {
   playback.pauseAt(END, 1000);
   assert.deepEqual([frame(400).time, frame(600).time], [SECOND / 2, END]);
 });
+
+/** A cycle that takes one second from 1 s to its outcome. @param {number} outcome @returns {[number, number][]} */
+const cycleTo = (outcome) => [
+  [SECOND, 0],
+  [outcome, 1000],
+];
+
+/** Opens a run whose cycle ends at 3 s. */
+function cycling(link = {}, repeats = true) {
+  const figure = opened({ autoplay: true, ...link });
+  figure.playback.setSpeed(null);
+  figure.playback.awaitCycle("opening");
+  assert.equal(figure.frame().time, 0, "nothing plays before the cycle is known");
+  figure.playback.setCycle(cycleTo(3 * SECOND), repeats);
+  /** @param {number} count the number of frames of half a second, whose times are returned in seconds */
+  const watch = (count) => Array.from({ length: count }, () => figure.frame(500).time / SECOND);
+  /** @param {"setting" | "action"} cause a change that moves the outcome to 5 s */
+  const change = (cause) => {
+    figure.playback.continueAt(figure.playback.moment);
+    figure.playback.awaitCycle(cause);
+    figure.playback.setCycle(cycleTo(5 * SECOND), repeats);
+  };
+  return { ...figure, watch, change };
+}
+
+test("a cycle rests on its outcome for two seconds, and starts again", () => {
+  assert.deepEqual(cycling().watch(13), [1, 2, 3, 3, 3, 3, 1, 2, 3, 3, 3, 3, 1]);
+});
+
+test("with reduced motion, a cycle shows each outcome, and plays once on request", () => {
+  const { playback, watch, change } = cycling({ reducedMotion: true }, false);
+  assert.deepEqual(watch(2), [3, 3]);
+  change("setting");
+  assert.deepEqual(watch(2), [5, 5]);
+  playback.toggle();
+  assert.deepEqual(watch(8), [1, 3, 5, 5, 5, 5, 5, 5]);
+  assert.equal(playback.isPlaying, false);
+});
+
+test("during the rest, a setting shows its outcome and an action plays its effect", () => {
+  const [set, acted] = [cycling(), cycling()];
+  for (const { watch } of [set, acted]) watch(5);
+  set.change("setting");
+  assert.deepEqual(set.watch(5), [5, 5, 5, 5, 1]);
+  acted.change("action");
+  assert.deepEqual(acted.watch(2), [3, 5]);
+});
+
+test("a change neither interrupts a cycle nor ends the reader's pause", () => {
+  const { playback, watch, change } = cycling();
+  watch(2);
+  change("setting");
+  assert.deepEqual(watch(2), [2, 4]);
+  playback.toggle();
+  change("action");
+  assert.deepEqual(watch(6), [5, 5, 5, 5, 5, 5]);
+});
+
+test("a seek before the cycle is known keeps its time", () => {
+  const { playback, frame } = opened();
+  playback.awaitCycle("opening");
+  playback.seek(2 * SECOND);
+  playback.setCycle(cycleTo(3 * SECOND), true);
+  assert.equal(frame().time, 2 * SECOND);
+});

@@ -21,6 +21,14 @@ export interface BivalentProperties {
   src: string | null;
   /** A second link to compare with. */
   against: string | null;
+  /** With `against`, the nodes whose inputs are compared in a sketch of both runs, such as "B" or "B,C". */
+  observer: string | null;
+  /** With `observer`, the titles of the two runs, separated by "|". */
+  titles: string | null;
+  /** Shows only the picture, a pause button, the named controls and a link to the full diagram. */
+  bare: boolean;
+  /** Plays while the figure is in view, rests on the outcome, and starts again. */
+  repeat: boolean;
   /** Names for nodes, clients and keys, such as "A:Oslo,B:Paris". */
   names: string | null;
   /** The language of the figure's own texts, such as "zh-Hans". The default is English, whatever the page's `lang` is. */

@@ -2,6 +2,7 @@
 
 mod action_ids;
 mod approximate_sweep;
+mod attributes;
 mod ben_or_sweep;
 mod byzantine_models;
 mod byzantine_sweep;

@@ -1,6 +1,6 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
-import { isOn, isSmall } from "./attributes.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall } from "./attributes.js";
 import { heightAt, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
@@ -13,10 +13,13 @@ import { isOnDark } from "./surroundings.js";
 export function applyLayoutClasses(element, { classList, dataset, style }) {
   const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
   classList.toggle("small", isSmall(element));
+  classList.toggle("bare", isBare(element));
+  classList.toggle("observed", isObserved(element));
+  classList.toggle("two", hasTwoFigures(element));
   classList.toggle("guided", hasStory(element));
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
-  dataset.transport = element.getAttribute("transport") ?? (isOn(element, "compact") ? "play" : "full");
+  dataset.transport = element.getAttribute("transport") ?? (isBare(element) ? "none" : isOn(element, "compact") ? "play" : "full");
 }
 
 /**

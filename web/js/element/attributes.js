@@ -1,4 +1,4 @@
-// The attributes of <bivalent-figure>: their names, their values, and the properties that reflect them.
+// The attributes of <bivalent-figure>: their names and their values.
 
 import { withData } from "../figure/fragment.js";
 
@@ -6,14 +6,16 @@ import { withData } from "../figure/fragment.js";
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
 
 /** The attributes that an element with `against` passes on to its two figures. */
-export const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock"];
+export const SHARED = [...PARTS, "names", "theme", "autoplay", "controls", "compact", "clock", "bare", "repeat"];
 
 /** The attributes that are either on or off. */
-const SWITCHES = ["autoplay", "controls", "compact", "opening"];
+export const SWITCHES = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
 
 export const ATTRIBUTES = [
   "src",
   "against",
+  "observer",
+  "titles",
   "names",
   "theme",
   "reveal",
@@ -34,7 +36,22 @@ export const ATTRIBUTES = [
 export const isOn = (el, name) => el.hasAttribute(name) && el.getAttribute(name) !== "false";
 
 /** @param {Element} el */
-export const isSmall = (el) => PARTS.some((name) => el.hasAttribute(name));
+export const isSmall = (el) => isOn(el, "bare") || PARTS.some((name) => el.hasAttribute(name));
+
+/**
+ * Returns true if the element draws two runs in one sketch.
+ * @param {Element} el
+ */
+export const isObserved = (el) => el.hasAttribute("against") && el.hasAttribute("observer");
+
+/**
+ * Returns true if the element shows two runs as two figures, each in an element of its own.
+ * @param {Element} el
+ */
+export const hasTwoFigures = (el) => el.hasAttribute("against") && !isObserved(el);
+
+/** @param {Element} el */
+export const isBare = (el) => isOn(el, "bare") && !hasTwoFigures(el);
 
 /**
  * Returns the words in an attribute's value, or null if there is no value. `none` is the empty list.
@@ -81,10 +98,12 @@ export const diagramOf = (link) => link.split("?")[0];
 export const keyOf = (link, key) => new URLSearchParams(link.split("?")[1]).get(key);
 
 /**
- * Returns the id of the view that the attribute `view` or else the link selects, if any.
+ * Returns the id of the view that the attribute `view` or else the link selects, if any. An observer implies the
+ * sketch, which is also the default of a bare figure.
  * @param {Element} el
  */
-export const viewOf = (el) => wordsOf(el, "view")?.[0] ?? keyOf(sourceOf(el), "view") ?? undefined;
+export const viewOf = (el) =>
+  isObserved(el) ? "sketch" : (wordsOf(el, "view")?.[0] ?? keyOf(sourceOf(el), "view") ?? (isOn(el, "bare") ? "sketch" : undefined));
 
 /**
  * Returns a link in which a key has a new value. The value null removes the key.
@@ -97,40 +116,4 @@ export function withKey(link, key, value) {
   const pairs = query.split("&").filter((pair) => pair && pair.split("=")[0] !== key);
   if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
   return pairs.length ? `${id}?${pairs.join("&")}` : id;
-}
-
-/**
- * Defines a property for each attribute.
- * @param {HTMLElement} prototype
- */
-export function reflectAttributes(prototype) {
-  for (const name of ATTRIBUTES) {
-    const isSwitch = SWITCHES.includes(name);
-    Object.defineProperty(prototype, name, {
-      configurable: true,
-      enumerable: true,
-      get() {
-        return isSwitch ? isOn(this, name) : this.getAttribute(name);
-      },
-      set(value) {
-        // Frameworks pass an attribute without a value as the empty string, which therefore means "on".
-        const absent = isSwitch ? value !== "" && (!value || value === "false") : value == null;
-        if (absent) this.removeAttribute(name);
-        else this.setAttribute(name, isSwitch ? "" : value);
-      },
-    });
-  }
-}
-
-/**
- * Applies the properties that a page set before the element was defined. They would hide the accessors.
- * @param {HTMLElement} el
- */
-export function upgradeProperties(el) {
-  for (const name of ATTRIBUTES.filter((name) => Object.getOwnPropertyDescriptor(el, name))) {
-    const value = el[name];
-    delete el[name];
-    // A page that assigns a property to itself, as MkDocs Material does with `src`, has read `undefined`.
-    if (value !== undefined) el[name] = value;
-  }
 }

@@ -2,40 +2,29 @@
 // It shows a static image at once, and loads the simulation when the figure comes near the window.
 
 import { applyLayoutClasses, applyTheme } from "./appearance.js";
-import {
-  ATTRIBUTES,
-  diagramOf,
-  isOn,
-  isSmall,
-  keyOf,
-  PARTS,
-  reflectAttributes,
-  SHARED,
-  sourceOf,
-  upgradeProperties,
-  viewOf,
-  withKey,
-  wordsOf,
-} from "./attributes.js";
+import { ATTRIBUTES, diagramOf, hasTwoFigures, isBare, isOn, isSmall, keyOf, PARTS, SHARED, sourceOf, viewOf } from "./attributes.js";
 import { setClock, takeLead } from "./clock.js";
-import { exposeParts, makeFooter } from "./footer.js";
+import { makeFooter } from "./footer.js";
 import { holdHeight } from "./height-hold.js";
 import { containKeys } from "./key-boundary.js";
 import { captionTag, choiceInMarkup, choiceOf, languageOf, translationJson } from "./language-source.js";
+import { openFigure, stateAfter, stateOf } from "./live-figure.js";
 import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
+import { reflectAttributes, upgradeProperties } from "./properties.js";
 import { Selection } from "./selection.js";
 import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.js";
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
-import { site } from "../site/addresses.js";
+import { offerToWords, watchWords } from "./words.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
 /** @import { LanguageChoice } from "../../types/page.d.ts" */
 /** @import { Language } from "../language/language.js" */
 /** @import { Figure } from "../figure/figure.js" */
+/** @import { State } from "./live-figure.js" */
 /** @import { Narration } from "./narration.js" */
 /** @import { Pair } from "./pair.js" */
 
@@ -79,7 +68,7 @@ class BivalentFigure extends HTMLElement {
   #starting = null;
   /** Counts the stops. A load that was started before the last stop is abandoned. */
   #generation = 0;
-  /** @type {{ link: string, playing: boolean } | null} the state with which the next start continues */
+  /** @type {State | null} the state with which the next start continues */
   #saved = null;
   /** The link that `src` and `opening` specify, once the figure has loaded. */
   #source = "";
@@ -107,6 +96,7 @@ class BivalentFigure extends HTMLElement {
   connectedCallback() {
     upgradeProperties(this);
     this.#connected = true;
+    offerToWords(this);
     watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
     applyTheme(this, this.#root);
@@ -137,7 +127,8 @@ class BivalentFigure extends HTMLElement {
     if (name === "controls") this.#showControls(isOn(this, name));
     if (before === now) return;
     if (["src", "against", "opening"].includes(name)) return this.#restart(null);
-    if (name === "names") return this.#rename();
+    if (["names", "observer", "titles", "bare", "repeat"].includes(name))
+      return this.#restart(stateAfter(this, name, this.#state() ?? this.#saved));
     if (name === "language") return this.#changeLanguage();
     this.#applyLayout();
     if (SHARED.includes(name)) this.#pair?.setAttribute(name, now);
@@ -276,7 +267,7 @@ class BivalentFigure extends HTMLElement {
     try {
       loaded = await load(diagramOf(saved ?? sourceOf(this)), (module) => this.#loadLanguage(module));
       sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
-      if (this.hasAttribute("against")) comparison = await script("pair");
+      if (hasTwoFigures(this)) comparison = await script("pair");
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
       return null;
@@ -295,7 +286,7 @@ class BivalentFigure extends HTMLElement {
     this.#showLive(true);
     [this.#source] = sources;
     const link = saved ?? this.#source;
-    const figure = comparison ? await this.#openPair(comparison, sources) : this.#openFigure(link, loaded);
+    const figure = comparison ? await this.#openPair(comparison, sources) : this.#openFigure(sources, loaded);
     if (generation !== this.#generation) return this.#starting;
     const opened = this.#narrate().then(() => (generation === this.#generation ? this.#openAtMoment(link) : undefined));
     if (figure?.player && !saved) this.#keepPoster(loaded, opened);
@@ -322,29 +313,17 @@ class BivalentFigure extends HTMLElement {
     el.hidden = !this.#live.hidden;
   }
 
-  /**
-   * @param {string} link
-   * @param {Awaited<ReturnType<typeof load>>} loaded
-   */
-  #openFigure(link, { Figure, Player, module, language }) {
+  /** @param {string[]} sources @param {Awaited<ReturnType<typeof load>>} loaded */
+  #openFigure(sources, loaded) {
     const box = make("div", {});
     this.#live.replaceChildren(box);
-    const linkPlays = /[?&]play\b/i.test(link);
-    const plays = linkPlays || (this.#saved?.playing ?? isOn(this, "autoplay"));
-    const opened = plays && !linkPlays ? `${link}${link.includes("?") ? "&" : "?"}play` : link;
-    // A small figure shows none of the diagram's texts. It needs them only to find an example's opening moment.
-    const deferTexts = isSmall(this) && (keyOf(link, "t") != null || hasStory(this));
-    const options = { Player, module, language, base: site, host: this, themed: this.#root, deferTexts };
-    const figure = (this.#figure = new Figure(box, opened, options));
+    const figure = (this.#figure = openFigure(this, loaded, { box, root: this.#root, sources, saved: this.#saved }));
     this.#useLanguage();
     if (!figure.player) return figure;
-    if (!plays) figure.pause();
-    exposeParts(figure);
     figure.panel.onOpen = () => isSmall(this) || this.#showControls(true);
     this.#footer = makeFooter(figure, () => this.#showControls(!this.#root.classList.contains("open")));
     this.#root.append(this.#footer);
     this.#showControls(isOn(this, "controls"));
-    if (wordsOf(this, "view")?.length) figure.stage.lookAt(viewOf(this));
     this.#selection = new Selection(figure, this);
     this.#selection.apply();
     setClock(figure, this.getAttribute("clock"));
@@ -365,6 +344,8 @@ class BivalentFigure extends HTMLElement {
     this.#live.replaceChildren(pair.el);
     for (const type of ["change", "answer", "error"])
       pair.elements[0].addEventListener(type, ({ detail }) => this.dispatchEvent(new CustomEvent(type, { detail })));
+    // The cycle of the first run sets the pace of both.
+    if (isOn(this, "bare") || isOn(this, "repeat")) pair.elements[0].addEventListener("ready", ({ target }) => takeLead(target.figure));
     pair.elements[1].start();
     return pair.elements[0].start();
   }
@@ -410,17 +391,11 @@ class BivalentFigure extends HTMLElement {
     else if (isDiagramId(diagramOf(sourceOf(this)))) this.#updatePlaceholder();
   }
 
-  /** Reopens the current run with new names. */
-  #rename() {
-    const state = this.#state() ?? this.#saved;
-    this.#restart(state && { ...state, link: withKey(state.link, "names", keyOf(sourceOf(this), "names")) });
-  }
-
   #state() {
-    return this.#figure?.player ? { link: this.link(true), playing: Boolean(this.#figure.playing) } : null;
+    return stateOf(this.#figure, this.#saved);
   }
 
-  /** @param {{ link: string, playing: boolean } | null} state the state to continue with, or null to open `src` */
+  /** @param {State | null} state the state to continue with, or null to open `src` */
   #restart(state) {
     const started = this.#starting;
     this.#stop();
@@ -483,7 +458,7 @@ class BivalentFigure extends HTMLElement {
 
   /** @param {boolean} on */
   #showControls(on) {
-    this.#root.classList.toggle("open", on);
+    this.#root.classList.toggle("open", on && !isBare(this));
     this.#footer?.firstElementChild?.setAttribute("aria-expanded", String(on));
   }
 
@@ -506,4 +481,7 @@ class BivalentFigure extends HTMLElement {
 reflectAttributes(BivalentFigure.prototype);
 
 // If a page loads two copies of this script, the first copy runs all figures.
-if (!customElements.get(NAME)) customElements.define(NAME, BivalentFigure);
+if (!customElements.get(NAME)) {
+  customElements.define(NAME, BivalentFigure);
+  watchWords();
+}

@@ -32,6 +32,7 @@ export function makeFooter(figure, toggleControls) {
   if (isStandalone) return make("div", props, controls, figure.voice.el);
   const share = make("button", { type: "button", onclick: () => figure.share() }, tr("Share", {}, "button"));
   const page = make("a", { target: "_blank", rel: "noopener" }, tr("Open the full page"));
+  if (figure.cycle?.isBare) showAsArrow(page);
   /** @param {boolean} moment */
   const update = (moment) => {
     const storyFragment = figure.guide.steps?.storyFragment ?? "";
@@ -44,4 +45,14 @@ export function makeFooter(figure, toggleControls) {
   for (const type of ["report", "storylink"]) figure.addEventListener(type, () => figure.player && update(!figure.playing));
   page.addEventListener("click", () => update(true));
   return make("div", props, controls, share, figure.voice.el, page);
+}
+
+/** @param {HTMLAnchorElement} link a link whose text becomes the name of an icon */
+function showAsArrow(link) {
+  const [svg, path] = ["svg", "path"].map((tag) => document.createElementNS("http://www.w3.org/2000/svg", tag));
+  svg.setAttribute("viewBox", "0 0 16 16");
+  path.setAttribute("d", "M6 3H2v11h11v-4M9 2h5v5M14 2L7 9");
+  svg.append(path);
+  link.title = link.ariaLabel = link.text;
+  link.replaceChildren(svg);
 }

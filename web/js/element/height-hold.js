@@ -8,6 +8,7 @@ const SCROLL_PAUSE = 150;
 
 /** A figure in the window's top quarter may only precede the heading that the reader has jumped to. */
 const READING_AREA = "-25% 0px 0px";
+const NEARLY_ALL = 0.95;
 
 /** @type {Set<() => void>} the functions that release the figures in the reading area */
 const reached = new Set();
@@ -28,13 +29,16 @@ addEventListener("scroll", () => reached.size && releaseAtRest(), { capture: tru
  * @param {HTMLElement} root the outermost element of a figure's shadow tree
  */
 export function holdHeight(root) {
+  // A sketch can fit into the top quarter, so it counts as soon as nearly all of it is in the window.
+  const isLow = root.offsetHeight < innerHeight / 3;
   const sight = new IntersectionObserver(
     (entries) => {
-      if (entries[entries.length - 1].isIntersecting) reached.add(release);
+      const { isIntersecting, intersectionRatio } = entries[entries.length - 1];
+      if (isLow ? intersectionRatio >= NEARLY_ALL : isIntersecting) reached.add(release);
       else reached.delete(release);
       releaseAtRest();
     },
-    { rootMargin: READING_AREA },
+    isLow ? { threshold: NEARLY_ALL } : { rootMargin: READING_AREA },
   );
   const release = () => {
     reached.delete(release);

@@ -1,7 +1,7 @@
 // The height of a figure for its attributes and its width. The placeholder reserves it, and the live figure stretches its
 // picture to fill it. The numbers are CSS pixels, measured in the layouts of css/embed.css.
 
-import { isOn, isSmall, wordsOf } from "./attributes.js";
+import { hasTwoFigures, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
 
 /** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
 const LAYOUTS = [0, 480, 620, 760, 860];
@@ -9,14 +9,55 @@ const LAYOUTS = [0, 480, 620, 760, 860];
 /** The width from which two runs are side by side, and the gap between them. */
 const [SIDE_BY_SIDE, GAP] = [584, 24];
 
+/** The widths from which a sketch has large nodes, its inboxes beside its runs, and both. */
+const [LARGE, BESIDE, LARGE_BESIDE] = [440, 568, 604];
+
+/** The height of a bare picture that is not a sketch. css/bare.css has the same number. */
+const BARE_PICTURE = 340;
+
 /** The widths at which the layout of one run or of two runs changes, in ascending order. */
-export const WIDTHS = [...LAYOUTS, SIDE_BY_SIDE, ...LAYOUTS.slice(1).map((width) => 2 * width + GAP)].sort((a, b) => a - b);
+export const WIDTHS = [...LAYOUTS, LARGE, BESIDE, LARGE_BESIDE, SIDE_BY_SIDE, ...LAYOUTS.slice(1).map((width) => 2 * width + GAP)].sort(
+  (a, b) => a - b,
+);
 
 /** @param {number} width @param {number[]} heights */
 const at = (width, heights) => heights[LAYOUTS.filter((least) => least <= width).length - 1];
 
+/**
+ * Estimates the height of a sketch from the number of nodes in its link, as crates/diagrams/src/kit/sketch/ lays it out.
+ * @param {Element} el
+ * @param {number} width
+ */
+function sketchHeight(el, width) {
+  const nodes = Math.min(
+    7,
+    ["nodes", "voters", "copies", "n"].map((key) => Number(keyOf(sourceOf(el), key))).find((count) => count > 0) ?? 3,
+  );
+  const isNarrow = width < LARGE || (isObserved(el) && width >= BESIDE && width < LARGE_BESIDE);
+  const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)];
+  // A triangle without clients is flatter.
+  const overlap = nodes === 3 && !keyOf(sourceOf(el), "clients") ? 36 : 0;
+  const run = Math.ceil(nodes / 2) * row + (nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
+  const [title, between] = [20, width < BESIDE ? 90 : 30];
+  return isObserved(el) ? 2 * (title + run) + between : run;
+}
+
+/**
+ * Returns the height of a bare figure's picture. A poster has the exact height, but only for its own width.
+ * @param {Element} el
+ * @param {number} width
+ */
+function bareHeight(el, width) {
+  if (viewOf(el) !== "sketch") return BARE_PICTURE;
+  const narrow = width < LARGE ? el.querySelector(":scope>[slot=poster] source[height]") : null;
+  const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
+  const [posterWidth, posterHeight] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)));
+  return sketchHeight(el, width) + (posterHeight ? posterHeight - sketchHeight(el, posterWidth || Infinity) : 0);
+}
+
 /** @param {Element} el @param {number} width */
 function runHeight(el, width) {
+  if (isOn(el, "bare")) return bareHeight(el, width);
   const isOpen = isOn(el, "controls");
   if (!isSmall(el)) return at(width, isOpen ? [1255, 1130, 1100, 705, 720] : [624, 624, 466, 466, 600]);
   const plain = at(width, isOpen ? [790, 710, 710, 540, 540] : [el.hasAttribute("params") ? 554 : 484, 440, 440, 440, 440]);
@@ -37,7 +78,7 @@ function runHeight(el, width) {
  * @param {number} width
  */
 export function heightAt(el, width) {
-  if (!el.hasAttribute("against")) return runHeight(el, width);
+  if (!hasTwoFigures(el)) return runHeight(el, width);
   const [rows, inner] = width < SIDE_BY_SIDE ? [2, width] : [1, (width - GAP) / 2];
   const [captionAndFooter, differences] = isSmall(el) ? [40, 36] : [at(inner, [88, 88, 54, 54, 54]), at(width, [560, 480, 440, 440, 440])];
   return rows * (runHeight(el, inner) + captionAndFooter) + differences;

@@ -90,8 +90,8 @@ export async function load(id, loadLanguage) {
  * @param {string} source a link or a full address
  */
 export async function shownLink(el, source) {
-  // A story has its own run.
-  if (!isOn(el, "opening") || hasStory(el)) return source;
+  // A story has its own run, and a list of differing keys is no link.
+  if (!isOn(el, "opening") || hasStory(el) || source.startsWith("&")) return source;
   const link = linkIn(source);
   return withOpening(link, (await listed()).openings[diagramOf(link)], isOn(el, "autoplay"));
 }

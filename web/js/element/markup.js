@@ -40,8 +40,11 @@ const BASE_STYLE = [
   "@container (min-width:620px){.root{--foot:30px}.root.guided{--guide:160px}}",
   ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width})}}`),
   // A figure with open controls has a caption whether or not it has a story.
-  ".root.small,:host([against]) .root{--foot:0px}.root.open:not(.small){--guide:0px}",
+  ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
+  // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its row of controls.
+  ".root.bare{--button:30px;--bar:calc(var(--button) + 4px);--foot:var(--bar)}@media (pointer:coarse){.root.bare{--button:44px}}",
+  ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
   ".blank{display:grid;place-items:center;box-sizing:border-box;height:100%;min-height:160px;border:1px solid #8886;border-radius:8px;font:14px system-ui}",
@@ -59,8 +62,8 @@ const BASE_STYLE = [
   ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
   ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
   // The static images of two runs share the space of one.
-  ":host([against]) .coming slot[name=poster]{display:flex}:host([against]) .coming ::slotted(img){min-width:0}",
-  "@container (max-width:479.98px){:host([against]) .coming slot[name=poster]{display:block}:host([against]) .coming ::slotted(img){max-height:50%}}}",
+  ".two .coming slot[name=poster]{display:flex}.two .coming ::slotted(img){min-width:0}",
+  "@container (max-width:479.98px){.two .coming slot[name=poster]{display:block}.two .coming ::slotted(img){max-height:50%}}}",
   "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
   // A static image takes its colours from this property.
   ".root{color-scheme:light!important}.stand{break-inside:avoid}.poster .addresses,.supplied .addresses{display:none}",
@@ -114,13 +117,13 @@ export function applyStyles(shadow, figureStyle) {
 }
 
 /**
- * Adds the styles for steps to the document or shadow root that contains an element.
+ * Adds styles, by default those for steps, to the document or shadow root that contains an element.
  * @param {Element} el
  */
-export function applyHostStyles(el) {
+export function applyHostStyles(el, text = HOST_STYLE) {
   const { defaultView } = el.ownerDocument;
   if (!defaultView || !el.isConnected || !el.ownerDocument.adoptedStyleSheets) return;
   const root = /** @type {Document | ShadowRoot} */ (el.getRootNode());
-  const styles = sheet(HOST_STYLE, defaultView);
+  const styles = sheet(text, defaultView);
   if (!root.adoptedStyleSheets.includes(styles)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, styles];
 }

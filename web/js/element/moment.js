@@ -32,6 +32,8 @@ export async function openAt(figure, moment) {
     const message = tr('unknown value "{value}"; the valid values are {values}', { value: moment, values: MOMENTS.join(", ") });
     figure.notice.show(tr("Some attributes of this figure are invalid:"), [{ key: "moment", message }]);
   }
+  // A cycle opens at its outcome, which is the poster's moment.
+  if (figure.cycle) return void (moment === "start" && !figure.cycle.repeats && !figure.touched && figure.seek(0));
   const isUnmoved = () => figure.player && !figure.playing && !figure.touched && (figure.playback.isDefaultMoment || !figure.moment);
   if (moment !== "poster" || !isUnmoved()) return;
   await figure.texts?.catch(() => {});

@@ -1,6 +1,6 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
-import { diagramOf, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
+import { diagramOf, isBare, isObserved, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
 import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
 import { hasStory, stepElements, storyFragment } from "./story-source.js";
@@ -76,7 +76,8 @@ export class Placeholder {
     // If the page has its own image, ours is not even fetched.
     if (this.el.classList.toggle("supplied", this.isSupplied)) return;
     if (isInlined) return this.hideImage();
-    if (hasStory(host)) {
+    // The site's images show main pictures, which a sketch does not resemble.
+    if (hasStory(host) || isBare(host) || isObserved(host)) {
       // The diagram's title is not the subject of an author's story.
       const first = stepElements(host)[0]?.querySelector("img");
       this.hideImage();

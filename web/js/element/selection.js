@@ -1,7 +1,7 @@
 // Reduces a live figure to the parts that the element's attributes or its story select, and reports invalid attributes.
 
 import { ACTION_IDS, DRAW, isActionAlias, namedActions } from "./actions.js";
-import { isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
+import { isBare, isOn, isSmall, wordsIn, wordsOf } from "./attributes.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -29,7 +29,7 @@ export class Selection {
     for (const undo of this.#undo.splice(0).reverse()) undo();
     if (small) {
       // The check updates the results, which would show the default actions if they were still selected.
-      this.#selectActions(wordsOf(this.#host, "actions") ?? (isOn(this.#host, "compact") ? [] : null));
+      this.#selectActions(wordsOf(this.#host, "actions") ?? (isOn(this.#host, "compact") || isBare(this.#host) ? [] : null));
       this.#check();
       this.#selectControls(controls ?? []);
     } else if (controls) this.#promoteControls(controls);
@@ -69,7 +69,8 @@ export class Selection {
   #selectActions(names) {
     const { stage } = this.#figure;
     this.#set(stage, "showsAllActions", true);
-    if (names) this.#set(stage, "actions", () => namedActions(this.#figure, names));
+    // A bare figure has its own buttons.
+    if (names) this.#set(stage, "actions", () => (isBare(this.#host) ? [] : namedActions(this.#figure, names)));
     if (names && !names.includes(DRAW)) this.#set(stage.part, "hidden", true);
     stage.deeds.prepend(this.#take(stage.part));
   }

@@ -13,6 +13,8 @@ export class AltText {
   #own = "";
   /** @type {string | null} the run, moment and view that the author's text describes, once the figure has opened */
   #ownState = null;
+  /** The description of a cycle's outcome, which stands for the picture while it plays. */
+  #outcome = "";
 
   /**
    * @param {Figure} figure
@@ -22,6 +24,10 @@ export class AltText {
     this.#figure = figure;
     this.#canvas = canvas;
     figure.addEventListener("report", () => this.#schedule());
+    figure.addEventListener("cycle", () => {
+      this.#outcome = figure.cycle?.readAt(() => figure.call("alt_text", !figure.cycle?.isBare)) ?? "";
+      this.#schedule();
+    });
   }
 
   /** @param {string | null} text an author's description of the picture with which the figure opens */
@@ -39,7 +45,7 @@ export class AltText {
     clearTimeout(this.#timer);
     const { playing, working, isChanged, entry } = this.#figure;
     // A description is too slow to make in every frame. The caption narrates a picture that plays.
-    if (playing || working) this.#show((!isChanged && this.#own) || entry.title);
+    if (playing || working) this.#show((!isChanged && this.#own) || this.#outcome || entry.title);
     if (playing) this.#ownState ??= "";
     else this.#timer = setTimeout(() => this.#describe(), DELAY);
   }
@@ -50,8 +56,9 @@ export class AltText {
     const { step } = figure.guide;
     const state = `${figure.plain} ${figure.moment} ${figure.stage.view}`;
     const ofStep = step?.at === figure.moment && (figure.stage.tabs.indexOf(step.view) ?? 0) === figure.stage.view ? step.alt : "";
-    const ofFigure = (this.#ownState ??= state) === state ? this.#own : "";
-    this.#show(ofStep || ofFigure || figure.call("alt_text", !step?.question));
+    // The author of a cycle describes all of it.
+    const ofFigure = (figure.cycle ? !figure.isChanged : (this.#ownState ??= state) === state) ? this.#own : "";
+    this.#show(ofStep || ofFigure || figure.call("alt_text", !step?.question && !figure.cycle?.isBare));
   }
 
   /** @param {string} text */

@@ -20,9 +20,9 @@ export function setParameter(figure, id, value, isExplained = false) {
   const sawEnd = Boolean(figure.entry.clock) && !figure.playback.isPreview && wasAtEnd;
   const adjustment = isExplained ? figure.call("adjust", id, value) : null;
   const issue = isExplained ? adjustment?.warning : figure.call("set", id, value);
-  figure.rerun(adjustment?.moment ?? now);
+  figure.rerun(figure.cycle ? now : (adjustment?.moment ?? now));
   if (figure.entry.clock) figure.loop.glide.beginChange();
-  if (isExplained && staysForExplanation(figure, wasAtEnd)) return issue;
+  if (figure.cycle || (isExplained && staysForExplanation(figure, wasAtEnd))) return issue;
   // A reader who has seen the end of one run sees the next run from its beginning.
   // With reduced motion, nothing would play from there, so a control leaves the playhead in place.
   if (sawEnd && !(isExplained && figure.still) && figure.call("events") !== events) {
@@ -57,9 +57,9 @@ function staysForExplanation(figure, wasAtEnd) {
 export function adjustParameter(figure, id, value) {
   const { entry, guide } = figure;
   figure.notes?.tasks?.recordSetting(id);
-  // A task is about the times of its own run.
-  if (figure.notes?.tasks?.isActive) return setParameter(figure, id, value);
-  if (id === entry.subject && !guide.isScripted && figure.notes?.openSubject(value)) return null;
+  // A task is about the times of its own run, and so is the prose around a bare figure.
+  if (figure.notes?.tasks?.isActive || figure.cycle?.isBare) return setParameter(figure, id, value);
+  if (id === entry.subject && !guide.isScripted && !figure.cycle && figure.notes?.openSubject(value)) return null;
   // A run that counts steps has no times to stretch.
   const issue = entry.clock ? setParameter(figure, id, value, true) : adjustTimedRun(figure, id, value);
   guide.resumeOpening();
@@ -75,7 +75,7 @@ function adjustTimedRun(figure, id, value) {
   const now = figure.playback.intendedMoment;
   const adjustment = figure.call("adjust", id, value);
   // A reader who is watching the run goes on watching.
-  figure.rerun(figure.playing ? now : (adjustment?.moment ?? now));
+  figure.rerun(figure.playing || figure.cycle ? now : (adjustment?.moment ?? now));
   return adjustment?.warning;
 }
 
@@ -97,13 +97,14 @@ export function perform(figure, { kind, code }) {
   if (issue && figure.call("link", false) === before) return figure.status(issue.message);
   // Settings may name the time from which they replay the run.
   const replayFrom = kind === "set" ? new URLSearchParams(code).get("t") : null;
-  const now = replayFrom ? Math.round(Number(replayFrom) * 1e6) : figure.call("now");
+  const now = replayFrom ? Math.round(Number(replayFrom) * 1e6) : figure.cycle && kind === "set" ? shownTime : figure.call("now");
   const intervention = figure.rerun(now)?.findLast(({ at }) => at === now);
   if (kind === "look" || kind === "seek") return;
   if (kind === "sample") figure.stage.look(0);
   figure.notes?.edits.made(before, Boolean(issue));
   if (issue) figure.status(issue.message);
   else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
+  if (figure.cycle) return void ((kind === "intervene" || replayFrom) && playConsequence(figure));
   if (figure.entry.clock && kind === "set") {
     figure.loop.glide.beginChange();
     if (staysForExplanation(figure, wasAtEnd)) return;
@@ -118,6 +119,15 @@ export function perform(figure, { kind, code }) {
   if (kind === "intervene" || replayFrom) figure.narrator.playTo(() => figure.call("consequence", now));
   // Settings that bring their own scenario have returned the playhead to the start.
   else if (kind === "set" && now === 0 && /(^|&)ev=/.test(code)) figure.narrator.playTo(() => figure.call("representative_time"));
+}
+
+/**
+ * Continues a cycle from the time of an action. Only the reader pauses a repeating figure, so it stays paused.
+ * @param {Figure} figure
+ */
+function playConsequence(figure) {
+  figure.playback.awaitCycle("action");
+  if (!figure.cycle?.repeats) autoplay(figure);
 }
 
 /**

@@ -5,6 +5,7 @@ import { AddressBar, search } from "./address.js";
 import { Stage } from "./canvas.js";
 import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
+import { Cycle } from "./cycle.js";
 import { clamp, h, section } from "./dom.js";
 import { Guide } from "./guide.js";
 import { Highlights } from "./highlights.js";
@@ -12,6 +13,7 @@ import { Loop } from "./loop.js";
 import { later } from "./modules.js";
 import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
+import { openPlayback } from "./opening-playback.js";
 import { Panel } from "./panel.js";
 import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
@@ -83,12 +85,12 @@ export class Figure extends EventTarget {
    * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string) => Player, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language }} options
+   * @param {{ Player: new (link: string) => Player, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
    */
   constructor(
     root,
     link,
-    { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false, language },
+    { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false, language, cycle },
   ) {
     selectLanguage(language);
     super();
@@ -102,6 +104,7 @@ export class Figure extends EventTarget {
     this.host = host;
     this.themed = themed;
     this.caption = caption;
+    this.cycle = cycle && new Cycle(this, cycle);
     this.uid = `f${++figures}`;
     root.classList.add("figure");
     if (!this.load(link)) return;
@@ -118,7 +121,7 @@ export class Figure extends EventTarget {
     /** The last row of the side panel. */
     this.footer = h("div.sections", {}, this.more);
     /** The place of the chart of many runs. */
-    this.chartSlot = h("div.chart-slot", { hidden: !this.entry.charted || (page && !this.entry.page_has_chart) });
+    this.chartSlot = h("div.chart-slot", { hidden: !this.entry.charted || cycle?.isBare || (page && !this.entry.page_has_chart) });
     this.stage.deeds.prepend(this.panel.headline.cure);
     this.side = h("div.side", {}, this.panel.headline.el, this.controls.el, this.chartSlot, this.stage.deeds, this.footer);
     /** The row under the caption, with the playback bar and the button that starts the guide. */
@@ -290,7 +293,7 @@ export class Figure extends EventTarget {
     selectLanguage(this.language);
   }
 
-  /** @param {"move" | "report" | "story" | "storylink"} type an internal event, whose listeners may drive other figures */
+  /** @param {"move" | "report" | "story" | "storylink" | "cycle"} type an internal event, whose listeners may drive other figures */
   notify(type) {
     this.dispatchEvent(new Event(type));
     this.useLanguage();
@@ -307,12 +310,7 @@ export class Figure extends EventTarget {
     const query = new URLSearchParams(link.split("?")[1]);
     this.stage.restore(query);
     this.narrator.release();
-    this.playback.open({
-      autoplay: this.call("plays"),
-      reducedMotion: this.still || this.stage.isTimeless,
-      linkedTime: this.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
-      explicit: query.has("play") || query.has("why"),
-    });
+    openPlayback(this, query);
     this.known();
     this.#openedPlain = this.#plain;
     this.asked?.close();
@@ -459,6 +457,7 @@ export class Figure extends EventTarget {
       this.asked?.close();
       this.voice.hush();
       this.guide.suspend();
+      if (this.cycle) this.playback.awaitCycle("setting");
     }
     return this.refresh(now);
   }

@@ -9,6 +9,8 @@ import { dark } from "./theme.js";
 
 /** Milliseconds between two looks at report, overlay and narration while it plays. */
 const TELL = 125;
+/** The same interval for a bare figure, which shows none of them. */
+const TELL_BARE = 500;
 /** Events in the first slice of a run's work; later ones are as long as there is time for. */
 const SLICE = 250;
 /** The longest time for which a figure delays printing, in milliseconds. */
@@ -48,6 +50,11 @@ export class Loop {
     return this.#computing;
   }
 
+  /** True until the run itself is computed. A run that counts steps may grow during auxiliary work. */
+  get isRunPending() {
+    return this.#figure.entry.clock ? this.#computing : this.#isRunPending;
+  }
+
   /** True if a part of the figure is in the window. Otherwise, the figure has no frames. */
   get isVisible() {
     return this.#visible;
@@ -67,9 +74,15 @@ export class Loop {
     this.#computing = this.#isRunPending = true;
     this.#slice = SLICE;
     this.#figure.narrator.invalidate();
-    if (this.#workers === "idle" && this.#figure.call("share", new Float32Array(), 1)?.length) this.#startWorkers();
+    this.#figure.cycle?.invalidate();
+    // A bare figure decides later, when it is in view and has its view.
+    if (!this.#figure.cycle?.isBare) this.#shareWork();
     this.#reported = 0;
     this.repaint();
+  }
+
+  #shareWork() {
+    if (this.#workers === "idle" && this.#figure.call("share", new Float32Array(), 1)?.length) this.#startWorkers();
   }
 
   async #startWorkers() {
@@ -126,11 +139,12 @@ export class Loop {
     this.#last = time;
     const begun = performance.now();
     // Of those that go on, one a frame.
-    const due = time - this.#reported >= TELL && shared.told !== time;
+    const due = time - this.#reported >= (figure.cycle?.isBare ? TELL_BARE : TELL) && shared.told !== time;
+    const waits = playback.isSeeking || playback.awaitsCycle;
     // Telling, and painting a run that stands, take the place of computing, unless frames are so few that they always would.
-    const busy = (due || (this.#dirty && !playback.isPlaying && elapsed > 0)) && elapsed < TELL / 4 && !playback.isSeeking;
+    const busy = (due || (this.#dirty && !playback.isPlaying && elapsed > 0)) && elapsed < TELL / 4 && !waits;
     // Where painting is slow and frames are few, a share of each frame's time.
-    const free = playback.isSeeking || !(playback.isPlaying || this.#workers === "running");
+    const free = waits || !(playback.isPlaying || this.#workers === "running");
     if (this.#computing && !busy && !this.#cut) this.#work(time, free ? 8 : Math.max(figure.page ? 4 : 1, (elapsed - 12) / 6));
     // After a slice that could not be kept short, the page may answer its reader before the picture is drawn.
     if ((this.#cut = !this.#cut && performance.now() - begun > 16)) return this.wake();
@@ -139,7 +153,7 @@ export class Loop {
     // Antialiasing can differ along the edge of a patch, so a picture at rest is painted whole.
     if (figure.stage.isPatched && !playback.isPlaying) this.#dirty = true;
     // A seek past the end of a run that counts steps waits for auxiliary work, while the result is already shown.
-    if (this.#dirty && (!playback.isSeeking || figure.entry.clock)) this.paint();
+    if (this.#dirty && !playback.awaitsCycle && (!playback.isSeeking || figure.entry.clock)) this.paint();
     if (!figure.player) return;
     figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
@@ -161,7 +175,10 @@ export class Loop {
       this.#slice = clamp(this.#slice * clamp(Math.min(2, budget / 2) / (took || 0.1), 0.5, 2), 50, 1e6);
       now += took;
       // One step of an auxiliary run can take longer than a frame, so the new picture comes first.
-      if (wasRunPending && !this.#isRunPending) break;
+      if (!wasRunPending || this.#isRunPending) continue;
+      if (this.#figure.cycle?.skipsAuxiliaryRuns) this.#computing = false;
+      else if (this.#figure.cycle?.isBare) this.#shareWork();
+      break;
     }
     shared.spent = now - start;
     if (!this.#computing) this.#completed();
@@ -182,6 +199,7 @@ export class Loop {
   #advance(elapsed) {
     const figure = this.#figure;
     const { playback, guide, voice } = figure;
+    if (!this.isRunPending) figure.cycle?.update();
     const before = playback.shownTime;
     const { time, cause, stopped } = playback.advance(elapsed, guide.steps?.stop(before ?? 0) ?? null);
     if (stopped) this.reportSoon();
@@ -189,7 +207,7 @@ export class Loop {
     if (cause !== "run") figure.call("seek", time);
     if (time < (before ?? 0)) voice.back(time);
     playback.markShown(time);
-    voice.hear();
+    if (!figure.cycle?.isBare) voice.hear();
     if (cause !== "seek") guide.steps?.followPlayhead(time);
     this.#dirty = true;
     figure.notify("move");
@@ -220,6 +238,7 @@ export class Loop {
     const until = performance.now() + PRINT_DELAY;
     while (this.#computing && performance.now() < until) this.#work(performance.now(), 8);
     if (this.#figure.player) this.catchUp();
+    this.#figure.cycle?.showOutcome();
   }
 
   /** Shows the wanted moment now, and not in the next frame. */

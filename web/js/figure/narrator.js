@@ -60,6 +60,7 @@ export class Narrator {
   /** @param {number} time the time of the current frame, in milliseconds */
   update(time) {
     const figure = this.#figure;
+    if (figure.cycle?.isBare) return;
     if (this.#isStale) this.#refresh();
     const sentence = this.#cue?.text ?? "";
     // The automatic speed gives each sentence its time, but a fixed speed may rush past it.
@@ -78,7 +79,7 @@ export class Narrator {
     const narration = figure.call("narration");
     if (narration) {
       this.#cues = narration.cues;
-      figure.playback.setPace(narration.pace);
+      if (!figure.cycle) figure.playback.setPace(narration.pace);
       figure.transport.moments.show(narration.cues.filter(({ name }) => name));
     }
     if (!this.#consequence) return;

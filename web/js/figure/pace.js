@@ -8,6 +8,11 @@ export class Pace {
     this.#points = points;
   }
 
+  /** The milliseconds after which playback reaches the last point. */
+  get duration() {
+    return this.#points.at(-1)?.[1] ?? 0;
+  }
+
   /**
    * Returns true if the pace extends beyond a time. It does not while the run is still being computed there.
    * @param {number} time

@@ -7,6 +7,9 @@ import { Pace } from "./pace.js";
 /** The speed at which automatic playback starts while the pace is still unknown. */
 const PROVISIONAL_SPEED = 0.1;
 
+/** The time for which a repeating figure rests on its outcome, in milliseconds. */
+const REST = 2000;
+
 /**
  * A read-only view of the run.
  * @typedef {object} Run
@@ -70,6 +73,12 @@ export class Playback {
   #pace = new Pace([]);
   /** @type {{ time: number, duration: number } | null} the pause that ends this playing, and the longest time until then */
   #pause = null;
+  /** @type {{ start: number, outcome: number, repeats: boolean } | null} the part of the run that plays: see cycle.js */
+  #cycle = null;
+  /** @type {"opening" | "setting" | "action" | "seek" | null} the last event while the run's cycle is still unknown */
+  #beforeCycle = null;
+  /** The time for which the playhead has been at the outcome, in milliseconds. */
+  #rested = 0;
 
   /** @param {Run} run */
   constructor(run) {
@@ -90,6 +99,14 @@ export class Playback {
 
   get awaitsRepresentativeMoment() {
     return this.#awaited === "representative";
+  }
+
+  get awaitsCycle() {
+    return this.#beforeCycle != null;
+  }
+
+  get pace() {
+    return this.#pace;
   }
 
   get isPreview() {
@@ -138,6 +155,32 @@ export class Playback {
   }
 
   /**
+   * Holds the playhead until the cycle of a new or changed run is known.
+   * @param {"opening" | "setting" | "action"} cause
+   */
+  awaitCycle(cause) {
+    this.#awaited = "nothing";
+    if (this.#beforeCycle !== "opening") this.#beforeCycle = cause;
+  }
+
+  /**
+   * Limits playback to a cycle. If the cycle was awaited, a paused figure shows the outcome. So does a figure whose settings
+   * changed while it rested, because the reader is comparing outcomes.
+   * @param {[number, number][]} points the pace, from the start to the outcome
+   * @param {boolean} repeats false to pause at the outcome
+   */
+  setCycle(points, repeats) {
+    const [[start], [outcome]] = [points[0], points[points.length - 1]];
+    const [cause, wasResting] = [this.#beforeCycle, this.#position >= (this.#cycle?.outcome ?? Infinity)];
+    this.setPace(points);
+    this.#cycle = { start, outcome, repeats };
+    this.#beforeCycle = null;
+    if (!cause || cause === "seek") return;
+    if (!this.isPlaying || (cause === "setting" && wasResting)) this.seek(outcome);
+    else this.seek(cause === "opening" ? start : Math.min(this.moment, outcome));
+  }
+
+  /**
    * Makes the current playing pause at a time. A pause or a seek cancels it.
    * @param {number} time
    * @param {number} [duration] the longest time until the pause at the automatic speed, in milliseconds
@@ -170,7 +213,8 @@ export class Playback {
       this.#origin = this.isPreview ? "preview" : "chosen";
       return this.pause();
     }
-    if (this.isPreview || this.moment >= this.#run.end()) this.seek(0);
+    const isAtEnd = !this.awaitsCycle && this.moment >= (this.#cycle?.outcome ?? this.#run.end());
+    if (this.isPreview || isAtEnd) this.seek(this.#cycle?.start ?? 0);
     this.play();
   }
 
@@ -191,6 +235,8 @@ export class Playback {
    * @param {number} time
    */
   seek(time) {
+    this.#beforeCycle &&= "seek";
+    this.#rested = 0;
     this.#awaited = "nothing";
     this.#origin = "chosen";
     this.#pause = null;
@@ -244,9 +290,25 @@ export class Playback {
   advance(elapsed, stop = null) {
     if (this.awaitsLinkedMoment && !this.#run.isComputing()) this.#awaited = "nothing";
     if (this.#target != null) return this.#approach(this.#target);
-    if (this.isPlaying && elapsed && !this.awaitsLinkedMoment)
-      return this.#play(elapsed, Math.min(stop ?? Infinity, this.#pause?.time ?? Infinity));
-    return { time: this.#run.now(), cause: "run", stopped: false };
+    if (!this.isPlaying || !elapsed || this.awaitsLinkedMoment || this.awaitsCycle)
+      return { time: this.#run.now(), cause: "run", stopped: false };
+    const pause = Math.min(stop ?? Infinity, this.#pause?.time ?? Infinity);
+    const cycle = this.#cycle;
+    // The step of a guide takes precedence over the cycle.
+    if (!cycle || pause < Infinity) return this.#play(elapsed, pause);
+    if (!cycle.repeats) return this.#play(elapsed, cycle.outcome);
+    if (this.#position >= cycle.outcome) return this.#rest(elapsed, cycle.start);
+    const { time, stopped } = this.#play(elapsed, cycle.outcome);
+    if (stopped) [this.#motion, this.#position] = ["playing", cycle.outcome];
+    return { time, cause: "play", stopped: false };
+  }
+
+  /** @param {number} elapsed @param {number} start the time at which the next repetition starts @returns {Advance} */
+  #rest(elapsed, start) {
+    this.#rested += elapsed;
+    if (this.#rested < REST) return { time: this.#run.now(), cause: "run", stopped: false };
+    this.seek(start);
+    return this.#approach(start);
   }
 
   /** @param {number} time the time that the figure now shows */

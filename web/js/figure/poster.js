@@ -8,7 +8,8 @@ import { h } from "./dom.js";
  * Returns true if the picture shows the moment at which the figure opens.
  * @param {Figure} figure
  */
-const hasArrived = (figure) => !figure.playback.isSeeking && (!figure.playback.awaitsLinkedMoment || figure.call("has_fingerprint"));
+const hasArrived = (figure) =>
+  !figure.playback.isSeeking && !figure.playback.awaitsCycle && (!figure.playback.awaitsLinkedMoment || figure.call("has_fingerprint"));
 
 /**
  * Returns true if the picture also has the results of all auxiliary and sampled runs.
@@ -54,7 +55,7 @@ export async function keepPoster(figures, { content, isExact, opened, place = fi
     if (signal.aborted) return;
     for (const figure of figures) {
       const state = stateOf(figure);
-      const isUsed = () => figure.playing || stateOf(figure) !== state;
+      const isUsed = () => !figure.playback.awaitsCycle && (figure.playing || stateOf(figure) !== state);
       figure.addEventListener("move", () => isUsed() && remove(), { signal });
       const onReport = () => {
         if (hasArrived(figure)) figure.root.classList.remove("unopened");

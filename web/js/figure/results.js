@@ -56,7 +56,7 @@ export class Results {
       figure.changed();
     }
     transport.moments.showComputed(figure.call("computed"));
-    const hits = figure.call("hits");
+    const hits = !figure.cycle?.isBare && figure.call("hits");
     if (hits) stage.showHits(hits);
     stage.showActs();
     voice.hear();

@@ -20,11 +20,19 @@ export function follow(figure) {
   figure.stage.watch(until.signal);
   document.addEventListener("visibilitychange", () => figure.loop.wake(), until);
   onTheme(() => figure.changed(), until, figure.themed);
-  stillness.addEventListener("change", () => figure.still && figure.pause(), until);
+  stillness.addEventListener("change", () => followMotion(figure), until);
   followPixelRatio(figure);
   figure.controls.listen(until);
   addEventListener("beforeprint", () => figure.player && plate(figure), until);
   addEventListener("afterprint", () => returnToScreen(figure), until);
+}
+
+/** @param {Figure} figure */
+function followMotion(figure) {
+  figure.cycle?.invalidate();
+  if (!figure.still) return;
+  figure.cycle?.showOutcome();
+  figure.pause();
 }
 
 /**

@@ -11,17 +11,21 @@ const PARTS = ["verdicts", "params", "transport", "actions"];
 const asked = new URLSearchParams(location.search);
 
 // `view` is also a key of links. On its own, it only chooses the view in which the whole figure opens.
-const selectsView = [...PARTS, "against"].some((key) => asked.has(key));
+const selectsView = [...PARTS, "against", "bare"].some((key) => asked.has(key));
 const options = [
   "against",
   "alt",
   "autoplay",
+  "bare",
   "compact",
   "controls",
   "language",
   "moment",
+  "observer",
   "opening",
+  "repeat",
   "reveal",
+  "titles",
   ...PARTS,
   ...(selectsView ? ["view"] : []),
 ];
@@ -66,7 +70,8 @@ function fit() {
   const { scrollTop } = scroller;
   figure.style.removeProperty("--bivalent-height");
   const height = figure.offsetHeight;
-  figure.style.setProperty("--bivalent-height", "100vh");
+  // A bare figure is no higher than its picture needs.
+  if (!asked.has("bare") || height > innerHeight) figure.style.setProperty("--bivalent-height", "100vh");
   scroller.scrollTop = scrollTop;
   if (height) parent.postMessage({ type: "bivalent:height", height }, "*");
 }
@@ -84,4 +89,7 @@ if (parent !== window) {
   };
   observe();
   figure.addEventListener("ready", observe);
+  addEventListener("resize", fit);
+  // The height that a sketch needs is a property of the root.
+  new MutationObserver(fit).observe(inside(".root")[0], { attributeFilter: ["style"] });
 }

@@ -1,0 +1,83 @@
+// The view `sketch` in an element: its second run, its height and its errors.
+
+import { isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { selectLanguage, tr } from "../i18n.js";
+
+/** @import { Figure } from "../figure/figure.js" */
+
+/**
+ * For each element, the second run that belongs to each first run that it has shown. "Undo" opens only the first run's link.
+ * @type {WeakMap<Element, Map<string, string | undefined>>}
+ */
+const secondRuns = new WeakMap();
+
+/**
+ * Returns a class of players that also have the second run, if the element has an observer.
+ * @param {HTMLElement} host
+ * @param {Figure["Player"]} Player
+ * @param {string} against
+ * @param {import("./live-figure.js").State | null} saved
+ * @returns {Figure["Player"]}
+ */
+export function pairedPlayer(host, Player, against, saved) {
+  if (!isObserved(host)) return Player;
+  const known = new Map();
+  secondRuns.set(host, known);
+  return new Proxy(Player, {
+    construct(_, [link]) {
+      const player = new Player(link);
+      const first = player.link(false);
+      if (!known.size) known.set(first, saved?.against);
+      const second = known.get(first) ?? against;
+      const named = second.startsWith("&") ? second : withKey(linkIn(second), "names", keyOf(link, "names"));
+      player.pair_with(named, host.getAttribute("observer") ?? "", host.getAttribute("titles") ?? "");
+      return player;
+    },
+  });
+}
+
+/**
+ * Keeps the CSS property `--sketch` at the height that the sketch needs, and reports why there is no sketch.
+ * @param {Figure} figure
+ * @param {HTMLElement} root the outermost element of the shadow tree
+ */
+export function followSketch(figure, root) {
+  const { stage, host, until } = figure;
+  let [known, reported] = ["", ""];
+  let [width, height] = [0, 0];
+  const update = () => {
+    const state = `${figure.plain} ${stage.width} ${stage.view}`;
+    if (state === known || !stage.width || figure.loop.isRunPending) return;
+    known = state;
+    const isSketch = stage.tabs.idOf(stage.view) === "sketch";
+    root.classList.toggle("unsketched", !isSketch);
+    if (isSketch) {
+      // The picture does not shrink after a change, so that a slider below it stays under the pointer.
+      height = Math.max(width === stage.width ? height : 0, figure.call("sketch_height", stage.width));
+      ({ width } = stage);
+      root.style.setProperty("--sketch", `${height}px`);
+    }
+    const message = problem(figure, isSketch);
+    if (message && message !== reported) {
+      // A sketch shows its own error in place of the picture.
+      if (!isSketch || !figure.call("sketch_error")) figure.notice.show("", [], message);
+      figure.emit("error", { message });
+    }
+    reported = message;
+  };
+  for (const type of ["cycle", "report"]) figure.addEventListener(type, update);
+  host.addEventListener("change", () => secondRuns.get(host)?.set(figure.plain, figure.call("partner_link")), until);
+  until.signal.addEventListener("abort", () => {
+    root.classList.remove("unsketched");
+    root.style.removeProperty("--sketch");
+  });
+}
+
+/** @param {Figure} figure @param {boolean} isSketch true if the figure shows the view `sketch` */
+function problem(figure, isSketch) {
+  const { host } = figure;
+  const missing = isSketch || isObserved(host) ? figure.call("sketch_error") : "";
+  if (missing || !host.hasAttribute("observer") || isObserved(host)) return missing ?? "";
+  selectLanguage(figure.language);
+  return tr("The attribute observer needs a second run in the attribute against.");
+}

@@ -1,0 +1,16 @@
+// Starts a figure's playback in the way that its link asks for.
+
+/**
+ * @param {import("./figure.js").Figure} figure a figure that has just loaded a link
+ * @param {URLSearchParams} query the link's query
+ */
+export function openPlayback(figure, query) {
+  const hasCycle = Boolean(figure.cycle);
+  figure.playback.open({
+    autoplay: figure.call("plays"),
+    reducedMotion: figure.still || figure.stage.isTimeless,
+    linkedTime: !hasCycle && figure.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
+    explicit: hasCycle || query.has("play") || query.has("why"),
+  });
+  if (hasCycle) figure.playback.awaitCycle("opening");
+}
