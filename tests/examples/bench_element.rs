@@ -38,9 +38,9 @@ const INSTRUMENTATION: &str = "
 
 /// Returns the sizes in bytes of the WebAssembly memory and of the pixels of all canvases.
 const MEMORY_USAGE: &str = "
-    const { source } = document.querySelector('bivalent-figure');
+    const { src } = document.querySelector('bivalent-figure');
     const loaded = performance.getEntriesByType('resource').map(({ name }) => name);
-    const script = loaded.find((name) => name.endsWith(`/modules/${source.split('?')[0]}.js`));
+    const script = loaded.find((name) => name.endsWith(`/modules/${src.split('?')[0]}.js`));
     const { default: init } = await import(script);
     const memory = Object.values(await init()).find((item) => item instanceof WebAssembly.Memory);
     const canvases = [...document.querySelectorAll('bivalent-figure')]
@@ -50,6 +50,23 @@ const MEMORY_USAGE: &str = "
 
 /// The number of figures on the crowded page.
 const FIGURE_COUNT: usize = 20;
+
+/// Watches a page of sketches for ten seconds. Returns the frame rate, the number of figures in view,
+/// and the number of calls that the other figures make into their module.
+const WATCH_SKETCHES: &str = "
+    const wait = (ms) => new Promise((done) => setTimeout(done, ms));
+    scrollTo(0, 0);
+    await wait(1000);
+    const elements = [...document.querySelectorAll('bivalent-figure')];
+    const unseen = elements.filter((el) => el.getBoundingClientRect().top > innerHeight);
+    let calls = 0;
+    for (const { figure } of unseen)
+        figure.call = new Proxy(figure.call, { apply: (...args) => (calls++, Reflect.apply(...args)) });
+    frames_.clear();
+    await wait(10000);
+    const times = [...frames_.keys()];
+    const rate = (1000 * (times.length - 1)) / (times.at(-1) - times[0]);
+    return [Math.round(rate), elements.length - unseen.length, calls];";
 
 fn main() {
     let diagram = diagrams::cap::ENTRY.id;
@@ -62,6 +79,27 @@ fn main() {
     reference_and_tour(&browser);
     comparison(&browser);
     book(&browser);
+    sketches(&browser);
+}
+
+/// Measures a page of 40 repeating sketches that are all loaded. Every fourth is a pair.
+fn sketches(browser: &Browser) {
+    let figure = |index: usize| {
+        let pair = if index % 4 == 1 { "against='&ev=ic2-0@1.1' observer=B" } else { "" };
+        format!(
+            "<p>Prose.</p><bivalent-figure bare repeat params=lat {pair} src='cap?nodes=2&stored=on&clients=2\
+             &pace=manual&part=none&jitter=0&r=1&w=1&sync=0&lat={}ms&ev=ic1-1@1,ic2-0@1.1'></bivalent-figure>",
+            20 + 5 * index
+        )
+    };
+    browser.open(&write_html("sketches", &(0..40).map(figure).collect::<String>()));
+    browser.run_async(LOAD_ALL_FIGURES, &[]);
+    let watched = numbers(&browser.run_async(WATCH_SKETCHES, &[]));
+    print("40 sketches: frame rate", watched[0], "frames/s");
+    print("40 sketches: in view", watched[1], "figures");
+    print("40 sketches: work out of view", watched[2], "calls in 10 s");
+    let mut costs = numbers(&browser.run("return [...frames_.values()]", &[]));
+    print("40 sketches: script in a frame p95", quantile(&mut costs, 0.95), "ms");
 }
 
 /// Measures the mdBook's download from the site, and the cost of a frame as its figures play in
@@ -133,6 +171,11 @@ fn write_page(name: &str, diagram: &str, figures: usize) -> String {
             format!("<p>Prose.</p><bivalent-figure autoplay src=\"{diagram}?seed={seed}&len=60s\"></bivalent-figure>")
         })
         .collect::<String>();
+    write_html(name, &figures)
+}
+
+/// Writes a page with the markup of some figures into the built site, and returns its URL.
+fn write_html(name: &str, figures: &str) -> String {
     let html = format!(
         "<!DOCTYPE html><html lang=en><meta charset=utf-8><title>{name}</title>\
          <script type=module src=../bivalent.js></script>{figures}<div id=end></div>"

@@ -50,6 +50,8 @@ const GOALS: &[(&str, GoalDirection, f64)] = &[
     ("element: script in a frame p95, computing", GoalDirection::AtMost, 4.0),
     ("element: script in a frame p95, playing", GoalDirection::AtMost, 4.0),
     ("element: script out of sight", GoalDirection::AtMost, 0.0),
+    ("40 sketches: frame rate", GoalDirection::AtLeast, 60.0),
+    ("40 sketches: work out of view", GoalDirection::AtMost, 0.0),
     ("chapter: first paint", GoalDirection::AtMost, 200.0),
     ("chapter: a stop is live", GoalDirection::AtMost, 400.0),
     ("compare: frame p95", GoalDirection::AtMost, 12.0),
