@@ -47,8 +47,8 @@ pub struct Args {
     /// span, multiplied by the zoom in the link
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     from: Option<Time>,
-    /// The output file, whose name must end in .svg, .png or .gif; - writes SVG to
-    /// standard output
+    /// The output file, whose name must end in .svg, .png or .gif; - writes SVG
+    /// to standard output
     #[arg(short = 'o', verbatim_doc_comment, long = "output", value_name = "FILE", default_value = "-", value_parser = parse_file_name)]
     file: String,
     #[command(flatten)]

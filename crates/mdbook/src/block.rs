@@ -40,7 +40,8 @@ pub struct BlockOption {
 }
 
 /// The options that the preprocessor itself uses. All others are attributes of the element.
-const PREPROCESSOR_OPTIONS: [&str; 5] = ["caption", "instruction", "expect", "label", "story"];
+const PREPROCESSOR_OPTIONS: [&str; 6] =
+    ["caption", "instruction", "expect", "label", "story", "image-at"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];

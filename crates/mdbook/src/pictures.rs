@@ -88,7 +88,7 @@ impl Picture {
         book: OutputTarget<'_>,
     ) -> Result<Self, String> {
         let (entry, view) = (run.figure.entry(), run.view(block)?);
-        run.seek_opening(block, view);
+        run.seek_opening(block, view)?;
         let mut link = run.link.clone();
         // The link would otherwise open the main picture, which does not resemble these views.
         if entry.is_many_runs(view) || entry.is_sketch(view) {

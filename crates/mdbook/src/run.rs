@@ -200,7 +200,15 @@ impl Run {
 
     /// Seeks to the moment of the static image. A repeating figure shows the moment on which it
     /// rests. With `moment = poster`, the run of a built-in example opens where that example does.
-    pub fn seek_opening(&mut self, block: &Block, view: Option<usize>) {
+    pub fn seek_opening(&mut self, block: &Block, view: Option<usize>) -> Result<(), String> {
+        if let Some(text) = block.value("image-at") {
+            let at = params::parse_duration_us(text).map(Time::us).ok();
+            let end = self.figure.end();
+            let error =
+                || format!("image-at: {text:?} is not a time in the run, from 0s to {end}s");
+            self.figure.seek(at.filter(|at| *at <= end).ok_or_else(error)?);
+            return Ok(());
+        }
         let outcome = || self.figure.cycle(view).time_after(u32::MAX);
         let moment = match self.link.moment {
             _ if block.switch("repeat").is_some() => outcome(),
@@ -210,6 +218,7 @@ impl Run {
             None => self.figure.representative_time(),
         };
         self.figure.seek(moment);
+        Ok(())
     }
 }
 
