@@ -82,12 +82,16 @@ impl ReportInput<'_> {
             return Look { status: Status::Crashed, ..Look::default() };
         }
         if let Some(value) = summary.decided.map(bit) {
-            let remark = Some((tr!("decides {value}"), Token::Blue));
+            let summaries = self.run.executions[step as usize].summaries();
+            let agrees =
+                summaries.iter().all(|it| it.decided.is_none() || it.decided == summary.decided);
+            let remark =
+                Some((tr!("decides {value}"), if agrees { Token::Blue } else { Token::Red }));
             return Look { value: Value::new(value, Fill::Solid), remark, ..Look::default() };
         }
-        let arrived = step.checked_sub(1).and_then(|before| self.run.message(before));
+        let mut arrived = (0..step).filter_map(|before| self.run.message(before));
         let letter = arrived
-            .filter(|it| it.to == node && it.is_ready)
+            .rfind(|it| it.to == node && it.is_ready)
             .and_then(|it| self.run.annotations.letter(&it));
         let remark = if self.run.is_silent(node, step) {
             Some((tr!("node" => "silent").to_owned(), Token::Red))
