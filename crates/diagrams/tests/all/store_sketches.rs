@@ -141,6 +141,13 @@ fn raft_shows_its_election_and_its_write_but_no_heartbeats() {
 }
 
 #[test]
+fn a_raft_read_shows_the_check_that_it_waits_for() {
+    let read = |events| messages(&scene(&format!("mode=cp&n=3&seed=1&ev={events}")));
+    assert_eq!(read("ic1-0@1"), "? ? ? ok ok 1");
+    assert_eq!(read("xC@0.9,ic1-0@1"), "? ? ?! ok 1");
+}
+
+#[test]
 fn background_repair_is_visible_only_when_it_brings_news() {
     for repair in ["sloppy=on", "sloppy=off&sync=200ms"] {
         let figure = scene(&format!("{repair}&{WRITE_AND_READ},h@2"));

@@ -40,7 +40,11 @@ struct Progress<'a> {
     /// The values that other servers have sent to the process, until they arrive.
     expected: Vec<(MsgId, Value)>,
     is_down: bool,
-    /// True if the last message that arrived had a value.
+    /// The arrival time of the last message, if it was a read.
+    queried_at: Option<Time>,
+    /// The heartbeats by which a leader checks for a read that it still leads, until they arrive.
+    leader_checks: Vec<MsgId>,
+    /// True if the last message that arrived had a value, or was a leader's check.
     owes_ack: bool,
     /// The sender, the contents and the operation of each sender's last message, if it was lost.
     missed: Vec<(NodeId, Payload, Option<OpId>)>,
@@ -76,6 +80,13 @@ impl<'a, S: SketchedStore> StoreLabels<'a, S> {
 
     fn identity(&self, it: &InFlightMessage<Msg<S>>) -> (NodeId, Payload, Option<OpId>) {
         (it.from, self.payload(it.from, it.to, &it.msg), text::operation::<S>(&it.msg))
+    }
+
+    /// Returns true if a message that is being sent is a heartbeat that a read has caused.
+    fn is_leader_check(&self, it: &InFlightMessage<Msg<S>>) -> bool {
+        self.store.has_logs()
+            && self.processes[it.from.index()].queried_at == Some(it.sent)
+            && self.payload(it.from, it.to, &it.msg) == Payload::Routine
     }
 
     fn is_newest(&self, value: Value) -> bool {
@@ -169,6 +180,8 @@ impl<'a, S: SketchedStore> StoreLabels<'a, S> {
         }
         let receiver = &mut self.processes[flight.to.index()];
         receiver.expected.retain(|(id, _)| *id != flight.id);
+        let is_check = receiver.leader_checks.contains(&flight.id);
+        receiver.leader_checks.retain(|id| *id != flight.id);
         if is_lost && matches!(payload, Payload::Routine | Payload::Repair(_)) {
             return;
         }
@@ -176,7 +189,8 @@ impl<'a, S: SketchedStore> StoreLabels<'a, S> {
         if is_lost {
             return receiver.missed.push(identity);
         }
-        receiver.owes_ack = matches!(payload, Payload::Copy(_));
+        receiver.owes_ack = is_check || matches!(payload, Payload::Copy(_));
+        receiver.queried_at = (payload == Payload::Query).then_some(now);
         if let Payload::Write(value) | Payload::Copy(value) | Payload::Repair(value) = payload {
             receiver.received.retain(|it| *it != value);
             receiver.received.insert(0, value);
@@ -199,6 +213,10 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
             }) => {
                 self.on_response(id, outcome);
             }
+            SimEvent::Sent(it) if self.is_leader_check(it) => {
+                self.processes[it.to.index()].leader_checks.push(it.id);
+            }
+            SimEvent::TimedOut(node, ..) => self.processes[node.index()].queried_at = None,
             SimEvent::Sent(it) if it.loss.is_none() => {
                 if let Payload::Copy(value) | Payload::Repair(value) =
                     self.payload(it.from, it.to, &it.msg)
@@ -245,6 +263,7 @@ impl<S: SketchedStore> Labels<Cluster<S>> for StoreLabels<'_, S> {
             _ if is_lost && receiver.missed.contains(&identity) => return None,
             Payload::Repair(value) if is_lost || !is_news(value) => return None,
             Payload::Ack if !sender.owes_ack => return None,
+            Payload::Routine if self.is_leader_check(message) => "?",
             Payload::Routine => return None,
             Payload::Write(value)
             | Payload::Copy(value)
