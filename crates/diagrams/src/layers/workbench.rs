@@ -134,6 +134,11 @@ impl<'a> Workbench<'a> {
             VOTE
         };
         let message_style = |msg: &Msg, _: Time| match msg.claim() {
+            // The outcome of flooding depends on which processes the smallest value reaches.
+            _ if matches!(msg, Msg::Flood(it) if it.payload().minimum == 0) => MessageStyle {
+                line: Style::stroke(Token::Blue, 2.0).alpha(vote.line.alpha),
+                ..vote
+            },
             // These protocols send all-to-all messages, so they use the lighter style.
             _ if matches!(msg, Msg::Close(_) | Msg::Flood(_)) => vote,
             MessageClaim::Proposal(_) => PROPOSAL,
