@@ -104,3 +104,18 @@ fn the_front_page_has_a_still_picture_a_sentence_a_switch_and_a_button() {
     reader.wait_for_text("h1", "CAP");
     reader.wait_for_text(".caption", &consistent.caption);
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_front_page_offers_the_chapter_on_its_first_screen() {
+    for screen in [Screen::DESKTOP, Screen::PHONE] {
+        let reader = Reader::blank(&BrowserConfig::new(screen, Theme::Light));
+        reader.open_page("");
+        reader.wait_for_text(".head a", "Start with the chapter");
+        let room =
+            "return innerHeight - document.querySelector('.head a').getBoundingClientRect().bottom";
+        assert!(reader.number(room) >= 0.0, "the link is below the first screen");
+        reader.press_named("New to the subject? Start with the chapter");
+        reader.wait_for("the chapter", "return location.pathname.endsWith('/read/')");
+    }
+}
