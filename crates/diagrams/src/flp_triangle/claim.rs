@@ -304,7 +304,7 @@ impl Witness {
         match self {
             Self::Coin => tr!("Ben-Or's protocol"),
             Self::AfterGst | Self::Adoption | Self::Duel => tr!("Paxos"),
-            Self::Timeouts => tr!("Ben-Or with timeouts"),
+            Self::Timeouts => tr!("Voting with timeouts"),
             Self::Rounds => tr!("FloodSet"),
             Self::WaitAll => tr!("\"wait for all\""),
             Self::Undecided | Self::Impossible => tr!("Ben-Or without a coin"),

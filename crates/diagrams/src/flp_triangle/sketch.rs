@@ -34,6 +34,7 @@ impl SketchedConsensus for Protocol {
             Msg::BenOr(msg) => match msg.payload {
                 Payload::Report(value) => (value.to_string(), Fill::Hollow),
                 Payload::Proposal(Some(value)) => (value.to_string(), Fill::Pale),
+                Payload::Proposal(None) => ("?".to_owned(), Fill::Pale),
                 _ => ("?".to_owned(), Fill::Hollow),
             },
             Msg::Paxos(Message::Chosen(value)) => (value.to_string(), Fill::Solid),

@@ -193,8 +193,10 @@ fn the_logs_show_an_entry_until_a_new_leader_truncates_it() {
             .items
             .iter()
             .filter(|item| matches!(item, Item::Rect { style, .. } if is_red(style)));
-        // One box is in the key.
-        boxes.count() - 1
+        // The legend has a box too, but only while an entry is red.
+        let entries = boxes.count().saturating_sub(1);
+        assert_eq!(shows(scene, "to be truncated"), entries > 0);
+        entries
     };
     let cluster = draw(&mut open_at(link, Time::ms(1_900)), "cluster", (902.0, 700.0));
     assert!(!hits(&cluster, "log").is_empty(), "logs that diverge are in the main picture too");

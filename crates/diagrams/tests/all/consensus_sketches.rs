@@ -3,7 +3,7 @@
 use crate::helpers::{measured, run};
 use figure::VerdictStatus;
 use figure::knowledge::Incomparable;
-use figure::sketch::{Ending, Message, Sketch, Status};
+use figure::sketch::{Ending, Fill, Message, Sketch, Status};
 use scene::Token;
 
 fn sketch(link: &str) -> Sketch {
@@ -149,4 +149,11 @@ fn the_stated_delay_bound_includes_the_adversary() {
     run("flp-triangle?same=on&give=async")
         .draw(figure::Frame { width: 900.0, height: 600.0, view: Some(0), zoom: 1.0 }, &mut scene);
     assert!(format!("{scene:?}").contains("delays are at most 30"));
+}
+
+#[test]
+fn a_report_of_no_majority_is_pale_like_other_reports() {
+    let messages = sketch("flp-triangle?same=on").messages;
+    let report = messages.iter().find(|it| it.value.text == "?").expect("a report");
+    assert_eq!(report.value.fill, Fill::Pale);
 }

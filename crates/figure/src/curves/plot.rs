@@ -82,8 +82,7 @@ impl Series {
     /// Returns the opacity of the quantity's band, out of 255. A fault stands out most.
     pub(super) const fn band_alpha(&self) -> u8 {
         match self.colour {
-            Token::Red => 140,
-            Token::Gray => 90,
+            Token::Red | Token::Gray => 140,
             Token::Yellow => 80,
             _ => 32,
         }

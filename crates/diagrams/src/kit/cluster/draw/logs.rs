@@ -223,28 +223,31 @@ impl Table<'_> {
         }
         let leaders = nodes.iter().filter(|node| node.server.role == Role::Leader);
         let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
+        let mut has_conflict = false;
         for row in 0..self.rows.len() {
             match &self.node(row).log {
-                Some(log) => self.draw_log(scene, (row, first), log, leader),
+                Some(log) => has_conflict |= self.draw_log(scene, (row, first), log, leader),
                 None => self.draw_placeholder(scene, row, &[]),
             }
         }
-        &[
+        let legend: Legend = &[
             (tr!(const "committed"), Token::Blue, true),
             (tr!(const "uncommitted"), Token::Blue, false),
             (tr!(const "to be truncated"), Token::Red, false),
-        ]
+        ];
+        if has_conflict { legend } else { &legend[..2] }
     }
 
     /// Draws a log from the index `first`. An entry is red if it conflicts with the log of the
-    /// newest `leader`, which will therefore remove it.
+    /// newest `leader`, which will therefore remove it. Returns true if there is such an entry.
     fn draw_log(
         &self,
         scene: &mut Scene,
         (row, first): (usize, u32),
         log: &LogView,
         leader: Option<&LogView>,
-    ) {
+    ) -> bool {
+        let mut has_conflict = false;
         if log.last < first {
             let text = tr!("ends at entry {index}", index = log.last);
             self.draw_placeholder(
@@ -263,6 +266,7 @@ impl Table<'_> {
                     && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
             });
             let rect = self.cell(row, (entry.index - first) as usize);
+            has_conflict |= conflicts;
             let token = if conflicts { Token::Red } else { Token::Blue };
             draw_entry_box(scene, rect, token, entry.index <= log.commit);
             let [long, short] = entry_labels(self.input.names, entry.content);
@@ -290,6 +294,7 @@ impl Table<'_> {
             row,
             [(&[&commit], SMALL), (&[&truncated], SMALL.token(Token::Red))],
         );
+        has_conflict
     }
 
     /// Describes the last time that a replica removed entries from its log.
