@@ -147,6 +147,13 @@ export class Controls {
     field.addEventListener("focus", () => field.select());
     row.range = range;
     let longest = 0;
+    // The field fits a long unit. It never shrinks, which would resize the slider during a drag.
+    // Digits fill their whole width, so a count also needs room for the padding and the border.
+    const fit = () => {
+      longest = Math.max(longest, lengthOf(field.value, 2));
+      field.style.minWidth = `calc(${longest}ch + ${spec.kind === "count" ? 8 : 0}px)`;
+    };
+    if (spec.kind === "count") field.addEventListener("input", () => field.value.length <= String(spec.max).length && fit());
     row.put = (value) => {
       const at = log ? toStop(spec, value.raw) : value.raw;
       slide(range, at);
@@ -157,9 +164,7 @@ export class Controls {
       shown = value.text;
       range.setAttribute("aria-valuetext", value.display);
       field.value = spec.kind === "count" ? value.text : value.display;
-      // The field fits a long unit. It never shrinks, which would resize the slider during a drag.
-      longest = Math.max(longest, lengthOf(field.value, 2));
-      field.style.minWidth = `${longest}ch`;
+      fit();
     };
     return [range, field];
   }
