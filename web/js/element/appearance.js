@@ -1,7 +1,7 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
 import { hasTwoFigures, isBare, isObserved, isOn, isSmall } from "./attributes.js";
-import { heightAt, WIDTHS } from "./heights.js";
+import { controlRows, heightAt, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { isOnDark } from "./surroundings.js";
@@ -19,6 +19,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("guided", hasStory(element));
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
+  style.setProperty("--rows", String(controlRows(element)));
   dataset.transport = element.getAttribute("transport") ?? (isBare(element) ? "none" : isOn(element, "compact") ? "play" : "full");
 }
 

@@ -55,6 +55,15 @@ function bareHeight(el, width) {
   return sketchHeight(el, width) + (posterHeight ? posterHeight - sketchHeight(el, posterWidth || Infinity) : 0);
 }
 
+/**
+ * Returns the number of rows that a bare figure reserves for its controls. Only a sketch's controls share one row.
+ * @param {Element} el
+ */
+export function controlRows(el) {
+  if (viewOf(el) === "sketch") return 1;
+  return Math.max(1, (wordsOf(el, "params")?.length ?? 0) + (wordsOf(el, "transport")?.length ? 1 : 0));
+}
+
 /** @param {Element} el @param {number} width */
 function runHeight(el, width) {
   if (isOn(el, "bare")) return bareHeight(el, width);

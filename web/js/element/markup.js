@@ -42,8 +42,8 @@ const BASE_STYLE = [
   // A figure with open controls has a caption whether or not it has a story.
   ".root.small,.root.two{--foot:0px}.root.open:not(.small){--guide:0px}",
   "figcaption{font-size:14px;line-height:1.4;padding-top:4px}.small>figcaption{box-sizing:border-box;min-height:40px}",
-  // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its row of controls.
-  ".root.bare{--button:30px;--bar:calc(var(--button) + 4px);--foot:var(--bar)}@media (pointer:coarse){.root.bare{--button:44px}}",
+  // The `--high` of a bare figure is that of its picture, and `--bar` is the height of its rows of controls.
+  ".root.bare{--button:30px;--bar:calc(var(--rows)*(var(--button) + 4px));--foot:var(--bar)}@media (pointer:coarse){.root.bare{--button:44px}}",
   ".bare>.body{grid-row:1}.root.bare>figcaption{min-height:0;text-align:center}.bare .coming .stand{min-height:0;margin-bottom:var(--bar)}.bare .blank{min-height:0;border:0}",
   ".stand{position:relative}img{aspect-ratio:16/9}",
   "img,::slotted([slot=poster]){display:block;width:100%;height:auto;max-height:calc(var(--bivalent-height) - 40px);object-fit:contain}",
