@@ -120,7 +120,9 @@ fn book(browser: &Browser) {
     let play = "frames_.clear();
         for (const element of document.querySelectorAll('bivalent-figure:not([reveal=interaction])')) {
             element.scrollIntoView();
-            await element.seek(element.figure.call('end') / 2e6);
+            // The middle of a run may lie after its cycle, where the figure only rests.
+            const { cycle, playback: { pace } } = element.figure;
+            await element.seek((cycle ? pace.timeAfter(pace.duration / 2) : element.figure.call('end') / 2) / 1e6);
             await element.play();
             await new Promise((done) => setTimeout(done, 1000));
             await element.pause();

@@ -23,11 +23,60 @@ fn prose_and_references() -> (String, String) {
     (format!("{before}{after}"), references.to_owned())
 }
 
+/// Returns the contents of the `bivalent` blocks.
+fn figures() -> Vec<String> {
+    let blocks = pieces().into_iter().skip(1).step_by(2);
+    blocks.filter_map(|block| block.strip_prefix("bivalent\n").map(str::to_owned)).collect()
+}
+
+/// Counts the words that a reader sees, and therefore not the addresses and titles of links.
+fn word_count(prose: &str) -> usize {
+    let mut parts = prose.split("](");
+    let mut text = parts.next().unwrap_or_default().to_owned();
+    text.extend(parts.map(|part| part.split_once(')').map_or(part, |(_, rest)| rest)));
+    text.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count()
+}
+
+fn position_of(file: &str) -> usize {
+    chapter_files().iter().position(|other| other == file).expect(file)
+}
+
+#[test]
+fn cap_comes_before_flp() {
+    assert!(position_of("04-cap.md") < position_of("03-flp.md"));
+}
+
+#[test]
+fn a_figure_comes_within_150_words_and_then_every_500_until_the_lower_bounds_end() {
+    let files = &chapter_files()[..=position_of("06-lower-bounds.md")];
+    let text: String = files.iter().map(|file| section(file)).collect();
+    let (mut words, mut limit) = (0, 150);
+    for (index, piece) in text.split("```").enumerate() {
+        if index % 2 == 0 {
+            words += word_count(piece);
+            assert!(words <= limit, "{words} words without a figure, of at most {limit}: {piece}");
+        } else if piece.starts_with("bivalent\n") {
+            (words, limit) = (0, 500);
+        }
+    }
+}
+
+#[test]
+fn every_figure_with_an_observer_checks_whether_the_runs_look_the_same() {
+    let pairs: Vec<_> = figures().into_iter().filter(|it| it.contains("\nobserver = ")).collect();
+    assert!(!pairs.is_empty(), "no figure has an observer");
+    for pair in pairs {
+        let claims = pair.lines().filter_map(|line| line.strip_prefix("expect = \""));
+        let mut parts = claims.flat_map(|claim| claim.split(": "));
+        let is_checked = parts.any(|part| matches!(part, "indistinguishable" | "distinguishable"));
+        assert!(is_checked, "this figure does not compare its runs: {pair}");
+    }
+}
+
 #[test]
 fn the_chapter_has_7_000_to_13_000_words() {
     let (prose, _) = prose_and_references();
-    let words =
-        prose.split_whitespace().filter(|word| word.contains(char::is_alphanumeric)).count();
+    let words = word_count(&prose);
     assert!((7_000..=13_000).contains(&words), "{words} words");
 }
 
@@ -170,11 +219,9 @@ fn each_form_of_citation_is_found() {
 
 #[test]
 fn the_chapter_uses_every_diagram_and_every_figure_has_an_expectation() {
-    let pieces = pieces();
-    let blocks =
-        pieces.iter().skip(1).step_by(2).filter_map(|block| block.strip_prefix("bivalent\n"));
+    let blocks = figures();
     let mut used = BTreeSet::new();
-    for block in blocks {
+    for block in &blocks {
         assert!(block.contains("\nexpect = "), "this figure has no expectation: {block}");
         used.extend(block.split(['?', '\n']).next());
     }

@@ -84,7 +84,8 @@ fn the_chapter_has_every_diagram_in_print_in_epub_and_in_pdf() {
 #[ignore = "needs pandoc and a browser: cargo xtask test --full"]
 fn the_chinese_books_have_the_notice_chinese_links_and_chinese_fonts() {
     let language = ::languages::find("zh-Hans").expect("a built-in language");
-    let (dir, files) = (folder("chinese-chapter"), seeds::cases(chapter_files(), 3));
+    let cap = chapter_files().iter().position(|file| file == "04-cap.md").expect("CAP's section");
+    let (dir, files) = (folder("chinese-chapter"), seeds::cases(chapter_files(), cap));
     let book = BuiltBook::translated_chapter(dir, "https://example.org", language, &files);
     book.write_translated_epub();
     let mut pandoc = xtask::tools::command("pandoc");
@@ -191,12 +192,13 @@ fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
         "a live figure",
         &format!("{figure} return inside.querySelector('canvas')?.width > 0"),
     );
+    // The figure repeats, so its verdict depends on the moment.
+    browser.run_async(&format!("{figure} await figure.pause(); await figure.seek(51.5)"), &[]);
     browser.wait_for(
         "its verdict",
         &format!("{figure} return inside.querySelector('.chip[data-standing=violated]') != null"),
     );
-    let caption =
-        "return document.querySelector('bivalent-figure [slot=caption]').checkVisibility()";
+    let caption = "return document.querySelector('#fig-hang [slot=caption]').checkVisibility()";
     assert_eq!(browser.run(caption, &[]), json!(true));
     let caption_text = browser.text("#fig-hang [slot=caption]");
     assert!(caption_text.starts_with("Figure "), "{caption_text}");

@@ -30,11 +30,17 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     let server = site::serve(&xtask::site::dist());
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
     browser.open(&format!("{}read/", server.url()));
-    // A figure that loads requests the catalogue first.
-    browser.wait_for("the element", "return Boolean(customElements.get('bivalent-figure'))");
+    let first = "const first = document.querySelector('bivalent-figure');
+        first.scrollIntoView();
+        return Boolean(first.figure?.player)";
+    browser.wait_for("the first figure", first);
     browser.wait_for_frames();
-    let fetched = |name: &str| server.served().iter().any(|file| file.ends_with(name));
-    assert_eq!(["bivalent.js", "catalogue.json", "all_bg.wasm"].map(fetched), [true, false, false]);
+    let early = "return [...document.querySelectorAll('bivalent-figure')]
+        .filter((it) => it.figure && it.getBoundingClientRect().top > 2 * innerHeight).map((it) => it.src)";
+    assert_eq!(strings(&browser.run(early, &[])), [""; 0], "these figures loaded too early");
+    let last_poster =
+        "return [...document.querySelectorAll('bivalent-figure img')].at(-1).naturalWidth";
+    assert_eq!(browser.run(last_poster, &[]), 0, "the last poster loaded too early");
 
     browser.run_async(LOAD_ALL_FIGURES, &[]);
     let idle = "return [...document.querySelectorAll('bivalent-figure')]
@@ -43,7 +49,12 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     assert_eq!(browser.console_errors(), [""; 0]);
     let sizes: Vec<_> = server.served().into_iter().map(|it| (gzipped_size(&it), it)).collect();
     let total: u64 = sizes.iter().map(|(size, _)| size).sum();
+    let fetched = |name: &str| sizes.iter().any(|(_, file)| file.ends_with(name));
     assert!(fetched("read/index.html") && fetched("all_bg.wasm"), "{sizes:?}");
+    let poster =
+        fs::read_to_string(xtask::site::dist().join("read/stills/1.svg")).expect("a poster");
+    let parts = ["<text", "<desc", "aria-label"].map(|part| poster.contains(part));
+    assert_eq!(parts, [true, false, false], "a poster holds only its picture");
     assert!(total <= BUDGET, "the page loads {total} bytes: {sizes:?}");
     assert_no_picture_is_stretched(&browser);
 }
@@ -92,11 +103,16 @@ fn a_reader_without_scripts_or_webassembly_gets_the_static_images() {
     for config in
         [BrowserConfig { scripts: false, ..config }, BrowserConfig { wasm: false, ..config }]
     {
-        let shown = "const figure = document.querySelector('bivalent-figure');
-                     figure.scrollIntoView();
-                     const image = figure.querySelector('img');
-                     return image.naturalWidth > 0 && image.checkVisibility() && image.width > 300";
-        open(&config).wait_for("a static image", shown);
+        let browser = open(&config);
+        for css in ["bivalent-figure[bare]", "bivalent-figure:not([bare])"] {
+            let shown = format!(
+                "const figure = document.querySelector('{css}');
+                 figure.scrollIntoView();
+                 const image = figure.querySelector('img');
+                 return image.naturalWidth > 0 && image.checkVisibility() && image.width > 300"
+            );
+            browser.wait_for(&format!("the static image of {css}"), &shown);
+        }
     }
 }
 
@@ -104,7 +120,7 @@ fn a_reader_without_scripts_or_webassembly_gets_the_static_images() {
 #[ignore = "needs the built site and a browser: cargo xtask test"]
 fn a_small_figure_loads_its_texts_when_the_reader_first_uses_it() {
     let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
-    let element = "const element = document.querySelector('#fig-hang bivalent-figure');";
+    let element = "const element = document.querySelector('#fig-cache bivalent-figure');";
     let start = "const figure = await element.start(); await figure.texts; \
                  return figure.notes != null && figure.examples.length === 0";
     assert_eq!(browser.run_async(&format!("{element} {start}"), &[]), true);
@@ -112,4 +128,19 @@ fn a_small_figure_loads_its_texts_when_the_reader_first_uses_it() {
     browser.run(&format!("{element} {focus}"), &[]);
     browser
         .wait_for("the examples", &format!("{element} return element.figure.examples.length > 0"));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_typed_count_fits_its_field() {
+    let browser = open(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+    let overflow = "const element = document.querySelector('#fig-lease-cost bivalent-figure');
+        element.scrollIntoView();
+        const fields = element.shadowRoot?.querySelectorAll('.row.count [type=text]') ?? [];
+        const field = [...fields].find((it) => it.checkVisibility());
+        if (!field) return null;
+        field.value = '2000';
+        field.dispatchEvent(new Event('input'));
+        return { pixels: field.scrollWidth - field.clientWidth }";
+    assert_eq!(browser.wait_for("the cost of downtime", overflow)["pixels"], 0);
 }
