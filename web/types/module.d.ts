@@ -159,6 +159,10 @@ export class Player {
      */
     consequence(from: number): number;
     /**
+     * Returns the pace at which a repeating figure plays the present view of its computed run.
+     */
+    cycle(): wire.Narration;
+    /**
      * Returns a full description of a target.
      */
     describe(target: string): string | undefined;
@@ -275,6 +279,17 @@ export class Player {
      */
     paint_changes(context: CanvasRenderingContext2D, dark: boolean): void;
     /**
+     * Adds a second run to the sketch. See [`figure::Figure::pair_with`] and [`figure::second_link`].
+     *
+     * # Errors
+     * Fails if this module does not contain the second run's diagram.
+     */
+    pair_with(against: string, observers: string, titles: string): void;
+    /**
+     * Returns the link of the second run of a pair.
+     */
+    partner_link(): string | undefined;
+    /**
      * Returns the link to share. It carries the run's fingerprint once the run is computed.
      */
     permalink(with_moment: boolean): string;
@@ -336,6 +351,14 @@ export class Player {
      * Returns the indices of the legend symbols that appear in the last drawn picture.
      */
     signs(): Uint32Array;
+    /**
+     * Returns the reason why the run has no sketch, or why a pair cannot be compared.
+     */
+    sketch_error(): string | undefined;
+    /**
+     * Returns the height that the sketch needs at a width.
+     */
+    sketch_height(width: number): number;
     /**
      * Moves the playhead by one event.
      */
