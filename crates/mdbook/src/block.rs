@@ -155,10 +155,14 @@ impl Block {
             (Some(_), Some(view), _) if view.value != SKETCH.id => {
                 Err(BlockError::new(view.line, "observer needs the view sketch; remove view"))
             }
-            (None, _, Some(against)) if against.value.starts_with('&') => Err(BlockError::new(
-                against.line,
-                "against needs a whole link, unless the block has an observer",
-            )),
+            (None, _, Some(against))
+                if figure::second_link(&self.link, &against.value) != against.value =>
+            {
+                Err(BlockError::new(
+                    against.line,
+                    "against needs a whole link, unless the block has an observer",
+                ))
+            }
             _ => Ok(()),
         }
     }

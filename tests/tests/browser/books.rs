@@ -192,8 +192,6 @@ fn a_book_has_live_figures_with_scripts_and_static_images_without_them() {
         "a live figure",
         &format!("{figure} return inside.querySelector('canvas')?.width > 0"),
     );
-    // The figure repeats, so its verdict depends on the moment.
-    browser.run_async(&format!("{figure} await figure.pause(); await figure.seek(51.5)"), &[]);
     browser.wait_for(
         "its verdict",
         &format!("{figure} return inside.querySelector('.chip[data-standing=violated]') != null"),

@@ -117,3 +117,9 @@ export function withKey(link, key, value) {
   if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
   return pairs.length ? `${id}?${pairs.join("&")}` : id;
 }
+
+/**
+ * Returns true for a second link that lists only the keys in which it differs from the first.
+ * @param {string} link
+ */
+export const hasOnlyKeys = (link) => /^\s*&|^[^?#]*=[^?#]*$/.test(link);

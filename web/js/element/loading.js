@@ -1,6 +1,6 @@
 // Fetches static images, scripts, styles and WebAssembly modules from the site, once for all figures of a page.
 
-import { diagramOf, isOn, linkIn, sourceOf } from "./attributes.js";
+import { hasOnlyKeys, diagramOf, isOn, linkIn, sourceOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
 import { asset, build, importAsset, isInlined, site } from "../site/addresses.js";
@@ -91,7 +91,7 @@ export async function load(id, loadLanguage) {
  */
 export async function shownLink(el, source) {
   // A story has its own run, and a list of differing keys is no link.
-  if (!isOn(el, "opening") || hasStory(el) || source.startsWith("&")) return source;
+  if (!isOn(el, "opening") || hasStory(el) || hasOnlyKeys(source)) return source;
   const link = linkIn(source);
   return withOpening(link, (await listed()).openings[diagramOf(link)], isOn(el, "autoplay"));
 }

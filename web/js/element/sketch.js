@@ -1,6 +1,6 @@
 // The view `sketch` in an element: its second run, its height and its errors.
 
-import { isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -29,7 +29,7 @@ export function pairedPlayer(host, Player, against, saved) {
       const first = player.link(false);
       if (!known.size) known.set(first, saved?.against);
       const second = known.get(first) ?? against;
-      const named = second.startsWith("&") ? second : withKey(linkIn(second), "names", keyOf(link, "names"));
+      const named = hasOnlyKeys(second) ? second : withKey(linkIn(second), "names", keyOf(link, "names"));
       player.pair_with(named, host.getAttribute("observer") ?? "", host.getAttribute("titles") ?? "");
       return player;
     },

@@ -104,10 +104,10 @@ impl Traced {
             match (event.kind, &event.message) {
                 (TraceKind::Pause, _) => return None,
                 (TraceKind::Arrived, Some(it)) => {
-                    inputs.push(format!("{} {:?}", it.from, bodies.get(&it.id)))
+                    inputs.push(format!("{} {:?}", it.from, bodies.get(&it.id)));
                 }
                 (TraceKind::Timeout | TraceKind::Crash | TraceKind::Restart, _) => {
-                    inputs.push(format!("{:?}", event.kind))
+                    inputs.push(format!("{:?}", event.kind));
                 }
                 _ => {}
             }

@@ -145,6 +145,19 @@ fn a_control_applies_to_both_runs() {
 }
 
 #[test]
+fn an_aborted_transaction_does_not_look_as_if_all_had_voted_no() {
+    let scene = picture(&mut run("layers?show=commit&veto=1"), 700.0);
+    let count = |word| texts(&scene).into_iter().filter(|text| *text == word).count();
+    assert_eq!(["abort", "no", "coordinator"].map(count), [4, 0, 1]);
+}
+
+#[test]
+fn a_second_link_needs_no_ampersand_before_its_keys() {
+    assert_eq!(second_link("cap?n=4&w=1", "w=2"), second_link("cap?n=4&w=1", "&w=2"));
+    assert_eq!(second_link("cap?n=4", "cap?w=2"), "cap?w=2");
+}
+
+#[test]
 fn a_run_without_a_sketch_shows_the_reason() {
     let cases = [
         (cap_pair("Q"), "not a node"),

@@ -12,11 +12,15 @@ pub struct Pair {
     pub titles: [String; 2],
 }
 
-/// Returns the link of a pair's second run. If `against` starts with `&`, it lists only the keys
-/// that differ from the link `first`.
+/// Returns the link of a pair's second run. If `against` starts with `&` or with a key, it lists
+/// only the keys that differ from the link `first`.
 #[must_use]
 pub fn second_link(first: &str, against: &str) -> String {
-    let Some(changes) = against.trim().strip_prefix('&') else { return against.to_owned() };
+    let text = against.trim();
+    let has_only_keys = text.contains('=') && !text.contains(['?', '#']);
+    let Some(changes) = text.strip_prefix('&').or(has_only_keys.then_some(text)) else {
+        return against.to_owned();
+    };
     let link = Link { fingerprint: None, ..Link::parse(first).0 };
     let key = |pair: &str| {
         pair.trim_start_matches("amp;").split('=').next().unwrap_or_default().to_ascii_lowercase()

@@ -136,12 +136,13 @@ fn vote(state: &State) -> Option<u8> {
 
 fn commit_look(period: &Period) -> Look {
     let (text, fill, remark) = match period.phase {
-        Phase::Collecting => ("", Fill::Hollow, Some((tr!("coordinator"), Token::Ink))),
+        Phase::Collecting => ("", Fill::Hollow, None),
         Phase::Prepared => (tr!("yes"), Fill::Hollow, None),
         Phase::Blocked => (tr!("yes"), Fill::Hollow, Some((tr!("blocked"), Token::Red))),
-        Phase::Committed => (tr!("yes"), Fill::Solid, Some((tr!("committed"), Token::Blue))),
-        Phase::Aborted => (tr!("no"), Fill::Solid, Some((tr!("aborted"), Token::Ink))),
+        Phase::Committed => (tr!("commit"), Fill::Solid, None),
+        Phase::Aborted => (tr!("abort"), Fill::Hollow, None),
     };
-    let remark = remark.map(|(text, token)| (text.to_owned(), token));
+    let role = (period.node.index() == 0).then(|| (tr!("coordinator"), Token::Ink));
+    let remark = remark.or(role).map(|(text, token)| (text.to_owned(), token));
     Look { value: Value::new(text, fill), remark, ..Look::default() }
 }
