@@ -149,3 +149,18 @@ fn the_sketch_is_not_mistaken_for_the_chart_of_many_runs() {
     wait_until_true(&browser, "live().stage.viewKeys() === '&view=sketch'");
     step(&browser, "figure.view = 'runs'", "live().stage.showsManyRuns");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn single_steps_take_a_logarithmic_slider_to_its_end() {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let figure =
+        "<bivalent-figure bare src='modes?system=server&queue=200' params=queue></bivalent-figure>";
+    show_in_column(&browser, figure);
+    wait_until_true(&browser, "inside('.params [type=range]') != null");
+    let steps = "const range = document.querySelector('bivalent-figure').shadowRoot.querySelector('.params [type=range]'); \
+        for (let left = range.value / range.step; left > 0; left--) { \
+            range.stepDown(); range.dispatchEvent(new Event('input')); await new Promise(requestAnimationFrame); } \
+        return range.value";
+    assert_eq!(browser.run_async(steps, &[]), "0");
+}

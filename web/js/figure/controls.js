@@ -156,7 +156,8 @@ export class Controls {
     if (spec.kind === "count") field.addEventListener("input", () => field.value.length <= String(spec.max).length && fit());
     row.put = (value) => {
       const at = log ? toStop(spec, value.raw) : value.raw;
-      slide(range, at);
+      // Neighbouring stops can round to one value. An arrow key could not pass them if the thumb moved back.
+      slide(range, shown === value.text && raw() === value.raw ? Number(range.value) : at);
       if (value.text !== shown && this.#sliding !== row) {
         const isAtEnd = range.value === range.min || range.value === range.max;
         home = { position: isAtEnd ? "" : range.value, text: value.text };
