@@ -114,7 +114,7 @@ impl<'a, P: SketchedConsensus> Narrator<'a, P> {
             }
             match (input.kind, proposal) {
                 (InputKind::Start, Some(value)) => input.text = tr!("initial value {value}"),
-                (InputKind::Request, Some(value)) => input.text = tr!("request: propose {value}"),
+                (InputKind::Request, Some(value)) => input.text = tr!("its own proposal, {value}"),
                 _ => {}
             }
         }

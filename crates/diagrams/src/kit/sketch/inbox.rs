@@ -23,20 +23,22 @@ fn lines(observation: &Observation, run: usize, now: Time, width: f32) -> Vec<(S
     let received = &inputs[..inputs.partition_point(|input| input.at <= now)];
     let difference = observation.difference_by(now).map(|it| it.index);
     let common = &received[..difference.unwrap_or(usize::MAX).min(received.len())];
-    let differing =
-        difference.map(|index| received.get(index).map_or(tr!("nothing more"), |it| &it.text));
+    let missing = if received.len() < inputs.len() { "…" } else { tr!("nothing more") };
+    let differing = difference.map(|index| received.get(index).map_or(missing, |it| &it.text));
     let listed = common.iter().rev().filter(|it| it.is_listed).map(|it: &Input| (&*it.text, false));
     let mut entries = differing.map(|text| (text, true)).into_iter().chain(listed).peekable();
-    let mut lines = Vec::new();
+    let mut later = received.iter().skip(common.len() + 1);
+    let mut lines = Vec::from_iter(later.any(|it| it.is_listed).then(|| ("…".to_owned(), false)));
     while let Some((text, differs)) = entries.next() {
         let font = if differs { ENTRY.bold().font } else { ENTRY.font };
         let wrapped = wrap(text, font, width - 2.0 * PADDING);
         let room = LINES_MAX - usize::from(entries.peek().is_some());
-        if !lines.is_empty() && lines.len() + wrapped.len() > room {
+        if !differs && !lines.is_empty() && lines.len() + wrapped.len() > room {
             lines.push(("…".to_owned(), false));
             break;
         }
-        lines.extend(wrapped.into_iter().take(room).rev().map(|line| (line, differs)));
+        lines
+            .extend(wrapped.into_iter().take(room - lines.len()).rev().map(|line| (line, differs)));
     }
     lines.reverse();
     lines

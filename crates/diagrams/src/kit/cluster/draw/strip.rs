@@ -237,8 +237,9 @@ impl Strip<'_> {
                 wordings.iter().position(fits).filter(|_| has_boxes && box_height > font.size);
             let height = if inner_label.is_some() { box_height } else { SLIM_SIZE.min(box_height) };
             let y = self.lanes.y(op.id.client.index() - self.input.snapshot.servers);
-            // A request that has just begun is widened to a dot, which must stay in the picture.
-            let width = width.max(height.min(SLIM_SIZE));
+            // A short request is widened to a dot around its time, which must stay in the picture.
+            let growth = (height.min(SLIM_SIZE) - width).max(0.0);
+            let (left, width) = (left - growth / 2.0, width + growth);
             let rect =
                 Rect::new(left.min(self.area.right() - width), y - height / 2.0, width, height);
             Some(Bar { index, rect, labels, inner_label, token, is_witness })
