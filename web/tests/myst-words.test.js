@@ -4,7 +4,7 @@ import { linkedWords } from "../../static/myst-words.mjs";
 
 /** Converts a link that comes before or after a figure. */
 function convert(url, title, isAfter = false) {
-  const [link, model, messages] = [{ type: "link", url, title }, { src: "cap" }, []];
+  const [link, model, messages] = [{ type: "link", url, title }, { src: "diagram" }, []];
   const figure = { type: "div", identifier: "fig-a", children: [{ type: "anywidget", model }] };
   const file = { message: (text) => messages[messages.push({ text }) - 1] };
   linkedWords.plugin()({ type: "root", children: isAfter ? [figure, link] : [link, figure] }, file);
@@ -14,7 +14,7 @@ function convert(url, title, isAfter = false) {
 test("the MyST plugin turns a word into a span that names its figure", () => {
   assert.deepEqual(convert("fig:n:B#Fig-A", "observer", true), {
     link: { type: "span", class: "bivalent-word fig:n:B#bivalent-fig-a look:observer" },
-    model: { src: "cap", anchor: "bivalent-fig-a" },
+    model: { src: "diagram", anchor: "bivalent-fig-a" },
     errors: [],
   });
   assert.equal(convert("fig:?lat=1s").link.class, "bivalent-word fig:?lat=1s");

@@ -4,7 +4,6 @@ use crate::block::Block;
 use crate::comparison;
 use crate::error::BlockError;
 use crate::output::OutputTarget;
-use crate::run::Runs;
 use figure::Figure;
 use lessons::{Expectations, Observed, Unmet};
 use machine::Time;
@@ -123,12 +122,16 @@ impl<'a> Claim<'a> {
     ///
     /// # Errors
     /// Fails if the claim is malformed or false.
-    pub fn check(&self, Runs { first, second }: &mut Runs, block: &Block) -> Result<(), Unmet> {
-        let first = &mut first.figure;
+    pub fn check(
+        &self,
+        first: &mut Figure,
+        second: Option<&mut Figure>,
+        block: &Block,
+    ) -> Result<(), Unmet> {
         if !self.needs_second_run() {
             return self.check_run(first, self.moment_within(first.end(), first.end())?);
         }
-        let Some(second) = second.as_mut().map(|run| &mut run.figure) else {
+        let Some(second) = second else {
             return Err("this claim needs a second run in the option against".to_owned().into());
         };
         let end = first.end().min(second.end());

@@ -84,8 +84,11 @@ impl Runs {
         variants: &mut BTreeMap<String, Self>,
     ) -> Result<(), Unmet> {
         let claim = Claim::parse(text)?;
+        let check = |Self { first, second }: &mut Self| {
+            claim.check(&mut first.figure, second.as_mut().map(|run| &mut run.figure), block)
+        };
         if claim.overrides.is_empty() {
-            return claim.check(self, block);
+            return check(self);
         }
         let runs = match variants.entry(claim.overrides.to_owned()) {
             Entry::Occupied(cached) => cached.into_mut(),
@@ -97,7 +100,7 @@ impl Runs {
         if claim.needs_second_run() && runs.second.is_none() {
             runs.second = self.second.as_ref().map(|it| it.variant(claim.overrides)).transpose()?;
         }
-        claim.check(runs, block).map_err(|unmet| Unmet {
+        check(runs).map_err(|unmet| Unmet {
             message: format!("with {}: {}", claim.overrides, unmet.message),
             ..unmet
         })

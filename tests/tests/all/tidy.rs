@@ -47,7 +47,8 @@ const PROGRAMS: [(&str, &str); 10] = [
     ),
     (
         "mdbook-bivalent",
-        "diagrams figure i18n input languages lessons machine params reference svg translations",
+        "diagrams figure i18n input languages lessons machine params reference scene svg \
+         translations",
     ),
     (
         "bivalent_web",
