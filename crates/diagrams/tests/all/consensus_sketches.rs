@@ -18,6 +18,7 @@ fn outcome(link: &str) -> Vec<String> {
     let texts = looks.flatten().map(|look| match (look.status, &look.remark) {
         (Status::Running, Some((text, Token::Red))) => format!("{} {text}!", look.value.text),
         (Status::Running, Some((text, _))) => format!("{} {text}", look.value.text),
+        (Status::Running, None) => look.value.text.clone(),
         (status, _) => format!("{status:?}"),
     });
     texts.collect()
@@ -43,7 +44,7 @@ fn nodes_show_their_outcomes() {
         ("flp-triangle?give=async&time=always", "0 decides 0, 0 decides 0, Crashed"),
         ("flp-triangle?paxos=adopt", "0 decides 0, 0 decides 0, 0 decides 0"),
         ("layers?show=commit&down=1&when=2", "Crashed, yes blocked!, yes blocked!, yes blocked!"),
-        ("layers?show=commit&veto=1", "no aborted, no aborted, no aborted, no aborted"),
+        ("layers?show=commit&veto=1", "abort coordinator, abort, abort, abort"),
         (
             "layers?show=vote&voters=4&zeros=0&byz=d",
             "1 decides 1, 1 decides 1, 1 decides 1, Byzantine",

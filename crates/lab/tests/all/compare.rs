@@ -34,6 +34,7 @@ fn examples(key: &str) -> (&'static str, [&'static str; 2]) {
         "lead" => ("net=planet&in=iad.dub.sin&", ["dub", "sin"]),
         "from" => ("net=planet&", ["tyo", "syd"]),
         "at" => ("", ["hotstuff", "pbft"]),
+        "order" => ("", ["AB,BC", "BC,AB"]),
         "find" => ("", ["Bracha", "Rabin"]),
         _ => panic!("add two example values for the text parameter {key}"),
     }
