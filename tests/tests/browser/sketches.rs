@@ -49,11 +49,12 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     step(&browser, "scrollTo(0, 3000)", "!live().seen");
     eval_on_figure(
         &browser,
-        "void (window.calls = 0, live().call = new Proxy(live().call, { apply: (...args) => (calls++, Reflect.apply(...args)) }))",
+        "void (window.calls = [], live().call = new Proxy(live().call, { apply: (...args) => (calls.push(args[2][0]), Reflect.apply(...args)) }))",
     );
     browser.wait_for_frames();
-    wait_until_true(&browser, "calls === 0");
-    step(&browser, "scrollTo(0, 0)", "calls > 0 && live().playing");
+    // A timer selects the slider's curve once after the change, which computes nothing.
+    assert_eq!(eval_on_figure(&browser, "calls.filter(it => it !== 'enlarge_curve').join()"), "");
+    step(&browser, "scrollTo(0, 0)", "calls.length > 1 && live().playing");
     step(
         &browser,
         "inside('.play').click(), enter('5ms')",
@@ -157,7 +158,7 @@ fn single_steps_take_a_logarithmic_slider_to_its_end() {
     let figure =
         "<bivalent-figure bare src='modes?system=server&queue=200' params=queue></bivalent-figure>";
     show_in_column(&browser, figure);
-    wait_until_true(&browser, "inside('.params [type=range]') != null");
+    wait_until_true(&browser, "shown('.params [type=range]').length");
     let steps = "const range = document.querySelector('bivalent-figure').shadowRoot.querySelector('.params [type=range]'); \
         for (let left = range.value / range.step; left > 0; left--) { \
             range.stepDown(); range.dispatchEvent(new Event('input')); await new Promise(requestAnimationFrame); } \
