@@ -35,6 +35,7 @@ fn examples(key: &str) -> (&'static str, [&'static str; 2]) {
         "from" => ("net=planet&", ["tyo", "syd"]),
         "at" => ("", ["hotstuff", "pbft"]),
         "order" => ("", ["AB,BC", "BC,AB"]),
+        "proof" => ("", ["delay", "inputs"]),
         "find" => ("", ["Bracha", "Rabin"]),
         _ => panic!("add two example values for the text parameter {key}"),
     }
