@@ -58,8 +58,8 @@ fn a_removed_figure_releases_its_workers_and_observers() {
         "all workers to terminate",
         "return ![...left].some(one => one instanceof Worker)",
     );
-    // One observer may remain: all figures share it to follow the page's theme.
-    assert_eq!(browser.run("return left.size <= 1", &[]), json!(true));
+    // Two observers may remain. All figures share them, to follow the page's theme and its linked words.
+    assert_eq!(browser.run("return left.size <= 2", &[]), json!(true));
 }
 
 #[test]

@@ -43,8 +43,10 @@ fn a_page_shows_little_and_keeps_the_rest_one_click_away() {
     // The menu works by keyboard, and its button names the open view.
     reader.run("document.querySelector('.inspect > button').focus()", &[]);
     reader.press(key::ENTER);
-    reader
-        .wait_for_labels(".inspect > div button", &["Messages", "Logs", "Many runs", "All views"]);
+    reader.wait_for_labels(
+        ".inspect > div button",
+        &["Messages", "Logs", "Many runs", "Sketch", "All views"],
+    );
     reader.assert_no_errors("with the menu of views");
     [key::DOWN, key::DOWN, key::ENTER].into_iter().for_each(|key| reader.press(key));
     reader.wait_for_view("Logs");
