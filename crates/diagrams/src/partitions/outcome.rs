@@ -34,6 +34,7 @@ impl DetectorOutcome<'_> {
     fn leader_headline(&self, won: &[ProcessEvent]) -> Headline {
         let title = match won {
             [] => tr!("Raft has no leader yet"),
+            [_] if self.input.leader_loss().is_some() => tr!("Raft has lost its leader"),
             [_] => tr!("Raft keeps its leader"),
             _ if won.iter().any(|it| it.node != won[0].node) => tr!("Raft has changed its leader"),
             _ => tr!("Raft has re-elected its leader"),

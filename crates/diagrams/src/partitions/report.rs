@@ -155,11 +155,13 @@ impl ReportInput<'_> {
     pub fn leader_verdict(&self) -> Verdict {
         let (id, stable_label) = STABLE_LEADER;
         let leaders = self.won_elections();
-        // The second leader is the one that violates the claim.
-        let since = leaders.get(1).map(|event| event.at);
+        let loss = self.leader_loss();
+        // The time is that of the event that the label reports.
+        let since = leaders.get(1).copied().or(loss).map(|event| event.at);
         let count = leaders.len();
         let (status, label) = match count {
             0 => (VerdictStatus::Unknown, tr!("no leader yet").to_owned()),
+            1 if loss.is_some() => (VerdictStatus::Violated, tr!("leader lost").to_owned()),
             1 => (VerdictStatus::Holds, translate(stable_label).to_owned()),
             _ => (
                 VerdictStatus::Violated,
@@ -180,7 +182,17 @@ impl ReportInput<'_> {
                 )
             },
         );
+        let reason = loss.filter(|_| count == 1).map_or(reason, text::leader_loss);
         Verdict::new(id, label, status, reason).since(since)
+    }
+
+    /// Returns the event in which the latest leader crashed or stepped down.
+    pub fn leader_loss(&self) -> Option<&ProcessEvent> {
+        use ProcessEventKind::{BecameLeader, Crashed, SteppedDown};
+        let events = self.record.events_until(self.now);
+        let won = events.iter().rposition(|it| matches!(it.kind, BecameLeader(_)))?;
+        let mut own = events[won..].iter().filter(|it| it.node == events[won].node);
+        own.find(|it| matches!(it.kind, Crashed | SteppedDown))
     }
 
     /// Returns the events up to the playhead in which a node became the leader.

@@ -1,7 +1,7 @@
 //! Names and descriptions of detectors, events and messages.
 
 use super::cluster::Msg;
-use super::record::{ProcessEventKind, SuspicionChange};
+use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
@@ -80,6 +80,16 @@ pub fn process_event(node: NodeId, kind: &ProcessEventKind) -> String {
         }
         ProcessEventKind::BecameLeader(term) => tr!("{node} leads term {term}"),
         ProcessEventKind::SteppedDown => tr!("{node} steps down"),
+    }
+}
+
+/// Describes the event in which a leader without a successor crashed or stepped down.
+pub fn leader_loss(event: &ProcessEvent) -> String {
+    let (node, time) = (id(event.node), scene::number::duration(event.at.as_us()));
+    if event.kind == ProcessEventKind::Crashed {
+        tr!("The leader {node} crashed at {time}, and no node has been elected since.")
+    } else {
+        tr!("The leader {node} stepped down at {time}, and no node has been elected since.")
     }
 }
 

@@ -373,3 +373,19 @@ fn a_leader_that_wins_again_is_not_called_a_new_leader() {
     }
     assert_eq!(outcomes, [true; 2]);
 }
+
+#[test]
+fn a_leader_without_a_successor_is_not_reported_as_kept() {
+    // C is elected in each of these runs.
+    for (events, expected, words) in [
+        ("xA@2", VerdictStatus::Holds, "C became leader"),
+        ("xA@2,xC@2", VerdictStatus::Violated, "C crashed at 2 s"),
+        ("xA@2,xB@2,xC@2,rC@3", VerdictStatus::Violated, "C crashed at 2 s"),
+        ("xA@2,oCB@2", VerdictStatus::Violated, "C stepped down"),
+    ] {
+        let report = report(&format!("raft=on&kind=healthy&n=3&len=5s&ev={events}"));
+        assert_eq!(status(&report, "leader"), expected, "{events}");
+        assert!(report.headline.sentence.contains(words), "{}", report.headline.sentence);
+        assert_eq!(report.headline.title.contains("keeps"), expected == VerdictStatus::Holds);
+    }
+}
