@@ -71,6 +71,15 @@ pub struct Designs {
     previous: Option<Measurement>,
     /// The models of real systems in the regions of that design.
     previous_products: Vec<Measurement>,
+    /// The frontiers that were computed since `measured` last changed. Each frame asks for a
+    /// frontier several times.
+    frontiers: RefCell<Vec<CachedFrontier>>,
+}
+
+struct CachedFrontier {
+    key: ([Axis; 2], Scope),
+    /// The numbers of its designs, from left to right.
+    members: Vec<usize>,
 }
 
 /// The number of events that a worker simulates in one slice.
@@ -139,6 +148,7 @@ impl Designs {
 
     /// Generates the designs for `params`, and keeps the measurements that are still valid.
     fn regenerate(&mut self, params: &Params) {
+        self.frontiers.get_mut().clear();
         let current = conditions(params);
         if self.params.as_ref().is_none_or(|before| conditions(before) != current) {
             let (settings, matrix, clients) = current;
@@ -195,9 +205,15 @@ impl Designs {
             return next.is_some();
         };
         if let Some(measurement) = trials.work(events) {
-            self.measured[*number] = Some(measurement);
+            let number = *number;
+            self.record(number, measurement);
         }
         true
+    }
+
+    fn record(&mut self, number: usize, measurement: Measurement) {
+        self.measured[number] = Some(measurement);
+        self.frontiers.get_mut().clear();
     }
 
     /// Returns the designs that can beat others: those whose values on both axes are known. With
@@ -222,6 +238,17 @@ impl Designs {
 
     /// Returns the designs that have the best means and that no design beats, from left to right.
     pub fn frontier(&self, axes: [Axis; 2], scope: Scope) -> Vec<&Measurement> {
+        let (mut cache, key) = (self.frontiers.borrow_mut(), (axes, scope));
+        if let Some(cached) = cache.iter().find(|it| it.key == key) {
+            return cached.members.iter().filter_map(|number| self.measurement(*number)).collect();
+        }
+        let frontier = self.compute_frontier(axes, scope);
+        let members = frontier.iter().map(|design| self.number(design)).collect();
+        cache.push(CachedFrontier { key, members });
+        frontier
+    }
+
+    fn compute_frontier(&self, axes: [Axis; 2], scope: Scope) -> Vec<&Measurement> {
         let only_linearizable = scope == Scope::Linearizable;
         let rivals = || self.rivals(axes, only_linearizable);
         let mut frontier: Vec<&Measurement> = Vec::new();
@@ -291,8 +318,7 @@ impl WorkItems for Designs {
             let stamp = [result[1], result[2]].map(f32::to_bits);
             if self.stamp(item).is_some_and(|expected| expected.map(f32::to_bits) == stamp) {
                 let plan = self.plans[item].clone();
-                self.measured[item] =
-                    Some(Measurement::from_numbers(plan, &result[HEADER_WIDTH..]));
+                self.record(item, Measurement::from_numbers(plan, &result[HEADER_WIDTH..]));
             }
         }
     }
@@ -355,6 +381,27 @@ mod tests {
         let mut noisy = design([10.0, 300.0], 1.0);
         noisy.values[Axis::Write as usize].1 = 280.0;
         assert!(!noisy.beats(&design([20.0, 50.0], 1.0), axes), "a wide interval is no advantage");
+    }
+
+    #[test]
+    fn the_frontier_follows_new_results_and_new_parameters() {
+        let (mut designs, mut params) = (Designs::default(), Params::default());
+        let axes = params.values.axes();
+        let checked_size = |designs: &Designs| {
+            for scope in [Scope::Linearizable, Scope::All].repeat(2) {
+                assert_eq!(designs.frontier(axes, scope), designs.compute_frontier(axes, scope));
+            }
+            designs.frontier(axes, Scope::All).len()
+        };
+        designs.regenerate(&params);
+        assert_eq!(checked_size(&designs), 0);
+        let number = designs.priority[0];
+        let plan = designs.plans[number].clone();
+        designs.record(number, Measurement { plan, ..design([20.0, 50.0], 1.0) });
+        assert_eq!(checked_size(&designs), 1);
+        params.values.store = StoreKind::Flexible;
+        designs.regenerate(&params);
+        checked_size(&designs);
     }
 
     #[test]
