@@ -69,7 +69,8 @@ export class Narrator {
       [this.#sentence, this.#since] = [sentence, time];
       text(this.subtitle, sentence);
     }
-    show(this.subtitle, figure.playing && Boolean(this.#sentence));
+    // A repeating figure never stops, so its subtitle would always hide a part of the picture.
+    show(this.subtitle, figure.playing && !figure.cycle?.repeats && Boolean(this.#sentence));
     figure.guide.narrate(this.#sentence);
   }
 
