@@ -30,6 +30,7 @@ pub mod metric;
 mod milestone;
 pub mod names;
 pub mod narration;
+mod outcome_kind;
 mod queries;
 pub mod report;
 pub mod run;
@@ -63,6 +64,7 @@ pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
 pub use crate::live::{Figure, second_link};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, Narration, Reason, sentences};
+pub use crate::outcome_kind::OutcomeKind;
 pub use crate::queries::{Account, Objects, Outcome};
 pub use crate::report::{
     ColoredValue, LogLine, Mark, MarkKind, Metric, Report, TextAlternative, ValueRole, Verdict,

@@ -7,7 +7,7 @@ use crate::sketch::Sketch;
 use crate::{Action, Cue, Explanation, Headline, LogLine, Mark, MenuItem, Metric, Reason};
 #[cfg(feature = "files")]
 use crate::{HistoryEvent, TraceEvent};
-use crate::{TextAlternative, Verdict};
+use crate::{OutcomeKind, TextAlternative, Verdict};
 use machine::Time;
 use scene::{Point, Target};
 
@@ -16,6 +16,8 @@ use scene::{Point, Target};
 /// An implementation holds its diagram's enum `Finding`, and decides nothing itself. The texts
 /// therefore describe the same event. They name only objects that the main picture shows.
 pub trait Outcome {
+    /// Returns the kind of the finding, by which the results of two runs are compared.
+    fn kind(&self) -> OutcomeKind;
     /// Returns the main result.
     fn headline(&self) -> Headline;
     /// Returns the time at which the picture shows the finding completely, unless the finding is

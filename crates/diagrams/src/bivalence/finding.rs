@@ -12,7 +12,7 @@ use super::target::BivalenceTarget;
 use super::text::{self, message_name};
 use explore::valency::Valency;
 use figure::{
-    Cause, Cure, Explanation, Fact, FactKind, Headline, Outcome, Reason, Tone, Verdict,
+    Cause, Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict,
     VerdictStatus, sentences,
 };
 use i18n::tr;
@@ -47,6 +47,10 @@ fn latest_threat(report: &ReportInput<'_>, step: u32) -> Option<(u32, Threat)> {
 pub struct Searching;
 
 impl Outcome for Searching {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::default()
+    }
+
     fn headline(&self) -> Headline {
         let sentence = tr!("The search of all message orders is still running.");
         Headline::new(Tone::Waiting, tr!("Searching"), sentence)
@@ -135,6 +139,10 @@ impl<'a> RunOutcome<'a> {
 }
 
 impl Outcome for RunOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let ReportInput { params, run, now, .. } = self.report;
         let deliveries = text::deliveries(now);

@@ -2,7 +2,7 @@
 
 use super::diagram::Cap;
 use crate::kit::cluster::{ClusterAt, Fault, StoreFinding};
-use figure::{Explanation, FactKind, Headline, Outcome, Reason, sentences};
+use figure::{Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 
@@ -32,6 +32,10 @@ impl<'a> CapOutcome<'a> {
 }
 
 impl Outcome for CapOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         self.finding.headline(&self.at.report)
     }

@@ -9,7 +9,7 @@ use crate::kit::cluster::ClusterAt;
 use crate::kit::cluster::explanation::{cure, raise_duration};
 use check::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
 use figure::names::node::marked;
-use figure::{Cause, Explanation, Headline, Outcome, Reason, Tone};
+use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
@@ -192,6 +192,10 @@ impl<'a> LeaseOutcome<'a> {
 }
 
 impl Outcome for LeaseOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let headline = match self.finding {
             Finding::Late(index) => self.late_headline(index),

@@ -4,7 +4,7 @@ use super::costs::{self, Cost, Costs, dollars};
 use super::params::Params;
 use super::{reason, suspicions};
 use figure::curves::Unit;
-use figure::{Cure, Explanation, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::{Ratio, Time};
 use scene::number::duration;
@@ -80,6 +80,10 @@ impl<'a> CostOutcome<'a> {
 }
 
 impl Outcome for CostOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let lifetime = reason::lifetime(self.params);
         let (title, sentence) = match self.finding {

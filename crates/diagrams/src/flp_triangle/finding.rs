@@ -14,7 +14,7 @@ use figure::curves::Unit;
 use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{
-    Cure, Explanation, Fact, FactKind, Headline, Outcome, Reason, RunTarget, Tone, Verdict,
+    Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,
     VerdictStatus, sentences,
 };
 use i18n::tr;
@@ -294,6 +294,13 @@ impl<'a> TriangleOutcome<'a> {
 }
 
 impl Outcome for TriangleOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        match self.finding.safety {
+            Safety::Holds => OutcomeKind::of(&Safety::Holds).and(&self.finding.progress),
+            ref violation => OutcomeKind::of(violation),
+        }
+    }
+
     fn headline(&self) -> Headline {
         let (record, witness, now) = (self.report.record(), self.report.witness(), self.report.now);
         let (note, count) = (self.report.outside_model(), record.arrivals_until(now).len());

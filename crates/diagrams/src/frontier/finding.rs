@@ -11,7 +11,7 @@ use super::narration;
 use super::params::{Axis, Params};
 use super::trials::Period;
 use crate::kit::cluster::{ClusterAt, ClusterReport};
-use figure::{Explanation, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::chart::format_short;
@@ -127,6 +127,10 @@ impl FrontierOutcome<'_> {
 }
 
 impl Outcome for FrontierOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding())
+    }
+
     fn headline(&self) -> Headline {
         let (params, designs) = (self.at.params, &*self.designs);
         if let Some(result) = self.finding().headline(params, designs) {

@@ -13,7 +13,7 @@ use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
 use crate::kit::parts::text::series;
-use figure::{Explanation, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number;
@@ -238,6 +238,10 @@ impl<'a> ChainOutcome<'a> {
 }
 
 impl Outcome for ChainOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         match self.finding {
             Finding::Unchecked => {

@@ -12,7 +12,7 @@ use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFindin
 use crate::kit::parts::client::latest_operation;
 use figure::run::Run as _;
 use figure::{
-    Cause, Explanation, Headline, Outcome, Reason, Tone, Verdict, VerdictStatus, sentences,
+    Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus, sentences,
 };
 use i18n::{tr, translate};
 use machine::Time;
@@ -179,6 +179,10 @@ impl<'a> MainFinding<'a> {
 }
 
 impl Outcome for MainFinding<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let (params, report, verdict) = (self.at.params, &self.at.report, &self.verdict);
         let (mechanism, on) = (params.guard.label(), params.on);

@@ -12,7 +12,7 @@ use super::target::{HolTarget, lane_target};
 use super::text;
 use figure::diagram::RunAt;
 use figure::run::Run as _;
-use figure::{Cause, Explanation, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
@@ -97,6 +97,10 @@ impl<'a> HolOutcome<'a> {
 }
 
 impl Outcome for HolOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let sentence = match &self.finding {
             Finding::Stalled { frames, is_loss, .. } => {

@@ -10,7 +10,7 @@ use super::target::LatencyTarget;
 use super::{guarantee, reason};
 use crate::kit::cluster::explanation::{explain_failure, explain_failures};
 use crate::kit::cluster::{ClientOperation, ClusterAt, EventKind};
-use figure::{Explanation, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
@@ -157,6 +157,10 @@ impl<'a> Reads<'a> {
 }
 
 impl Outcome for Reads<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let (params, report, [count, _, failed]) = (self.at.params, &self.at.report, self.counts);
         let region = params.texts.sites().own_region_name();

@@ -11,7 +11,7 @@ use super::summary::{summary, title};
 use super::target::LayersTarget;
 use crate::kit::parts::text::series;
 use figure::run::Run as _;
-use figure::{Cause, Fact, FactKind, Headline, Outcome, Reason, Tone, sentences};
+use figure::{Cause, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::{tr, translate};
 use machine::Time;
 use scene::Target;
@@ -137,6 +137,10 @@ impl<'a> MapOutcome<'a> {
 }
 
 impl Outcome for MapOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let (limit, is_on) = (title(self.path.limit), matches!(self.finding, Finding::Applies(_)));
         let mut heading =

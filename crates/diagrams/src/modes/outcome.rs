@@ -8,7 +8,7 @@ use super::{headline, measure, reason};
 use crate::kit::cluster::explanation::explain_failures;
 use crate::kit::cluster::{ClusterAt, ClusterReport};
 use figure::run::Run as _;
-use figure::{Explanation, Headline, Outcome, Reason};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
 
 /// The longest time by which the moment follows its event, which must stay in the timeline.
@@ -54,6 +54,10 @@ impl ReplicasOutcome<'_> {
 }
 
 impl Outcome for ReplicasOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         headline::headline(self.finding, self.at.params, &self.at.report)
     }

@@ -9,7 +9,7 @@ use super::requests::{Phase, Phases, Tally};
 use super::{headline, reason};
 use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport};
-use figure::{Explanation, Headline, Outcome, Reason};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
 
 /// The number of requests that are searched for a cause, which bounds the work in a long run.
@@ -109,6 +109,10 @@ impl<'a> PacelcOutcome<'a> {
 }
 
 impl Outcome for PacelcOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         headline::headline(self)
     }

@@ -9,7 +9,7 @@ use super::target::DetectorTarget;
 use super::{measure, text};
 use crate::kit::remarks;
 use figure::{
-    Explanation, Fact, FactKind, Headline, Outcome, Reason, RunTarget, ServerPair, Tone, sentences,
+    Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, ServerPair, Tone, sentences,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -122,6 +122,10 @@ impl DetectorOutcome<'_> {
 }
 
 impl Outcome for DetectorOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let (input, nodes) = (&self.input, self.input.params.nodes() as usize);
         let headline = match self.finding {

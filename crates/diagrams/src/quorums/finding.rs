@@ -7,7 +7,7 @@ use super::replies::UsedQuorums;
 use super::target::QuorumTarget;
 use crate::kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
 use crate::kit::remarks;
-use figure::{Cause, Cure, Explanation, Headline, Outcome, Reason, Tone, VerdictStatus, sentences};
+use figure::{Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
@@ -114,6 +114,13 @@ impl<'a> QuorumOutcome<'a> {
 }
 
 impl Outcome for QuorumOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        match self.finding {
+            Finding::Store => OutcomeKind::of(&self.finding).and(&self.store),
+            _ => OutcomeKind::of(&self.finding),
+        }
+    }
+
     fn headline(&self) -> Headline {
         let report = &self.at.report;
         report.unless_forgery_untested(match self.finding {

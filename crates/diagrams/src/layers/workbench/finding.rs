@@ -7,7 +7,7 @@ use crate::layers::params::{ByzantineBehaviour, HotStuffMode, Subject};
 use crate::layers::setup::STEP;
 use figure::run::Run as _;
 use figure::{
-    Cure, Explanation, Headline, Outcome, Reason, RunTarget, Tone, Verdict, VerdictStatus,
+    Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict, VerdictStatus,
 };
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -89,6 +89,10 @@ impl<'a> WorkbenchOutcome<'a> {
 }
 
 impl Outcome for WorkbenchOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         let (bench, verdict) = (self.bench, &self.verdict);
         match &self.finding {

@@ -5,7 +5,7 @@ use super::run::LoadRun;
 use super::sample::{self, Sample, Total};
 use super::{narration, report};
 use figure::run::Run as _;
-use figure::{Headline, Outcome, Reason};
+use figure::{Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
 
 /// The state of the requests in the last second. An earlier variant takes precedence.
@@ -53,6 +53,10 @@ impl<'a> ServerOutcome<'a> {
 }
 
 impl Outcome for ServerOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding)
+    }
+
     fn headline(&self) -> Headline {
         report::headline(self.finding, self.run, self.now)
     }
