@@ -3,6 +3,9 @@
 
 mod description;
 mod pace;
+mod titles;
+
+pub use titles::split_titles;
 
 use crate::View;
 use crate::knowledge::Observation;

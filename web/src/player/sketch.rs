@@ -20,6 +20,7 @@ impl Player {
         let (link, warnings) = Link::parse(&figure::second_link(&self.link(false), against));
         let partner = entry(&link)?.open(&link);
         self.warnings.extend(warnings.iter().chain(partner.warnings()).cloned());
+        self.warnings.extend(figure::sketch::split_titles(titles).1);
         self.figure.pair_with(partner, observers, titles);
         Ok(())
     }

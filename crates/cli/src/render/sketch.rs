@@ -4,6 +4,7 @@ use crate::open;
 use anyhow::Result;
 use figure::Figure;
 use figure::image::{BOOK_SIZE, PrintedLink};
+use figure::sketch::split_titles;
 use params::Link;
 
 #[derive(clap::Args)]
@@ -15,7 +16,7 @@ pub struct PairArgs {
     /// The nodes whose inputs are compared in the two runs, such as B or B,C
     #[arg(long, value_name = "NODES", requires = "against")]
     observer: Option<String>,
-    /// The titles of the two runs, separated by |
+    /// The titles of the two runs, separated by |. Write \| for a bar in a title
     #[arg(long, value_name = "TITLES", requires = "observer")]
     titles: Option<String>,
 }
@@ -24,6 +25,8 @@ impl PairArgs {
     /// Returns the link of the second run, if there is one, and prints its warnings.
     pub fn second_link(&self, first: &str, opening: bool) -> Result<Option<Link>> {
         let Some(against) = &self.against else { return Ok(None) };
+        let (_, warning) = split_titles(self.titles.as_deref().unwrap_or_default());
+        warning.iter().for_each(open::print_warning);
         let link = figure::second_link(first, against);
         let link = opening.then(|| lessons::with_opening(&link)).flatten().unwrap_or(link);
         let (mut figure, _) = open::link(&link)?;

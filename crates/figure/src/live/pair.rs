@@ -2,6 +2,7 @@
 
 use super::{Figure, SLICE};
 use crate::knowledge::{Incomparable, Observation};
+use crate::sketch::split_titles;
 use machine::Time;
 use params::Link;
 
@@ -63,7 +64,8 @@ impl Figure {
         Ok(observation)
     }
 
-    /// Adds a second run to the sketch. Commas separate the observers, and `|` the two titles.
+    /// Adds a second run to the sketch. Commas separate the observers, and [`split_titles`] reads
+    /// the titles.
     pub fn pair_with(&mut self, other: Self, observers: &str, titles: &str) {
         let mut names: Vec<String> = Vec::new();
         for name in observers.split(',').map(str::trim) {
@@ -71,8 +73,7 @@ impl Figure {
                 names.push(name.to_owned());
             }
         }
-        let titles = <[&str; 2]>::from(titles.split_once('|').unwrap_or((titles, "")));
-        let titles = titles.map(|title| title.trim().to_owned());
+        let (titles, _) = split_titles(titles);
         self.pair = Some(Box::new(Pair { figure: other, observers: names, titles }));
         self.is_judged = false;
         self.sheet.take();
