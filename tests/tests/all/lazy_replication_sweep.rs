@@ -31,11 +31,20 @@ impl Observer<System<LazyReplication>> for Recorder {
 
 /// Runs with message loss, partitions, crashes and clock offsets within the declared uncertainty.
 /// Returns the id and the explanation of each violation.
-fn violations(disabled: Option<Mechanism>, seed: u64) -> Vec<(&'static str, String)> {
+fn violations(
+    disabled: Option<Mechanism>,
+    joint_merge: bool,
+    seed: u64,
+) -> Vec<(&'static str, String)> {
     let mut rng = Rng::new(seed);
     let ttl = Some(Time::ms(u64::from(100 + rng.below(400)))).filter(|_| rng.below(2) == 0);
-    let server =
-        LazyReplication { disabled, ttl, exchange: Time::ms(100), ..LazyReplication::new(4) };
+    let server = LazyReplication {
+        disabled,
+        ttl,
+        joint_merge,
+        exchange: Time::ms(100),
+        ..LazyReplication::new(4)
+    };
     let workload = Workload {
         keys: 3,
         read_share: Ratio::percent(30),
@@ -74,7 +83,9 @@ fn violations(disabled: Option<Mechanism>, seed: u64) -> Vec<(&'static str, Stri
 #[test]
 fn all_invariants_hold_with_every_mechanism() {
     for seed in seeds(2_000) {
-        assert_eq!(violations(None, seed), [], "seed {seed}");
+        for joint_merge in [false, true] {
+            assert_eq!(violations(None, joint_merge, seed), [], "seed {seed}, {joint_merge}");
+        }
     }
 }
 
@@ -87,7 +98,7 @@ fn each_invariant_depends_on_its_own_mechanism() {
         (Mechanism::Tombstones, &["causes-first", "never-back"]),
     ] {
         let mut counts = BTreeMap::<&str, u32>::new();
-        for (id, _) in (0..50).flat_map(|seed| violations(Some(mechanism), seed)) {
+        for (id, _) in (0..50).flat_map(|seed| violations(Some(mechanism), false, seed)) {
             *counts.entry(id).or_default() += 1;
         }
         assert_eq!(counts.into_keys().collect::<Vec<_>>(), expected, "without {mechanism:?}");

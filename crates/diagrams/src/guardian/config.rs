@@ -103,6 +103,7 @@ fn server(params: &Params) -> (Store, Time, Vec<Clock>) {
     let lazy = |mechanism, ttl| {
         let lazy = LazyReplication {
             ttl,
+            joint_merge: params.joint_merge,
             disabled: (!on).then_some(mechanism),
             ..LazyReplication::new(n)
         };

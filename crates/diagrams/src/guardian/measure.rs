@@ -65,6 +65,7 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
             (params.replicas, params.byzantine_count, params.quorum);
     }
     stress.adaptive_forgery = params.adaptive_forgery && params.guard == Guard::Masking;
+    stress.joint_merge = params.joint_merge;
     stress.length = stress.length * slowdown * LENGTH_FACTOR;
     *params = stress;
     inputs.clear();

@@ -91,5 +91,8 @@ params! {
         /// A Byzantine replica keeps its forged version above every write that it has seen. When
         /// off, the forged version is fixed, and one write can outrank it for the rest of the run.
         "adaptive" adaptive_forgery: Switch = false, label "adaptive forgery", when ("guard", "masking"), group "Faults";
+        /// A replica applies updates that depend on each other together. When off, a replica that
+        /// has missed two such updates keeps rejecting each for lack of the other.
+        "joint" joint_merge: Switch = false, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run";
     }
 }

@@ -49,6 +49,9 @@ pub struct LazyReplication {
     pub level: Option<Level>,
     /// True if a client switches to the next server after each operation.
     pub clients_move: bool,
+    /// True if the entries of one message may satisfy each other's dependencies. They always may
+    /// at [`Level::Causal`].
+    pub joint_merge: bool,
 }
 
 /// A mechanism that enforces one of the guarantees.
@@ -165,6 +168,7 @@ impl LazyReplication {
             disabled: None,
             level: None,
             clients_move: false,
+            joint_merge: false,
         }
     }
 
@@ -361,7 +365,8 @@ impl StepContext<'_> {
         }
         // Overwrites can leave two entries that each depend on the other's key. A server that has
         // missed both can only apply them together.
-        if self.server.level == Some(Level::Causal) && entries.len() > 1 {
+        let is_joint = self.server.joint_merge || self.server.level == Some(Level::Causal);
+        if is_joint && entries.len() > 1 {
             let mut merged = self.state.clone();
             for entry in &entries {
                 self.server.merge(&mut merged, entry.clone());
