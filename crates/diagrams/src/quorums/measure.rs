@@ -3,9 +3,10 @@
 //! Steady traffic rarely shows a stale read, because a write usually reaches every replica soon
 //! after its quorum. A script is therefore replaced with *trials*. In each trial, a partition keeps
 //! a write on exactly W replicas, and a client on the other side then reads. The read is stale if
-//! its side has R replicas, that is, if R + W ≤ N. Otherwise it waits until the partition heals.
+//! its side has R replicas, that is, if R + W ≤ N. Otherwise the partition heals, and the read
+//! succeeds when it is retried.
 
-use super::params::{Params, QuorumKind, ReplicaPlacement, Settings};
+use super::params::{Params, QuorumKind, ReplicaPlacement, Settings, WriteBack};
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::sample;
 use figure::curves::Measure;
@@ -35,7 +36,7 @@ pub fn measure(params: &Params) -> Measure {
     if has_trials(&params.values) {
         measure.conditions = tr!(const "With each write kept on W replicas");
         measure.workload = tr!(const "Other runs that read after a finished write");
-        measure.plots[0].note = tr!(const "Other runs: each write finishes on only W replicas, and then a client reads.");
+        measure.plots[0].note = tr!(const "A partition keeps each write on W replicas. A read follows, and retries if blocked.");
         measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
     }
     measure
@@ -48,11 +49,8 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         return sample::make_steady(params.values.replicas, params, inputs);
     }
     let settings = &mut params.values;
-    // A thrifty script needs many attempts. Here they would outlast the partition, so that message
-    // loss would seem to prevent stale reads.
-    if settings.thrifty {
-        settings.clients.tries = 1;
-    }
+    // A read that the partition blocks needs another attempt after the heal.
+    settings.clients.tries = settings.clients.tries.max(2);
     // The partitions keep a write on W replicas even if it is retried.
     (settings.clients.count, settings.thrifty) = (2, false);
     let (replicas, stores) = (settings.replicas as u8, settings.write_quorum as usize);
@@ -66,6 +64,13 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
     let cut = if must_ask { settings.network.latency * 53 / 20 } else { Time::ZERO };
     let timeout = settings.clients.timeout;
     let step = timeout * settings.clients.tries + PAUSE;
+    // If the read can finish on its own side, the partition outlasts all its attempts. Otherwise a
+    // lost message would delay it until after the heal, and seem to prevent a stale read.
+    let written_back =
+        if settings.write_back == WriteBack::Never { 0 } else { settings.write_quorum };
+    let can_finish =
+        settings.read_quorum.max(written_back) + settings.write_quorum <= settings.replicas;
+    let heal = if can_finish { step - PAUSE / 2 } else { timeout * 7 / 8 };
     settings.length = (PAUSE + step * (2 * TRIALS)).max(Time::s(1)).min(LONGEST);
     inputs.retain(|it| matches!(it.intervention, Crash(_) | Restart { .. } | Pause(_) | Resume(_)));
     let mut add = |at, intervention| {
@@ -77,7 +82,7 @@ pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
         add(start + step, Intervention::Command { node: reader, code: READ });
         if stores < replicas.into() {
             add(start + cut.min(step), Intervention::Partition(vec![side]));
-            add(start + step + timeout * 7 / 8, Intervention::Heal);
+            add(start + step + heal, Intervention::Heal);
         }
     }
     inputs.retain(|input| input.at <= settings.length);
