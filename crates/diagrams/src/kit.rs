@@ -36,6 +36,7 @@ pub(crate) mod sketch;
 pub(crate) mod agreement;
 pub(crate) mod bars;
 pub(crate) mod batch;
+pub(crate) mod client_median;
 pub(crate) mod cluster;
 pub(crate) mod entry;
 #[cfg(feature = "files")]

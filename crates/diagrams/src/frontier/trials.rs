@@ -15,7 +15,6 @@ use crate::kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
 use crate::kit::geography::UNSCALED;
 use crate::kit::setups;
 use check::analysis::statistics::{mean, student_t_quantile};
-use check::history::staleness::staleness;
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -155,8 +154,9 @@ fn readings(run: &AuxiliaryRun<u64, Cluster<AnyStore>, TrialObserver>) -> [Readi
     let (users, timeout) = (machine.workload.clients.into(), machine.workload.timeout);
     let period = Period { ops, until: crash_at, users, timeout };
     // A read may return the value of a write that ends later, so only the reads are filtered.
-    let ended_reads = staleness(ops).into_iter().filter(|read| period.has_ended(&ops[read.read]));
-    let longest_lag = ended_reads.filter(|read| read.versions > 0).map(|read| read.lag).max();
+    let ended_reads =
+        recorder.stale_reads().into_iter().filter(|read| period.has_ended(&ops[read.read]));
+    let longest_lag = ended_reads.map(|read| read.lag).max();
     let staleness_ms = period.has_answered_all_clients(false).then(|| longest_lag.map_or(0.0, ms));
     let after_crash = ops.iter().filter(|op| op.invoked > crash_at && op.end != OpStatus::Pending);
     let failed = after_crash.clone().filter(|op| op.end != OpStatus::Ok).count();

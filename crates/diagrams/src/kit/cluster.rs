@@ -34,6 +34,7 @@ mod invariants;
 mod narration;
 mod reason;
 mod report;
+mod stale_reads;
 
 mod adapter;
 mod diagram;

@@ -15,7 +15,7 @@ choice! {
     pub enum Setup {
         /// The leader contacts a majority for every read and write, as in etcd.
         Log "log" => "leader and majority",
-        /// Writes wait for a majority, and the nearest replica serves reads. DynamoDB's default reads work this way, although its replicas are in one region.
+        /// Writes wait for a majority, and the nearest replica serves reads from its whole log, including entries that may never commit. DynamoDB's default reads also use any replica, although its replicas are in one region.
         Follower "follower" => "majority writes, nearest reads",
         /// Writes wait for a majority. The nearest replica serves a read once it has the client's own writes.
         Session "session" => "majority writes, session reads",

@@ -4,7 +4,7 @@
 //! handler sent it. Following the causes back from the response gives the read's *journey*.
 
 use super::diagram::Store;
-use crate::kit::cluster::{Cluster, MessageKind, ObservableStore, Run, text};
+use crate::kit::cluster::{Cluster, HistoryRecorder, MessageKind, ObservableStore, Run, text};
 use machine::{Machine, NodeId, Time};
 use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
@@ -137,6 +137,7 @@ impl Trace {
         let observer: &mut dyn Observer<Cluster<Store>> = &mut tracer;
         let mut world = World::new(run.setup(), observer);
         while world.events() < EVENTS_MAX && world.next(run.setup(), run.end(), observer) {}
+        tracer.mark_stale_reads(client);
         Self { end: world.now(), ..tracer.trace }
     }
 
@@ -178,16 +179,6 @@ struct SentMessage {
     cause: Option<usize>,
 }
 
-/// A write of any client.
-struct Write {
-    id: OpId,
-    key: Key,
-    value: Value,
-    invoked: Time,
-    /// The time of the acknowledgement, or [`Time::MAX`] while there is none.
-    acknowledged: Time,
-}
-
 /// An observer that records a [`Journey`] for each read of one client.
 #[derive(Default)]
 struct Tracer {
@@ -200,25 +191,17 @@ struct Tracer {
     arrival: Option<usize>,
     /// The index of the response to the pending read.
     response: Option<usize>,
-    writes: Vec<Write>,
+    requests: HistoryRecorder,
     trace: Trace,
 }
 
 impl Tracer {
     fn on_note(&mut self, at: Time, note: ClientNote) {
         match note {
-            ClientNote::Invoked(id, Op::Write(key, value)) => {
-                self.writes.push(Write { id, key, value, invoked: at, acknowledged: Time::MAX });
-            }
             ClientNote::Invoked(id, Op::Read(key)) if Some(id.client) == self.client => {
                 self.messages.clear();
                 self.pending = Some((id, key, at));
                 (self.arrival, self.response) = (None, None);
-            }
-            ClientNote::Returned(id, Outcome::Written) => {
-                if let Some(write) = self.writes.iter_mut().rfind(|write| write.id == id) {
-                    write.acknowledged = at;
-                }
             }
             ClientNote::Returned(id, outcome) => {
                 let Some((_, key, invoked)) = self.pending.take_if(|(read_id, ..)| *read_id == id)
@@ -226,7 +209,6 @@ impl Tracer {
                     return;
                 };
                 let value = if let Outcome::Read(value, _) = outcome { Some(value) } else { None };
-                let is_stale = value.is_some_and(|value| self.was_overwritten(key, value, invoked));
                 let hops = self.hops();
                 let mut lost = self.carriers();
                 lost.retain(|it| it.is_lost && hops.first().is_some_and(|hop| it.sent < hop.sent));
@@ -238,7 +220,7 @@ impl Tracer {
                     value,
                     is_refused: outcome == Outcome::Refused,
                     is_timed_out: self.response.is_none(),
-                    is_stale,
+                    is_stale: false,
                     hops,
                     lost,
                 });
@@ -247,14 +229,15 @@ impl Tracer {
         }
     }
 
-    /// Returns true if another write began after the write of `value` was acknowledged, and was
-    /// itself acknowledged before `time`.
-    fn was_overwritten(&self, key: Key, value: Value, time: Time) -> bool {
-        let writes = || self.writes.iter().rev().filter(|write| write.key == key);
-        let source = writes().find(|write| write.value == value);
-        // The initial value has no write, and precedes all writes.
-        let written = source.map_or(Time::ZERO, |write| write.acknowledged);
-        writes().any(|write| written < write.invoked && write.acknowledged < time)
+    /// Marks the stale reads of the finished trace.
+    fn mark_stale_reads(&mut self, client: NodeId) {
+        let (ops, reads) = (self.requests.history.ops(), &mut self.trace.reads);
+        let stale = self.requests.stale_reads().into_iter().map(|stale| &ops[stale.read]);
+        for op in stale.filter(|op| op.process == u32::from(client.0)) {
+            if let Ok(index) = reads.binary_search_by_key(&op.invoked, |read| read.invoked) {
+                reads[index].is_stale = true;
+            }
+        }
     }
 
     /// Returns the messages that have carried the pending read.
@@ -276,6 +259,7 @@ impl Tracer {
 
 impl Observer<Cluster<Store>> for Tracer {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<Store>>) {
+        self.requests.on_event(at, event);
         let pending = self.pending.map(|(id, ..)| id);
         match event {
             SimEvent::Noted(_, Note::Client(note)) => self.on_note(at, *note),

@@ -5,11 +5,11 @@
 
 use super::journey::Trace;
 use super::params::Params;
-use crate::kit::cluster::ClusterReport;
 use crate::kit::cluster::sample::{request_measure, request_shares};
+use crate::kit::cluster::{ClusterReport, HistoryRecorder};
 use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
-use check::{History, OpStatus, RegisterOp};
+use check::{OpStatus, RegisterOp};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
 use i18n::tr;
 use machine::{Ratio, Time};
@@ -100,9 +100,9 @@ pub fn measure() -> Measure {
 
 /// Measures the history of a sampled run. If most reads failed, the clients' timeout stands for
 /// the median.
-pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
+pub fn sample(params: &Params, recorder: &HistoryRecorder) -> Sample {
     let client = u32::from(params.texts.sites().own_client().0);
-    let own = history.ops().iter().filter(|op| op.process == client);
+    let own = recorder.history.ops().iter().filter(|op| op.process == client);
     let reads = own.filter(|op| matches!(op.data, RegisterOp::Read(_)));
     let latencies = reads
         .filter(|op| op.end != OpStatus::Pending)
@@ -113,6 +113,6 @@ pub fn sample(params: &Params, history: &History<RegisterOp>) -> Sample {
         let count = latencies.clone().flatten().filter(|latency| *latency <= target).count();
         percent(count as u64, latencies.count() as u64)
     });
-    let shares = request_shares(history);
+    let shares = request_shares(recorder);
     [latency.map(Time::as_ms_f64)].into_iter().chain(shares).chain([in_time]).collect()
 }

@@ -72,7 +72,9 @@ fn median_latencies_match_the_closed_forms_and_guarantees_hold() {
 /// serializability is sequential consistency.
 fn sequential_consistency(query: &str) -> check::Status {
     let params = params(query);
-    let run = sample::history(&Latency::config(&params), Vec::new(), u64::MAX).expect("a history");
+    let run = sample::history(&Latency::config(&params), Vec::new(), u64::MAX)
+        .expect("a history")
+        .history;
     assert!(run.ops().len() > 30, "{query}: {} operations", run.ops().len());
     let mut history = History::default();
     // The order between clients does not matter, so the operations can follow each other.

@@ -3,6 +3,7 @@
 //! A *phase* is a stretch of the run in which the network is healthy, partitioned or recovering.
 
 use super::requests::{Phase, Phases};
+use crate::kit::client_median::client_median;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use i18n::tr;
 use machine::Time;
@@ -66,11 +67,12 @@ pub fn latency(request: &ClientOperation) -> Time {
 pub fn typical_read<'a>(
     requests: impl Iterator<Item = &'a ClientOperation>,
 ) -> Option<&'a ClientOperation> {
-    let mut reads: Vec<_> =
+    let reads: Vec<_> =
         requests.filter(|request| is_read(request) && !has_failed(request)).collect();
     let stale = reads.iter().copied().find(|request| request.stale.is_some());
-    machine::sort_by_key(&mut reads, |request| latency(request));
-    stale.or(reads.get(reads.len() / 2).copied())
+    let median =
+        client_median(reads.iter().map(|it| (latency(it), it.id.client.index())).collect());
+    stale.or_else(|| reads.into_iter().find(|read| Some(latency(read)) == median))
 }
 
 /// Returns a request that the store answers, followed by one that shows the price of its choice.

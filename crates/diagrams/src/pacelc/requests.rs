@@ -3,15 +3,14 @@
 //! The tree has one branch for requests that start during a partition, and one for requests that
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
+use crate::kit::client_median::client_median;
 use crate::kit::cluster::param_groups::{Clients, Pace};
 use crate::kit::cluster::{Circumstance, ClientOperation, Record};
-use check::analysis::statistics::percentile;
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use scene::number;
 use sim::LossReason;
-use std::collections::BinaryHeap;
 
 /// The state of the network when a request starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,7 +154,7 @@ pub struct Tally {
     pub reads: usize,
     /// The number of reads that returned a stale value.
     pub stale: usize,
-    /// The median latency of the successful reads.
+    /// The median latency of the successful reads, with the same weight for every client.
     pub median_read: Option<Time>,
     /// The fraction of requests that failed, corrected for waiting clients.
     pub failure_rate: f64,
@@ -172,9 +171,9 @@ impl Tally {
         let reads =
             || counted().filter(|it| matches!(it.outcome, Outcome::FreshRead | Outcome::StaleRead));
         let (requests, failed, failure_rate) = count(&mut counted(), Outcome::Failed, clients);
-        let latencies: BinaryHeap<Time> = reads().map(|read| read.latency).collect();
+        let median_read =
+            client_median(reads().map(|it| (it.latency, it.client.index())).collect());
         let (reads, stale, stale_rate) = count(&mut reads(), Outcome::StaleRead, clients);
-        let median_read = percentile(&latencies.into_sorted_vec(), Ratio::percent(50));
         Self { requests, failed, reads, stale, median_read, failure_rate, stale_rate }
     }
 

@@ -7,15 +7,17 @@
 mod tally;
 
 use super::record::{Connectivity, Record};
+use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{NEVER_WRITTEN, SHOWN_KEY};
 use super::text;
 use check::history::session::{Guarantee, SessionChecker, Verdict};
-use check::history::staleness::{ReadStaleness, staleness};
+use check::history::staleness::ReadStaleness;
 use check::{History, Op as HistoryOp, RegisterChecker, RegisterOp};
 use i18n::tr;
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Key, Op, OpId, Outcome, Value};
+use protocols::store::reason::Reason;
 use scene::number;
 
 pub use tally::{PartitionSide, Tally};
@@ -101,6 +103,8 @@ pub struct HistoryAnalysis {
     violation: Option<PropertyViolation>,
     /// The linearization point of each operation.
     points: Vec<Option<Time>>,
+    /// The sorted indices of the writes that were abandoned and never committed.
+    aborted: Vec<usize>,
     /// True if the results cover every consumed event.
     is_up_to_date: bool,
     /// The number of servers.
@@ -246,16 +250,20 @@ impl HistoryAnalysis {
     }
 
     /// Returns true if `value` is a stale value of the first register. It is stale if a write that
-    /// began after `value` was acknowledged had itself been acknowledged by `now`.
+    /// began after `value` was acknowledged had itself been acknowledged by `now`. An aborted
+    /// write counts from its start.
     pub fn is_stale(&self, value: Value, now: Time) -> bool {
         let invoked_count = self.operations.partition_point(|operation| operation.invoked <= now);
-        let newest_first = self.operations[..invoked_count].iter().rev();
+        let newest_first = self.operations[..invoked_count].iter().enumerate().rev();
         // Search backwards, because the write of `value` is usually recent.
         let mut latest_acknowledged_start = Time::ZERO;
-        for write in
-            newest_first.filter(|operation| matches!(operation.op, Op::Write(SHOWN_KEY, _)))
+        for (index, write) in
+            newest_first.filter(|(_, operation)| matches!(operation.op, Op::Write(SHOWN_KEY, _)))
         {
             if write.op == Op::Write(SHOWN_KEY, value) {
+                if self.aborted.binary_search(&index).is_ok() {
+                    return write.invoked < latest_acknowledged_start;
+                }
                 return write.answered_by(now)
                     && write.ended.is_some_and(|ended| ended < latest_acknowledged_start);
             }
@@ -359,8 +367,23 @@ impl HistoryAnalysis {
         for point in self.checker.points() {
             self.points[point.op as usize] = Some(point.at);
         }
-        let ops = (0..self.operations.len()).map(|op| self.checker.op(op as u32));
-        for stale in staleness(ops).into_iter().filter(|stale| stale.versions > 0) {
+        self.mark_stale_reads(record);
+    }
+
+    /// Marks the stale reads afresh, because a write that seemed aborted may have been committed.
+    fn mark_stale_reads(&mut self, record: &Record) {
+        let committed = record.reasons.iter().filter_map(|(.., reason)| match reason {
+            Reason::Executed(id, _) => Some(*id),
+            _ => None,
+        });
+        let abandoned = self.operations.iter().enumerate().filter_map(|(index, it)| {
+            matches!((it.op, it.outcome), (Op::Write(..), Some(Outcome::Unknown)))
+                .then_some((index, it.id))
+        });
+        self.aborted = aborted_writes(abandoned, committed.collect());
+        self.operations.iter_mut().for_each(|operation| operation.stale = None);
+        let ops: Vec<_> = (0..self.operations.len()).map(|op| self.checker.op(op as u32)).collect();
+        for stale in stale_reads(&ops, &self.aborted) {
             if !self.reads_deletion(stale.read, record) {
                 self.operations[stale.read].stale = Some(stale);
             }

@@ -6,12 +6,11 @@
 use super::config::ClusterConfig;
 use super::store::{Cluster, ObservableStore};
 use super::trial::HistoryRecorder;
-use check::analysis::statistics::percentile;
-use check::history::staleness::staleness;
+use crate::kit::client_median::client_median;
 use check::{History, OpStatus, RegisterOp};
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
 use i18n::tr;
-use machine::{Ratio, Time};
+use machine::Time;
 use params::Parameters;
 use protocols::store::client::{ClientNote, Note, OpId, Outcome, Value};
 use scene::Token;
@@ -96,15 +95,14 @@ pub fn measure_with_retries() -> Measure {
 /// Returns the [`request_shares`], but separates the correct requests that outlasted a `timeout`.
 /// Where an old value expires during that wait, message loss would otherwise look like a cure.
 #[must_use]
-pub fn shares_with_retries(history: &History<RegisterOp>, timeout: Time) -> Sample {
-    let (ops, mut sample) = (history.ops(), request_shares(history));
+pub fn shares_with_retries(recorder: &HistoryRecorder, timeout: Time) -> Sample {
+    let (ops, mut sample) = (recorder.history.ops(), request_shares(recorder));
     let is_retried = |op: &check::Op<RegisterOp>| {
         op.end == OpStatus::Ok && op.ended.is_some_and(|ended| ended - op.invoked > timeout)
     };
-    let stale =
-        staleness(ops).into_iter().filter(|it| it.versions > 0 && is_retried(&ops[it.read]));
+    let stale = recorder.stale_reads().into_iter().filter(|it| is_retried(&ops[it.read]));
     let count = ops.iter().filter(|op| is_retried(op)).count() - stale.count();
-    let retried = percent(count as u64, finished(history));
+    let retried = percent(count as u64, finished(&recorder.history));
     sample[2] = sample[2].zip(retried).map(|(correct, retried)| correct - retried);
     sample.push(retried);
     sample
@@ -136,11 +134,11 @@ pub fn history<S: ObservableStore>(
     config: &ClusterConfig<'_, S>,
     inputs: Vec<Input>,
     events: u64,
-) -> Option<History<RegisterOp>> {
-    simulate(config, inputs, events).map(|recorder| recorder.requests.history)
+) -> Option<HistoryRecorder> {
+    simulate(config, inputs, events).map(|recorder| recorder.requests)
 }
 
-/// Simulates a run, and returns its [`request_shares`] followed by the median latency of the reads
+/// Simulates a run, and returns its [`request_shares`] followed by the [`client_median`] of the reads
 /// that started without a partition. A failed read counts as its timeout.
 #[must_use]
 pub fn shares_and_read_latency<S: ObservableStore>(
@@ -154,13 +152,14 @@ pub fn shares_and_read_latency<S: ObservableStore>(
     let reads = history.ops().iter().filter(|op| matches!(op.data, RegisterOp::Read(_)));
     let latency = |op: &check::Op<RegisterOp>| {
         let latency = op.ended? - op.invoked;
-        Some(if op.end == OpStatus::Ok { latency } else { latency.max(timeout) })
+        Some((
+            if op.end == OpStatus::Ok { latency } else { latency.max(timeout) },
+            op.process as usize,
+        ))
     };
-    let mut latencies: Vec<_> =
-        reads.filter(|op| is_healthy(op.invoked)).filter_map(latency).collect();
-    machine::sort(&mut latencies);
-    let mut sample = request_shares(history);
-    sample.push(percentile(&latencies, Ratio::percent(50)).map(Time::as_ms_f64));
+    let latencies = reads.filter(|op| is_healthy(op.invoked)).filter_map(latency).collect();
+    let mut sample = request_shares(&recorder.requests);
+    sample.push(client_median(latencies).map(Time::as_ms_f64));
     sample
 }
 
@@ -179,10 +178,11 @@ fn simulate<S: ObservableStore>(
 
 /// Returns the shares of the finished requests that failed, were stale reads, and were correct.
 #[must_use]
-pub fn request_shares(history: &History<RegisterOp>) -> Sample {
+pub fn request_shares(recorder: &HistoryRecorder) -> Sample {
+    let history = &recorder.history;
     let has_failed = |status| matches!(status, OpStatus::Failed | OpStatus::Unknown);
     let failed = history.ops().iter().filter(|op| has_failed(op.end)).count() as u64;
-    let stale = staleness(history.ops()).into_iter().filter(|it| it.versions > 0).count() as u64;
+    let stale = recorder.stale_reads().len() as u64;
     let all = finished(history);
     [failed, stale, all - failed - stale].map(|count| percent(count, all)).to_vec()
 }
@@ -220,13 +220,15 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RequestRecorder {
         if let SimEvent::Noted(_, Note::Server(note)) = *event {
             self.siblings.extend(S::siblings(note));
         }
-        let SimEvent::Noted(_, &Note::Client(note)) = *event else { return };
-        match note {
-            ClientNote::Returned(id, Outcome::Read(value, count)) if count > 1 => {
+        match *event {
+            SimEvent::Noted(
+                _,
+                &Note::Client(ClientNote::Returned(id, Outcome::Read(value, count))),
+            ) if count > 1 => {
                 let newest = Outcome::Read(self.newest_sibling(id).unwrap_or(value), count);
                 self.requests.record_note(at, ClientNote::Returned(id, newest));
             }
-            _ => self.requests.record_note(at, note),
+            _ => self.requests.on_event(at, event),
         }
     }
 }

@@ -1,12 +1,15 @@
 //! Auxiliary runs of a cluster that record only the client history, to measure latency and check
 //! consistency.
 
+use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{Cluster, ObservableStore};
 use crate::kit::batch::AuxiliaryRun;
+use check::history::staleness::ReadStaleness;
 use check::{History, LinearizabilityChecker, Op as HistoryOp, OpStatus, Register, RegisterOp};
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome};
+use protocols::store::reason::Reason;
 use sim::{Observer, SimEvent};
 use std::collections::BinaryHeap;
 
@@ -20,9 +23,19 @@ pub struct HistoryRecorder {
     pub history: History<RegisterOp>,
     /// The pending operation of each client, with its index in the history.
     pending: Vec<(OpId, Op, u32)>,
+    /// The writes on which their clients gave up, with their indices in the history.
+    abandoned: Vec<(usize, OpId)>,
+    /// The writes that the store's log has committed.
+    committed: Vec<OpId>,
 }
 
 impl HistoryRecorder {
+    /// Returns the stale reads, in order of invocation.
+    pub fn stale_reads(&self) -> Vec<ReadStaleness> {
+        let aborted = aborted_writes(self.abandoned.iter().copied(), self.committed.clone());
+        stale_reads(&self.history.ops().iter().collect::<Vec<_>>(), &aborted)
+    }
+
     /// Returns the time at which the history stopped being linearizable, if it did.
     pub fn violation_time(self) -> Option<Time> {
         let mut checker = LinearizabilityChecker::from_history(Register::default(), self.history);
@@ -63,6 +76,9 @@ impl HistoryRecorder {
                     return;
                 };
                 let (_, op, history_index) = self.pending.swap_remove(index);
+                if let (Op::Write(..), Outcome::Unknown) = (op, outcome) {
+                    self.abandoned.push((history_index as usize, id));
+                }
                 match (op, outcome) {
                     (Op::Write(_, value), Outcome::Written) => {
                         self.history.ok(history_index, at, RegisterOp::Write(value));
@@ -81,8 +97,10 @@ impl HistoryRecorder {
 
 impl<S: ObservableStore> Observer<Cluster<S>> for HistoryRecorder {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
-        if let SimEvent::Noted(_, Note::Client(note)) = event {
-            self.record_note(at, *note);
+        match event {
+            SimEvent::Noted(_, Note::Client(note)) => self.record_note(at, *note),
+            SimEvent::Noted(_, Note::Reason(Reason::Executed(id, _))) => self.committed.push(*id),
+            _ => {}
         }
     }
 }
