@@ -24,6 +24,7 @@ impl Scene {
         self.items.clear();
         self.segments.clear();
         self.hits.clear();
+        self.is_provisional = false;
         self.time_axis = None;
         self.unfitted.clear();
         self.text_rooms.clear();

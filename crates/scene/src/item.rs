@@ -280,6 +280,8 @@ pub struct Scene {
     pub pointed: Option<SeriesId>,
     /// True if the scene is for print. Views then omit their controls and instructions.
     pub print: bool,
+    /// True if the picture lacks a result that is still being computed. A page then shows progress.
+    pub is_provisional: bool,
     /// The state of the animation, for a diagram whose clock counts steps.
     pub glide: Glide,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.

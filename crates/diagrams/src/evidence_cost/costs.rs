@@ -277,13 +277,16 @@ impl Costs {
         })
     }
 
-    /// Makes one missing measurement. Returns false if none was missing.
-    pub fn work(&self, params: &Params) -> bool {
+    /// Returns the kind and the lifetime of the next measurement that the charts still need.
+    pub fn missing(&self, params: &Params) -> Option<(EvidenceKind, Time)> {
         let kinds = |lifetime| EvidenceKind::ALL.iter().map(move |kind| (*kind, lifetime));
         let mut required = lifetimes(params).into_iter().flat_map(kinds);
-        let missing =
-            required.find(|(kind, lifetime)| self.cached(params, *kind, *lifetime).is_none());
-        missing.map(|(kind, lifetime)| self.get(params, kind, lifetime)).is_some()
+        required.find(|(kind, lifetime)| self.cached(params, *kind, *lifetime).is_none())
+    }
+
+    /// Makes one missing measurement. Returns false if none was missing.
+    pub fn work(&self, params: &Params) -> bool {
+        self.missing(params).map(|(kind, lifetime)| self.get(params, kind, lifetime)).is_some()
     }
 
     /// Returns the measurement of the selected kind and lifetime.

@@ -101,6 +101,7 @@ impl Charts<'_> {
 
     /// Draws one measured value of every kind of evidence against the lifetime.
     fn draw_kinds(&self, area: Rect, scene: &mut Scene, title: &str, value: ValueSelector<'_>) {
+        scene.is_provisional |= self.costs.missing(self.context.params).is_some();
         let mut series = self.series(value);
         if area.h < LEGEND_HEIGHT_MIN {
             // A legend would leave no room for the curves, which have tooltips.

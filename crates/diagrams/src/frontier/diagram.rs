@@ -134,6 +134,7 @@ impl ClusterDiagram for Frontier {
         let (params, run, area) = (context.params, context.run, scene.bounds());
         let (designs, view) = (self.designs.get(params), ViewId::of(frame));
         let user_values = user_values(params, &designs, &context.monitor.report(run, Time::MAX));
+        scene.is_provisional = view != Some(ViewId::Messages) && !designs.are_all_measured();
         let is_detailed = view != Some(ViewId::Frontier);
         let chart = Chart { params, designs: &designs, user_values, is_detailed };
         let draw = |area, scene: &mut Scene| chart.draw(area, scene);

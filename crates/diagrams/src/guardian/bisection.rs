@@ -34,15 +34,21 @@ impl Bisection {
         (self.too_late? - self.in_time? == 1).then_some(&self.step)
     }
 
+    /// Returns the event count at which the next run enables the mechanism, or `None` if the
+    /// bisection has finished.
+    pub fn next_trial(&self) -> Option<u64> {
+        match (self.in_time, self.too_late) {
+            // The first two runs test the extremes: never enabled, and enabled from the start.
+            (None, None) => Some(EVENTS_MAX),
+            (None, Some(1..)) => Some(0),
+            (Some(early), Some(late)) if late - early > 1 => Some(early.midpoint(late)),
+            _ => None,
+        }
+    }
+
     /// Executes one more run. Returns false if the bisection has finished.
     pub fn work(&mut self, params: &Params, inputs: &[Input]) -> bool {
-        let enable_after = match (self.in_time, self.too_late) {
-            // The first two runs test the extremes: never enabled, and enabled from the start.
-            (None, None) => EVENTS_MAX,
-            (None, Some(1..)) => 0,
-            (Some(early), Some(late)) if late - early > 1 => early.midpoint(late),
-            _ => return false,
-        };
+        let Some(enable_after) = self.next_trial() else { return false };
         let mut probe = Probe::new(&Params { on: false, ..params.clone() }, inputs.to_vec());
         let guarded = Params { on: true, ..params.clone() };
         let guarded = cluster_config(&guarded);

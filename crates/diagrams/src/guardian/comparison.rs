@@ -74,6 +74,7 @@ pub fn draw(
             let text = if control.run.end() < now {
                 tr!("This run is too long to compare.")
             } else {
+                scene.is_provisional = true;
                 tr!("Computing this run…")
             };
             scene.fit_text(area, &[text], TextStyle::new(13.0).muted().middle());

@@ -106,6 +106,7 @@ impl Picture<'_> {
 
     /// Describes the step that the mechanism would have prevented, once it has happened.
     fn draw_prevented_step(&self, area: Rect, scene: &mut Scene) {
+        scene.is_provisional |= self.pair.bisection.next_trial().is_some();
         let step = self.pair.bisection.step();
         let Some((time, description)) = step.filter(|(time, _)| *time <= self.now) else { return };
         let time = number::seconds(time.as_us(), 3);

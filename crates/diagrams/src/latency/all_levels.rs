@@ -88,6 +88,7 @@ pub fn draw(params: &Params, costs: &Costs, area: Rect, scene: &mut Scene) -> Sc
     let rows = ROUTES.map(|(.., strategies)| {
         strategies.iter().map(|it| Bar::of(*it, params, costs)).collect::<Vec<_>>()
     });
+    scene.is_provisional |= rows.iter().flatten().any(|bar| bar.awaits(costs));
     let footer = if params.values.latency_target().is_some() { FOOTER_HEIGHT } else { 4.0 };
     let inner = area.inset(if narrow { 10.0 } else { 16.0 }, 2.0);
     let [header, body, _] = inner.rows([Fixed(24.0), Share(1.0), Fixed(footer)], 0.0);

@@ -100,6 +100,11 @@ impl Bar {
         Self { strategy, latency, source: Source::Formula, elapsed: Some(Time::ZERO) }
     }
 
+    /// Returns true if the bar shows a prediction because its auxiliary run has not finished.
+    pub fn awaits(&self, costs: &Costs) -> bool {
+        self.source == Source::Formula && costs.of(self.strategy).is_none()
+    }
+
     /// Returns the hit region that selects the strategy.
     pub fn hit(&self, params: &Params, rect: Rect) -> Hit {
         let (name, target) = (self.strategy.label(), LatencyTarget::Strategy(self.strategy.id()));
@@ -143,6 +148,8 @@ pub struct Scale {
     /// The time at the right edge of that area.
     end: Time,
     target: Option<Time>,
+    /// The time after which a client sends its request again.
+    timeout: Time,
 }
 
 impl Scale {
@@ -150,7 +157,12 @@ impl Scale {
     pub fn new(area: Rect, bars: &[Bar], params: &Params) -> Self {
         let target = params.values.latency_target();
         let least = target.unwrap_or(Time::us(1));
-        Self { area, end: bars.iter().fold(least, |end, bar| end.max(bar.latency)), target }
+        Self {
+            area,
+            end: bars.iter().fold(least, |end, bar| end.max(bar.latency)),
+            target,
+            timeout: params.values.clients.timeout,
+        }
     }
 
     /// Returns the position of a time.
@@ -192,7 +204,14 @@ impl Scale {
         let alpha = if width > GAP { BAR_ALPHA } else { u8::MAX };
         scene.rect(Rect { w: filled, ..rect }, 0.0, Style::fill(token).alpha(alpha));
         let duration = number::duration(bar.latency.as_us());
-        let value = if bar.source == Source::Formula { format!("~{duration}") } else { duration };
+        let retries = bar.latency.as_us().saturating_sub(1) / self.timeout.as_us();
+        let value = match bar.source {
+            Source::Formula => format!("~{duration}"),
+            Source::Shown | Source::Control if retries > 0 => {
+                tr!("{duration}, {count} retry" | "{duration}, {count} retries" % retries)
+            }
+            _ => duration,
+        };
         // A value is inside its bar if there is room, and after a line that would cross it.
         let reach = text_width(&value, text.font) + GAP;
         let mut x = if reach <= width { rect.x } else { rect.right() };

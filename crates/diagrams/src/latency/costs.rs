@@ -6,6 +6,7 @@
 //! whose result travels as plain numbers. In both cases, [`measure`] reduces the run's history to a
 //! few integers, and [`cost`] turns them into a [`Cost`].
 
+use super::curve::ROWS;
 use super::diagram::{self, Store};
 use super::params::{AckPolicy, ConsistencyLevel, Params, Settings, WritePath};
 use super::transactions::{self, PairHistory};
@@ -258,15 +259,17 @@ impl Costs {
         !self.pending().is_empty()
     }
 
-    /// Returns the items whose strategy has a run of its own and no result yet.
+    /// Returns the items whose strategy has a run of its own and no result yet. Those of the main
+    /// picture come first.
     fn pending(&self) -> Vec<usize> {
         let is_pending = |strategy: Strategy| {
             strategy.measured_with() == strategy && self.of(strategy).is_none()
         };
-        Strategy::all()
+        let (first, rest): (Vec<_>, Vec<_>) = Strategy::all()
             .enumerate()
-            .filter_map(|(item, strategy)| is_pending(strategy).then_some(item))
-            .collect()
+            .filter(|(_, strategy)| is_pending(*strategy))
+            .partition(|(_, strategy)| ROWS.iter().any(|row| Strategy::Read(row[0]) == *strategy));
+        first.into_iter().chain(rest).map(|(item, _)| item).collect()
     }
 
     fn start(&self, item: usize) -> Option<Job> {

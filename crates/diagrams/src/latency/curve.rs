@@ -83,6 +83,7 @@ impl Curve<'_> {
             |row: &&[L]| if row.contains(&settings.level) { settings.level } else { row[0] };
         let levels: Vec<L> = rows.iter().map(shown).collect();
         let bars: Vec<Bar> = levels.iter().map(|level| self.bar(*level)).collect();
+        scene.is_provisional |= bars.iter().any(|bar| bar.awaits(self.costs));
         self.draw_header(&bars, header, tracks, scene);
         let scale = Scale::new(tracks, &bars, self.params);
         let light = self.params.texts.sites().light_round_trip();
@@ -140,7 +141,7 @@ impl Curve<'_> {
         } else if self.rows.is_empty() {
             tr!("Median wait")
         } else if self.params.values.network.loss > Ratio::ZERO {
-            tr!("Wait; losses differ by row")
+            tr!("Loss hits each row by chance")
         } else {
             tr!("Median wait, with faults")
         };

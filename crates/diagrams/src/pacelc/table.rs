@@ -62,6 +62,7 @@ struct Row<'a> {
 
 /// Draws one row for each store, grouped by class.
 pub fn draw(settings: &Settings, auxiliary: &Auxiliary, area: Rect, scene: &mut Scene) {
+    scene.is_provisional |= !auxiliary.is_complete(settings.store);
     let rows = Vec::from_iter(class::listed(settings.store).map(|store| {
         let measurement = auxiliary.latest(store);
         Row {

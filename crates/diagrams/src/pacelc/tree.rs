@@ -125,6 +125,7 @@ impl Tree<'_> {
             self.phases.requests(&self.network.run.record().record, self.network.operations);
         for (index, branch) in branches.iter().enumerate() {
             let cards = [0, 1].map(|it| self.card(&leaf::ALL[2 * index + it], &main_requests));
+            scene.is_provisional |= cards.iter().any(|it| matches!(it.source, Source::Outdated));
             self.draw_edge(index, branch, text, scene);
             draw_question(index, branch.decision, text, scene);
             let slowest = cards.iter().filter_map(|card| card.tally.median_read).max();

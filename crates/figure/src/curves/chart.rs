@@ -78,6 +78,7 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
     let title_style = TextStyle::new(if is_small { 14.0 } else { 16.0 }).bold();
     let below_title = draw_paragraph(scene, area, &title, title_style);
     let panels = curves.panels(curve);
+    scene.is_provisional = !matches!(curves.progress(curve), Progress::Final);
     let note = match curves.progress(curve) {
         Progress::Final if scene.print || is_small => tr!("Dots are runs."),
         Progress::Final if panels[0].is_stacked => tr!(

@@ -2,7 +2,7 @@
 
 use super::explanation::draw_caption;
 use super::{Picture, heading};
-use crate::bivalence::probability::{CurveUnit, UndecidedCurves};
+use crate::bivalence::probability::{CurveUnit, RUNS, UndecidedCurves};
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
 use check::analysis::statistics::wilson_interval;
@@ -15,6 +15,8 @@ const CAPTION_HEIGHT: f32 = 42.0;
 
 /// Draws the chart, or a note if there are no probabilities.
 pub(super) fn draw(picture: &Picture<'_>, scene: &mut Scene, area: Rect) {
+    scene.is_provisional |=
+        picture.curves.map_or(picture.params.has_rounds(), |it| it.runs() < RUNS);
     let Some(curves) = picture.curves else {
         heading(scene, area, tr!("Probability of no decision"));
         let note = if picture.params.has_rounds() {

@@ -60,6 +60,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
         scene.add_hit(Hit::pointer_only(DetectorTarget::Row(index), scenario.label(), name));
         let Some((_, cells)) = picture.table.rows.get(index) else {
             let at = Point::new(rect.x + MARGIN, y + height / 2.0);
+            scene.is_provisional = true;
             scene.text_middle(at, tr!("computing"), TextStyle::new(11.0).muted());
             continue;
         };
