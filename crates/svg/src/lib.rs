@@ -24,6 +24,7 @@ pub enum Coloring {
     Dark,
     /// The reader's theme. An inline picture uses the page's CSS custom properties. A standalone
     /// picture has the light theme's values, which a media query overrides on a dark system.
+    /// The fragment `#dark` in its address has the same effect.
     #[default]
     Auto,
 }
@@ -81,6 +82,9 @@ fn push_root(out: &mut String, scene: &Scene, options: &Options, class: &str) {
     push_pixels(out, scene.height);
     out.push_str("\" class=\"");
     out.push_str(class);
+    if options.standalone && options.theme == Coloring::Auto {
+        out.push_str("\" id=\"dark");
+    }
     out.push_str("\" role=\"img\">");
 }
 

@@ -127,10 +127,15 @@ impl StyleSheet {
                 ".{root}:has([data-target=\"{target}\"]:is(:hover,:focus)) .k{chart}:not(.k{chart}-{series}){{opacity:.2}}"
             ));
         }
-        if self.follows_system {
-            out.push_str("@media (prefers-color-scheme:dark){");
+        if !self.follows_system {
+            return;
+        }
+        // WebKit does not pass a page's colour scheme to its images, so the fragment `#dark`, which
+        // names the root, also selects the dark colours.
+        for (media, state) in [("(prefers-color-scheme:dark)", ""), ("screen", ":target")] {
+            out.extend(["@media ", media, "{"]);
             for rule in self.rules.iter().filter(|rule| !rule.dark.is_empty()) {
-                out.extend([".", root, " .", &rule.class, "{", &rule.dark, "}"]);
+                out.extend([".", root, state, " .", &rule.class, "{", &rule.dark, "}"]);
             }
             out.push('}');
         }
