@@ -87,6 +87,16 @@ pub struct Knowledge {
     pub program: Typed,
     /// The initial state, and then the inputs in order.
     pub inputs: Vec<Input>,
+    /// The time at which the record reached its size limit, if it did. Later inputs are missing.
+    pub full_at: Option<Time>,
+}
+
+impl Knowledge {
+    /// Returns the inputs up to a time.
+    #[must_use]
+    pub fn received_by(&self, now: Time) -> &[Input] {
+        &self.inputs[..self.inputs.partition_point(|input| input.at <= now)]
+    }
 }
 
 /// The reason why two runs cannot be compared for an observer.
@@ -138,7 +148,7 @@ impl Observation {
     /// Compares two records of one node.
     ///
     /// # Errors
-    /// Fails if the records come from different programs.
+    /// Fails if the records come from different programs, or if one is full before they differ.
     pub fn new(mut records: [Knowledge; 2]) -> Result<Self, Incomparable> {
         let [first, second] = &mut records;
         if first.program != second.program {
@@ -149,6 +159,10 @@ impl Observation {
         if let (Some(a), Some(b)) = (first.inputs.get_mut(index), second.inputs.get_mut(index)) {
             distinguish(a, b);
         }
+        let exhausted = records.iter().filter(|record| record.inputs.len() == index);
+        if let Some(at) = exhausted.filter_map(|record| record.full_at).min() {
+            return Err(Incomparable::TooLong(at));
+        }
         let times = records.iter().filter_map(|record| Some(record.inputs.get(index)?.at));
         Ok(Self { difference: times.min().map(|at| Difference { index, at }), records })
     }
@@ -157,6 +171,14 @@ impl Observation {
     #[must_use]
     pub fn difference_by(&self, now: Time) -> Option<&Difference> {
         self.difference.as_ref().filter(|difference| difference.at <= now)
+    }
+
+    /// Returns true if an inbox lists an input at `now` that the other run has yet to deliver.
+    #[must_use]
+    pub fn is_pending(&self, now: Time) -> bool {
+        let [first, second] = self.records.each_ref().map(|record| record.received_by(now));
+        let common = first.len().min(second.len());
+        first[common..].iter().chain(&second[common..]).any(|input| input.is_listed)
     }
 
     /// Returns true if the observer has received no message and no request in either run.

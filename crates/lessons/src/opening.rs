@@ -27,15 +27,8 @@ pub fn with_opening(link: &str) -> Option<String> {
     let id = crate::ids().find(|id| *id == diagram)?;
     let address = link.trim().split('#').next().unwrap_or_default();
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
-    let key = |pair: &str| pair.split('=').next().unwrap_or_default().to_ascii_lowercase();
-    let own: Vec<&str> = query.split('&').filter(|pair| !pair.is_empty()).collect();
-    let is_set = |name: &str| own.iter().any(|pair| key(pair) == name);
-    if COMPLETE_RUN_KEYS.into_iter().any(is_set) {
-        return None;
-    }
-    let opening = opening_link(id).query();
-    let added: Vec<&str> = opening.split('&').filter(|pair| !is_set(&key(pair))).collect();
-    Some(format!("{path}?{}", [added, own].concat().join("&")))
+    let is_complete = Link::keys_in(query).any(|key| COMPLETE_RUN_KEYS.contains(&key.as_str()));
+    (!is_complete).then(|| format!("{path}?{}", opening_link(id).query_with(query)))
 }
 
 #[cfg(test)]

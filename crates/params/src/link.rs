@@ -8,6 +8,7 @@
 mod appended;
 mod compression;
 mod fingerprint;
+mod repair;
 
 pub use fingerprint::ShortHash;
 
@@ -73,12 +74,38 @@ impl Link {
         let text = text.trim();
         let (text, fragment) = text.split_once('#').unwrap_or((text, ""));
         let (path, query) = split(text);
-        let query = compression::expanded(&appended::removed(query), fragment, &mut warnings);
+        let (query, fragment) = appended::restored(query, fragment);
+        let query = compression::expanded(&query, &fragment, &mut warnings);
         let (path, query) = truncate(path, &query, &mut warnings);
         let mut link = Self { diagram: diagram(path), ..Self::default() };
         let fp = link.parse_query(query, &mut warnings);
-        link.fingerprint = fingerprint::read(&link, &fp);
+        // The checksum in `fp` shows whether the link was encoded again after it was shared.
+        link.fingerprint = fingerprint::read(&link, &fp)
+            .or_else(|| fingerprint::read(&link.decoded_again()?, &fp));
         (link, warnings)
+    }
+
+    /// Returns the keys of a query, in lower case and without escapes.
+    pub fn keys_in(query: &str) -> impl Iterator<Item = String> {
+        query.split('&').filter(|pair| !pair.is_empty()).map(key_in)
+    }
+
+    /// Returns true for a key that has a meaning in the links of all diagrams.
+    #[must_use]
+    pub fn is_common_key(key: &str) -> bool {
+        RESERVED.contains(&key) || PAGE_KEYS.contains(&key)
+    }
+
+    /// Returns the query in which the pairs of `overrides` replace those with the same keys. They
+    /// stay as written, so that parsing the result reports their mistakes.
+    /// `web/js/element/overrides.js` follows the same rule.
+    #[must_use]
+    pub fn query_with(&self, overrides: &str) -> String {
+        let replaced: Vec<String> = Self::keys_in(overrides).collect();
+        let query = Self { fingerprint: None, ..self.clone() }.query();
+        let kept = query.split('&').filter(|pair| !replaced.contains(&key_in(pair)));
+        let parts = kept.chain([overrides.trim_start_matches('&')]);
+        parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
     }
 
     /// Parses the pairs of a query into this link. Returns the value of `fp`, which can be checked
@@ -250,6 +277,11 @@ fn warning(key: &str, message: String) -> Warning {
 fn too_many() -> Warning {
     let limit = PAIRS;
     warning("link", tr!("The link has more than {limit} parameters; the rest was ignored."))
+}
+
+/// Returns the key of a `key=value` pair, in the form in which keys are compared.
+fn key_in(pair: &str) -> String {
+    normalize(strip_ampersands(&decode(pair.split('=').next().unwrap_or_default())))
 }
 
 /// Strips every leading `amp;` from a key. A link may have been HTML-escaped more than once.

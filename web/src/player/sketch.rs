@@ -5,6 +5,13 @@ use crate::js::to_js;
 use params::Link;
 use wasm_bindgen::prelude::*;
 
+/// Returns the whole link of a second run. `against` may list only the keys that differ.
+#[wasm_bindgen]
+#[must_use]
+pub fn second_link(first: &str, against: &str) -> String {
+    figure::second_link(first, against)
+}
+
 #[wasm_bindgen]
 impl Player {
     /// Adds a second run to the sketch. See [`figure::Figure::pair_with`] and [`figure::second_link`].
@@ -29,6 +36,19 @@ impl Player {
     #[must_use]
     pub fn partner_link(&self) -> Option<String> {
         self.figure.partner().map(|partner| partner.link(false).to_string())
+    }
+
+    /// Returns the settings that the second run of a pair keeps after each change, as a query.
+    pub fn partner_overrides(&mut self) -> Option<String> {
+        let pairs = self.figure.partner_overrides()?.clone();
+        Some(Link { pairs, ..Link::default() }.query())
+    }
+
+    /// Replaces the settings that the second run of a pair keeps after each change.
+    pub fn set_partner_overrides(&mut self, query: &str) {
+        if let Some(overrides) = self.figure.partner_overrides() {
+            *overrides = Link::parse(query).0.pairs;
+        }
     }
 
     /// Returns the reason why the run has no sketch, or why a pair cannot be compared.

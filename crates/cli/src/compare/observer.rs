@@ -8,13 +8,15 @@ use anyhow::{Result, anyhow, bail, ensure};
 use figure::knowledge::{Incomparable, InputKind, Observation};
 use figure::{Clock, Figure, RunTarget, image, second_link};
 use machine::{Time, stable_hash};
+use params::Link;
 use std::collections::BTreeSet;
 use std::io::Write;
 
 /// Compares the runs for each observer. Prints nothing unless all comparisons are possible.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (first, until) = compute(&args.one, args.until)?;
-    let (second, _) = compute(&second_link(&args.one, &args.other), args.until)?;
+    let other = second_link(&args.one, &args.other);
+    let (second, _) = compute(&other, args.until)?;
     let (runs, clock) = ([&first, &second], first.entry().clock);
     let [id, other_id] = runs.map(|run| run.entry().id);
     ensure!(id == other_id, lab::compare::Error::DifferentDiagrams(id, other_id));
@@ -32,6 +34,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     } else if observations.iter().any(Observation::is_empty) {
         ExitStatus::Unknown
     } else {
+        ensure_readable(runs, [&args.one, &other])?;
         ExitStatus::Holds
     };
     for observation in &observations {
@@ -43,6 +46,20 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         writeln!(out, "Up to then, both runs have the same events at every node.")?;
     }
     Ok(status)
+}
+
+/// Fails if a difference between the links was ignored, because the runs may then look the same only
+/// because of a typing mistake.
+fn ensure_readable([first, second]: [&Figure; 2], links: [&str; 2]) -> Result<()> {
+    let [one, other] = links.map(|link| Link::parse(link).0);
+    let mut keys = BTreeSet::from_iter(first.unreadable_differences(&one, &other));
+    keys.extend(second.unreadable_differences(&other, &one));
+    ensure!(
+        keys.is_empty(),
+        "the links differ in settings that could not be read: {}",
+        Vec::from_iter(keys).join(", ")
+    );
+    Ok(())
 }
 
 /// Computes a link's run, which is extended if it ends before `until`. Also returns that time.
@@ -77,6 +94,9 @@ fn moment(clock: Clock, at: Time) -> String {
 }
 
 fn describe(observation: &Observation, clock: Clock, until: Time) -> String {
+    // The longer run may deliver its last input after the end of the shorter run.
+    let last_inputs = observation.records.iter().filter_map(|record| record.inputs.last());
+    let until = last_inputs.map(|input| input.at).fold(until, Time::max);
     let (record, until) = (&observation.records[0], moment(clock, until));
     let name = &record.name;
     if let Some(difference) = &observation.difference {

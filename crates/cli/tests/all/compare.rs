@@ -57,3 +57,48 @@ fn an_impossible_comparison_has_status_3_and_prints_no_result() {
         assert_eq!((output.status, &*output.out), (3, ""), "{arguments}");
     }
 }
+
+#[test]
+fn an_unreadable_difference_does_not_pass_as_indistinguishable() {
+    for (arguments, status) in [
+        (" &ev=xB@1s", 3),
+        (" &ev=xB@1.5,ic9-0@1", 3),
+        (" &sede=1", 3),
+        (" &loss=much", 3),
+        ("&ev=xB@1s &ev=xB@1.5", 3),
+        // Both links have the mistake, the value is readable, or the runs differ anyway.
+        ("&sede=1&ev=oops &ev=oops,xB@1.5", 0),
+        (" &nodes=1", 0),
+        (" &ev=xB@1.5）&ref=blog", 0),
+        (" &sede=1&ev=xA@1", 1),
+    ] {
+        let output = bivalent(&format!("compare {DEAF}{arguments} --observer A"));
+        assert_eq!(output.status, status, "{arguments}: {}", output.err);
+        assert_eq!(output.err.contains("could not be read"), status == 3, "{arguments}");
+    }
+}
+
+#[test]
+fn a_longer_order_may_deliver_the_same_input_later() {
+    for (orders, status) in [
+        ("AB &order=CA,AB", 0),
+        ("CA,AB &order=AB", 0),
+        ("AB &order=CA,CB", 1),
+        ("AB &order=CA,AC", 1),
+        ("AB &order=CA,AB --until 1", 1),
+    ] {
+        let output =
+            bivalent(&format!("compare bivalence?player=hand&order={orders} --observer B"));
+        assert_eq!(output.status, status, "{orders}: {}", output.out);
+    }
+}
+
+#[test]
+fn a_title_may_contain_a_bar() {
+    for (titles, first, warns) in [(r"P(a\|b)|Q", ">P(a|b)<", false), ("P(a|b)|Q", ">P(a<", true)] {
+        let pair = format!("--against &ev=xB@1.5 --observer A --titles {titles}");
+        let output = bivalent(&format!("render {DEAF} {pair} --no-link -o -"));
+        assert!(output.status == 0 && output.out.contains(first), "{}", output.err);
+        assert_eq!(output.err.contains("more than two parts"), warns);
+    }
+}

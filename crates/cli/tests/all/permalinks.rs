@@ -1,5 +1,7 @@
 //! The command reports a link that replays differently, and no other link.
 
+mod link_cases;
+
 use crate::call::bivalent;
 
 const WARNING: &str = "This link replays differently.";

@@ -48,7 +48,7 @@ pub fn knowledge(
     }
     let rules = (params.protocol == Protocol::BenOr).then_some((params.toss, params.clocks));
     let program = Typed::new((params.protocol, rules));
-    Ok(Knowledge { target: target(node), name: name(node), program, inputs })
+    Ok(Knowledge { target: target(node), name: name(node), program, inputs, full_at: None })
 }
 
 /// Describes a message for an inbox. Ben-Or's two phases are called votes and reports here.

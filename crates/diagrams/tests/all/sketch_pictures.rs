@@ -144,6 +144,54 @@ fn a_control_applies_to_both_runs() {
     assert!(shows(&picture(&mut figure, 700.0), "equal"));
 }
 
+fn pair(link: &str, against: &str) -> Figure {
+    let mut figure = open(link);
+    figure.pair_with(open(&second_link(link, against)), "B", "");
+    finish(&mut figure);
+    figure
+}
+
+#[test]
+fn a_control_leaves_the_difference_between_the_runs() {
+    let mut figure = pair(&format!("{STORE}&lat=20ms&ev=ic1-1@1"), "&lat=200ms");
+    for value in ["21ms", "200ms", "20ms"] {
+        figure.adjust("lat", value);
+        let values = [&figure, figure.partner().unwrap()].map(|it| it.param_value("lat").unwrap());
+        assert_eq!(values, [value, "200ms"]);
+    }
+    // With three replicas, neither the crash of E nor R = 5 is possible.
+    let mut figure = pair("quorums?n=5&pace=manual&len=2s&ev=xD@1", "&r=5&ev=xE@1");
+    let links = |figure: &Figure| [figure, figure.partner().unwrap()].map(|it| it.link(false));
+    let before = links(&figure);
+    assert!(figure.set_param("n", "3").is_err());
+    figure.set_param("n", "5").unwrap();
+    assert_eq!(links(&figure), before);
+}
+
+#[test]
+fn there_is_no_sign_while_an_input_has_arrived_in_only_one_run() {
+    let mut figure = pair(&format!("{STORE}&ev=ic2-0@1.1"), "&ev=ic2-0@3");
+    for (ms, is_equal) in [(1_000, true), (2_000, false), (3_500, true)] {
+        figure.seek(Time::ms(ms));
+        let scene = picture(&mut figure, 700.0);
+        assert_eq!([shows(&scene, "equal"), shows(&scene, "unequal")], [is_equal, false], "{ms}");
+        let description = figure.sheet().unwrap().description(figure.now());
+        assert_eq!(description.contains("cannot tell"), is_equal, "{description}");
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_long_pair_is_compared_up_to_its_difference_and_described_as_it_is_drawn() {
+    let mut figure = pair("partitions?nodes=2&hb=10ms&len=65s", "&ev=xA@50");
+    figure.seek(Time::s(60));
+    assert!(shows(&picture(&mut figure, 700.0), "equal"));
+    let sheet = figure.sheet().unwrap();
+    assert!(sheet.observations[0].difference_by(Time::s(51)).is_some());
+    let description = sheet.description(figure.now());
+    assert!(description.starts_with("The sketch ends") && description.contains("cannot tell"));
+}
+
 #[test]
 fn an_aborted_transaction_does_not_look_as_if_all_had_voted_no() {
     let scene = picture(&mut run("layers?show=commit&veto=1"), 700.0);

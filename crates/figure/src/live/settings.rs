@@ -1,4 +1,4 @@
-//! Applies a change of settings to a figure's run.
+//! Repairs the settings of a link, and applies a change of settings to a figure's run.
 //!
 //! `ev` is a list of interventions in link syntax. Where it is optional, `Some` replaces the run's
 //! interventions, and `None` keeps those that the new settings allow.
@@ -7,8 +7,20 @@ use super::Figure;
 use super::any_params::Params;
 use crate::diagram::Preserved;
 use crate::link_inputs::{removal_warning, unmarked};
+use crate::names::Names;
 use machine::Time;
-use params::Warning;
+use params::{Link, Warning};
+
+/// Undoes the changes of mail and chat programs. `params` are any parameters of the link's diagram.
+pub fn repaired(link: &Link, params: &Params, events: u64) -> Link {
+    link.repaired(&|link| {
+        let (mut params, mut warnings) = params.read_pairs(&link.pairs);
+        warnings.extend(params.normalize());
+        params.start(&link.ev, events, &mut warnings);
+        Names::parse(&link.names, &mut warnings);
+        warnings.len()
+    })
+}
 
 impl Figure {
     /// Computes the run again with other parameters, and keeps the playhead's time. If `ev` replaces
@@ -79,16 +91,14 @@ impl Figure {
 
     /// Sets several parameters at once, and the interventions if they are given. An invalid value does
     /// not prevent the other changes.
-    pub(super) fn change(
+    pub(super) fn change_run(
         &mut self,
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
-        let partner_warning =
-            self.partner_to_change().and_then(|partner| partner.change(pairs, ev.clone()).err());
         let (params, warning) = Self::params_after(&self.params, pairs);
         let is_changed = *params != *self.params || ev.is_some();
         let removal_warning = if is_changed { self.rerun(params, ev) } else { None };
-        warning.or(removal_warning).or(partner_warning).map_or(Ok(()), Err)
+        warning.or(removal_warning).map_or(Ok(()), Err)
     }
 }

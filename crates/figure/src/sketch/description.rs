@@ -31,6 +31,10 @@ impl Sheet {
     pub fn description(&self, now: Time) -> String {
         let sentence = |caption: &str| tr!("title as a sentence" => "{caption}.");
         let mut parts = Vec::new();
+        if now > self.end() {
+            parts.push(tr!("The sketch ends at {time} s.", time = self.end()));
+        }
+        let now = now.min(self.end());
         for (title, sketch) in &self.runs {
             parts.extend((!title.is_empty()).then(|| sentence(title)));
             parts.extend(sketch.actors.iter().map(|actor| sentence(&actor.description(now))));
@@ -42,6 +46,9 @@ impl Sheet {
             let name = &observation.records[0].name;
             parts.push(match observation.difference_by(now) {
                 Some(_) => tr!("{name} can tell the runs apart."),
+                None if observation.is_pending(now) => {
+                    tr!("So far, {name} has received more in one run than in the other.")
+                }
                 None => tr!("{name} cannot tell the runs apart."),
             });
         }

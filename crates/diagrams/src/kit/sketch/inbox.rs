@@ -20,7 +20,7 @@ const LINES_MAX: usize = 5;
 /// The list ends at that difference, which therefore stays visible.
 fn lines(observation: &Observation, run: usize, now: Time, width: f32) -> Vec<(String, bool)> {
     let inputs = &observation.records[run].inputs;
-    let received = &inputs[..inputs.partition_point(|input| input.at <= now)];
+    let received = observation.records[run].received_by(now);
     let difference = observation.difference_by(now).map(|it| it.index);
     let common = &received[..difference.unwrap_or(usize::MAX).min(received.len())];
     let missing = if received.len() < inputs.len() { "…" } else { tr!("nothing more") };
@@ -98,16 +98,13 @@ pub fn draw(scene: &mut Scene, sheet: &Sheet, [first, sign, second]: [Rect; 3], 
     draw_sign(scene, sheet, sign.center().offset(0.0, 4.0), now);
 }
 
-/// Draws "=" or "≠". The "=" is faint while the same entry has so far arrived in only one run.
+/// Draws "=" or "≠". There is no sign while the same entry has so far arrived in only one run.
 fn draw_sign(scene: &mut Scene, sheet: &Sheet, at: Point, now: Time) {
     let differs = sheet.observations.iter().any(|it| it.difference_by(now).is_some());
-    let is_in_step = sheet.observations.iter().all(|observation| {
-        let [first, second] = observation.records.each_ref().map(|record| {
-            record.inputs.iter().filter(|input| input.is_listed && input.at <= now).count()
-        });
-        first == second
-    });
-    let style = Style::stroke(if differs || is_in_step { Token::Ink } else { Token::Line }, 3.0);
+    if !differs && sheet.observations.iter().any(|it| it.is_pending(now)) {
+        return;
+    }
+    let style = Style::stroke(Token::Ink, 3.0);
     for dy in [-4.0, 4.0] {
         scene.line(at.offset(-10.0, dy), at.offset(10.0, dy), style);
     }

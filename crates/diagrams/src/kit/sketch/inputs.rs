@@ -23,13 +23,12 @@ impl<M: Machine + 'static> Replay<'_, M> {
         let node = node.ok_or_else(|| Incomparable::UnknownNode(name.to_owned()))?;
         let mut recorder = Recorder { labels, node, inputs: Vec::new(), visible: Vec::new() };
         let mut world = World::new(self.setup, &mut recorder);
-        while world.next(self.setup, self.until, &mut recorder) {
-            if recorder.inputs.len() > INPUTS_MAX {
-                return Err(Incomparable::TooLong(world.now()));
-            }
+        let mut full_at = None;
+        while full_at.is_none() && world.next(self.setup, self.until, &mut recorder) {
+            full_at = (recorder.inputs.len() > INPUTS_MAX).then(|| world.now());
         }
         let Actor { target, name, .. } = self.actor(node);
-        Ok(Knowledge { target, name, program, inputs: recorder.inputs })
+        Ok(Knowledge { target, name, program, inputs: recorder.inputs, full_at })
     }
 }
 
