@@ -22,7 +22,8 @@
 //!   has been written yet. If a register has an initial value, `null` is an unknown result.
 //!   Numbers are compared by value, and `:a`, `a` and `"a"` are equal. `"1"` differs from `1`.
 //! - `time` is in microseconds and is used only for display. The check uses the order of the lines.
-//!   Times that look like Jepsen's are read as nanoseconds.
+//!   Times that look like Jepsen's are read as nanoseconds. In place of `time`, the fields
+//!   `time_ns`, `time_us`, `time_ms` and `time_s` state the unit.
 //!
 //! The models have these operations:
 //!

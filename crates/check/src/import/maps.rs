@@ -3,11 +3,14 @@
 //! The parser builds no tree. It *packs* an event's key and value, in a compact binary encoding,
 //! straight into the log's byte buffer (the *arena*). Other fields last only until the next event.
 
+mod times;
+
 use super::builder::{Builder, Fields};
 use super::event::whole_time;
 use super::reader::{Parsed, Reader};
-use super::{EventLog, LoadError, Value};
+use super::{LoadError, Value};
 use i18n::tr;
+use times::{TimeSource, UNIT_FIELDS};
 
 /// The fields that an event may have only once.
 #[derive(Clone, Copy)]
@@ -56,38 +59,8 @@ pub(super) fn parse(
              the order of the lines"
         ));
     }
-    // Times in EDN are always nanoseconds.
-    if !json || has_nanoseconds(&mut builder.log, parser.index.is_some()) {
-        for event in &mut builder.log.events {
-            event.time_us = event.time_us.map(|time| time / 1_000);
-        }
-    }
+    parser.times.finish(&mut builder.log, json, parser.index.is_some());
     Ok(())
-}
-
-/// Decides whether the times of a JSON history are nanoseconds, as Jepsen writes them, or
-/// microseconds. Adds a note unless the times are plainly microseconds.
-fn has_nanoseconds(log: &mut EventLog, has_index: bool) -> bool {
-    const BILLION: u64 = 1_000_000_000;
-    let latest = log.iter().filter_map(|event| event.time_us).max().unwrap_or(0);
-    let is_jepsen = has_index || log.skipped.nemesis_events > 0;
-    // As microseconds, these are the years 2001 to 2286.
-    let is_microsecond_date = (1_000_000 * BILLION..10_000_000 * BILLION).contains(&latest);
-    // As nanoseconds, these are the years from 1973 on.
-    let is_nanosecond_date = latest >= 100_000_000 * BILLION;
-    let (is_nanoseconds, note) = if is_nanosecond_date {
-        (true, tr!("the times were read as nanoseconds since 1970"))
-    } else if is_microsecond_date {
-        return false;
-    } else if is_jepsen && latest >= 1_000_000 {
-        (true, tr!("the times were read as nanoseconds, because the events look like Jepsen's"))
-    } else if latest >= BILLION {
-        (false, tr!("the times were read as microseconds; they do not affect the verdict"))
-    } else {
-        return false;
-    };
-    log.notes.push(note.to_owned());
-    is_nanoseconds
 }
 
 struct MapParser<'a> {
@@ -97,6 +70,7 @@ struct MapParser<'a> {
     /// The latest value of the field `index`, and the first line on which it decreased.
     index: Option<i64>,
     first_unordered: Option<usize>,
+    times: TimeSource,
 }
 
 /// The value of a field, which is packed only if it is not a plain number or name.
@@ -127,6 +101,8 @@ struct Slots<'a> {
     kind: Slot<'a>,
     f: Slot<'a>,
     time: Slot<'a>,
+    /// A field such as `time_ms`, with its index in [`UNIT_FIELDS`].
+    unit_field: Option<(usize, Slot<'a>)>,
     /// The positions of the key and the value in the arena. Nil is at position 0.
     key: u32,
     value: u32,
@@ -148,7 +124,13 @@ impl Slots<'_> {
 impl<'a> MapParser<'a> {
     fn new(text: &'a str, json: bool) -> Self {
         let reader = Reader::new(text, json, 1);
-        Self { reader, scratch: Vec::new(), index: None, first_unordered: None }
+        Self {
+            reader,
+            scratch: Vec::new(),
+            index: None,
+            first_unordered: None,
+            times: TimeSource::UnitFields,
+        }
     }
 
     /// Reads one event.
@@ -181,7 +163,16 @@ impl<'a> MapParser<'a> {
             time,
             is_final,
         };
-        builder.add(&fields, start.line).map_err(|message| start.error(message))
+        let count = builder.log.len();
+        builder.add(&fields, start.line).map_err(|message| start.error(message))?;
+        // The nemesis and helper processes add no event, so they need no time.
+        if builder.log.len() > count {
+            let unit_field = slots
+                .unit_field
+                .and_then(|(index, slot)| Some((index, slot.value(&self.scratch)?)));
+            self.times.record(&mut builder.log, unit_field);
+        }
+        Ok(())
     }
 
     /// Reads the opening brace of a map and the tags before it.
@@ -259,7 +250,14 @@ impl<'a> MapParser<'a> {
                 }
             }
             ("final?", Some(value)) => slots.is_final = value.as_str() == Some("true"),
-            _ => {}
+            (_, None | Some(Value::Nil)) => {}
+            _ => {
+                if let Some(index) = UNIT_FIELDS.iter().position(|(field, _)| *field == name)
+                    && slots.unit_field.is_none_or(|(other, _)| index < other)
+                {
+                    slots.unit_field = Some((index, value));
+                }
+            }
         }
         Ok(())
     }

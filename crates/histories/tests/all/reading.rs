@@ -148,6 +148,50 @@ fn json_times_are_microseconds_unless_they_look_like_jepsens() {
     }
 }
 
+/// Returns the times and the notes of a read whose two events have these fields, around a fault.
+fn times_around_a_fault(invoke: &str, ok: &str) -> ([Option<u64>; 2], String) {
+    let text = format!(
+        r#"{{"process":0,"type":"invoke","f":"read",{invoke}}}
+           {{"process":"nemesis","type":"info","f":"start-partition","time":7}}
+           {{"process":0,"type":"ok","f":"read",{ok}}}"#
+    );
+    let history = read(&text).unwrap();
+    let events = history.operations().events();
+    ([events[0].time_us, events[1].time_us], events.notes.concat())
+}
+
+#[test]
+fn a_json_field_can_name_the_unit_of_its_time() {
+    for field in [
+        r#""time_us":58000250"#,
+        r#""time_ns":58000250000"#,
+        r#""time_ns":"58000250000""#,
+        r#""time_ms":58000.25"#,
+        r#""time_s":5.800025e1"#,
+        r#""time_ms":58000,"time_us":58000250,"time_s":58"#,
+        r#""time":null,"time_us":null,"time_ms":58000.25"#,
+    ] {
+        let found = times_around_a_fault(r#""time_ms":1000"#, field);
+        assert_eq!(found, ([Some(1_000_000), Some(58_000_250)], String::new()), "{field}");
+    }
+    let (_, note) = times_around_a_fault(r#""time":1000000"#, r#""time":58000250"#);
+    assert!(note.contains("time_ns, time_us, time_ms"), "{note}");
+}
+
+#[test]
+fn a_field_with_a_unit_neither_replaces_time_nor_makes_a_file_invalid() {
+    for other in [r#""time_ms":3"#, r#""time_ms":"slow""#, r#""time_ms":3,"time_ms":4"#] {
+        let both = format!(r#""time":5,{other}"#);
+        assert_eq!(times_around_a_fault(&both, other), ([Some(5), None], String::new()));
+        assert_eq!(times_around_a_fault(other, &both), ([None, Some(5)], String::new()));
+    }
+    for value in [r#""12:00:01""#, r#""1,250""#, "[1]", "true", "-1", "1e30"] {
+        let bad = format!(r#""time_ms":{value}"#);
+        let (times, note) = times_around_a_fault(r#""time_ms":1"#, &bad);
+        assert!(times == [None; 2] && note.contains(r#""time_ms" on line 3"#), "{value}: {note}");
+    }
+}
+
 #[test]
 fn reading_reports_progress_and_stops_in_any_phase() {
     let (text, options) = (READ.repeat(20_000), CheckOptions::new(ModelName::Auto));
