@@ -1,7 +1,9 @@
-//! An iframe's address mixes the element's attributes with a link's keys, so their names must differ.
+//! The names of the element's attributes. An iframe's address mixes them with a link's keys, so the
+//! two must differ.
 
 use params::Link;
 use std::collections::BTreeSet;
+use suite::interface::{recorded_items, strings};
 
 /// Returns the words in the string literals of a script's constant.
 fn words(script: &'static str, constant: &str) -> BTreeSet<&'static str> {
@@ -36,4 +38,24 @@ fn the_widget_and_the_iframe_take_the_attributes() {
     let iframe = include_str!("../../../web/js/pages/embed.js");
     let is_missing = |name: &&str| !iframe.contains(&format!("\"{name}\""));
     assert_eq!(attributes().into_iter().filter(is_missing).collect::<Vec<_>>(), ["clock", "steps"]);
+}
+
+#[test]
+fn the_element_keeps_every_released_attribute() {
+    for name in strings(&recorded_items("attributes").into()) {
+        assert!(attributes().contains(name), "{name} is gone");
+    }
+}
+
+#[test]
+fn the_myst_directive_keeps_every_released_option() {
+    let script = "import plugin from './static/myst.mjs'; \
+                  console.log(...Object.keys(plugin.directives[0].options))";
+    let output = xtask::tools::command("node").args(["--input-type=module", "-e", script]).output();
+    let output = output.expect("Node.js");
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+    let options = String::from_utf8_lossy(&output.stdout);
+    for name in strings(&recorded_items("myst options").into()) {
+        assert!(options.split_whitespace().any(|option| option == name), "{name} is gone");
+    }
 }

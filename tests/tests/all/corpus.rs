@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 4] = [
+const CORPUS: [(&str, &str); 5] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -22,6 +22,10 @@ const CORPUS: [(&str, &str); 4] = [
     (
         include_str!("../../compatibility/links-0.4.0.tsv"),
         "1379aa0ecf0fafea1520a446bcad8d4e51bf1b7bf96a7dd145130f209183740f",
+    ),
+    (
+        include_str!("../../compatibility/links-0.5.0.tsv"),
+        "3ce3b39175a9ff916110ffdd07a0e49d580ae17a13a74f50d7210ab6b8c44f34",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");

@@ -1,10 +1,12 @@
-//! The link of every released example keeps its opening moment.
+//! The link of every released example keeps its opening moment, and every opening keeps its link.
 
 use diagrams::ENTRIES;
 use lessons::{Texts, released};
 use machine::Time;
+use params::Link;
 use serde_json::json;
 use std::collections::BTreeMap;
+use suite::interface::recorded_entries;
 use suite::runs::open;
 
 /// The first example of version 0.2.0. Version 0.3.0 added a key to its link.
@@ -18,7 +20,9 @@ fn no_released_example_is_removed_from_the_record() {
         *counts.entry(example.release).or_insert(0) += 1;
     }
     // A link that several of these releases had is recorded once, under the latest.
-    for (release, count) in [("0.1.0", 18), ("0.2.0", 38), ("0.3.0", 152), ("0.4.0", 26)] {
+    for (release, count) in
+        [("0.1.0", 18), ("0.2.0", 38), ("0.3.0", 152), ("0.4.0", 26), ("0.5.0", 26)]
+    {
         assert_eq!(counts[release], count, "{release}");
     }
 }
@@ -48,4 +52,19 @@ fn a_page_gets_the_opening_moment_of_a_retired_example() {
     assert_eq!(lessons::opening_time(&figure), Time::ms(1_420));
     let texts = json!(Texts::of(figure.entry(), BTreeMap::new()).for_embedding());
     assert_eq!(texts["openings"][figure.link(false).to_string()], 1_420_000);
+}
+
+/// Pages and books with the switch `opening` describe that run, and make claims about it.
+#[test]
+fn every_opening_keeps_its_link() {
+    let openings = recorded_entries("openings");
+    assert!(openings.len() >= 15, "an opening was removed from the record");
+    for (id, link) in &openings {
+        let (released, _) = Link::parse(link.as_str().expect("a link"));
+        assert_eq!(
+            lessons::with_opening(id),
+            Some(released.to_string()),
+            "keep the first example of {id}, and add another"
+        );
+    }
 }

@@ -1,6 +1,8 @@
 //! Pages and story links that were made for earlier releases keep their point.
 
-use crate::host_page::{open_host_page, serve_host_page, wait_for_live_figures};
+use crate::host_page::{
+    open_host_page, open_in_column, serve_host_page, wait_for_live_figures, wait_until_true,
+};
 use crate::reader::Reader;
 use serde_json::{Value, json};
 use suite::browser::{Browser, Screen, Theme};
@@ -148,4 +150,27 @@ fn a_story_link_keeps_its_language() {
         let is_shown = format!("shown('{css}').some(el => el.textContent.includes('{text}'))");
         wait_on(&browser, "story", &format!("figure.shadowRoot && {is_shown}"));
     }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_sketches_pairs_and_linked_words_of_0_5_0_work() {
+    let page = include_str!("../../compatibility/files-0.5.0/sketches.html");
+    let browser = open_in_column(
+        Screen::DESKTOP,
+        &format!("<script nonce=test>{RECORD_WARNINGS}</script>{page}"),
+    );
+    browser.run_async(suite::book::LOAD_ALL_FIGURES, &[]);
+    wait_for_live_figures(&browser, 6);
+    let pair = "document.querySelector('[observer]').shadowRoot.querySelector('canvas')";
+    wait_until_true(
+        &browser,
+        &format!("/A has crashed.*The network is slow/.test({pair}.ariaLabel)"),
+    );
+    wait_until_true(&browser, "document.querySelectorAll('[data-bivalent-word]').length === 11");
+    browser.run("document.querySelectorAll('p [role=button]').forEach(it => it.click())", &[]);
+    let slowed = "[...document.querySelectorAll('bivalent-figure')].map(it => +it.link().includes('lat=200ms'))";
+    wait_until_true(&browser, &format!("{slowed}.join('') === '010001'"));
+    let problems = "return [...warnings, ...told.filter(it => it.type === 'error')]";
+    assert_eq!(browser.run(problems, &[]), json!([]));
 }

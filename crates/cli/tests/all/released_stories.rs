@@ -16,7 +16,8 @@ const REDRAWN: &str = "tests/compatibility/files-0.2.0/stories/redrawn.toml";
 fn recorded_stories(release: &str, kind: &str) -> Vec<(String, story::Story)> {
     let mut stories = Vec::new();
     let folder = root().join(format!("tests/compatibility/files-{release}/{kind}"));
-    for file in fs::read_dir(folder).expect(kind).map(|file| file.expect("a file")) {
+    let files = fs::read_dir(folder).expect(kind).map(|file| file.expect("a file"));
+    for file in files.filter(|file| file.path().extension().is_some_and(|it| it == "toml")) {
         let name = format!("{release}/{kind}/{}", file.file_name().display());
         let text = fs::read_to_string(file.path()).expect(&name);
         let current = root().join("content").join(kind).join(file.file_name());
@@ -42,9 +43,12 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
         errors.lock().expect("no panic").extend(found.map(|problem| format!("{name}:{problem}")));
     };
     rayon_core::scope(|scope| {
-        for release in ["0.2.0", "0.3.0", "0.4.0"] {
-            let kinds = ["stories", "incidents", "lessons"];
-            for story in kinds.into_iter().flat_map(|kind| recorded_stories(release, kind)) {
+        let all: &[_] = &["stories", "incidents", "lessons"];
+        // Version 0.5.0 has the incidents of 0.4.0.
+        for (release, kinds) in
+            [("0.2.0", all), ("0.3.0", all), ("0.4.0", all), ("0.5.0", &["stories", "lessons"])]
+        {
+            for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 scope.spawn(|_| check(story));
             }
         }
