@@ -10,6 +10,10 @@ use xtask::root;
 const FOLDERS: [&str; 4] =
     ["content", "crates/diagrams/src", "crates/geo/src", "crates/models/src"];
 
+/// The extensions of the files with such text. A PO file only repeats English texts that are
+/// checked in their own files, and it may keep outdated ones.
+const EXTENSIONS: [&str; 3] = ["md", "rs", "toml"];
+
 /// Capitalised words that precede a year in a date.
 const DATE_WORDS: &str = "January February March April May June July August September October \
                           November December In Since The Until";
@@ -151,13 +155,13 @@ fn every_cited_work_is_among_the_sources() {
     let bibliography = Bibliography(reference::sources());
     let (mut count, mut missing) = (0, BTreeSet::new());
     for file in FOLDERS.iter().flat_map(|folder| files(&root().join(folder))) {
-        // A catalogue repeats English texts that are checked in their own files, and it may keep
-        // outdated ones.
-        let is_catalogue = file.extension().is_some_and(|extension| extension == "po");
-        if is_catalogue || file.ends_with("reference/sources.toml") {
+        let is_text = EXTENSIONS.iter().any(|it| file.extension() == Some(it.as_ref()));
+        if !is_text || file.ends_with("reference/sources.toml") {
             continue;
         }
-        let texts = texts(&fs::read_to_string(&file).expect("a text file"));
+        let text =
+            fs::read_to_string(&file).unwrap_or_else(|it| panic!("{}: {it}", file.display()));
+        let texts = texts(&text);
         for (citation, is_listed) in texts.iter().flat_map(|text| bibliography.citations(text)) {
             count += 1;
             if !is_listed {

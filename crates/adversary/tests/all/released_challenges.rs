@@ -45,7 +45,9 @@ fn a_released_file_and_its_links_give_the_same_challenge() {
     }
     assert!(read("agree.toml").solution.is_some_and(|script| script.contains("decide(0)")));
     let linked: BTreeSet<_> = records().map(|record| record.file).collect();
-    assert_eq!(linked.len(), fs::read_dir(FOLDER).expect("a folder").count());
+    let files = fs::read_dir(FOLDER).expect("a folder").flatten();
+    let files = files.filter(|file| file.path().extension().is_some_and(|it| it == "toml"));
+    assert_eq!(linked.len(), files.count());
 }
 
 #[test]

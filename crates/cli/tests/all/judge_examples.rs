@@ -37,7 +37,8 @@ fn the_page_offers_every_example_under_its_model() {
         let offered = format!("(\"{example}\", \"{model}\", ");
         assert!(page.contains(&offered), "{file} does not offer {example} as {model}");
     }
-    let files = fs::read_dir(root().join("static/histories")).expect("a folder").count();
+    let files = fs::read_dir(root().join("static/histories")).expect("a folder").flatten();
+    let files = files.filter(|file| !file.file_name().to_string_lossy().starts_with('.')).count();
     assert_eq!(
         documented_examples().len(),
         files,
