@@ -1,6 +1,7 @@
 //! The browser engines in which the site is tested, and their detection.
 
-use crate::tool_path::which;
+use crate::platform::Platform;
+use crate::tool_path::{which, which_avoiding_snaps};
 use std::env;
 use std::fs;
 use std::path::PathBuf;
@@ -90,15 +91,33 @@ impl Engine {
         found(driver) && self.browser().is_some() && helpers.iter().all(found)
     }
 
+    /// Returns the path of the driver, if it is installed.
+    #[must_use]
+    pub fn driver(self) -> Option<PathBuf> {
+        which_avoiding_snaps(&self.programs()[..1])
+    }
+
     /// Returns the path of the browser's executable, if it is installed.
     #[must_use]
     pub fn browser(self) -> Option<PathBuf> {
         match self {
-            Self::Chromium => ["chromium", "chromium-browser", "google-chrome", "chrome"]
-                .into_iter()
-                .find_map(which)
-                .or_else(|| Some(PathBuf::from(MACOS_CHROME)).filter(|file| file.is_file())),
-            Self::Firefox => ["firefox-esr", "firefox"].into_iter().find_map(which),
+            Self::Chromium => {
+                // The browser that the platform's advice installs comes first, because it matches
+                // the driver. Ubuntu also denies a downloaded Chromium its sandbox.
+                let advised = match Platform::current() {
+                    Platform::Ubuntu => "google-chrome",
+                    Platform::MacOs => MACOS_CHROME,
+                    Platform::Debian | Platform::Other => "chromium",
+                };
+                which_avoiding_snaps(&[
+                    advised,
+                    "chromium",
+                    "chromium-browser",
+                    "google-chrome",
+                    "chrome",
+                ])
+            }
+            Self::Firefox => which_avoiding_snaps(&["firefox-esr", "firefox"]),
             Self::WebKit => which("MiniBrowser").or_else(mini_browser),
         }
     }
@@ -106,13 +125,6 @@ impl Engine {
 
 /// The path of Chrome on macOS, where it is not on the `PATH`.
 const MACOS_CHROME: &str = "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome";
-
-/// Returns the path of Chromium's headless shell, if it is installed. It has the same engine as the
-/// browser but no user interface, so its windows cost less time to open.
-#[must_use]
-pub fn headless_shell() -> Option<PathBuf> {
-    which("chromium-headless-shell")
-}
 
 /// Finds WebKitGTK's browser, which distributions install in the library folder of the
 /// architecture, such as `/usr/lib/x86_64-linux-gnu`.

@@ -6,10 +6,12 @@
 use std::env;
 use std::path::PathBuf;
 
+pub mod chromium;
 pub mod engine;
 pub mod files;
 pub mod hosts;
 pub mod licences;
+pub mod platform;
 pub mod process_group;
 pub mod served_site;
 pub mod site;

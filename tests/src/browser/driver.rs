@@ -11,7 +11,6 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 use xtask::engine::Engine;
-use xtask::tool_path;
 
 /// The timeout for starting a program.
 const START_TIMEOUT: Duration = Duration::from_secs(20);
@@ -35,7 +34,7 @@ impl Driver {
         let profile = fresh_profile();
         let port = free_port();
         let name = engine.programs()[0];
-        let program = tool_path::which(name).unwrap_or_else(|| {
+        let program = engine.driver().unwrap_or_else(|| {
             panic!("{name} is not on the path: run `cargo xtask test --all-browsers`")
         });
         let mut command = Command::new(program);

@@ -16,7 +16,7 @@ use std::io::Write;
 use std::path::Path;
 use std::process::Command;
 use url::{ParseError, Url};
-use xtask::engine::{Engine, headless_shell};
+use xtask::engine::Engine;
 
 /// A feature that a test may need and that some drivers lack. It is unrelated to WebDriver's
 /// "capabilities", which are a session's options.
@@ -97,17 +97,8 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
     let program = engine.browser();
     match engine {
         Engine::Chromium => {
-            let mut options = json!({ "args": chromium_args(config.screen, profile) });
-            let shell = headless_shell();
-            let name = if shell.is_some() { "chrome-headless-shell" } else { "chrome" };
-            if let Some(program) = shell.or(program) {
-                options["binary"] = json!(program);
-            }
-            json!({
-                "browserName": name,
-                "goog:chromeOptions": options,
-                "goog:loggingPrefs": { "browser": "ALL" },
-            })
+            let Screen { width, height, .. } = config.screen;
+            xtask::chromium::capabilities(profile, width.max(CHROMIUM_MIN_WIDTH), height)
         }
         Engine::Firefox => json!({
             "browserName": "firefox",
@@ -135,31 +126,6 @@ pub(super) fn capabilities(engine: Engine, config: &BrowserConfig, profile: &Pat
 
 /// The narrowest window that is requested from Chromium. Narrower screens are emulated inside it.
 const CHROMIUM_MIN_WIDTH: u32 = 500;
-
-fn chromium_args(screen: Screen, profile: &Path) -> Vec<String> {
-    let fixed = [
-        "--headless",
-        "--disable-gpu",
-        "--disable-dev-shm-usage",
-        "--disable-quic",
-        "--no-first-run",
-        "--disable-background-networking",
-        "--disable-component-update",
-        "--disable-sync",
-        "--hide-scrollbars",
-        // Messages between processes take a tenth of the CPU time of a page load.
-        "--in-process-gpu",
-        "--enable-features=NetworkServiceInProcess2",
-        // Otherwise each test's window starts two more processes, which cost a second of CPU time.
-        "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
-    ];
-    let mut args = fixed.map(str::to_owned).to_vec();
-    // Chromium's sandbox does not start as root. Everyone else keeps its protection.
-    args.extend(xtask::tools::is_root().then(|| "--no-sandbox".to_owned()));
-    args.push(format!("--user-data-dir={}", profile.display()));
-    args.push(format!("--window-size={},{}", screen.width.max(CHROMIUM_MIN_WIDTH), screen.height));
-    args
-}
 
 fn firefox_preferences(config: &BrowserConfig) -> Value {
     const COARSE_POINTER: u8 = 1;

@@ -1,6 +1,7 @@
 //! The programs that come from the operating system: Node.js, the browsers, pandoc and codespell.
 
 use super::{Requirement, announce, command, is_root, output, run};
+use crate::platform::Platform;
 use crate::tool_path::which;
 use anyhow::{Context, Result, ensure};
 
@@ -54,17 +55,30 @@ impl Missing {
     }
 
     fn instructions(&self) -> String {
-        format!(
-            "A program is missing. On Debian or Ubuntu: sudo apt-get install {}; \
-             elsewhere put these on the PATH: {}.",
-            self.packages.join(" "),
-            self.programs.join(", ")
-        )
+        let platform = Platform::current();
+        let advice = |requirement: &Requirement| {
+            if let Requirement::Browser(engine) = *requirement {
+                return format!(
+                    "{} or its driver is missing. {}",
+                    engine.title(),
+                    platform.browser_advice(engine)
+                );
+            }
+            let packages = Self::find(&[*requirement]).packages;
+            format!("{} is missing. {}", packages.join(", "), platform.package_advice(&packages))
+        };
+        self.requirements.iter().map(advice).collect::<Vec<_>>().join("\n")
     }
 
     /// Fails with instructions if something is missing that this process cannot install.
     pub(super) fn check_installable(&self) -> Result<()> {
-        let can_install = || is_root() && which("apt-get").is_some();
+        let has_packages = |requirement: &Requirement| match *requirement {
+            Requirement::Browser(engine) => Platform::current().has_packages_of(engine),
+            _ => true,
+        };
+        let can_install = || {
+            is_root() && which("apt-get").is_some() && self.requirements.iter().all(has_packages)
+        };
         ensure!(self.packages.is_empty() || can_install(), self.instructions());
         Ok(())
     }
