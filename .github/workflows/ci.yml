@@ -40,12 +40,15 @@ jobs:
         with:
           cache: default
       - run: cargo xtask test
+      - if: github.ref == 'refs/heads/main'
+        run: cargo xtask test --only deployment-tests
 
   # This job runs each release's own command, so it needs the system on which releases are packed.
+  # That system has Google Chrome and its driver.
   site:
     if: github.ref == 'refs/heads/main'
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 120
     permissions:
       contents: read
       pages: read
@@ -65,6 +68,7 @@ jobs:
           GH_TOKEN: ${{ github.token }}
       - name: Add a file that identifies this run
         run: echo "$GITHUB_SHA" > "target/pages/deployment-$GITHUB_RUN_ID.txt"
+      - run: cargo xtask test --only pages
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/pages

@@ -46,6 +46,12 @@ pub(crate) const IMPORTED: &str = "\
       document.head.append(script); \
     });";
 
+/// Returns the folder of the site that [`url()`] serves.
+#[must_use]
+pub fn folder() -> PathBuf {
+    std::env::var_os(xtask::site::VARIABLE).map_or_else(xtask::site::dist, PathBuf::from)
+}
+
 /// Returns the URL of the built site, with a trailing slash. One server serves the whole test
 /// process.
 ///
@@ -53,7 +59,7 @@ pub(crate) const IMPORTED: &str = "\
 /// Panics if the site has not been built.
 pub fn url() -> &'static str {
     static URL: OnceLock<String> = OnceLock::new();
-    URL.get_or_init(|| serve(&xtask::site::dist()).url())
+    URL.get_or_init(|| serve(&folder()).url())
 }
 
 /// Starts a server of its own for a built site, so that a test can see which files it loads.
@@ -78,13 +84,13 @@ pub fn assets_path(site: &Path) -> String {
 /// Returns the path of the built site's WebAssembly modules within the site, with a final slash.
 #[must_use]
 pub fn modules_path() -> String {
-    assets_path(&xtask::site::dist()) + "modules/"
+    assets_path(&folder()) + "modules/"
 }
 
 /// Returns the folder of the built site's WebAssembly modules.
 #[must_use]
 pub fn modules() -> PathBuf {
-    xtask::site::dist().join(modules_path())
+    folder().join(modules_path())
 }
 
 /// Returns the gallery and each diagram's page, as folders relative to [`url()`].

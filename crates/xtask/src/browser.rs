@@ -1,7 +1,8 @@
 //! Runs the browser tests. A *draft* is a fast, less optimised build of the site.
 
 use crate::test_programs::{self, Counts, TestRun, Tier};
-use anyhow::{Result, ensure};
+use anyhow::{Result, anyhow, ensure};
+use std::path::Path;
 use std::process::Stdio;
 use xtask::engine::{self, Engine};
 use xtask::site::{self, BuildMode};
@@ -25,6 +26,25 @@ const ENGINE_SPECIFIC_TESTS: &[&str] = &[
     "keyboard::",
     "offline::",
 ];
+
+/// The tests of a site that is about to be published.
+const PUBLISHED_SITE_TESTS: &[&str] =
+    &["smoke::each_diagram_", "determinism::", "interface::the_site_keeps_its_addresses"];
+
+/// Installs Chromium if possible, and starts it once. A problem then shows before the long builds.
+pub(crate) fn check_chromium() -> Result<()> {
+    tools::install(&[Requirement::Browser(Engine::Chromium)])
+        .and_then(|()| xtask::chromium::try_start())
+        .map_err(|error| {
+            anyhow!("{error:#}\n`cargo xtask check` runs the quick checks, which need no browser.")
+        })
+}
+
+/// Tests the site in `folder` as it is, with every module.
+pub(crate) fn on_published_site(folder: &Path) -> Result<Counts> {
+    let variables = [(site::VARIABLE, &*folder.to_string_lossy()), (seeds::VARIABLE, "1")];
+    run(Engine::Chromium, Tier::Full, PUBLISHED_SITE_TESTS, &variables)
+}
 
 /// Tests the built site in one engine, if that engine is installed.
 pub(crate) fn in_engine(

@@ -3,7 +3,7 @@
 
 use crate::test_programs::{self, Counts, TestRun, Tier};
 use crate::{browser, release, scripts, size};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use clap::ValueEnum;
 use std::fmt::Write;
 use std::process::Command;
@@ -53,6 +53,10 @@ pub(crate) enum Step {
     Webkit,
     /// The recipes for books, in real hosts; runs only when it is named
     Hosts,
+    /// The slow native tests that must pass before a deployment; runs only when it is named
+    DeploymentTests,
+    /// The sizes, diagrams and determinism of the site from `cargo xtask pages`; runs only when it is named
+    Pages,
 }
 
 /// The steps of `cargo xtask test` without options.
@@ -60,7 +64,18 @@ const DEFAULT_STEPS: [Step; 6] =
     [Step::Format, Step::Scripts, Step::Lints, Step::CoreTests, Step::Draft, Step::SmokeTests];
 
 /// The steps that `--full` leaves out. Its own steps run the same tests, except those of the hosts.
-const NOT_IN_FULL_RUN: [Step; 4] = [Step::CoreTests, Step::Draft, Step::SmokeTests, Step::Hosts];
+const NOT_IN_FULL_RUN: [Step; 6] = [
+    Step::CoreTests,
+    Step::Draft,
+    Step::SmokeTests,
+    Step::Hosts,
+    Step::DeploymentTests,
+    Step::Pages,
+];
+
+/// The tests of the full tier whose failure would show readers a wrong result.
+const DEPLOYMENT_TESTS: &[&str] =
+    &["no_wrong_mutant_wins", "after_any_control_change_a_figure_has_the_same_results_as_its_link"];
 
 /// Selects the native tests: everything but the browser tests and the doc tests.
 const NATIVE_TESTS: &[&str] = &["--lib", "--bins", "--test", "all"];
@@ -117,6 +132,7 @@ impl Step {
                 vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)]
             }
             Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
+            Self::Pages => vec![Requirement::Browser(Engine::Chromium)],
             Self::Spelling => vec![Requirement::Spelling],
             Self::Chromium => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),
@@ -144,16 +160,18 @@ impl Step {
             }
             Self::Lints if all_seeds => lint_native().and_then(|()| lint_modules()),
             Self::Lints => lint_native(),
-            Self::CoreTests => return native_tests(Tier::Default, coverage),
+            Self::CoreTests => return native_tests(Tier::Default, &[], coverage),
             Self::Draft => build_draft(),
             Self::SmokeTests => {
                 build_draft().and_then(|()| release::pack_npm_for_tests())?;
                 return browser::smoke_tests(coverage.variables());
             }
-            Self::Tests => return native_tests(Tier::Full, coverage),
+            Self::Tests => return native_tests(Tier::Full, &[], coverage),
+            Self::DeploymentTests => return native_tests(Tier::Full, DEPLOYMENT_TESTS, coverage),
+            Self::Pages => return pages(),
             Self::Docs => docs(),
             Self::Site => with_site(&site::deny_warnings),
-            Self::Size => with_site(&size::check),
+            Self::Size => with_site(&|| size::check(&site::dist())),
             Self::Types => with_site(&scripts::check_declarations),
             Self::Html => with_site(&html),
             Self::Spelling => with_site(&spelling),
@@ -176,9 +194,12 @@ impl Step {
 pub(crate) fn test(only: &[Step], coverage: Coverage) -> Result<()> {
     let steps = coverage.steps(only);
     let mut timer = StepTimer::start();
-    tools::install(
-        &steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect::<Vec<_>>(),
-    )?;
+    let requirements: Vec<_> =
+        steps.iter().flat_map(|step| step.requirements(coverage.all_browsers)).collect();
+    if requirements.contains(&Requirement::Browser(Engine::Chromium)) {
+        browser::check_chromium()?;
+    }
+    tools::install(&requirements)?;
     // The WebAssembly modules compile during the earlier steps. Dropping these stops the compilers.
     let mut compilers = Vec::new();
     if steps.contains(&Step::Site) {
@@ -199,7 +220,7 @@ pub(crate) fn check() -> Result<()> {
     for step in [Step::Format, Step::Scripts, Step::Lints] {
         timer.run(step, || step.run(Coverage::default()))?;
     }
-    timer.run(Step::CoreTests, || native_tests(Tier::Quick, Coverage::default()))?;
+    timer.run(Step::CoreTests, || native_tests(Tier::Quick, &[], Coverage::default()))?;
     timer.finish();
     Ok(())
 }
@@ -245,10 +266,18 @@ impl StepTimer {
     }
 }
 
-fn native_tests(tier: Tier, coverage: Coverage) -> Result<Counts> {
+fn native_tests(tier: Tier, filters: &[&str], coverage: Coverage) -> Result<Counts> {
     let variables = coverage.variables();
-    TestRun { kind: "native", threads: tools::core_count(), tier, filters: &[], variables }
+    TestRun { kind: "native", threads: tools::core_count(), tier, filters, variables }
         .run(&test_programs::build(NATIVE_TESTS)?)
+}
+
+/// Checks the folder that GitHub Pages will publish, and neither builds nor changes it.
+fn pages() -> Result<Counts> {
+    let folder = release::pages::folder();
+    ensure!(folder.is_dir(), "no site in {}; run `cargo xtask pages`", folder.display());
+    size::check(&folder)?;
+    browser::on_published_site(&folder)
 }
 
 fn lint_native() -> Result<()> {

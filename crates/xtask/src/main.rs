@@ -117,7 +117,7 @@ fn main() -> ExitCode {
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
         Task::Types => site::build(BuildMode::Tested).and_then(|()| scripts::check_declarations()),
-        Task::Size => site::build(BuildMode::Tested).and_then(|()| size::check()),
+        Task::Size => site::build(BuildMode::Tested).and_then(|()| size::check(&site::dist())),
         Task::Shots { pages } => shots(&pages),
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))

@@ -8,6 +8,7 @@
 mod commands;
 mod npm;
 pub(crate) mod pages;
+mod previous_build;
 
 use anyhow::{Context, Result, ensure};
 use commands::{Commands, Profile};

@@ -24,6 +24,9 @@ use std::path::{Path, PathBuf};
 use std::process::Stdio;
 use std::{fs, thread};
 
+/// The environment variable that names a site for the browser tests to serve in place of [`dist`].
+pub const VARIABLE: &str = "BIVALENT_TESTED_SITE";
+
 /// Returns the files and folders from which the site is built.
 #[must_use]
 pub fn sources() -> Vec<PathBuf> {

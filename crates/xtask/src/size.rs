@@ -6,15 +6,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use xtask::site;
 
 /// The maximum number of bytes that a page may load before its figure is interactive. Images are
 /// not counted.
 const BUDGET: usize = 550_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
-pub(crate) fn check() -> Result<()> {
-    let sizes = page_sizes(&site::dist())?;
+pub(crate) fn check(site: &Path) -> Result<()> {
+    let sizes = page_sizes(site)?;
     for (page, bytes) in &sizes {
         println!("{:>5} KB  {page}", bytes.div_ceil(1000));
     }

@@ -3,7 +3,7 @@
 //! A *test program* is one executable that Cargo builds from tests, such as a package's unit tests.
 //! A test's attribute `#[ignore = "…"]` names the command that runs it, and so decides its [`Tier`].
 
-use anyhow::{Context, Result, ensure};
+use anyhow::{Context, Result, bail, ensure};
 use serde_json::Value;
 use std::fmt::Write;
 use std::io::{BufRead, BufReader};
@@ -122,8 +122,14 @@ impl TestRun<'_> {
                 failed.push(program.name.as_str());
             }
         }
+        let unmatched =
+            self.filters.iter().find(|it| !times.iter().any(|(_, test)| test.contains(**it)));
         self.record(times)?;
         ensure!(failed.is_empty(), "tests failed in: {}", failed.join(", "));
+        // Otherwise a renamed test would silently drop out of its step.
+        if let Some(filter) = unmatched {
+            bail!("no test has {filter:?} in its name");
+        }
         Ok(counts)
     }
 

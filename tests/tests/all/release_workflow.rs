@@ -33,7 +33,10 @@ fn workflows() -> Vec<(String, String)> {
         let text = fs::read_to_string(file.path()).expect("a workflow");
         (file.file_name().to_string_lossy().into_owned(), text)
     };
-    fs::read_dir(folder).expect(folder).map(|file| read(file.expect("a file"))).collect()
+    let files = fs::read_dir(folder).expect(folder).map(|file| file.expect("a file"));
+    let is_workflow =
+        |file: &fs::DirEntry| file.path().extension().is_some_and(|it| it == "yml" || it == "yaml");
+    files.filter(is_workflow).map(read).collect()
 }
 
 #[test]
@@ -52,6 +55,11 @@ fn only_main_is_deployed_and_only_after_the_tests() {
     let [(name, text)] = &deploying[..] else { panic!("exactly one workflow must deploy") };
     assert!(text.contains("  site:\n    if: github.ref == 'refs/heads/main'\n"));
     assert!(text.contains("  deploy:\n    needs: [test, site]\n"));
+    assert!(text.contains("run: cargo xtask test --only deployment-tests\n"));
+    assert!(
+        text.contains("cargo xtask test --only pages\n      - uses: actions/upload-pages-artifact"),
+        "no step may come between the site's tests and its upload"
+    );
     assert!(text.contains("  workflow_dispatch:\n"));
     assert!(WORKFLOW.contains(&format!("gh workflow run {name} --ref main")));
 }

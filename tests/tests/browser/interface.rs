@@ -13,7 +13,7 @@ use xtask::tools::{command, run};
 #[test]
 #[ignore = "needs the built site: cargo xtask test"]
 fn the_site_keeps_its_addresses() {
-    let dist = xtask::site::dist();
+    let dist = site::folder();
     for address in strings(&recorded_items("addresses").into()) {
         let path = dist.join(address);
         assert!(path.is_file() || path.join("index.html").is_file(), "{address} is gone");

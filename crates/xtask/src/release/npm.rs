@@ -40,7 +40,7 @@ pub(super) fn pack(site: &Path, out: &Path) -> Result<String> {
 }
 
 /// Returns the paths of all files below a folder. Each path starts with `prefix`.
-fn files(folder: &Path, prefix: &str) -> Result<Vec<String>> {
+pub(super) fn files(folder: &Path, prefix: &str) -> Result<Vec<String>> {
     let mut paths = Vec::new();
     for entry in fs::read_dir(folder).with_context(|| folder.display().to_string())? {
         let entry = entry?;

@@ -2,7 +2,7 @@
 //!
 //! A deployment replaces the whole site, so the folder is assembled from scratch each time. The
 //! checkout provides the top level. Each GitHub release provides its copy in `v/VERSION/` and its
-//! folder in `assets/`.
+//! folder in `assets/`. The live site provides the assets of the previous build.
 
 use super::commands::{Commands, Profile};
 use anyhow::{Context, Result, ensure};
@@ -13,6 +13,11 @@ use xtask::files::{copy_into, recreate};
 use xtask::site::{self, BuildMode};
 use xtask::tools::{command, run};
 
+/// Returns the folder of the assembled site.
+pub(crate) fn folder() -> PathBuf {
+    xtask::root().join("target/pages")
+}
+
 /// Builds the production site, and assembles it with all releases in target/pages/. `base` is the
 /// site's public URL.
 pub(crate) fn build(base: &str) -> Result<()> {
@@ -21,8 +26,9 @@ pub(crate) fn build(base: &str) -> Result<()> {
     let versions = released_versions(gh)?;
     site::build(BuildMode::Production)?;
     let commands = Commands::build(Profile::Development)?;
-    let out = xtask::root().join("target/pages");
+    let out = folder();
     Pages { gh, base, commands: &commands, out: &out }.assemble(&site::dist(), &versions)?;
+    super::previous_build::keep(base, &out)?;
     println!("assembled {} with the releases [{}]", out.display(), versions.join(", "));
     Ok(())
 }
