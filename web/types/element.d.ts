@@ -23,7 +23,7 @@ export interface BivalentProperties {
   against: string | null;
   /** With `against`, the nodes whose inputs are compared in a sketch of both runs, such as "B" or "B,C". */
   observer: string | null;
-  /** With `observer`, the titles of the two runs, separated by "|". */
+  /** With `observer`, the titles of the two runs, separated by "|". A backslash before a bar keeps it in the title. */
   titles: string | null;
   /** Shows only the picture, a pause button, the named controls and a link to the full diagram. */
   bare: boolean;

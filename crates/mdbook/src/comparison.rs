@@ -15,8 +15,11 @@ pub fn check(
     until: Time,
     is_same: bool,
 ) -> Result<(), String> {
+    // A claim about the whole of the shorter run lets the longer run deliver the same inputs later.
+    let is_whole = is_same && until == first.end().min(second.end());
+    let limit = (!is_whole).then_some(until);
     for node in observers.split(',').map(str::trim) {
-        let seen = first.observe(second, node, Some(until)).map_err(|it| it.to_string())?;
+        let seen = first.observe(second, node, limit).map_err(|it| it.to_string())?;
         match &seen.difference {
             Some(difference) if is_same => return Err(describe(node, &seen, difference)),
             None if !is_same => {

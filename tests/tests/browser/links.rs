@@ -25,7 +25,7 @@ fn a_copied_link_opens_an_identical_run() {
     sender.wait_for_text("dialog", "Copied");
     let link = sender.clipboard();
     sender.press_named("Close");
-    assert!(link.contains("cap/?v=1&part=none&seed=11&ev=xD@0.8,pDE@1.2&t=1.2&fp="), "{link}");
+    assert!(link.contains("cap/?v=1&part=none&seed=11&ev=xD@0.8%2CpDE@1.2&t=1.2&fp="), "{link}");
 
     // The receiver has a different screen and theme.
     let path = link.strip_prefix(site::url()).expect("a link to this site");
@@ -123,4 +123,21 @@ fn the_address_tracks_the_open_view_and_verdict() {
     );
     reader.run("document.querySelector('.chip[open]').open = false", &[]);
     reader.wait_for("the plain address", "return !location.hash");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn foreign_keys_keep_the_opening_and_a_damaged_address_keeps_its_run() {
+    let reader = Reader::without_motion("cap/");
+    for (sent, received, warns) in [
+        ("", "?ref=blog.example.org", false),
+        ("", "?newsletter=7", true),
+        ("?mode=cp&loss=2%25", "?loss=2%2525&mode=cp%EF%BC%8C%E7%84%B6%E5%90%8E", false),
+    ] {
+        let [first, second] = [sent, received].map(|query| {
+            reader.open_page(&format!("cap/{query}"));
+            reader.run_hash()
+        });
+        assert_eq!((second, reader.is_shown(".notice")), (first, warns), "{received}");
+    }
 }

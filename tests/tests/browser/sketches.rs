@@ -131,6 +131,30 @@ fn a_pair_applies_changes_to_both_runs_and_survives_new_attributes() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_pair_keeps_its_difference_with_and_without_an_observer() {
+    let browser = open(
+        Screen::DESKTOP,
+        true,
+        "&ev=pB@0.9,ic1-1@1' against='&lat=200ms' observer=B bare params=lat actions=heal",
+    );
+    wait_until_true(&browser, "second().includes('lat=200ms')");
+    // While the runs are equal, "Undo" and a new attribute open them again.
+    step(&browser, "enter('200ms')", "figure.link() === second()");
+    let heal = "await live().texts, inside('.deeds .acts button').click()";
+    step(&browser, heal, "second().includes('h@')");
+    step(&browser, "live().notes.edits.undo()", "live() && !second().includes('h@')");
+    let warns = "live() && live().notice.el.textContent.includes('more than two parts')";
+    step(&browser, "figure.titles = 'a|b|c'", warns);
+    step(&browser, "enter('30ms')", "/lat=30ms/.test(figure.link()) && /lat=200ms/.test(second())");
+    step(
+        &browser,
+        "figure.observer = null",
+        "/lat=200ms.*ic1-1/.test(shown('bivalent-figure')[1]?.figure?.plain)",
+    );
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn an_iframe_takes_the_keys_of_a_pair_and_reports_its_height() {
     let browser = open_host_page(&format!(
         "<iframe title=Pair sandbox=allow-scripts width=700 height=600 \

@@ -1,5 +1,6 @@
 // The attributes of <bivalent-figure>: their names and their values.
 
+import { keyIn } from "./overrides.js";
 import { withData } from "../figure/fragment.js";
 
 /** The attributes that select parts of a figure. Any one of them makes the figure small. */
@@ -113,7 +114,7 @@ export const viewOf = (el) =>
  */
 export function withKey(link, key, value) {
   const [id, query = ""] = link.split(/\?(.*)/s);
-  const pairs = query.split("&").filter((pair) => pair && pair.split("=")[0] !== key);
+  const pairs = query.split("&").filter((pair) => pair && keyIn(pair) !== keyIn(key));
   if (value != null) pairs.push(`${key}=${encodeURIComponent(value).replace(/%3A|%2C/g, decodeURIComponent)}`);
   return pairs.length ? `${id}?${pairs.join("&")}` : id;
 }

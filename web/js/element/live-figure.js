@@ -12,7 +12,7 @@ import { site } from "../site/addresses.js";
 /**
  * @typedef {object} State
  * @property {string} link the run, with the time of the playhead
- * @property {string} [against] the second run of a figure with an observer
+ * @property {Figure["secondRun"]} [second] the second run of a figure with an observer
  * @property {boolean} playing
  * @property {boolean} isChanged true if the run is no longer that of `src`
  */
@@ -26,7 +26,7 @@ export function stateOf(figure, before) {
   if (!figure?.player) return null;
   const isChanged = figure.isChanged || Boolean(before?.isChanged);
   const link = figure.link(!figure.playback.awaitsCycle);
-  return { link, against: figure.call("partner_link"), playing: figure.playing, isChanged };
+  return { link, second: figure.secondRun, playing: figure.playing, isChanged };
 }
 
 /**
@@ -57,8 +57,9 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   // The time in the link of a cycle is its outcome, and not the playhead.
   if (cycle && saved) link = withKey(link, "t", saved.isChanged ? null : keyOf(sources[0], "t"));
   if (plays && !linkPlays) link += `${link.includes("?") ? "&" : "?"}play`;
-  const paired = pairedPlayer(host, Player, sources[1], saved);
-  const figure = new Figure(box, link, { Player: paired, module, language, base: site, host, themed: root, deferTexts, cycle });
+  const paired = pairedPlayer(host, Player, sources[1]);
+  const second = saved?.second;
+  const figure = new Figure(box, link, { Player: paired, module, language, base: site, host, themed: root, deferTexts, cycle, second });
   if (!figure.player) return figure;
   if (!plays) figure.pause();
   const playhead = cycle && saved && keyOf(saved.link, "t");

@@ -45,6 +45,9 @@ export function applyPhrase(figures, phrase) {
     const now = figure.moment;
     // Without `ev`, a single run would stretch its script as it does for a slider. Each run of a pair keeps its own.
     const script = settings.has("ev") || figure.call("partner_link") ? "" : `&ev=${/[?&]ev=([^&]*)/.exec(figure.plain)?.[1] ?? ""}`;
+    // Unlike a control, a phrase gives its values to both runs of a pair.
+    const overrides = [...new URLSearchParams(figure.secondRun?.overrides)].filter(([key]) => !settings.has(key));
+    figure.call("set_partner_overrides", String(new URLSearchParams(overrides)));
     const issue = figure.call("act", "set", phrase.set + script);
     const restarts = figure.playing && settings.has("ev");
     figure.rerun(restarts ? 0 : now);

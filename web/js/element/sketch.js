@@ -6,34 +6,24 @@ import { selectLanguage, tr } from "../i18n.js";
 /** @import { Figure } from "../figure/figure.js" */
 
 /**
- * For each element, the second run that belongs to each first run that it has shown. "Undo" opens only the first run's link.
- * @type {WeakMap<Element, Map<string, string | undefined>>}
- */
-const secondRuns = new WeakMap();
-
-/**
  * Returns a class of players that also have the second run, if the element has an observer.
  * @param {HTMLElement} host
  * @param {Figure["Player"]} Player
  * @param {string} against
- * @param {import("./live-figure.js").State | null} saved
  * @returns {Figure["Player"]}
  */
-export function pairedPlayer(host, Player, against, saved) {
+export function pairedPlayer(host, Player, against) {
   if (!isObserved(host)) return Player;
-  const known = new Map();
-  secondRuns.set(host, known);
-  return new Proxy(Player, {
-    construct(_, [link]) {
-      const player = new Player(link);
-      const first = player.link(false);
-      if (!known.size) known.set(first, saved?.against);
-      const second = known.get(first) ?? against;
+  return class extends Player {
+    /** @param {string} link @param {Figure["secondRun"]} [saved] the second run after the reader's changes */
+    constructor(link, saved) {
+      super(link);
+      const second = saved?.link ?? against;
       const named = hasOnlyKeys(second) ? second : withKey(linkIn(second), "names", keyOf(link, "names"));
-      player.pair_with(named, host.getAttribute("observer") ?? "", host.getAttribute("titles") ?? "");
-      return player;
-    },
-  });
+      this.pair_with(named, host.getAttribute("observer") ?? "", host.getAttribute("titles") ?? "");
+      if (saved) this.set_partner_overrides(saved.overrides);
+    }
+  };
 }
 
 /**
@@ -42,7 +32,7 @@ export function pairedPlayer(host, Player, against, saved) {
  * @param {HTMLElement} root the outermost element of the shadow tree
  */
 export function followSketch(figure, root) {
-  const { stage, host, until } = figure;
+  const { stage, until } = figure;
   let [known, reported] = ["", ""];
   let [width, height] = [0, 0];
   const update = () => {
@@ -66,7 +56,6 @@ export function followSketch(figure, root) {
     reported = message;
   };
   for (const type of ["cycle", "report"]) figure.addEventListener(type, update);
-  host.addEventListener("change", () => secondRuns.get(host)?.set(figure.plain, figure.call("partner_link")), until);
   until.signal.addEventListener("abort", () => {
     root.classList.remove("unsketched");
     root.style.removeProperty("--sketch");

@@ -3,11 +3,13 @@
 import { button, h, show, text } from "./shell.js";
 import { tr } from "../i18n.js";
 
+/** @import { SecondRun } from "./figure.js" */
+
 /** How long a refusal stands, in milliseconds. */
 const REFUSED = 6000;
 
 export class Edits {
-  /** @type {string[]} the links before each change, the latest last */
+  /** @type {{ link: string, second?: SecondRun }[]} the runs before each change, the latest last */
   before = [];
   /** @type {string | undefined} the link after the latest */
   after;
@@ -28,13 +30,14 @@ export class Edits {
    * Records an action, so that it can be undone.
    * @param {string} link the link before the action
    * @param {boolean} warned true if the action's warning must stay visible
+   * @param {SecondRun} [second] the second run of a pair before the action
    */
-  made(link, warned) {
+  made(link, warned, second) {
     show(this.refusal, warned);
     if (link === this.figure.plain) return;
     // What a control has changed meanwhile is not undone with it.
     if (link !== this.after) this.before = [];
-    this.before.push(link);
+    this.before.push({ link, second });
     this.after = this.figure.plain;
     this.keepFocus();
     this.show();
@@ -47,7 +50,8 @@ export class Edits {
   undo() {
     const { figure } = this;
     const { moment } = figure;
-    if (this.button.hidden || !figure.load((this.after = this.before.pop()))) return;
+    const before = !this.button.hidden && this.before.pop();
+    if (!before || !figure.load((this.after = before.link), before.second)) return;
     figure.stage.frame();
     figure.rerun(moment);
     figure.status(tr("The last change was undone."));

@@ -205,10 +205,10 @@ export class Preview {
   /** Sets the link keys in one change, which can be undone. */
   apply() {
     const { figure } = this;
-    const [before, now] = [figure.plain, figure.moment];
+    const [before, second, now] = [figure.plain, figure.secondRun, figure.moment];
     const issue = figure.call("act", "set", this.keys.map(([key, value]) => `${key}=${encodeURIComponent(value)}`).join("&"));
     figure.rerun(now);
-    figure.notes?.edits.made(before, false);
+    figure.notes?.edits.made(before, false, second);
     this.outcome.className = issue ? "error" : "";
     text(this.outcome, issue ? `${tr("The values were applied with a warning.")} ${issue.message}` : tr("The values were applied."));
   }

@@ -23,6 +23,12 @@ const tooLarge = () =>
     "These settings do not fit in a link, which holds at most 64 KiB. The links below, and the files that are made from them, will not reproduce this run. Remove some interventions, or shorten the text that you entered.",
   );
 
+/**
+ * Returns the form of an address for a message. Some chat programs end a link at a comma.
+ * @param {string} address
+ */
+const sendable = async (address) => (await packed(address)).replaceAll(",", "%2C");
+
 /** The largest number of lines that a field shows. */
 const ROWS_MAX = 3;
 
@@ -89,7 +95,7 @@ export async function linkSection(figure, closed) {
     const told = story();
     return told
       ? storyAddress(told, figure.address(figure.entry.id, base), storyStep)
-      : packed(figure.address(permalink(figure, true), base));
+      : sendable(figure.address(permalink(figure, true), base));
   };
   return { el: h("section", {}, h("h3", {}, tr("Copy", {}, "heading")), ...parts), story, address };
 }
@@ -126,8 +132,8 @@ async function runSnippets(figure, base) {
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);
   const values = [
-    await packed(here),
-    await packed(start),
+    await sendable(here),
+    await sendable(start),
     `${scriptTag(base)}\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
     iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, 560),
     `\`\`\`bivalent\n${run}\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,

@@ -68,7 +68,7 @@ fn an_unreadable_difference_does_not_pass_as_indistinguishable() {
         ("&ev=xB@1s &ev=xB@1.5", 3),
         // Both links have the mistake, the value is readable, or the runs differ anyway.
         ("&sede=1&ev=oops &ev=oops,xB@1.5", 0),
-        (" &nodes=1", 0),
+        ("&loss=0 &loss=-1", 0),
         (" &ev=xB@1.5）&ref=blog", 0),
         (" &sede=1&ev=xA@1", 1),
     ] {
