@@ -21,6 +21,7 @@
 
 mod belief;
 mod cause;
+mod clocks;
 mod cluster;
 mod finding;
 mod ground_truth;
@@ -48,7 +49,7 @@ mod text_alternative;
 
 use crate::kit::entry::base_entry;
 use crate::kit::views::views;
-use figure::{Chart, Curve, Entry, PasteBox, View, page_text};
+use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, PasteBox, View, page_text};
 use i18n::tr;
 
 /// The diagram's entry.
@@ -70,6 +71,12 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     summarize_sweep: Some(summary::summarize),
     samples: Some(PasteBox::Latencies),
+    faults: &[
+        FaultSetting::new(FaultKind::NetworkFault, "kind", "healthy").starting("at"),
+        FaultSetting::new(FaultKind::Loss, "base", "0%"),
+        FaultSetting::new(FaultKind::RandomCrashes, "crashes", "0"),
+        FaultSetting::new(FaultKind::ScheduledCrashes, "crash", "0ms").starting("crash"),
+    ],
     ..base_entry::<diagram::Partitions>("partitions", 12)
 };
 

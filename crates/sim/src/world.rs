@@ -152,6 +152,11 @@ impl<M: Machine> World<M> {
         }
     }
 
+    /// Returns the speed that an intervention has set for the process's clock, in percent.
+    pub fn clock_percent(&self, node: NodeId) -> u16 {
+        self.nodes[node.index()].clock_speed.percent
+    }
+
     /// Returns true if the process is paused.
     pub fn paused(&self, node: NodeId) -> bool {
         self.nodes[node.index()].paused

@@ -3,6 +3,7 @@
 //! In a pair of nodes, `by` monitors `of`. The causes come from that pair's own heartbeats, or from
 //! the message that carried the suspicion, and never from the settings.
 
+use super::clocks::NORMAL;
 use super::heartbeats::{Loss, Silence};
 use super::params::{HeartbeatChoice, Params};
 use super::record::{ProcessEventKind, Record, SuspicionChange};
@@ -11,6 +12,7 @@ use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;
+use scene::chart::format_short;
 use scene::number::duration;
 
 /// One reason why a suspicion began.
@@ -28,6 +30,9 @@ pub enum Origin {
     Lost(Loss, u32),
     /// This many heartbeats were due, but still on their way.
     Late(u32),
+    /// This node's clock ran at this percentage of its speed. A fast clock shortens the monitoring
+    /// node's timeout, and a slow clock spreads out the monitored node's heartbeats.
+    Clock(NodeId, u16),
     /// The detector waited for less than one heartbeat interval.
     Early,
     /// The monitoring node has restarted, and no heartbeat has reached it since.
@@ -78,12 +83,18 @@ impl Diagnosis {
         let expected = (at - silence.since).as_us() / interval.as_us();
         if silence.sent < expected {
             origins.extend(interruption(record, of, &silence));
+            let slow = record.clocks.speeds(of, silence.due).min().filter(|it| *it < NORMAL);
+            origins.extend(slow.map(|percent| (Origin::Clock(of, percent), at)));
         }
         for (loss, (count, last)) in Loss::ALL.into_iter().zip(silence.lost) {
             origins.extend((count > 0).then_some((Origin::Lost(loss, count), last)));
         }
+        let fast = record.clocks.speeds(by, (silence.since, at)).max().filter(|it| *it > NORMAL);
+        origins.extend(fast.map(|percent| (Origin::Clock(by, percent), at)));
         if expected == 0 {
-            origins.push((Origin::Early, silence.since));
+            let own_wait =
+                (at - silence.since) * u64::from(fast.unwrap_or(NORMAL)) / u64::from(NORMAL);
+            origins.extend((own_wait < interval).then_some((Origin::Early, silence.since)));
         } else if let Some(sent) = silence.late.first() {
             origins.push((Origin::Late(silence.late.len() as u32), *sent));
         }
@@ -154,6 +165,14 @@ impl Diagnosis {
             Origin::Late(count) => (
                 fact(FactKind::HeartbeatsLate).with("count", count),
                 tr!("One heartbeat was late." | "{count} heartbeats were late." % count),
+            ),
+            Origin::Clock(node, percent) => (
+                fact(FactKind::ClockRate).with("clock", node).with("percent", percent),
+                tr!(
+                    "{node}'s clock ran at {factor} times its normal speed.",
+                    node = text::id(node),
+                    factor = format_short(f64::from(percent) / f64::from(NORMAL))
+                ),
             ),
             Origin::Early => (
                 fact(FactKind::HeartbeatNotDue),

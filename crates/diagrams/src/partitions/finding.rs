@@ -8,6 +8,8 @@ use machine::{NodeId, NodeSet, Time};
 pub enum Finding {
     /// Raft runs, and these elections have been won.
     Leaders(Vec<ProcessEvent>),
+    /// Raft's latest leader has crashed or stepped down in this event, and has no successor.
+    LeaderLost(ProcessEvent),
     /// A node suspects a live node since this change, and it suspects this many other live nodes.
     Suspected(SuspicionChange, usize),
     /// The suspicion from this change began while its node was down, and outlasts the restart.
@@ -24,6 +26,9 @@ impl Finding {
     /// Decides the result. The pair on the main picture's timeline precedes other pairs.
     pub fn of(input: &ReportInput<'_>) -> Self {
         let ReportInput { params, record, now, .. } = *input;
+        if let Some(loss) = input.leader_loss() {
+            return Self::LeaderLost(loss.clone());
+        }
         if params.raft {
             return Self::Leaders(input.won_elections().into_iter().cloned().collect());
         }

@@ -78,8 +78,17 @@ pub fn measure(params: &Params) -> Measure {
         },
     ];
     let series = vec![suspected, detection, trusted];
-    let workload = tr!(const "Other runs with one real crash");
-    Measure { workload, remarks, ..Measure::new(tr!(const "With one real crash"), series, plots) }
+    // `kind` stands for the settings of the network fault.
+    let unnamed_faults: &[_] = if params.has_fault() {
+        &["loss", "slow", "jit"]
+    } else {
+        &["kind", "loss", "slow", "jit"]
+    };
+    Measure {
+        unnamed_faults,
+        remarks,
+        ..Measure::new(tr!(const "With one real crash"), series, plots)
+    }
 }
 
 /// Returns the sentence under the timeout's chart, which depends on the detector's use of it.

@@ -47,6 +47,15 @@ impl ReportInput<'_> {
             cues.push(trigger.clone().until(until));
             cues.extend(reactions);
         }
+        cues.extend(self.leader_loss().map(|loss| {
+            let text = tr!("Raft has lost its leader, {node}.", node = text::id(loss.node));
+            let kind = if loss.kind == ProcessEventKind::Crashed {
+                CueKind::Crash
+            } else {
+                CueKind::StepDown
+            };
+            Cue::new(kind, loss.at, text).outcome()
+        }));
         cues
     }
 

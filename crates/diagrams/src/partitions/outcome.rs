@@ -9,7 +9,8 @@ use super::target::DetectorTarget;
 use super::{measure, text};
 use crate::kit::remarks;
 use figure::{
-    Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, ServerPair, Tone, sentences,
+    Cause, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget,
+    ServerPair, Tone, sentences,
 };
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -34,13 +35,26 @@ impl DetectorOutcome<'_> {
     fn leader_headline(&self, won: &[ProcessEvent]) -> Headline {
         let title = match won {
             [] => tr!("Raft has no leader yet"),
-            [_] if self.input.leader_loss().is_some() => tr!("Raft has lost its leader"),
             [_] => tr!("Raft keeps its leader"),
             _ if won.iter().any(|it| it.node != won[0].node) => tr!("Raft has changed its leader"),
             _ => tr!("Raft has re-elected its leader"),
         };
         let verdict = self.input.leader_verdict();
         Headline::of(&verdict, title, &verdict.explanation)
+    }
+
+    fn leader_loss_reason(&self, loss: &ProcessEvent) -> Reason {
+        let nodes = self.input.params.nodes() as usize;
+        let (needed, running) =
+            (nodes / 2 + 1, nodes - self.input.truth.down(self.input.now).len());
+        let minority = (running < needed).then(|| {
+            let sentence = tr!("An election needs {needed} votes, but {count} node is running."
+                | "An election needs {needed} votes, but {count} nodes are running." % running);
+            Cause::new(Fact::new(FactKind::MinorityRunning).with("count", running), sentence)
+        });
+        Reason::new("leader-lost", text::leader_loss(loss), vec![process(loss.node)])
+            .rests_on(loss.at)
+            .because(minority)
     }
 
     fn suspicion_headline(&self, (by, of): (NodeId, NodeId), others: usize) -> Headline {
@@ -123,13 +137,24 @@ impl DetectorOutcome<'_> {
 
 impl Outcome for DetectorOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match &self.finding {
+            // Raft has had no leader, one leader or several.
+            Finding::Leaders(won) => kind.with(won.len().min(2)),
+            Finding::Crashed(_, is_detected) => kind.with(is_detected),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
         let (input, nodes) = (&self.input, self.input.params.nodes() as usize);
         let headline = match self.finding {
             Finding::Leaders(ref won) => self.leader_headline(won),
+            Finding::LeaderLost(ref loss) => Headline::of(
+                &input.leader_verdict(),
+                tr!("Raft has lost its leader"),
+                text::leader_loss(loss),
+            ),
             Finding::Suspected(change, others) => self.suspicion_headline(change.pair(), others),
             Finding::RestartUnnoticed(change) => {
                 let (by, of) = text::ids(change.pair());
@@ -183,6 +208,7 @@ impl Outcome for DetectorOutcome<'_> {
                 let reason = Reason::new("leader-elected", cue.text, vec![process(last.node)]);
                 Reason { basis: cue.basis, ..reason }
             }
+            Finding::LeaderLost(ref loss) => self.leader_loss_reason(loss),
             Finding::Suspected(change, _) => self.mistake_reason("false-suspicion", &change),
             Finding::PastMistakes(change, _) => self.mistake_reason("no-suspicion", &change),
             Finding::RestartUnnoticed(change) => {
@@ -267,6 +293,7 @@ impl Outcome for DetectorOutcome<'_> {
                     None => text,
                 }
             }
+            (_, Finding::LeaderLost(loss)) => self.leader_loss_reason(loss).text,
             (_, Finding::NoMistake(false)) => {
                 tr!("No live node stayed silent for long enough to be suspected.").to_owned()
             }

@@ -3,6 +3,7 @@
 //! Every process runs one detector for each [`Method`]. In a pair of processes, `by` monitors `of`.
 //! A detector's *level* measures the silence of `of`, relative to the threshold for suspecting it.
 
+use super::clocks::ClockLog;
 use super::cluster::{Cluster, Msg, Note, Timer};
 use super::ground_truth::{GroundTruth, LinkState};
 use super::heartbeats::HeartbeatLog;
@@ -36,6 +37,8 @@ pub struct Record {
     pub sent: Vec<[u32; 3]>,
     /// The heartbeats. Only a run that the reader sees logs them.
     pub heartbeats: HeartbeatLog,
+    /// The speeds of the clocks, which are logged together with the heartbeats.
+    pub clocks: ClockLog,
 }
 
 /// Indices into an entry of [`Record::sent`].
@@ -444,6 +447,9 @@ impl Observer<Cluster> for RecordWriter {
     }
 
     fn on_step(&mut self, world: &World<Cluster>, node: NodeId) {
+        if self.logs_heartbeats {
+            self.record.clocks.update(world);
+        }
         let (by, of) = self.pair;
         if !std::mem::take(&mut self.monitor_ticked) || node != by {
             return;
@@ -466,6 +472,7 @@ pub struct RecordPosition {
     blocked_links: usize,
     sent: usize,
     heartbeats: usize,
+    clocks: ClockLog,
     down_sets: usize,
     first_false_alarm: [Option<Time>; 6],
     /// The message counts of the slot that was being filled.
@@ -485,6 +492,7 @@ impl Recorder<Cluster> for RecordWriter {
             blocked_links: record.blocked_links.len(),
             sent: record.sent.len(),
             heartbeats: record.heartbeats.position(),
+            clocks: record.clocks.clone(),
             down_sets: record.down_sets.len(),
             first_false_alarm: record.first_false_alarm,
             slot: record.sent.last().copied(),
@@ -507,6 +515,7 @@ impl Recorder<Cluster> for RecordWriter {
         record.blocked_links.truncate(blocked_links);
         record.sent.truncate(sent);
         record.heartbeats.rewind_to(position.heartbeats);
+        record.clocks.clone_from(&position.clocks);
         if let (Some(last), Some(slot)) = (record.sent.last_mut(), position.slot) {
             *last = slot;
         }

@@ -182,7 +182,7 @@ impl ReportInput<'_> {
                 )
             },
         );
-        let reason = loss.filter(|_| count == 1).map_or(reason, text::leader_loss);
+        let reason = loss.map_or(reason, text::leader_loss);
         Verdict::new(id, label, status, reason).since(since)
     }
 

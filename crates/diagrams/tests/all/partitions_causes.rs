@@ -9,11 +9,14 @@ use sim::LossReason;
 const SHORT: &str = "partitions?kind=healthy&det=fixed&len=3s";
 
 /// The kinds of cause, and settings under which each occurs.
-const CASES: [(&str, &str); 11] = [
+const CASES: [(&str, &str); 14] = [
     ("heartbeats-lost", "ev=oBA@1"),
     ("heartbeat-arrived", "ev=oBA@1"),
     ("heartbeats-late", "p50=100ms&p99=1s&to=200ms"),
     ("heartbeat-not-due", "to=50ms"),
+    ("clock-rate", "ev=gA-1000@2"),
+    ("clock-rate", "ev=gB-10@1"),
+    ("minority-running", "raft=on&n=3&ev=xA@2,xB@2,xC@2"),
     ("sender-crashed", "ev=xB@1"),
     ("node-down", "ev=xB@1"),
     ("sender-paused", "ev=zB@1"),
@@ -159,6 +162,20 @@ fn suspicion(claim: &Claim<'_>) -> Option<bool> {
             (arriving.count().max(1)..=pending.count()).contains(&count())
         }
         "heartbeat-not-due" => before.silence < duration(claim, "hb"),
+        "clock-rate" => {
+            // The trace has no event for a change of a clock, but it shows the effect.
+            let (clock, percent) = (claim.field("clock"), claim.field("percent"));
+            let is_fast = percent.parse::<u16>().expect("a percentage") > 100;
+            let has_effect = if is_fast {
+                clock == node
+                    && (setting(claim, "det") != "fixed" || before.silence < duration(claim, "to"))
+            } else {
+                clock == peer
+                    && duration(claim, "hb") * (expected.len() as u64 + 1) <= before.silence
+            };
+            has_effect
+                && claim.figure.link(false).to_string().contains(&format!("g{clock}-{percent}@"))
+        }
         "sender-crashed" => was_stopped(claim, &before, [TraceKind::Crash, TraceKind::Restart]),
         "sender-paused" => was_stopped(claim, &before, [TraceKind::Pause, TraceKind::Resume]),
         "monitor-restarted" => before.restart.is_some() && before.heard.is_none(),
@@ -180,6 +197,12 @@ fn suspicion(claim: &Claim<'_>) -> Option<bool> {
 }
 
 fn other(claim: &Claim<'_>) -> Option<bool> {
+    if claim.cause.kind.id() == "minority-running" {
+        let count = |kind| claim.past().iter().filter(|it| it.kind == kind).count();
+        let nodes: usize = setting(claim, "n").parse().expect("a count");
+        let running = nodes + count(TraceKind::Restart) - count(TraceKind::Crash);
+        return Some(2 * running <= nodes && running.to_string() == claim.field("count"));
+    }
     let node = claim.cause.field("node")?;
     Some(match claim.cause.kind.id() {
         "node-down" => {
@@ -237,4 +260,32 @@ fn the_first_example_has_its_narration() {
         "The heartbeats from A still arrive, so B trusts A.",
     ];
     assert_eq!(texts, expected);
+}
+
+#[test]
+fn a_wrong_clock_is_named_instead_of_the_heartbeat_interval() {
+    for (event, expected) in
+        [("gA-1000@2", "A's clock ran at 10 times"), ("gB-10@1", "B's clock ran at 0.1 times")]
+    {
+        let figure = run(&format!("{SHORT}&ev={event}"));
+        for text in [figure.reason().expect(event).text, figure.report().caption.expect(event)] {
+            assert!(text.contains(expected) && !text.contains("only every"), "{text}");
+        }
+    }
+}
+
+#[test]
+fn every_text_reports_the_loss_of_a_second_leader() {
+    let figure = run("partitions?raft=on&kind=healthy&n=3&ev=xC@2,xA@6");
+    assert_eq!(figure.report().headline.title, "Raft has lost its leader");
+    for text in
+        [figure.reason().expect("a reason").text, figure.report().caption.expect("a caption")]
+    {
+        assert!(
+            text.starts_with("The leader A crashed at 6") && text.contains("needs 2 votes"),
+            "{text}"
+        );
+    }
+    let narration = figure.narration();
+    assert!(narration.cue_at(Time::s(6)).expect("a cue").text.contains("lost its leader"));
 }
