@@ -3,7 +3,7 @@
 use super::focus::Settings;
 use super::map::{Assumption, Layer, MapNode};
 use super::overview::{Overview, SWITCHES, switched_limit};
-use super::path::Path;
+use super::path::{Path, is_unneeded};
 use super::route::{
     Requirement, Route, applies, assumptions, listed, missing, only_stalls, stall_sentence,
 };
@@ -153,8 +153,11 @@ impl Outcome for MapOutcome<'_> {
         let working =
             self.path.implementations.iter().filter(|node| applies(self.params, node)).count();
         let total = self.path.implementations.len();
+        let is_needless = |node: &&MapNode| {
+            !applies(self.params, node) || is_unneeded(self.params, self.path.limit, node)
+        };
         let sentence = match working {
-            0 if !is_on => {
+            _ if !is_on && self.path.implementations.iter().all(is_needless) => {
                 tr!("Your assumptions lack one of its conditions, so you need none of its design \
                  patterns.")
                 .to_owned()

@@ -1,7 +1,8 @@
 //! The chosen limit and the implementations to which it leads, on which the result reports.
 
 use super::focus::Settings;
-use super::map::{Edge, MapNode, NODES, map_node};
+use super::map::{Edge, MapNode, NODES, Relation, map_node};
+use super::route::applies;
 
 /// One limit and the nodes below it.
 pub struct Path {
@@ -14,6 +15,15 @@ pub struct Path {
 /// Returns true if `node` is `limit` or lies below it.
 pub fn reaches(limit: &MapNode, node: &MapNode) -> bool {
     limit.id == node.id || limit.edges().any(|edge| reaches(edge.to(), node))
+}
+
+/// Returns true if `node` lies below `limit` only because the limit would force or enable it, and
+/// the limit does not apply. A pattern that escapes the limit is still needed.
+pub fn is_unneeded(params: &Settings, limit: &MapNode, node: &MapNode) -> bool {
+    let edges = || limit.edges().filter(|edge| reaches(edge.to(), node));
+    !applies(params, limit)
+        && edges().next().is_some()
+        && edges().all(|edge| edge.relation != Relation::Escapes)
 }
 
 /// Returns the first limit that leads to the selected node, starting with the `preferred` ones.

@@ -48,6 +48,13 @@ pub struct State {
     decided: Option<Bit>,
 }
 
+impl State {
+    /// Returns the known voters for 0 and for 1, unless a crash has erased them.
+    pub fn voters(&self) -> Option<[NodeSet; 2]> {
+        (!self.crashed.0).then_some(self.voters)
+    }
+}
+
 impl Display for State {
     fn fmt(&self, f: &mut Formatter<'_>) -> fmt::Result {
         let [zeros, ones] = self.voters.map(NodeSet::len);

@@ -9,6 +9,7 @@ mod metrics;
 mod monitors;
 mod narration;
 mod sketch;
+mod vote;
 
 use super::atomic_commit::COORDINATOR;
 use super::params::{Params, Subject};

@@ -141,6 +141,16 @@ fn is_partition(event: &TraceEvent) -> bool {
     event.details.iter().any(|fact| fact.kind.id() == "partition")
 }
 
+/// Returns the processes whose vote for `value` has reached `node`, which also counts its own.
+fn voters<'a>(claim: &'a Claim<'_>, node: &str, value: u8) -> BTreeSet<&'a str> {
+    let own = claim
+        .past()
+        .iter()
+        .filter(|it| is_at(it, TraceKind::Arrived, node) || is_at(it, TraceKind::Sent, node));
+    let votes = own.filter(|it| it.body() == Some(&value.to_string()));
+    votes.filter_map(|it| Some(&*it.message.as_ref()?.from)).collect()
+}
+
 fn confirms(claim: &Claim<'_>) -> Option<bool> {
     let past = claim.past();
     Some(match claim.cause.kind.id() {
@@ -153,8 +163,17 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
             nodes.len() == usize::from(number(claim, "f"))
                 && nodes.iter().all(|node| decision(claim.trace, node).is_none())
         }
-        "links-cut" => {
-            past.iter().rfind(|it| it.kind == TraceKind::Network).is_some_and(is_partition)
+        "no-quorum" => {
+            let node = claim.field("node");
+            let counts = [0, 1].map(|value| voters(claim, node, value).len());
+            counts == ["zeros", "ones"].map(|it| claim.field(it).parse::<usize>().unwrap())
+                && counts.iter().all(|count| count + 1 < number(claim, "voters").into())
+                && decision(claim.trace, node).is_none()
+        }
+        "double-vote" | "quorums-disjoint" => {
+            let shared =
+                &voters(claim, claim.field("zero"), 0) & &voters(claim, claim.field("one"), 1);
+            shared.into_iter().eq(claim.cause.field("node"))
         }
         "paused" => claim.field("nodes").split(',').all(|node| {
             let kinds = [TraceKind::Pause, TraceKind::Resume, TraceKind::Crash];
@@ -180,6 +199,11 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
 fn the_trace_confirms_every_cause() {
     let extra = [
         "layers?at=weaker",
+        "layers?show=vote&voters=2&slow=9",
+        "layers?show=vote&voters=4&zeros=2",
+        "layers?show=vote&dead=c",
+        "layers?show=vote&byz=b",
+        "layers?show=vote&zeros=3&ev=pA@0.1,zB@0.2,aB@5",
         "layers?from=liars&lie=on&async=off",
         "layers?show=pbft&f=2",
         "layers?show=pbft&len=20&drop=10%25&down=1&ev=pB@1,zC@2",
@@ -198,7 +222,9 @@ fn the_trace_confirms_every_cause() {
         "unsafe-setting",
         "byzantine",
         "crashed",
-        "links-cut",
+        "no-quorum",
+        "double-vote",
+        "quorums-disjoint",
         "paused",
         "all-voted-yes",
         "voted-no",
@@ -261,5 +287,26 @@ fn a_silent_leader_is_blamed_only_where_longer_turns_let_hotstuff_decide() {
         let why = run(&link("chained")).reason().expect("a reason").text;
         assert_eq!(why.contains("four working leaders in a row"), is_broken, "{faults}: {why}");
         assert!(!is_broken || run(&link("lasting")).report().headline.title == "Agreement reached");
+    }
+}
+
+#[test]
+fn a_slow_vote_is_narrated_before_the_decision() {
+    let cues = run("layers?show=vote&voters=2&slow=9").narration().cues;
+    assert!(cues[1].text.starts_with("A has sent “vote 0”."), "{cues:?}");
+    assert!(cues[1].at < machine::Time::ms(500));
+}
+
+#[test]
+fn a_failed_vote_is_explained_by_the_counted_votes() {
+    for (query, expected) in [
+        ("voters=4&zeros=2", "split 2 to 2, but a decision needs 3 equal votes"),
+        ("voters=4&zeros=2", "A, B, C and D never decide"),
+        ("byz=b", "B voted both ways: it sent 0 to A and 1 to C."),
+        ("voters=2&slow=9", "The quorums of A and B share no process."),
+        ("voters=4&zeros=0&ev=zA@0.1", "A is still paused."),
+    ] {
+        let why = run(&format!("layers?show=vote&{query}")).reason().expect(query).text;
+        assert!(why.contains(expected), "{query}: {why}");
     }
 }

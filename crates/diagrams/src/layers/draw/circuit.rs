@@ -5,9 +5,9 @@
 
 use super::{MapView, OFF, TITLES, faded, node_box, status};
 use crate::layers::focus::Settings;
-use crate::layers::map::{EDGES, Edge, MapNode, Relation};
+use crate::layers::map::{EDGES, Edge, Layer, MapNode, Relation};
 use crate::layers::overview::Overview;
-use crate::layers::path::{Path, reaches};
+use crate::layers::path::{Path, is_unneeded, reaches};
 use crate::layers::route::applies;
 use crate::layers::summary::{short_title, title};
 use crate::layers::target::LayersTarget;
@@ -93,6 +93,11 @@ impl<'a> Circuit<'a> {
         self.limit.edges().map(|edge| edge.relation).eq([Relation::Forces; 2])
     }
 
+    /// Returns true if a node stands out, as the chosen limit or as a consequence of it.
+    pub fn is_highlighted(&self, node: &MapNode) -> bool {
+        reaches(self.limit, node) && !is_unneeded(self.map.params, self.limit, node)
+    }
+
     /// Returns the level of something in one of the four columns. `is_on` evaluates it.
     pub fn level(&self, column: usize, is_on: &dyn Fn(&Settings) -> bool) -> f32 {
         let progress = ((1.0 - self.change.1) * 4.0 - column as f32).clamp(0.0, 1.0);
@@ -137,7 +142,9 @@ impl<'a> Circuit<'a> {
             scene.add_hit(hit.along(start, tip).symbol(edge.relation.symbol_id()));
             tips.extend((edge.from().id == self.limit.id).then_some(to));
         }
-        if let ([first, second], true) = (&tips[..], self.is_either_or()) {
+        if let ([first, second], true) =
+            (&tips[..], self.is_either_or() && applies(self.map.params, self.limit))
+        {
             let middle = first.center().lerp(second.center(), 0.5);
             let has_gap = is_down || second.y - first.bottom() > 20.0;
             let at = if has_gap { middle } else { Point::new(first.x - 10.0, middle.y) };
@@ -149,13 +156,19 @@ impl<'a> Circuit<'a> {
     /// assumption that it lacks.
     pub fn draw_node(&self, scene: &mut Scene, node: &MapNode, rect: Rect) {
         let level = self.level(node.layer as usize + 1, &|params| applies(params, node));
-        let is_chosen = reaches(self.limit, node);
-        let ink = node_box(scene, rect, node.layer, level, is_chosen);
+        let is_highlighted = self.is_highlighted(node);
+        let ink = node_box(scene, rect, node.layer, level, is_highlighted);
         let (long, short) = (title(node), short_title(node));
         let is_long = rect.w < 150.0 && !short.is_empty();
         let names = &[long, short][usize::from(is_long)..];
         let room = rect.inset(4.0, 1.0);
-        let detail = if is_chosen { status(self.map.params, node) } else { String::new() };
+        let detail = match node.layer {
+            _ if !reaches(self.limit, node) => String::new(),
+            Layer::Pattern if !is_highlighted && applies(self.map.params, node) => {
+                tr!("Not forced by this limit").to_owned()
+            }
+            _ => status(self.map.params, node),
+        };
         self.draw_words(scene, room, (names, &detail), PLAIN.middle().token(ink));
         self.map.finish_node(scene, node, rect, rect);
     }

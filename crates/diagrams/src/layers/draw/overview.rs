@@ -8,7 +8,6 @@ use crate::layers::focus::Settings;
 use crate::layers::map::{Layer, MapNode};
 use crate::layers::overview::{Overview, SWITCHES, Switch, switched_limit};
 use crate::layers::params::assumption_key;
-use crate::layers::path::reaches;
 use crate::layers::route::{applies, assumptions};
 use i18n::{tr, translate};
 
@@ -79,7 +78,7 @@ impl Circuit<'_> {
 
     /// Returns the style of a node's wires, which are heavy on the path of the chosen limit.
     fn wire_style(&self, node: &MapNode) -> Style {
-        if reaches(self.limit, node) {
+        if self.is_highlighted(node) {
             Style::stroke(Token::Ink, 2.25)
         } else {
             Style::stroke(Token::Gray, 1.25)

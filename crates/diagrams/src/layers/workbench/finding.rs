@@ -1,13 +1,15 @@
 //! Decides the result of a workbench run, and selects its words.
 
 use super::commit::{Period, obstacle_cause};
+use super::vote::Deadlock;
 use super::{Workbench, list};
 use crate::kit::agreement::{DECIDED, Record};
 use crate::layers::params::{ByzantineBehaviour, HotStuffMode, Subject};
 use crate::layers::setup::STEP;
 use figure::run::Run as _;
 use figure::{
-    Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict, VerdictStatus,
+    Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,
+    VerdictStatus,
 };
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -28,6 +30,8 @@ enum Finding {
     Blocked(Vec<Period>),
     /// These silent or crashed leaders interrupt every chain of HotStuff's views.
     ChainBroken(NodeSet),
+    /// The only round of voting has ended without a quorum.
+    NoQuorum(Deadlock),
     /// These running honest processes have not finished.
     Unfinished(NodeSet),
     /// The last running honest process finished at this time.
@@ -81,7 +85,9 @@ impl<'a> WorkbenchOutcome<'a> {
             _ if !blocked.is_empty() => Finding::Blocked(blocked),
             (_, Some(at)) => Finding::Finished(at),
             _ => chain_breakers(bench)
-                .map_or(Finding::Unfinished(record.undecided(now)), Finding::ChainBroken),
+                .map(Finding::ChainBroken)
+                .or_else(|| bench.deadlock().map(Finding::NoQuorum))
+                .unwrap_or_else(|| Finding::Unfinished(record.undecided(now))),
         };
         let open = verdicts.iter().position(|it| it.id == DECIDED.0 && finished.is_none());
         Self { finding, verdict: verdicts.swap_remove(violated.or(open).unwrap_or(0)), bench }
@@ -90,7 +96,15 @@ impl<'a> WorkbenchOutcome<'a> {
 
 impl Outcome for WorkbenchOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let (Workbench { params, now, .. }, kind) = (self.bench, OutcomeKind::of(&self.finding));
+        match self.finding {
+            Finding::Violated => kind.with(self.verdict.id),
+            // A commit and an abort are different results.
+            Finding::Finished(_) if params.show == Subject::Commit => kind.with(
+                self.bench.narrator().record().decisions(now).next().map(|(.., value)| value),
+            ),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
@@ -110,6 +124,10 @@ impl Outcome for WorkbenchOutcome<'_> {
             Finding::AllCrashed => Record::headline_without_survivors(),
             Finding::Blocked(periods) => {
                 bench.blocked_headline(periods, verdict).unwrap_or_default()
+            }
+            Finding::NoQuorum(deadlock) => {
+                Headline::new(Tone::Measured, tr!("No quorum of equal votes"), deadlock.tally())
+                    .explained_by(verdict.id)
             }
             Finding::ChainBroken(_) | Finding::Unfinished(_) => {
                 Headline::of(verdict, tr!("Not finished"), bench.progress())
@@ -157,18 +175,20 @@ impl Outcome for WorkbenchOutcome<'_> {
             Finding::Violated => bench
                 .unsafe_settings(&self.verdict)
                 .into_iter()
+                .chain(bench.conflicting_quorums())
                 .map(Some)
                 .fold(checked("violated"), Reason::because),
             Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
             Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
+            Finding::NoQuorum(deadlock) => {
+                answer("not-finished", "").because(Some(deadlock.cause()))
+            }
             Finding::ChainBroken(_) => answer("not-finished", &self.caption()),
             Finding::Unfinished(nodes) if self.moment() == Some(now) => {
                 let names = list(*nodes);
                 let text =
                     tr!("{names} has not finished." | "{names} have not finished." % nodes.len());
-                answer("not-finished", &text)
-                    .because(bench.pause_cause(*nodes))
-                    .because(bench.cut_cause(*nodes))
+                answer("not-finished", &text).because(bench.pause_cause(*nodes))
             }
             // A run that is still under way needs no fault to be unfinished.
             Finding::Unfinished(_) => checked("not-finished"),

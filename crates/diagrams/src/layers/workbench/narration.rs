@@ -7,6 +7,7 @@ use super::{Workbench, ids, list};
 use crate::kit::agreement::EventKind;
 use crate::layers::labels::{message_label, message_purpose};
 use crate::layers::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
+use crate::layers::setup::STEP;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};
 use i18n::{tr, translate};
@@ -29,16 +30,24 @@ impl Workbench<'_> {
             vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
         for (first, msg) in narrator.first_messages(self.now) {
             let (name, label) = (marked(first.sender), message_label(msg));
-            let text = sentences(&tr!("{name} sends “{label}”."), translate(message_purpose(msg)));
-            // The opening sentence is read while the first messages start on their way, and
-            // before their sender crashes.
-            let mut events = narrator.record().events.iter();
-            let crash = events.find(|it| it.node == first.sender && it.kind == EventKind::Crashed);
-            let limit = crash.map_or(first.due, |crash| crash.at.min(first.due));
-            let at = if first.sent == Time::ZERO { limit / 3 } else { first.sent };
+            let (at, text) = if first.sent == Time::ZERO {
+                // The opening sentence is read while the first messages start on their way. However
+                // slow they are, their own sentence precedes the next event.
+                let events = narrator.record().events.iter().filter(|it| {
+                    it.at > Time::ZERO || (it.node == first.sender && it.kind == EventKind::Crashed)
+                });
+                let limit = events.map(|it| it.at).fold(first.due.min(STEP), Time::min);
+                (limit / 3, tr!("{name} has sent “{label}”."))
+            } else {
+                (first.sent, tr!("{name} sends “{label}”."))
+            };
+            let text = sentences(&text, translate(message_purpose(msg)));
             cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
         }
         cues.append(&mut narrator.event_cues(self.now));
+        cues.extend(self.deadlock().map(|it| {
+            Cue::new(CueKind::Blocked, it.since, "").because(Some(it.cause())).outcome()
+        }));
         cues
     }
 
@@ -104,17 +113,5 @@ impl Workbench<'_> {
         let sentence = tr!("{names} is still paused." | "{names} are still paused." % nodes.len());
         (!nodes.is_empty())
             .then(|| Cause::new(Fact::new(FactKind::Paused).with("nodes", ids(nodes)), sentence))
-    }
-
-    /// Reports a link from a running process to one of `nodes` that is cut at `self.now`.
-    pub(super) fn cut_cause(self, nodes: NodeSet) -> Option<Cause> {
-        let record = self.narrator().record();
-        let (at, links) = record.blocked_links.iter().rfind(|(at, _)| *at <= self.now)?;
-        let running = record.running(self.now);
-        let is_cut = |to: &NodeId| running.iter().any(|from| links.is_blocked(from, *to));
-        let nodes: NodeSet = nodes.iter().filter(is_cut).collect();
-        let sentence = tr!("Some links to {names} are still cut.", names = list(nodes));
-        (!nodes.is_empty())
-            .then(|| Cause::new(Fact::new(FactKind::LinksCut), sentence).rests_on(*at))
     }
 }
