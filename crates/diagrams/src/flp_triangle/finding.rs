@@ -1,10 +1,11 @@
 //! Decides the result of a run, and puts it into words.
 
-use super::claim::Witness;
+use super::claim::{Assumption, Witness};
 use super::competition::{self, Chosen, MIDDLE};
 use super::crashes::has_own_crash;
 use super::measure::sampled_length;
 use super::narration::{HELD_VOTE, held_vote, rule};
+use super::params::Params;
 use super::protocol::Timer;
 use super::report::ReportInput;
 use super::text;
@@ -14,8 +15,8 @@ use figure::curves::Unit;
 use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{
-    Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,
-    VerdictStatus, sentences,
+    Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone,
+    Verdict, VerdictStatus, sentences,
 };
 use i18n::tr;
 use machine::{NodeSet, Time};
@@ -101,6 +102,12 @@ impl Finding {
         let value = record.decisions(now).next().map(|(.., value)| value);
         Self { safety, progress, waiting, value }
     }
+
+    /// Returns true if this run has all the properties that no protocol has in every run.
+    pub fn is_lucky(&self, params: &Params) -> bool {
+        matches!((&self.safety, self.progress), (Safety::Holds, Progress::Decided(_)))
+            && Assumption::ALL.iter().all(|it| it.holds(params))
+    }
 }
 
 /// The words for a finding.
@@ -180,73 +187,82 @@ impl<'a> TriangleOutcome<'a> {
         }
     }
 
-    /// Explains the finding by the crashes, if they account for it.
-    fn crash_cause(&self) -> Option<String> {
-        let ReportInput { params, now, .. } = self.report;
-        let (record, total) = (self.report.record(), params.processes);
-        // A crash after the last message has changed nothing.
-        let crashes = record.down_at(record.silent_since().map_or(now, |at| at.min(now))).len();
-        let is_only_fault = crashes > 0 && record.losses_until(now).is_empty();
-        Some(match (self.report.witness(), self.finding.progress) {
-            (_, Progress::NoMajority) => sentences(&self.event(), self.rule()),
-            (Witness::WaitAll, Progress::Stalled) if params.silent_crashes && crashes > 0 => tr!(
-                "Each process waits for every input, so a process that crashes before sending its \
-                 input blocks all the others."
-            )
-            .to_owned(),
-            (witness, Progress::Decided(_)) if witness.is_tied() && is_only_fault => tr!(
-                "After a crash, the others wait for each other and see the same votes, so this run \
-                 ends. FLP needs only one run that never ends."
-            )
-            .to_owned(),
-            (Witness::Duel, Progress::Decided(_)) if is_only_fault => tr!(
-                "A proposer has crashed, so the other one finishes its ballot. FLP needs only one \
-                 run that never ends."
-            )
-            .to_owned(),
-            (witness, _) if witness != Witness::WaitAll && crashes > 1 && self.is_failure() => {
+    /// Counts the crashed processes. A crash after the last message has changed nothing.
+    fn crash_count(&self) -> usize {
+        let (record, now) = (self.report.record(), self.report.now);
+        record.down_at(record.silent_since().map_or(now, |at| at.min(now))).len()
+    }
+
+    /// Returns the rule that a failed run has broken, if it has more crashes than its protocol tolerates.
+    fn exceeded_tolerance(&self) -> Option<String> {
+        let (params, crashes) = (self.report.params, self.crash_count());
+        match self.report.witness() {
+            _ if !self.is_failure() => None,
+            Witness::WaitAll => (params.silent_crashes && crashes > 0).then(|| {
+                tr!("Each process waits for every input, so a process that crashes before sending \
+                     its input blocks all the others.")
+                .to_owned()
+            }),
+            _ => (crashes > 1).then(|| {
+                let total = params.processes;
                 tr!("One of {total} processes crashes, but this protocol tolerates only one crash."
                     | "{count} of {total} processes crash, but this protocol tolerates only one \
                        crash."
                         % crashes)
+            }),
+        }
+    }
+
+    /// Describes how a run with faults differs from the protocol's usual run, if it does.
+    fn deviation(&self) -> Option<String> {
+        let witness = self.report.witness();
+        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let loss = Unit::Percent.format(self.report.params.loss.as_f64() * 100.0);
+        Some(match self.finding.progress {
+            Progress::Decided(_) if witness.is_tied() => tr!(
+                "The adversary lacks a vote that it needs to keep the tie, so this run ends. FLP \
+                 needs only one run that never ends."
+            )
+            .to_owned(),
+            Progress::Decided(_) if witness == Witness::Duel => tr!(
+                "One proposer finishes its ballot before the other overtakes it. FLP needs only \
+                 one run that never ends."
+            )
+            .to_owned(),
+            Progress::Stalled if witness.is_tied() && self.finding.value.is_some() => {
+                tr!("The adversary's tie broke, so some processes decided. The others still wait, \
+                 because a missing message is never resent.")
+                .to_owned()
+            }
+            Progress::OutOfTime
+                if has_losses && matches!(witness, Witness::AfterGst | Witness::Adoption) =>
+            {
+                tr!(
+                    "The network loses {loss} of the messages, and Paxos can only retry its ballots. \
+                 FLP assumes that every message arrives."
+                )
+            }
+            progress if progress == Progress::NoMajority || self.is_failure() => {
+                sentences(&self.event(), self.rule())
             }
             _ => return None,
         })
     }
 
-    /// Explains the finding by the lost messages, if they account for it.
-    fn loss_cause(&self) -> Option<String> {
-        let (record, witness) = (self.report.record(), self.report.witness());
-        record.losses_until(self.report.now).first()?;
-        let loss = Unit::Percent.format(self.report.params.loss.as_f64() * 100.0);
-        // A crash alone also ends the adversary's run.
-        let is_tie_broken = self.finding.value.is_some() && record.crashes(self.report.now) == 0;
-        Some(match self.finding.progress {
-            Progress::Decided(_) if is_tie_broken && witness == Witness::Duel => tr!(
-                "With {loss} message loss, one proposer's ballot succeeds and ends the duel. FLP \
-                 needs only one run that never ends."
-            ),
-            Progress::Decided(_) if is_tie_broken && witness.is_tied() => tr!(
-                "With {loss} message loss, the adversary lacks a vote that it needs to prevent the \
-                 decision. FLP needs only one run that never ends."
-            ),
-            Progress::Stalled if is_tie_broken && witness.is_tied() => tr!(
-                "Message loss broke the adversary's tie, so some processes decided. The others \
-                 still wait, because a lost message is never resent."
-            )
-            .to_owned(),
-            Progress::OutOfTime if matches!(witness, Witness::AfterGst | Witness::Adoption) => tr!(
-                "The network loses {loss} of the messages, and Paxos can only retry its ballots. \
-                 FLP assumes that every message arrives."
-            ),
-            _ if self.is_failure() => sentences(
-                &self.event(),
-                &tr!(
-                    "The network loses {loss} of the messages, and this protocol never resends one."
-                ),
-            ),
-            _ => return None,
-        })
+    /// Offers to remove all the faults that the sliders have added to the run.
+    fn fault_cure(&self) -> Option<Cure> {
+        let own = u64::from(has_own_crash(self.report.params));
+        let has_crashes = self.report.params.crashes > own;
+        let has_losses = !self.report.record().losses_until(self.report.now).is_empty();
+        let (crashes, loss) = (("crashes", own.to_string()), ("loss", "0%".to_owned()));
+        let (label, settings) = match (has_crashes, has_losses) {
+            (true, true) => (tr!("Remove the added faults"), vec![crashes, loss]),
+            (true, false) if own == 0 => (tr!("Crash no process"), vec![crashes]),
+            (true, false) => (tr!("Crash only one process"), vec![crashes]),
+            (false, true) => (tr!("Remove the message loss"), vec![loss]),
+            (false, false) => return None,
+        };
+        Some(Cure { label, settings })
     }
 
     /// Explains an undecided run by its length, if it is too short for its latency.
@@ -411,35 +427,25 @@ impl Outcome for TriangleOutcome<'_> {
                 } else {
                     ""
                 };
-                Reason::new("stalled", paragraph(&[self.rule(), restart]), targets)
+                Reason::new("stalled", paragraph(&[&text, restart]), targets)
             }
             (Progress::AllCrashed, _) if !self.is_failure() => {
                 Reason::new("progress", self.event(), targets).because(record.crash_cause(now))
             }
             _ => Reason::new("progress", sentences(&self.event(), self.lesson()), targets),
         };
-        let causes = match self.crash_cause() {
-            Some(_) => [None, record.crash_cause(now)],
-            None => [record.loss_cause(now), record.crash_cause(now).filter(|_| has_restarted)],
-        };
-        Some(causes.into_iter().filter(|_| self.is_failure()).fold(reason, Reason::because))
+        Some(reason.because(self.exceeded_tolerance().and(record.crash_cause(now))))
     }
 
     fn explanation(&self) -> Option<Explanation> {
-        let params = self.report.params;
-        let own = u64::from(has_own_crash(params));
-        let (cause, label, setting) =
-            if let Some(cause) = self.crash_cause().filter(|_| params.crashes > own) {
-                let label =
-                    if own == 0 { tr!("Crash no process") } else { tr!("Crash only one process") };
-                (cause, label, ("crashes", own.to_string()))
-            } else if let Some(cause) = self.length_cause() {
-                let length = format!("{}ms", sampled_length(params).as_us().div_ceil(1_000));
-                (cause, tr!("Lengthen the run"), ("len", length))
-            } else {
-                (self.loss_cause()?, tr!("Remove the message loss"), ("loss", "0%".to_owned()))
-            };
-        Some(Explanation { cause, cure: Some(Cure { label, settings: vec![setting] }) })
+        if let Some(cause) = self.length_cause() {
+            let length =
+                format!("{}ms", sampled_length(self.report.params).as_us().div_ceil(1_000));
+            let cure = Cure { label: tr!("Lengthen the run"), settings: vec![("len", length)] };
+            return Some(Explanation { cause, cure: Some(cure) });
+        }
+        let cause = self.exceeded_tolerance().or_else(|| self.deviation())?;
+        Some(Explanation { cause, cure: Some(self.fault_cure()?) })
     }
 
     fn caption(&self) -> String {

@@ -1,8 +1,7 @@
 //! Checks the causes that all consensus runs share against their traces.
 
 use crate::cause_claims::Claim;
-use figure::{TraceEvent, TraceKind};
-use sim::LossReason;
+use figure::TraceKind;
 use std::collections::BTreeSet;
 
 /// Returns whether the trace confirms a shared cause, or `None` for another kind.
@@ -13,13 +12,6 @@ pub fn confirms(claim: &Claim<'_>) -> Option<bool> {
             let crashes = past.filter(|event| event.kind == TraceKind::Crash);
             let crashed: BTreeSet<&str> = crashes.filter_map(|it| it.process.as_deref()).collect();
             crashed == claim.field("nodes").split(',').collect()
-        }
-        "messages-lost" => {
-            let is_counted = |event: &&TraceEvent| {
-                event.loss_reason == Some(LossReason::Random) && event.body() != Some("hb")
-            };
-            let count = past.filter(is_counted).count();
-            count > 0 && count.to_string() == claim.field("count")
         }
         _ => return None,
     })

@@ -193,7 +193,6 @@ fn the_trace_confirms_every_cause() {
     ];
     let kinds = [
         "crashed",
-        "messages-lost",
         "crash-allowed",
         "vote-delayed",
         "votes-equal",

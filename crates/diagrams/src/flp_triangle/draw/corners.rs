@@ -36,6 +36,9 @@ pub fn draw(picture: &Picture<'_>, boxes: [Rect; 3], text: TextStyle, scene: &mu
         let name = corner.label();
         let given_up = [&*tr!("{name}: given up"), corner.absence_label()];
         let kept = match status {
+            Holds if corner == Assumption::Liveness && finding.is_lucky(picture.params) => {
+                tr!("Liveness in this run").to_owned()
+            }
             Holds => tr!("{name} holds"),
             Violated => tr!("{name} fails"),
             Unknown if corner == Assumption::Asynchrony => tr!("Asynchrony assumed").to_owned(),

@@ -6,6 +6,7 @@
 
 use super::{EDGE, Picture, corners, glyph, processes};
 use crate::flp_triangle::claim::{Assumption, Witness};
+use crate::flp_triangle::finding::Finding;
 use crate::flp_triangle::params::Params;
 use crate::flp_triangle::target::TriangleTarget;
 use i18n::tr;
@@ -86,7 +87,7 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) -> TriangleLay
     scene.path().polyline(drawing.outline).close().draw(Style::fill(Token::Gray).alpha(14));
     let edges = [(left, right), (top_right, right), (top_left, left)];
     let spots = [TOP, LEFT, RIGHT].map(|corner| drawing.draw_edge(scene, corner, edges[corner]));
-    let centre = drawing.draw_claim(scene);
+    let centre = drawing.draw_claim(Finding::of(&picture.report()).is_lucky(picture.params), scene);
     corners::draw(picture, drawing.boxes, drawing.text, scene);
     drawing.draw_assumptions(scene);
     let mut positions = vec![(CENTRE, centre)];
@@ -207,17 +208,24 @@ impl<'a> Drawing<'a> {
     }
 
     /// Labels the knob's position that keeps all three corners, and returns that position.
-    fn draw_claim(&self, scene: &mut Scene) -> Point {
-        let (label, short, symbol) = match self.params.deterministic && self.params.crash {
-            true => {
-                (tr!("All three corners: impossible"), tr!("All three: impossible"), "impossible")
-            }
-            false => (tr!("All three corners: possible"), tr!("All three: possible"), "possible"),
+    fn draw_claim(&self, is_lucky: bool, scene: &mut Scene) -> Point {
+        let is_impossible = self.params.deterministic && self.params.crash;
+        let wordings = if is_lucky {
+            [
+                tr!("All three in this run, but not in every run"),
+                tr!("All three: not in every run"),
+                tr!("Not in every run"),
+            ]
+        } else if is_impossible {
+            [tr!("All three corners: impossible"), tr!("All three: impossible"), tr!("All three")]
+        } else {
+            [tr!("All three corners: possible"), tr!("All three: possible"), tr!("All three")]
         };
+        let (label, symbol) = (wordings[0], if is_impossible { "impossible" } else { "possible" });
         let is_chosen = CORNERS.iter().all(|corner| corner.holds(self.params));
         let style = if is_chosen { self.text.bold() } else { self.text.muted() };
         let (_, room) = self.claim.split_left(2.0 * KNOB_RADIUS + 6.0);
-        let rect = scene.fit_text(room, &[label, short, tr!("All three")], style.end());
+        let rect = scene.fit_text(room, &wordings, style.end());
         scene.add_hit(Hit::pointer_only(TriangleTarget::Claim, label, rect).symbol(symbol));
         Point::new(rect.x - KNOB_RADIUS - 6.0, room.center().y)
     }

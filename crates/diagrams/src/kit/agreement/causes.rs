@@ -19,13 +19,4 @@ impl Record {
         let cause = Cause::new(Fact::new(FactKind::Crashed).with("nodes", ids.join(",")), sentence);
         (!nodes.is_empty()).then(|| crashes.fold(cause, |cause, crash| cause.rests_on(crash.at)))
     }
-
-    /// Returns the random message losses up to `now` as the cause `messages-lost`, if any.
-    pub fn loss_cause(&self, now: Time) -> Option<Cause> {
-        let losses = self.losses_until(now);
-        let sentence = tr!("The network has lost one message."
-            | "The network has lost {count} messages." % losses.len());
-        let fact = Fact::new(FactKind::MessagesLost).with("count", losses.len());
-        Some(Cause::new(fact, sentence).rests_on(*losses.last()?))
-    }
 }
