@@ -20,9 +20,11 @@
 //! - `target` lists the objects that a user can point at.
 
 mod cause;
+mod delay;
 mod diagram;
 mod draw;
 mod finding;
+mod hindrance;
 mod lifetime;
 mod measure;
 mod narration;
@@ -35,7 +37,9 @@ mod values;
 
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::views::views;
-use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{
+    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
+};
 use i18n::tr;
 
 /// The diagram's entry.
@@ -57,6 +61,13 @@ pub static ENTRY: Entry = Entry {
     retired: &[("life", "evidence"), ("history", "cluster")],
     legend: &FULL_LEGEND,
     keeps_violations: true,
+    faults: &[
+        FaultSetting::PARTITION,
+        FaultSetting::LOSS,
+        FaultSetting::CRASHES,
+        FaultSetting::new(FaultKind::Pause(machine::NodeId(0)), "pause", "0ms"),
+        FaultSetting::new(FaultKind::ClockError, "drift", "0%"),
+    ],
     ..cluster::entry::<diagram::Evidence>("evidence", 5)
 };
 

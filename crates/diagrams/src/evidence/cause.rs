@@ -28,6 +28,11 @@ pub fn rejected((at, token): (Time, u32)) -> Fact {
     Fact::new(FactKind::HigherToken).with("token", token).with("at", at)
 }
 
+/// Returns the fact that a holder sent a write to the storage at the time `at`.
+pub fn sent(evidence: &Evidence, at: Time) -> Fact {
+    about_lease(FactKind::SentToStorage, evidence).with("at", at)
+}
+
 fn about_lease(kind: FactKind, evidence: &Evidence) -> Fact {
     Fact::new(kind).with("node", evidence.holder).with("token", evidence.epoch)
 }

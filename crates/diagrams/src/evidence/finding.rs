@@ -2,14 +2,12 @@
 //!
 //! An action is *late* if its lease had already ended. `outcome` puts the finding into words.
 
-use super::diagram::lock;
+use super::hindrance::Hindrance;
 use super::params::Params;
 use super::pause::{REPLICA, START};
-use crate::kit::cluster::{ClientOperation, ClusterReport};
+use crate::kit::cluster::ClusterReport;
 use check::analysis::evidence::{Evidence, EvidenceKind, Ledger};
 use machine::{NodeId, Time};
-use protocols::store::client::Op;
-use protocols::store::reason::{Obstacle, Reason};
 
 /// The time after an event in which its bar grows wide enough for a label, with a lease of 1 s.
 const GROWTH: Time = Time::ms(580);
@@ -33,25 +31,6 @@ pub enum Finding {
     InTime(Safeguard),
 }
 
-/// The reason why no late action could occur.
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Hindrance {
-    /// The replica was down when its scheduled pause was due.
-    DownAtPause,
-    /// The replica crashed this long after the start of its scheduled pause.
-    CrashInPause(Time),
-    /// The holder gives up each lease before a renewal can arrive.
-    ShortLease,
-    /// The replica was not ready to serve when its scheduled pause began.
-    NotReady,
-    /// Writes were requested before the scheduled pause, and none of them reached the storage.
-    NoWriteInPause,
-    /// Writes have failed, and none has taken effect.
-    NoWrite,
-    /// Reads have failed, and no request has taken effect.
-    NoRequest,
-}
-
 /// The reason why every action was in time.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Safeguard {
@@ -72,7 +51,9 @@ impl Finding {
         if let Some(&(at, token)) = ledger.refused.last() {
             return Self::Rejected { at, token };
         }
-        if let Some((at, [a, b])) = ledger.first_overlap.filter(|_| !report.has_crash_or_pause()) {
+        if let Some((at, [a, b])) = ledger.first_overlap
+            && !is_either_paused(report, [a, b], at)
+        {
             // A delayed grant can make the older lease the second of the two to be relied on.
             let (old, new) = if a.epoch < b.epoch { (a, b) } else { (b, a) };
             return Self::TwoHolders { at, old, new };
@@ -83,7 +64,7 @@ impl Finding {
                 return Self::Unnoticed { lease, ended };
             }
         }
-        match crash(params, report).or_else(|| failure(params, report, ledger)) {
+        match Hindrance::of(params, report, ledger) {
             Some(hindrance) => Self::Untested(hindrance),
             None if ledger.actions.is_empty() => Self::Idle,
             None => Self::InTime(safeguard(params, ledger, report.now)),
@@ -118,70 +99,10 @@ pub fn lease_in_use(ledger: &Ledger, replica: NodeId, at: Time) -> Option<(&Evid
     })
 }
 
-fn is_pause_due(params: &Params, now: Time) -> bool {
-    params.pause > Time::ZERO && now >= START
-}
-
-/// Returns the crash that has prevented the scheduled pause, or has cut it short.
-fn crash(params: &Params, report: &ClusterReport<'_>) -> Option<Hindrance> {
-    let outages = is_pause_due(params, report.now).then(|| report.record.outages(report.now))?;
-    let mut own = outages.iter().filter(|outage| outage.node == REPLICA);
-    let crash =
-        own.clone().find(|it| it.is_crash && it.to > START && it.from < START + params.pause)?;
-    match own.find(|it| !it.is_crash && it.from == START) {
-        None if crash.from <= START => Some(Hindrance::DownAtPause),
-        Some(paused) if paused.to == crash.from => {
-            Some(Hindrance::CrashInPause(crash.from - START))
-        }
-        // The reader has paused or resumed the replica, and the crash is unrelated to the schedule.
-        _ => None,
-    }
-}
-
-/// Returns the way in which failed requests have kept the threat from arising.
-fn failure(params: &Params, report: &ClusterReport<'_>, ledger: &Ledger) -> Option<Hindrance> {
-    let (now, requests) = (report.now, report.operations());
-    let has_failed = |it: &ClientOperation| it.ended_by(now).is_some() && !it.answered_by(now);
-    // A request whose client has given up may still be on its way, so the whole run decides.
-    let whole_run =
-        requests.iter().any(has_failed).then(|| report.record.evidence_at(Time::MAX))?;
-    let has_arrived = |it: &ClientOperation| {
-        let operation = Some((it.id.client, it.id.number));
-        let is_fenced =
-            |reason| matches!(reason, Reason::Failed(id, Obstacle::Fenced(_)) if id == it.id);
-        let reasons = report.record.reasons_during(it.invoked, Time::MAX);
-        whole_run.actions.iter().any(|action| action.act.operation == operation)
-            || (!whole_run.refused.is_empty()
-                && reasons.iter().any(|(_, _, reason)| is_fenced(*reason)))
-    };
-    let are_in_vain = |is_selected: &dyn Fn(&ClientOperation) -> bool| {
-        let mut ended = requests.iter().filter(|it| it.ended_by(now).is_some() && is_selected(it));
-        ended.clone().next().is_some() && ended.all(|it| has_failed(it) && !has_arrived(it))
-    };
-    let is_write = |it: &ClientOperation| matches!(it.op, Op::Write(..));
-    let (has_no_request, latency) = (are_in_vain(&|_| true), params.network.latency);
-    if !params.is_raft() {
-        let lock = lock(params);
-        if has_no_request && lock.holder_lease_duration() <= latency * 2 + lock.tick_interval() {
-            return Some(Hindrance::ShortLease);
-        }
-        if is_pause_due(params, now) {
-            // A holder is ready when the answer to its first action, the load, has arrived.
-            if lease_in_use(ledger, REPLICA, START)
-                .is_none_or(|(_, used)| used >= START.saturating_sub(latency))
-            {
-                return Some(Hindrance::NotReady);
-            }
-            if params.buffer > Time::ZERO
-                && are_in_vain(&|it| is_write(it) && it.invoked < START + params.buffer)
-            {
-                return Some(Hindrance::NoWriteInPause);
-            }
-        }
-    }
-    are_in_vain(&is_write)
-        .then_some(Hindrance::NoWrite)
-        .or(has_no_request.then_some(Hindrance::NoRequest))
+/// Returns true if the holder of one of the leases is paused at the time `at`, and so cannot act.
+fn is_either_paused(report: &ClusterReport<'_>, leases: [Evidence; 2], at: Time) -> bool {
+    let outages = report.record.outages(at + Time::us(1));
+    outages.iter().any(|it| leases.iter().any(|lease| it.covers(lease.holder, at)))
 }
 
 fn safeguard(params: &Params, ledger: &Ledger, now: Time) -> Safeguard {

@@ -1,7 +1,9 @@
 //! Puts the finding into words: the result, "Why?", the caption and the cure.
 
+use super::delay::{Delay, Stage};
 use super::diagram::{Evidence, IN_TIME};
-use super::finding::{Finding, Hindrance, Safeguard};
+use super::finding::{Finding, Safeguard};
+use super::hindrance::Hindrance;
 use super::params::Validator;
 use super::target::EvidenceTarget;
 use super::{cause, narration, pause};
@@ -90,14 +92,20 @@ impl<'a> LeaseOutcome<'a> {
         };
         let targets = [EvidenceTarget::Act(index), EvidenceTarget::Lease(action.evidence)];
         let reason = Reason::new("late-action", text, targets.map(Into::into).into());
-        Some(reason.because(Some(cause.rests_on(at))))
+        let delay =
+            Delay::of(&self.at, &self.ledger, action).map(|it| it.cause(&self.ledger, action));
+        Some(reason.because(Some(cause.rests_on(at))).because(delay))
     }
 
-    /// Narrates a late action, after the pause in which its lease has ended, if there was one.
+    /// Narrates a late action, after the resend or the pause that has delayed it, if any.
     fn late_caption(&self, index: usize) -> String {
         let (Self { at, ledger, .. }, action) = (self, &self.ledger.actions[index]);
         let lease = &ledger.evidence[action.evidence];
         let effect = narration::action_cue(at.params, &at.report, ledger, action).text;
+        if Delay::of(at, ledger, action).is_some_and(|it| it.stage == Stage::Resent) {
+            let resend = tr!("{holder} resends a lost write.", holder = marked(lease.holder));
+            return figure::sentences(&resend, &effect);
+        }
         let mut pauses = at
             .report
             .record
@@ -132,7 +140,7 @@ impl<'a> LeaseOutcome<'a> {
                     elapsed = duration(elapsed.as_us())
                 ),
             ),
-            Hindrance::ShortLease => (
+            Hindrance::ShortLease(_) => (
                 tr!("The lease is too short"),
                 tr!(
                     "A lease lasts {lease}, but obtaining or renewing it takes {trip}. No replica \
@@ -141,21 +149,21 @@ impl<'a> LeaseOutcome<'a> {
                     trip = duration(params.network.latency.as_us() * 2)
                 ),
             ),
-            Hindrance::NotReady => (
+            Hindrance::NotReady(_) => (
                 tr!("Paused before it could write"),
                 tr!("A replica needs the lock and the stored data before it can write. {replica} \
                      was paused before it had both."),
             ),
-            Hindrance::NoWriteInPause => (
+            Hindrance::NoWriteInPause(_) => (
                 tr!("The first write failed"),
                 tr!("The write that {replica}'s pause would have delayed never reached the \
                      storage, so it could not be late."),
             ),
-            Hindrance::NoWrite => (
+            Hindrance::NoWrite(_) => (
                 tr!("Every write failed"),
                 tr!("No write has succeeded, so this run does not test late writes.").to_owned(),
             ),
-            Hindrance::NoRequest => (
+            Hindrance::NoRequest(_) => (
                 tr!("Every request failed"),
                 tr!("No request has taken effect, so none could be late.").to_owned(),
             ),
@@ -193,7 +201,11 @@ impl<'a> LeaseOutcome<'a> {
 
 impl Outcome for LeaseOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match &self.finding {
+            Finding::Untested(hindrance) => kind.and(hindrance),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
@@ -227,7 +239,12 @@ impl Outcome for LeaseOutcome<'_> {
                         tr!("{holder}'s lease ended {ago} ago, and {holder} has not noticed yet."),
                     ),
                 };
-                Headline::new(Tone::Waiting, title, sentence)
+                let is_final = self.at.report.now >= self.at.params.length;
+                Headline::new(
+                    if is_final { Tone::Measured } else { Tone::Waiting },
+                    title,
+                    sentence,
+                )
             }
             Finding::Untested(hindrance) => {
                 let (title, sentence) = self.describe(hindrance);
@@ -240,7 +257,10 @@ impl Outcome for LeaseOutcome<'_> {
             Finding::InTime(_) => {
                 let sentence =
                     tr!("No replica has read or written after the end of its lease or term.");
-                Headline::new(Tone::Holds, tr!("No late action so far"), sentence)
+                // A paused holder has overlapped with its successor, and may only have lacked a request.
+                let tone =
+                    if self.ledger.first_overlap.is_some() { Tone::Measured } else { Tone::Holds };
+                Headline::new(tone, tr!("No late action so far"), sentence)
             }
         };
         headline.explained_by(IN_TIME.0)
@@ -251,7 +271,8 @@ impl Outcome for LeaseOutcome<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let latest = vec![EvidenceTarget::Lease(self.ledger.evidence.len().checked_sub(1)?).into()];
+        let latest = self.ledger.evidence.len().checked_sub(1);
+        let latest = latest.map(|it| EvidenceTarget::Lease(it).into()).into_iter().collect();
         let (old, at, event) = match self.finding {
             Finding::Late(index) => return self.late_reason(index),
             Finding::Rejected { at, token } => {
@@ -268,7 +289,11 @@ impl Outcome for LeaseOutcome<'_> {
                 return has_request
                     .then(|| Reason::new("in-time", self.describe_safeguard(safeguard), latest));
             }
-            Finding::Untested(_) | Finding::Idle => return None,
+            Finding::Untested(hindrance) => {
+                let reason = self.at.report.failure_reason(hindrance.request()?)?;
+                return Some(Reason { targets: latest, ..reason });
+            }
+            Finding::Idle => return None,
             Finding::TwoHolders { at, old, .. } => (old, at, at),
             Finding::Unnoticed { lease, ended } => (lease, self.at.report.now, ended),
         };
@@ -289,7 +314,10 @@ impl Outcome for LeaseOutcome<'_> {
             .map(|(key, minimum)| raise_duration(params, key, minimum));
         let cure = cure(tr!("Lengthen the lease"), settings.into_iter().flatten());
         let (_, cause) = self.describe(hindrance);
-        Some(Explanation { cause, cure: cure.filter(|_| hindrance == Hindrance::ShortLease) })
+        Some(Explanation {
+            cause,
+            cure: cure.filter(|_| matches!(hindrance, Hindrance::ShortLease(_))),
+        })
     }
 
     fn caption(&self) -> String {

@@ -57,10 +57,15 @@ pub fn draw_box(scene: &mut Scene, rect: Rect, token: Token) {
 pub fn draw_scheduled_box(scene: &mut Scene, rect: Rect, token: Token, now_x: f32) {
     let outer = rect.inset(-1.0, -1.0);
     let (past, future) = outer.split_left((now_x - outer.x).max(0.0).min(outer.w));
-    scene.clip(past, |scene| draw_box(scene, rect, token));
-    scene.clip(future, |scene| {
-        scene.rect(rect, corner_radius(rect), Style::stroke(token, 1.25).dashed());
-    });
+    // A PNG shows the content of an empty clip at a wrong position.
+    if past.w > 0.0 {
+        scene.clip(past, |scene| draw_box(scene, rect, token));
+    }
+    if future.w > 0.0 {
+        scene.clip(future, |scene| {
+            scene.rect(rect, corner_radius(rect), Style::stroke(token, 1.25).dashed());
+        });
+    }
 }
 
 /// Draws a hatched box.

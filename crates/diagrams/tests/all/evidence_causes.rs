@@ -16,6 +16,10 @@ const LATE_WRITE: &str = "evidence?clock=monotonic&buffer=200ms&pause=2s&pace=ma
 /// never sees a second token.
 const ONLY_ONE_TOKEN: &str = "evidence?check=storage&pace=manual&jitter=0%&len=3500ms&\
                               ev=kAD@0.7,kBE@0.7,kCE@0.7,zA@0.8,ic1-0@2.5,aA@2.8";
+/// The network loses C's write, and C sends it again.
+const RESENT: &str = "evidence?clock=monotonic&buffer=250ms&resend=on&lease=380ms&pause=2s&\
+                      renew=100ms&loss=35%&jitter=0%&down=100ms&pace=manual&timeout=100ms&tries=5&\
+                      values=ordered&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2";
 
 fn run(link: &str) -> Figure {
     bounded_run(&diagrams::evidence::ENTRY, link)
@@ -126,6 +130,25 @@ impl Case<'_> {
         Some((highest, replies.collect()))
     }
 
+    /// Returns true if a write left at the cause's time, in the stated circumstances.
+    fn confirms_send(&self) -> bool {
+        let is_write =
+            |it: &&TraceEvent| says(it, &["write "]) && request_token(it) == Some(self.token);
+        let mut sends = self.past.since(self.at).of_kind(Sent).filter(is_write);
+        sends.any(|send| match self.claim.field("stage") {
+            "in-transit" => !self.is_replaced(),
+            "unaware" => self.is_replaced() && self.is_relied_on(),
+            "resent" => {
+                self.is_replaced()
+                    && self.past.0.iter().any(|it| {
+                        it.loss_reason.is_some()
+                            && send.body().is_some_and(|body| it.text.contains(body))
+                    })
+            }
+            _ => self.is_replaced() && setting(self.claim.figure, "buffer") > 0.0,
+        })
+    }
+
     /// Returns true if the storage's answer and its highest token fit the cause.
     fn storage_confirms(&self, kind: &str) -> bool {
         let Some((highest, replies)) = self.at_storage() else { return false };
@@ -152,6 +175,7 @@ fn confirms_lease(claim: &Claim<'_>) -> Option<bool> {
                 && case.is_relied_on()
                 && !before.is_replaced()
         }
+        "sent-to-storage" => case.confirms_send(),
         "unaware-holder" => case.is_relied_on() && (case.is_replaced() || case.lacks_promises()),
         kind @ ("higher-token" | "no-higher-token" | "no-fencing") => case.storage_confirms(kind),
         _ => return None,
@@ -162,7 +186,7 @@ fn confirms_lease(claim: &Claim<'_>) -> Option<bool> {
 #[test]
 #[ignore = "slow: cargo xtask test"]
 fn the_trace_confirms_every_cause() {
-    let extra = [ONLY_ONE_TOKEN, "evidence?check=leader&part=leader&drift=20%&reads=90%"];
+    let extra = [RESENT, ONLY_ONE_TOKEN, "evidence?check=leader&part=leader&drift=20%&reads=90%"];
     let kinds = [
         "holder-paused",
         "unaware-holder",
@@ -170,6 +194,7 @@ fn the_trace_confirms_every_cause() {
         "no-higher-token",
         "higher-token",
         "no-lease",
+        "sent-to-storage",
     ];
     check_causes("evidence", &extra, &kinds, &[confirms_lease, confirms]);
 }
@@ -187,9 +212,12 @@ fn a_refusal_after_a_pause_is_blamed_on_the_token_or_the_lease_and_not_on_the_pa
 
 #[test]
 fn a_storage_with_fencing_accepts_a_late_request_only_for_lack_of_a_higher_token() {
-    for (link, expected) in [(ONLY_ONE_TOKEN, "no-higher-token"), (LATE_WRITE, "no-fencing")] {
+    for (link, expected) in [
+        (ONLY_ONE_TOKEN, vec!["no-higher-token"]),
+        (LATE_WRITE, vec!["no-fencing", "sent-to-storage"]),
+    ] {
         let reason = run(link).reason().expect("a reason");
-        assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("late-action", vec![expected]));
+        assert_eq!((reason.kind, kinds(&reason.basis.causes)), ("late-action", expected));
     }
 }
 
@@ -243,4 +271,21 @@ fn a_late_write_has_this_narration() {
          newer data.",
     ];
     assert_eq!(texts, expected);
+}
+
+#[test]
+fn the_reason_and_the_caption_say_that_a_late_write_was_resent() {
+    let mut figure = run(RESENT);
+    figure.seek(Time::ms(3_102));
+    let why = figure.reason().expect("a reason").text;
+    assert!(why.contains("The write was lost, and C resent it after giving up the lock."), "{why}");
+    assert!(figure.report().caption.expect("a caption").starts_with("C resends a lost write."));
+}
+
+#[test]
+fn the_reason_for_an_untested_run_is_about_its_failed_request() {
+    let figure = run(&format!("{LATE_WRITE}&lat=500ms"));
+    assert_eq!(figure.report().headline.title, "The lease is too short");
+    let why = figure.reason().expect("a reason").text;
+    assert!(why.contains("Client 1") && why.contains("x = 1"), "{why}");
 }

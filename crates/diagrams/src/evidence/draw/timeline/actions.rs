@@ -31,6 +31,11 @@ const ARROWS_MAX: usize = 4;
 /// The distance by which each end of an arrow is moved into its bar.
 const SLANT: f32 = 8.0;
 
+/// Returns those of the writes in view that get an arrow.
+fn with_arrows<T>(writes: &[T]) -> &[T] {
+    if writes.len() > ARROWS_MAX { &writes[..1] } else { writes }
+}
+
 impl Timeline<'_> {
     /// Draws the storage's lane, and the actions in order of importance.
     pub(super) fn draw_actions(&mut self, scene: &mut Scene, head_width: f32) {
@@ -39,7 +44,7 @@ impl Timeline<'_> {
         let writes = self.writes(&report);
         self.draw_storage(scene, &report, &writes, head_width);
         let late = self.draw_late_action(scene, &report, &writes);
-        let rejected = self.draw_rejection(scene);
+        let rejected = self.draw_rejection(scene, &writes);
         self.draw_check(scene, late.into_iter().chain(rejected).max_by_key(|(_, at)| *at));
         self.draw_writes(scene, &writes);
         if context.params.clients.pace == Pace::Manual {
@@ -159,9 +164,8 @@ impl Timeline<'_> {
 
     /// Draws an arrow for the writes that were made under a valid lease.
     fn draw_writes(&mut self, scene: &mut Scene, writes: &[(usize, &ClientOperation)]) {
-        let (ledger, count) =
-            (self.picture.ledger, if writes.len() > ARROWS_MAX { 1 } else { ARROWS_MAX });
-        for &(index, operation) in writes.iter().take(count) {
+        let ledger = self.picture.ledger;
+        for &(index, operation) in with_arrows(writes) {
             let action = &ledger.actions[index];
             let Some(from) = self.action_point(action).filter(|_| action.late.is_none()) else {
                 continue;
@@ -236,7 +240,11 @@ impl Timeline<'_> {
 
     /// Marks the last request that the storage rejected. Returns its sender and its time if it is
     /// in view.
-    fn draw_rejection(&mut self, scene: &mut Scene) -> Option<(NodeId, Time)> {
+    fn draw_rejection(
+        &mut self,
+        scene: &mut Scene,
+        writes: &[(usize, &ClientOperation)],
+    ) -> Option<(NodeId, Time)> {
         let ledger = self.picture.ledger;
         let &(time, epoch) = ledger.refused.last()?;
         let holder = ledger.evidence.iter().rfind(|evidence| evidence.epoch == epoch)?.holder;
@@ -257,7 +265,30 @@ impl Timeline<'_> {
         let hit = Hit::pointer_only(EvidenceTarget::Refused, label, gap.inset(-3.0, 0.0));
         let note = Note::new(hit.rect, wordings, self.text.bold(), Some(hit.symbol("fenced")));
         self.notes.push(note);
+        let brings_token = |it: &ActionRecord| {
+            it.act.shared && it.at <= time && ledger.evidence[it.evidence].epoch == newest
+        };
+        if !with_arrows(writes).iter().any(|(index, _)| brings_token(&ledger.actions[*index])) {
+            self.draw_token_arrival(scene, ledger.actions.iter().position(brings_token)?);
+        }
         Some((holder, time))
+    }
+
+    /// Draws the action with this index, which is the first to show its token to the storage. A new
+    /// holder starts by loading the data.
+    fn draw_token_arrival(&mut self, scene: &mut Scene, index: usize) {
+        let (ledger, action) = (self.picture.ledger, &self.picture.ledger.actions[index]);
+        let Some(from) = self.action_point(action) else { return };
+        // This arrow is upright, because a slant could carry its tip past the rejection.
+        let (ends, gap, lease) =
+            (self.way_to_storage(from), self.gap_at(from), &ledger.evidence[action.evidence]);
+        draw_arrow(scene, &ends, Token::Ink);
+        self.taken.push(gap.union(Rect::around(ends[0], 2.0, 0.0)));
+        let wordings =
+            [tr!("loads the data\nwith token {token}", token = lease.epoch), text::epoch(lease)];
+        let label = text::describe_action(ledger, action);
+        let hit = Hit::pointer_only(EvidenceTarget::Act(index), label, gap).symbol("acted");
+        self.notes.push(Note::new(gap, wordings, self.text, Some(hit)));
     }
 
     /// Returns the writes that reached `holder` and are still on record: the time of each arrival,
