@@ -267,7 +267,8 @@ impl Canvas<'_> {
     /// Returns the value that a service holds for its first key in a replica's state.
     fn value(&self, index: u8, state: &State) -> Option<Value> {
         match self.graph.service(index).role {
-            Role::Store(store) => Some(state.store(store.into()).raft().value(self.key(index))),
+            Role::Store(store) => self.graph.services.stores[usize::from(store)]
+                .readable_value(state.store(store.into()), self.key(index)),
             Role::Cache(_) => state.cached(index, self.key(index)),
             _ => None,
         }

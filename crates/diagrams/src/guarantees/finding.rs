@@ -9,7 +9,7 @@ use super::narration::TripNarrator;
 use super::target::ChainTarget;
 use super::trips::{self, Trip};
 use super::{order, result};
-use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
 use crate::kit::parts::text::series;
@@ -21,7 +21,8 @@ use scene::number;
 /// The staleness of a read, and its index among the requests.
 type StaleRead = (Time, usize);
 
-/// The most serious loss that a run has shown up to some time.
+/// The most serious loss that a run has shown up to some time. `failed` is the index of the last
+/// failed request.
 #[derive(Clone, Copy)]
 enum Finding<'a> {
     /// The history is still being checked.
@@ -34,9 +35,9 @@ enum Finding<'a> {
         stale: Option<StaleRead>,
     },
     /// This number of guarantees reaches the clients intact.
-    Kept { count: usize, missed_own_write: bool, stale: Option<StaleRead> },
+    Kept { count: usize, missed_own_write: bool, stale: Option<StaleRead>, failed: Option<usize> },
     /// No read has returned a value.
-    NoRead,
+    NoRead { failed: Option<usize> },
 }
 
 /// A finding, with the run that it refers to.
@@ -61,13 +62,23 @@ impl<'a> Finding<'a> {
                 return Self::Violated { is_composed, axis, violation, stale };
             }
         }
+        let failed = report.last_ended(&|it| !it.answered_by(report.now));
         if !report.has_answered_read() {
-            return Self::NoRead;
+            return Self::NoRead { failed };
         }
         Self::Kept {
             count: result::count_kept(diagram, composition, report),
             missed_own_write: violated_by(&findings.own_writes, report.now).is_some(),
             stale: result::stalest(report, |_| true),
+            failed,
+        }
+    }
+
+    /// Returns the failed request, which matters only if there is no stale read to show.
+    fn failed_request(self) -> Option<usize> {
+        match self {
+            Self::Kept { stale: None, failed, .. } | Self::NoRead { failed } => failed,
+            _ => None,
         }
     }
 }
@@ -239,7 +250,12 @@ impl<'a> ChainOutcome<'a> {
 
 impl Outcome for ChainOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match self.finding {
+            Finding::Violated { is_composed, axis, .. } => kind.with(is_composed).and(&axis),
+            Finding::Kept { count, .. } => kind.with(count),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
@@ -251,10 +267,10 @@ impl Outcome for ChainOutcome<'_> {
             Finding::Violated { is_composed, axis, violation, stale } => {
                 self.violation_headline(is_composed, axis, violation.violated_at, stale)
             }
-            Finding::Kept { count, missed_own_write, stale } => {
+            Finding::Kept { count, missed_own_write, stale, .. } => {
                 self.kept_headline(count, missed_own_write, stale)
             }
-            Finding::NoRead => self.no_read_headline(),
+            Finding::NoRead { .. } => self.no_read_headline(),
         }
     }
 
@@ -267,12 +283,16 @@ impl Outcome for ChainOutcome<'_> {
             Finding::Violated { violation, .. } => violation.violated_at,
             Finding::Kept { stale: Some((_, read)), .. } => requests[read].ended?,
             Finding::Kept { .. } => requests.iter().map(|it| it.ended.unwrap_or(length)).max()?,
-            Finding::NoRead => length,
+            Finding::NoRead { .. } => length,
         };
         (at <= self.at.report.now).then_some(at)
     }
 
     fn reason(&self) -> Option<Reason> {
+        if let Some(request) = self.finding.failed_request() {
+            let targets = vec![ChainTarget::Row(Axis::Availability as u8).into()];
+            return Some(Reason { targets, ..self.at.report.failure_reason(request)? });
+        }
         let stale = match self.finding {
             Finding::Violated { is_composed, axis, violation, stale } => {
                 let Composition { vector, upper_bound, .. } = self.composition;
@@ -283,7 +303,7 @@ impl Outcome for ChainOutcome<'_> {
                 stale
             }
             Finding::Kept { stale, .. } => stale,
-            Finding::Unchecked | Finding::NoRead => return None,
+            Finding::Unchecked | Finding::NoRead { .. } => return None,
         };
         match stale {
             Some((age, read)) => self.narrate(read, |it| it.stale_reason(age)),
@@ -291,13 +311,10 @@ impl Outcome for ChainOutcome<'_> {
         }
     }
 
-    /// Failed requests matter only if they have left no stale read to show.
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
-        let (Finding::Kept { stale: None, .. } | Finding::NoRead) = self.finding else {
-            return None;
-        };
-        let mut explanation = explain_failures(*params, run, report)?;
+        let request = &report.operations()[self.finding.failed_request()?];
+        let mut explanation = explain_failure(*params, run, report, request)?;
         // The picture shows services, and not their replicas.
         let mut settings = explanation.cure.iter().flat_map(|cure| &cure.settings);
         if settings.any(|(key, _)| matches!(*key, "crash" | "down")) {
@@ -323,6 +340,7 @@ impl Outcome for ChainOutcome<'_> {
         let is_store_fresh = self.composition.offered[Axis::Recency] == FRESH;
         read.and_then(|read| self.narrate(read, |it| it.read_caption(is_store_fresh))?)
             .or_else(|| Some(self.explanation()?.cause))
+            .or_else(|| report.caption(&report.operations()[self.finding.failed_request()?]))
             .unwrap_or_else(|| self.headline().sentence)
     }
 }

@@ -503,7 +503,20 @@ fn a_linearizable_store_shows_a_write_that_the_readers_replica_lacks() {
 
 #[test]
 fn the_caption_about_crashes_names_the_services() {
+    let opening = &lessons::of(ENTRY.id).first_example().link;
+    let mut figure = crate::helpers::open(&format!("{opening}&timeout=1s&tries=1"));
+    figure.adjust("crash", "30");
+    crate::helpers::finish(&mut figure);
+    let cause = crate::agreeing_texts::explanation(&figure);
+    assert!(cause.starts_with("Crashes now hit the services."), "{cause}");
+}
+
+#[test]
+fn the_caption_and_the_reason_are_about_one_failed_request() {
     let figure = with_long_timeout("crash", "30");
-    let caption = figure.report().caption.expect("a caption");
-    assert!(caption.starts_with("Crashes now hit the services."), "{caption}");
+    for text in
+        [figure.report().caption.expect("a caption"), figure.reason().expect("a reason").text]
+    {
+        assert!(text.contains("B knew no leader"), "{text}");
+    }
 }

@@ -432,6 +432,12 @@ impl Levels {
         self.level == Level::Eventual || (acks_before_commit && self.level != Level::Log)
     }
 
+    /// Returns the value that the server would read from its own data, which may be uncommitted.
+    #[must_use]
+    pub fn readable_value(&self, state: &State, key: Key) -> Option<client::Value> {
+        state.raft.value_at(key, self.position(state))
+    }
+
     /// Returns the log position that the server's reads reflect.
     pub(crate) fn position(&self, state: &State) -> Index {
         let raft = &state.raft;

@@ -1,0 +1,60 @@
+//! After a change of settings, the picture shows the events that the result speaks of.
+
+use crate::first_screen::{SIZES, draw, main_texts, picture_problems};
+use crate::helpers::{amount, assert_none, opening};
+use crate::resting::label_problems;
+use figure::Figure;
+
+/// Moves controls on a diagram's page, and returns the figure with the text of its legible picture.
+fn changed(diagram: &str, changes: &[(&'static str, &str)]) -> (Figure, String) {
+    let mut figure = opening(diagram);
+    for &(id, value) in changes {
+        crate::controls::apply(&mut figure, &(id, value.to_owned()));
+    }
+    assert_none(&[picture_problems(&mut figure, 0), label_problems(&mut figure)].concat());
+    let text = main_texts(&mut figure).join(" ").replace('\u{a0}', " ");
+    (figure, text)
+}
+
+#[test]
+fn an_eventual_store_shows_the_value_that_it_has_returned() {
+    let (figure, text) =
+        changed("guarantees", &[("cache", "0ms"), ("store", "eventual"), ("lat", "200ms")]);
+    let caption = figure.report().caption.expect("a caption").replace('\u{a0}', " ");
+    assert!(caption.ends_with("x = 2, from the store."), "{caption}");
+    assert!(text.contains("Store eventual x = 2"), "{text}");
+}
+
+#[test]
+fn the_higher_token_reaches_the_storage_before_a_rejection() {
+    for pause in ["1200ms", "1400ms", "2s"] {
+        let (mut figure, text) = changed("evidence", &[("check", "storage"), ("pause", pause)]);
+        // After the longest pause, the arrow of a write has brought the token.
+        assert_eq!(text.contains("loads the data with token 2"), pause != "2s", "{text}");
+        assert!(draw(&mut figure, 0, SIZES[2]).hits.iter().any(|hit| hit.symbol == "fenced"));
+    }
+}
+
+#[test]
+fn a_run_that_has_all_three_corners_is_not_called_impossible() {
+    let (_, text) = changed("flp-triangle", &[("crashes", "1")]);
+    assert!(text.contains("not in every run") && !text.contains("impossible"), "{text}");
+    assert!(changed("flp-triangle", &[]).1.contains("All three corners: impossible"));
+}
+
+#[test]
+fn the_timeline_accounts_for_every_false_suspicion() {
+    let (figure, text) = changed("partitions", &[("kind", "healthy"), ("base", "30%")]);
+    // Two of them are in the row of A's beliefs.
+    let others = amount(&figure, "mistakes") - 2.0;
+    assert!(text.contains(&format!("Other pairs: {others}")), "{others}: {text}");
+}
+
+#[test]
+fn a_limit_that_does_not_apply_forces_no_choice() {
+    for (loss, is_forced) in [("on", true), ("off", false)] {
+        let (mut figure, text) = changed("layers", &[("async", "on"), ("loss", loss)]);
+        assert_eq!(main_texts(&mut figure).iter().any(|it| it == "or"), is_forced);
+        assert_eq!(text.contains("Not forced by this limit"), !is_forced, "{text}");
+    }
+}
