@@ -59,12 +59,12 @@ fn no_button_covers_the_better_design_and_the_models_follow_it() {
             scene.hits.iter().filter(|it| it.symbol == "unbeaten" && it.target != target);
         assert!(!ties.any(|it| it.focusable && it.rect.distance(centre) < 7.0), "{width}");
     }
-    assert!(!picture(&mut figure, "designs").contains("FoundationDB model\nleader in"));
+    assert!(!picture(&mut figure, "designs").contains("FoundationDB model, 3 replicas\nleader in"));
     click(&mut figure, &target);
     figure::image::run_to_end(&mut figure);
     let texts = picture(&mut figure, "designs");
-    assert!(texts.contains("Your design\nread 160 ms, write 188 ms"), "{texts}");
-    assert!(texts.contains("FoundationDB model\nleader in Frankfurt"), "{texts}");
+    assert!(texts.contains("Your design, 3 replicas\nread 160 ms, write 188 ms"), "{texts}");
+    assert!(texts.contains("FoundationDB model, 3 replicas\nleader in Frankfurt"), "{texts}");
 }
 
 #[test]

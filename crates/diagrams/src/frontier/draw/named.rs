@@ -120,6 +120,15 @@ impl Canvas<'_> {
         has_latencies.then(|| format!("\n{text}"))
     }
 
+    /// Adds the number of its replicas to the name of a design.
+    fn with_replicas(&self, name: &str, replicas: usize) -> String {
+        if self.scene.is_narrow() || is_sparse(self.axes) {
+            tr!("{name}\n{count} replica" | "{name}\n{count} replicas" % replicas)
+        } else {
+            tr!("{name}, {count} replica" | "{name}, {count} replicas" % replicas)
+        }
+    }
+
     /// Returns the region of a design's leader, or else its store.
     fn summary(&self, plan: &Plan) -> String {
         let regions = self.chart.params.texts.sites().matrix.regions();
@@ -147,9 +156,10 @@ impl Canvas<'_> {
         let params = self.chart.params;
         let advice = better.plan.advice(&plans::user_design(params), &params.texts.sites().matrix);
         let title = tr!("A better design");
-        let brief = format!("{title}{}", self.latencies(better).unwrap_or_default());
+        let counted = self.with_replicas(title, better.plan.regions.len());
+        let brief = format!("{counted}{}", self.latencies(better).unwrap_or_default());
         let [full, short] = [advice, self.summary(&better.plan)].map(|it| format!("{brief}\n{it}"));
-        let wordings = [&full, &short, &brief, title, tr!("Better")];
+        let wordings = [&full, &short, &brief, &counted, title, tr!("Better")];
         let skipped = usize::from(self.scene.is_narrow());
         self.label(&wordings[skipped..], Token::Ink, &[to], Point::new(-10.0, 0.0));
         self.scene.circle(to, 6.5, UNBEATEN);
@@ -159,26 +169,24 @@ impl Canvas<'_> {
     fn name(&mut self, group: &Group, rank: Finding<'_>) {
         let Chart { params, designs, .. } = *self.chart;
         let (is_sparse, narrow) = (is_sparse(self.axes), self.scene.is_narrow());
-        let mut lines = Vec::new();
-        lines.extend(group.has_user.then(|| user_name(self.scene).to_owned()));
+        let (user_plan, mut lines) = (plans::user_design(params), Vec::new());
+        lines.extend(
+            group
+                .has_user
+                .then(|| self.with_replicas(user_name(self.scene), user_plan.regions.len())),
+        );
         if let (true, Finding::TimedOut(others)) = (group.has_user, rank) {
             lines
                 .push(tr!("{count} other at this point" | "{count} others at this point" % others));
         } else if group.has_user && !is_sparse {
             let latencies = designs.user_design().and_then(|design| self.latencies(design));
             lines[0].push_str(&latencies.unwrap_or_default());
-            lines.push(self.summary(&plans::user_design(params)));
+            lines.push(self.summary(&user_plan));
         } else {
             lines.extend(group.products.iter().map(|&(product, replicas)| {
                 let name = translate(product.name);
-                if is_sparse && !narrow {
-                    tr!("{name} model\n{count} replica"
-                        | "{name} model\n{count} replicas" % replicas)
-                } else if is_sparse {
-                    tr!("{name}\n{count} replica" | "{name}\n{count} replicas" % replicas)
-                } else {
-                    tr!("{name} model")
-                }
+                let name = if narrow { name } else { &tr!("{name} model") };
+                self.with_replicas(name, replicas)
             }));
         }
         let (token, name) = match group.has_user {
@@ -196,7 +204,7 @@ impl Canvas<'_> {
         };
         let names = lines.join("\n");
         // The models move with the user's leader, so their label names its new region.
-        let (user_plan, mut placed) = (plans::user_design(params), names.clone());
+        let mut placed = names.clone();
         let mut stores = group.products.iter().map(|(it, _)| it.store).chain([user_plan.store]);
         let has_moved = user_plan.regions[0] != plans::user_design(&Default::default()).regions[0];
         if has_moved
@@ -206,12 +214,6 @@ impl Canvas<'_> {
             placed = format!("{names}\n{}", self.summary(&user_plan));
         }
         let wordings = [&placed, &names, &lines[0], name, &name.replace(' ', "\n")];
-        let is_brief = narrow && !is_sparse && !group.has_user && group.products.len() == 1;
-        self.label(
-            &wordings[if is_brief { 3 } else { usize::from(placed == names) }..],
-            token,
-            &[group.at],
-            toward,
-        );
+        self.label(&wordings[usize::from(placed == names)..], token, &[group.at], toward);
     }
 }
