@@ -81,7 +81,11 @@ impl<'a> CostOutcome<'a> {
 
 impl Outcome for CostOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match &self.finding {
+            Finding::Priced { cheapest: Some((_, fit)), .. } => kind.and(fit),
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {

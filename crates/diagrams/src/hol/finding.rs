@@ -98,7 +98,9 @@ impl<'a> HolOutcome<'a> {
 
 impl Outcome for HolOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        // A stall and the late data that it leaves are the same result at different times.
+        let has_blocked = self.measured.each_ref().map(|lane| lane.held > 0);
+        OutcomeKind::default().with((matches!(self.finding, Finding::OnTime), has_blocked))
     }
 
     fn headline(&self) -> Headline {
