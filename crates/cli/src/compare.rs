@@ -32,6 +32,7 @@ that differs. The exit status is 1 if there is any difference.
 With --observer, compares the node's initial state and all its inputs in order. The status is 0 if
 no observer can tell the runs apart, 1 if one can, and 2 if one received nothing. It is 3 for an
 unknown node, a diagram that records no inputs, or nodes with different protocols or settings.
+It is 3 instead of 0 if the links differ in a key, a value or a code that cannot be read.
 
 Examples:
   bivalent compare 'cap?mode=cp' 'cap?mode=ap'
@@ -50,7 +51,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (mut comparison, warnings) = opened?;
     warnings.iter().for_each(open::print_warning);
     while comparison.work() {}
-    comparison.replay_warnings().for_each(open::print_warning);
+    comparison.take_warnings().iter().for_each(open::print_warning);
     let divergence = comparison.divergence();
     let mut differences = comparison.differences();
     if divergence.is_none() && differences.rows.is_empty() {

@@ -32,14 +32,20 @@ pub fn with_suggestion(
     anyhow!("{error}{suggestion}")
 }
 
-/// Computes and checks the whole run. Warns if a limit ends it early, or if it differs from the
-/// fingerprint in its link.
+/// Computes and checks the whole run. Prints and returns the warnings that this reveals, such as an
+/// intervention without effect.
 pub fn complete(figure: &mut Figure) -> Vec<Warning> {
     let limit_warning = image::run_to_end(figure);
-    let warnings: Vec<Warning> =
-        limit_warning.into_iter().chain(figure.replay_warning().cloned()).collect();
+    let warnings: Vec<Warning> = limit_warning.into_iter().chain(figure.take_warnings()).collect();
     warnings.iter().for_each(print_warning);
     warnings
+}
+
+/// Prints the warnings of a run, for a command that does not need the auxiliary runs. The run is
+/// computed until it ends, or until `is_interrupted` returns true.
+pub fn check(figure: &mut Figure, is_interrupted: impl Fn() -> bool) {
+    while !is_interrupted() && figure.work(image::SLICE) {}
+    figure.take_warnings().iter().for_each(print_warning);
 }
 
 /// Prints a warning on standard error.

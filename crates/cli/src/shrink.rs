@@ -3,7 +3,7 @@
 use crate::interrupt::Interrupt;
 use crate::{ExitStatus, open, terminal};
 use anyhow::Result;
-use lab::shrink::{Error, Shrinker};
+use lab::shrink::Shrinker;
 use std::io::Write;
 
 /// Reduce a run that violates a property to a minimal counterexample
@@ -32,12 +32,9 @@ Examples:
 
 /// Shrinks the run and prints the link of the result.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
-    let opened = Shrinker::new(&args.link, args.verdict.as_deref()).map_err(|error| {
-        let unknown = if let Error::NoDiagram(unknown) = &error { Some(unknown) } else { None };
-        open::with_suggestion(&error, unknown)
-    });
-    let (mut shrinker, warnings) = opened?;
-    warnings.iter().for_each(open::print_warning);
+    // The warnings come first, because they may explain why the run has no violation.
+    open::check(&mut open::link(&args.link)?.0, || false);
+    let (mut shrinker, _) = Shrinker::new(&args.link, args.verdict.as_deref())?;
     let interrupt = Interrupt::install()?;
     let is_finished = loop {
         if interrupt.is_requested() {

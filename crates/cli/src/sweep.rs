@@ -86,6 +86,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     plan.warnings.iter().for_each(open::print_warning);
     args.output.check(&plan)?;
     let interrupt = Interrupt::install()?;
+    open::check(&mut figure, || interrupt.is_requested());
     let outcomes = runner::run_shard(&plan, args.shard.unwrap_or(Shard::WHOLE), &interrupt)?;
     let output = match args.shard {
         Some(shard) => sweep::format_shard(&plan, shard, &outcomes) + "\n",

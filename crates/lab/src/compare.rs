@@ -85,9 +85,9 @@ impl Comparison {
         working
     }
 
-    /// Returns a warning for each computed run that differs from the fingerprint in its link.
-    pub fn replay_warnings(&self) -> impl Iterator<Item = &Warning> {
-        self.runs.iter().filter_map(|run| run.replay_warning())
+    /// Returns the new warnings of both runs. See [`Figure::take_warnings`].
+    pub fn take_warnings(&mut self) -> Vec<Warning> {
+        self.runs.iter_mut().flat_map(Figure::take_warnings).collect()
     }
 
     /// Returns the first difference between the traces, or `None` if they are identical.

@@ -25,8 +25,8 @@ pub enum UnknownDiagram {
 /// Fails if the link names no known diagram.
 pub fn link(text: &str) -> Result<(Figure, Vec<Warning>), UnknownDiagram> {
     let (link, mut warnings) = Link::parse(text);
-    let figure = entry(&link.diagram)?.open(&link);
-    warnings.extend_from_slice(figure.warnings());
+    let mut figure = entry(&link.diagram)?.open(&link);
+    warnings.extend(figure.take_warnings());
     Ok((figure, warnings))
 }
 

@@ -118,7 +118,7 @@ impl Shrinker {
         let (mut figure, mut warnings) = open::link(link)?;
         let violated_ids: Vec<_> =
             violated_verdicts(&mut figure).iter().map(|verdict| verdict.id).collect();
-        warnings.extend(figure.replay_warning().cloned());
+        warnings.extend(figure.take_warnings());
         let requested =
             violated_ids.iter().find(|id| verdict.is_none_or(|verdict| verdict == **id));
         let verdict = *requested.ok_or_else(|| match verdict {

@@ -77,7 +77,7 @@ fn compute(link: &str, until: Option<RunLength>) -> Result<(Figure, Option<Time>
         };
         if time > run.computed_until() {
             set_length(&mut run, until)?;
-            while run.work(image::SLICE) {}
+            open::check(&mut run, || false);
         }
         end = Some(time);
     }

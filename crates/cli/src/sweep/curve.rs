@@ -82,6 +82,7 @@ pub fn run(
             serde_json::to_string(&points)? + "\n"
         }
     };
+    crate::open::check(figure, || interrupt.is_requested());
     out.write_all(output.as_bytes())?;
     Ok(if interrupt.is_requested() { ExitStatus::Unknown } else { ExitStatus::Holds })
 }

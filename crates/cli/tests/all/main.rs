@@ -42,3 +42,4 @@ mod sweep;
 mod sweep_curve;
 mod tours;
 mod try_command;
+mod warnings;
