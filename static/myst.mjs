@@ -5,7 +5,9 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { formulaText, gapAfterScript } from "../web/js/story/formula-text.js";
+import { hasOnlyKeys } from "../web/js/element/attributes.js";
+import { overridden } from "../web/js/element/overrides.js";
+import { formulaTextAfter, gapAfterScript } from "../web/js/story/formula-text.js";
 import { linkedWords } from "./myst-words.mjs";
 
 /** The attributes of <bivalent-figure> that take text, and those that are on or off. */
@@ -51,7 +53,7 @@ const words = (text) => text.match(/[^ \t\r\n\f]+/g)?.join(" ") ?? "";
  * @param {RegExpExecArray[]} tokens
  * @param {number} start
  * @param {Lookup} lookup
- * @returns {{ node: Parameters<typeof formulaText>[0], end: number } | null}
+ * @returns {{ node: Parameters<typeof formulaTextAfter>[1], end: number } | null}
  */
 function readFormula(tokens, start, lookup) {
   const [, , tag, rest] = tokens[start];
@@ -80,7 +82,9 @@ export function readSteps(html, lookup) {
   const drafts = [];
   // `part` receives the text of a question or an answer. `depth` counts the open elements named `questionTag`.
   let [place, part, questionTag, depth, styles] = ["list", null, "", 0, []];
+  let written = "";
   const write = (text) => {
+    written += text;
     if (place === "caption") addToCaption(drafts.at(-1).spans, text, styles);
     else if (part) part.text += text;
   };
@@ -112,7 +116,7 @@ export function readSteps(html, lookup) {
     const formula = !closing && /^(math|sup|sub)$/.test(tag) && readFormula(tokens, at, lookup);
     if (formula) {
       at = formula.end;
-      const line = formulaText(formula.node);
+      const line = formulaTextAfter(written, formula.node);
       write(line + gapAfterScript(line, tokens.slice(at + 1).find((token) => token[4])?.[4] ?? ""));
     } else if (text) write(decode(text, lookup));
     else if (closing) close(tag);
@@ -198,7 +202,7 @@ const idsOf = (value) => value.split(/[\s,]+/).filter((word) => word && word !==
  * Runs the command, and returns its output, or null if it is not installed.
  * @param {string[]} args
  * @param {string} [input] a story file
- * @param {(message: string) => void} [warn] receives each warning about that file
+ * @param {(message: string) => void} [warn] receives each warning about that file or about a link
  */
 function command(args, input, warn) {
   const { error, status, stdout, stderr } = spawnSync("bivalent", args, { input, encoding: "utf8" });
@@ -208,11 +212,12 @@ function command(args, input, warn) {
     const message = error?.message ?? stderr.replace(STORY_WARNING, "").trim();
     throw new Error(withStepNumber(message));
   }
-  for (const warning of stderr.match(STORY_WARNING) ?? []) warn?.(`bivalent: ${withStepNumber(warning)}`);
+  for (const warning of [STORY_WARNING, LINK_WARNING].flatMap((kind) => stderr.match(kind) ?? [])) warn?.(`bivalent: ${withStepNumber(warning)}`);
   return stdout;
 }
 
 const STORY_WARNING = /^warning: standard input:\d+: .*$/gm;
+const LINK_WARNING = /(?<=^note: ).*$/gm;
 
 /** Replaces the place in the result of `storyFile` with the number of its step. @param {string} message */
 const withStepNumber = (message) =>
@@ -278,11 +283,12 @@ function draw({ src, against, observer, titles, bare, repeat, view: views, names
     return files?.trim().split(/\r?\n/).map(image) ?? null;
   }
   const pair = observer ? [`--against=${against}`, `--observer=${observer}`, `--titles=${titles ?? ""}`] : [];
-  const files = [src, !observer && against].filter(Boolean).map((link, index) => {
+  const second = hasOnlyKeys(against ?? "") ? src.replace(/^[^#]*/, (page) => overridden(page, against.trim())) : against;
+  const files = [src, !observer && second].filter(Boolean).map((link, index) => {
     const file = join(folder, `run-${index + 1}.png`);
     const chosen = [opening && "--opening", repeat && "--outcome", view && `--view=${view}`, language && `--lang=${language}`].filter(Boolean);
     const options = ["--no-link", ...chosen, ...pair, "--", named(link)];
-    if (command(["render", "-o", file, "--scale", "2", ...options]) === null) return null;
+    if (command(["render", "-o", file, "--scale", "2", ...options], undefined, warn) === null) return null;
     command(["render", "-o", `${file}.svg`, ...options]);
     return { file, alt: decode(/<desc>([^<]*)/.exec(readFileSync(`${file}.svg`, "utf8"))?.[1] ?? "").replaceAll("\u200b", "") };
   });
@@ -473,4 +479,4 @@ const bivalent = {
   },
 };
 
-export default { name: "Bivalent", directives: [bivalent], transforms: [linkedWords] };
+export default { name: "Bivalent", directives: [bivalent], transforms: linkedWords };

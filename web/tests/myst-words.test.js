@@ -1,13 +1,15 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { linkedWords } from "../../static/myst-words.mjs";
+import { fromShortForm, settingsOf, targetsOf } from "../js/element/word-markup.js";
 
 /** Converts a link that comes before or after a figure. */
-function convert(url, title, isAfter = false) {
+function convert(url, title, isAfter = false, identifier = "fig-a") {
   const [link, model, messages] = [{ type: "link", url, title }, { src: "diagram" }, []];
-  const figure = { type: "div", identifier: "fig-a", children: [{ type: "anywidget", model }] };
+  const figure = { type: "div", identifier, children: [{ type: "anywidget", model }] };
   const file = { message: (text) => messages[messages.push({ text }) - 1] };
-  linkedWords.plugin()({ type: "root", children: isAfter ? [figure, link] : [link, figure] }, file);
+  for (const { plugin } of linkedWords) plugin()({ type: "root", children: isAfter ? [figure, link] : [link, figure] }, file);
   return { link, model, errors: messages.filter(({ fatal }) => fatal).map(({ text }) => text) };
 }
 
@@ -25,4 +27,22 @@ test("the MyST plugin fails for an unknown figure or look", () => {
   assert.match(convert("fig:cut#b").errors[0], /label b/);
   assert.match(convert("fig:cut", "bold").errors[0], /"bold" is unknown/);
   assert.match(convert("fig:cut", "", true).errors[0], /no figure follows/);
+});
+
+test("a title makes a word only if it is a look", () => {
+  const { link, errors } = convert("fig:raft", "The Raft figure");
+  assert.deepEqual([link.type, errors], ["link", []]);
+  assert.equal(convert("fig:raft", "node").link.type, "span");
+});
+
+test("the element and the MyST plugin read addresses as mdBook does", () => {
+  const read = (url) => {
+    const word = fromShortForm(url, "");
+    return { targets: targetsOf(word), settings: [...settingsOf(word)], figure: word.figure };
+  };
+  for (const { url, ...expected } of JSON.parse(readFileSync(new URL("../../tests/words.json", import.meta.url), "utf8"))) {
+    assert.deepEqual(read(url), expected, url);
+    const { link, model, errors } = convert(url, url === "fig:" ? "node" : "", false, expected.figure);
+    assert.deepEqual([read(link.class.split(" ")[1]), errors], [{ ...expected, figure: model.anchor ?? "" }, []], url);
+  }
 });

@@ -8,11 +8,11 @@
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
 use diagrams::ENTRIES;
-use figure::sketch::VIEW as SKETCH;
+use figure::sketch::{VIEW as SKETCH, split_titles};
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Block {
     /// The line number of the link, or of the option `story` if the block has no link.
     pub line: usize,
@@ -26,10 +26,12 @@ pub struct Block {
     pub translation: Option<String>,
     /// The figure's number, if the book numbers its figures.
     pub number: Option<usize>,
+    /// The likely mistakes in the values of the options.
+    pub notes: Vec<BlockError>,
 }
 
 /// One `key = value` line of a block.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct BlockOption {
     /// The line number.
     pub line: usize,
@@ -42,6 +44,9 @@ pub struct BlockOption {
 /// The options that the preprocessor itself uses. All others are attributes of the element.
 const PREPROCESSOR_OPTIONS: [&str; 6] =
     ["caption", "instruction", "expect", "label", "story", "image-at"];
+
+/// The options whose values are prose, in which a backslash may belong to a formula.
+const PROSE_OPTIONS: [&str; 4] = ["caption", "instruction", "alt", "titles"];
 
 /// The attributes that are on or off.
 const SWITCHES: [&str; 6] = ["autoplay", "controls", "compact", "opening", "bare", "repeat"];
@@ -151,17 +156,9 @@ impl Block {
                 ));
             }
         }
-        match (self.option("observer"), self.option("view"), self.option("against")) {
-            (Some(_), Some(view), _) if view.value != SKETCH.id => {
+        match (self.option("observer"), self.option("view")) {
+            (Some(_), Some(view)) if view.value != SKETCH.id => {
                 Err(BlockError::new(view.line, "observer needs the view sketch; remove view"))
-            }
-            (None, _, Some(against))
-                if figure::second_link(&self.link, &against.value) != against.value =>
-            {
-                Err(BlockError::new(
-                    against.line,
-                    "against needs a whole link, unless the block has an observer",
-                ))
             }
             _ => Ok(()),
         }
@@ -203,9 +200,27 @@ impl Block {
             .filter(move |option| !PREPROCESSOR_OPTIONS.contains(&option.key) && !is_off(option))
     }
 
+    /// Returns a value without its quotes, and adds a note if a part of it is lost.
+    fn read_value(&mut self, line: usize, key: &str, text: &str) -> Result<String, String> {
+        let value = unquoted(text, PROSE_OPTIONS.contains(&key))?;
+        if value != unquoted(text, true)? {
+            let message =
+                format!(r"{key}: a backslash was ignored; remove it, or write \\ to keep it");
+            self.notes.push(BlockError::new(line, message));
+        }
+        if key == "titles"
+            && let (_, Some(warning)) = split_titles(&value)
+        {
+            self.notes.push(BlockError::new(line, format!("titles: {}", warning.message)));
+        }
+        Ok(value)
+    }
+
     fn add_option(&mut self, line: usize, text: &str) -> Result<(), String> {
         let (key, value) = match text.split_once('=') {
-            Some((key, value)) => (key.trim(), Some(unquoted(value.trim())?)),
+            Some((key, value)) => {
+                (key.trim(), Some(self.read_value(line, key.trim(), value.trim())?))
+            }
             None => (text, None),
         };
         let known_keys =
@@ -281,15 +296,18 @@ pub fn link_from_address(address: &str) -> Result<String, String> {
     })
 }
 
-/// Removes the quotation marks around a value, if it has any. A backslash escapes one character.
-fn unquoted(value: &str) -> Result<String, String> {
+/// Removes the quotation marks around a value, if it has any. A backslash escapes a quote or a
+/// backslash. Any other backslash is kept only in prose.
+fn unquoted(value: &str, is_prose: bool) -> Result<String, String> {
     let Some(rest) = value.strip_prefix('"') else { return Ok(value.to_owned()) };
     let (mut text, mut chars) = (String::new(), rest.chars());
     loop {
         match chars.next() {
             Some('"') if chars.as_str().is_empty() => return Ok(text),
             Some('"') => return Err(format!("{value} has text after its closing quote")),
-            Some('\\') => text.extend(chars.next()),
+            Some('\\') if !is_prose || chars.as_str().starts_with(['"', '\\']) => {
+                text.extend(chars.next())
+            }
             Some(char) => text.push(char),
             None => return Err(format!("{value} has no closing quote")),
         }

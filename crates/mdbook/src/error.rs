@@ -1,17 +1,19 @@
 //! The error that an invalid block causes.
 
 /// An error in a block, with its position in the chapter.
-#[derive(Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BlockError {
     /// The line number, starting at 1.
     pub line: usize,
     /// The error message.
     pub message: String,
+    /// True if the block is valid, but its run does not meet an expectation.
+    pub is_false_claim: bool,
 }
 
 impl BlockError {
     /// Creates an error at a line.
     pub fn new(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into() }
+        Self { line, message: message.into(), is_false_claim: false }
     }
 }

@@ -3,16 +3,18 @@
 //! A block either describes one figure, or names reference material, such as `table results`.
 //! Reference material expands to Markdown that may contain figure blocks of its own.
 
-use crate::block::Block;
+use crate::block::{Block, BlockOption};
 use crate::error::BlockError;
+use crate::markdown::{self, Edit, edited};
 use crate::markup::Embedding;
 use crate::output::{OutputTarget, Site};
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
-use crate::{language, links, markup, story, words};
+use crate::words::Words;
+use crate::{former_openings, language, links, markup, story};
 use lessons::story::Story;
 use lessons::story::locale::{Locale, localized};
-use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
@@ -34,21 +36,55 @@ pub fn expand_in(
     chapter: &str,
     book: OutputTarget<'_>,
 ) -> Result<String, Vec<BlockError>> {
-    let reference = ReferenceWriter::new(book);
+    let restart = book.checkpoint();
+    let errors = match expand_chapter(language, chapter, book) {
+        Ok(expanded) => return Ok(expanded),
+        Err(errors) => errors,
+    };
+    let has_definitions = markdown::parser(chapter, book.definition_lists)
+        .any(|event| event == Event::Start(Tag::DefinitionList));
+    if !has_definitions || book.notes.is_none() || errors.iter().any(|it| it.is_false_claim) {
+        return Err(errors);
+    }
+    // Releases up to 0.5.0 did not read definition lists, so mistakes in them must not fail a book.
+    let give_up = book.checkpoint();
+    restart();
+    let Ok(expanded) =
+        expand_chapter(language, chapter, OutputTarget { definition_lists: false, ..book })
+    else {
+        give_up();
+        return Err(errors);
+    };
+    let effect = "until this is fixed, blocks in this chapter's definition lists may stay code";
+    let notes =
+        errors.iter().map(|it| BlockError::new(it.line, format!("{} ({effect})", it.message)));
+    book.note(notes).map(|()| expanded).map_err(|error| vec![error])
+}
+
+fn expand_chapter(
+    language: Option<&str>,
+    chapter: &str,
+    book: OutputTarget<'_>,
+) -> Result<String, Vec<BlockError>> {
+    let linked_site = book.site.filter(|_| book.site_links);
+    let with_site_links =
+        linked_site.map(|site| links::to_site(chapter, site, book.definition_lists));
+    let chapter = with_site_links.as_deref().unwrap_or(chapter);
+    let mut words = Words::find(chapter, book);
     let mut writer = Writer {
         book,
         language,
-        reference,
+        reference: ReferenceWriter::new(book),
         needs_script: true,
+        needs_ids: !words.is_empty(),
         labels: BTreeSet::new(),
         figures: Vec::new(),
     };
-    let linked_site = book.site.filter(|_| book.site_links);
-    let with_site_links = linked_site.map(|site| links::to_site(chapter, site));
     localized(language::of_book(language).as_ref(), || {
-        let expanded = expand_with(with_site_links.as_deref().unwrap_or(chapter), &mut writer)?;
-        words::check(chapter, &writer.figures, book)?;
-        Ok(words::expand(&expanded, book.html) + &writer.reference.answers())
+        let mut edits = expand_blocks(chapter, &mut writer)?;
+        words.bind(&writer.figures, book)?;
+        edits.extend(words.edits(book.html));
+        Ok(edited(chapter, edits) + &writer.reference.answers())
     })
 }
 
@@ -60,6 +96,8 @@ struct Writer<'a> {
     reference: ReferenceWriter<'a>,
     /// True until the `<script>` tag that loads the custom element has been written.
     needs_script: bool,
+    /// True if the chapter has linked words, which name their figures by id.
+    needs_ids: bool,
     /// The labels of the chapter's figures so far.
     labels: BTreeSet<String>,
     /// The chapter's figures so far, to which its words may refer.
@@ -72,17 +110,23 @@ impl Writer<'_> {
         let Some(markdown) = self.reference.render_named(body) else {
             return self.expand_figure(body, line);
         };
-        let markdown = markdown.map_err(|message| BlockError { line, message })?;
+        let markdown = markdown.map_err(|message| BlockError::new(line, message))?;
         // The generated Markdown has only figure blocks, so this recurses once. Its lines are not
         // in the author's file, so its first error is reported at this block's line.
         let earlier = self.figures.len();
-        let expanded = expand_with(&markdown, self);
+        let expanded = expand_blocks(&markdown, self).map(|edits| edited(&markdown, edits));
         self.figures[earlier..].iter_mut().for_each(|block| block.line = line);
         expanded.map_err(|mut errors| BlockError { line, ..errors.remove(0) })
     }
 
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
+        self.book.note(block.notes.drain(..))?;
+        if self.needs_ids {
+            // A label would not do, because mdBook's print page renames an id that two chapters use.
+            let value = format!("bivalent-{}-{}", self.book.chapter_number, self.figures.len() + 1);
+            block.options.push(BlockOption { line, key: "id", value });
+        }
         let story = story::load(&mut block, self.book.folder)?;
         if let Some(label) = block.option("label")
             && !self.labels.insert(label.value.clone())
@@ -111,14 +155,16 @@ impl Writer<'_> {
         line: usize,
     ) -> Result<String, BlockError> {
         let translation = locale.and_then(|locale| locale.own.as_ref());
-        let pictures = Pictures::of(block, story, self.book)?;
+        let pictures = draw(block, story, self.book)?;
         if let Some(count) = self.book.figure_count.filter(|_| block.has_caption()) {
             count.update(|count| count + 1);
             block.number = Some(count.get());
         }
         if !self.book.html {
             let base = self.book.site.map(Site::url);
-            return Ok(markup::print(block, &pictures, base.as_deref(), &mut self.reference));
+            let printed = markup::print(block, &pictures, base.as_deref(), &mut self.reference);
+            // The caption of a step may have linked words too.
+            return Ok(edited(&printed, Words::find(&printed, self.book).edits(self.book.html)));
         }
         if self.book.page.is_some() {
             return Ok(markup::element(block, &pictures, translation, Embedding::InHostPage));
@@ -142,25 +188,47 @@ impl Writer<'_> {
     }
 }
 
-fn expand_with(chapter: &str, writer: &mut Writer<'_>) -> Result<String, Vec<BlockError>> {
-    let (mut out, mut copied_until, mut errors) = (String::new(), 0, Vec::new());
-    for (range, body) in blocks(chapter) {
-        let fence_line = chapter[..range.start].matches('\n').count() + 1;
-        let spacing = Spacing::around(chapter, &range);
-        out.push_str(&chapter[copied_until..range.start]);
-        out.push_str(&spacing.before);
-        copied_until = range.end;
-        match writer.expand_block(&body, fence_line + 1) {
-            Ok(text) => out.push_str(&text.trim_end().replace('\n', &spacing.between)),
+/// Checks and draws a block. If the block fits only the opening of an earlier release, it gets that
+/// run and a note.
+fn draw(
+    block: &mut Block,
+    story: Option<&Story>,
+    book: OutputTarget<'_>,
+) -> Result<Pictures, BlockError> {
+    let restart = book.checkpoint();
+    Pictures::of(block, story, book).or_else(|error| {
+        let give_up = book.checkpoint();
+        for (release, former) in former_openings::of(block) {
+            restart();
+            let Ok(pictures) = Pictures::of(&former, story, book) else { continue };
+            let message = format!(
+                "{}\n  The block fits the opening of release {release}, so the figure shows that \
+                 run. Remove opening, and write its link: {}",
+                error.message, former.link
+            );
+            *block = former;
+            return book.note([BlockError::new(error.line, message)]).map(|()| pictures);
+        }
+        give_up();
+        Err(error)
+    })
+}
+
+/// Returns the replacement of each block.
+fn expand_blocks(chapter: &str, writer: &mut Writer<'_>) -> Result<Vec<Edit>, Vec<BlockError>> {
+    let (mut edits, mut errors) = (Vec::new(), Vec::new());
+    for (range, body) in blocks(markdown::parser(chapter, writer.book.definition_lists)) {
+        let Spacing { before, between, after } = Spacing::around(chapter, &range);
+        let end = if chapter[range.clone()].ends_with('\n') { "\n" } else { "" };
+        match writer.expand_block(&body, markdown::line_at(chapter, range.start) + 1) {
+            Ok(text) => {
+                let text = text.trim_end().replace('\n', &between);
+                edits.push((range, format!("{before}{text}{after}{end}")));
+            }
             Err(error) => errors.push(error),
         }
-        out.push_str(&spacing.after);
-        if chapter[range].ends_with('\n') {
-            out.push('\n');
-        }
     }
-    out.push_str(&chapter[copied_until..]);
-    if errors.is_empty() { Ok(out) } else { Err(errors) }
+    if errors.is_empty() { Ok(edits) } else { Err(errors) }
 }
 
 /// The blank lines and line prefixes around a block's replacement. A code fence needs no blank
@@ -212,12 +280,10 @@ impl Spacing {
 
 /// Returns the byte range and the body of each `bivalent` block. A Markdown parser finds them, so
 /// that a block inside another code block is left alone.
-fn blocks(chapter: &str) -> Vec<(Range<usize>, String)> {
+fn blocks(parser: Parser<'_>) -> Vec<(Range<usize>, String)> {
     let mut blocks = Vec::new();
     let mut current_block: Option<(Range<usize>, String)> = None;
-    // These are mdBook's extensions. Without them, a block in a footnote would be missed.
-    let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS;
-    for (event, range) in Parser::new_ext(chapter, options).into_offset_iter() {
+    for (event, range) in parser.into_offset_iter() {
         match event {
             Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if is_bivalent(&info) => {
                 current_block = Some((range, String::new()));
@@ -256,6 +322,9 @@ mod tests {
         page: None,
         warnings: None,
         highlight_warnings: None,
+        notes: None,
+        chapter_number: 1,
+        definition_lists: true,
     };
     pub(super) const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 

@@ -1,13 +1,14 @@
 //! Links from a book to the site, such as `../cap/`. Their author writes them as if the book's
 //! source folder were a page of the site.
 
+use crate::markdown;
 use crate::output::Site;
-use pulldown_cmark::{Event, LinkType, Options, Parser, Tag};
+use pulldown_cmark::{Event, LinkType, Tag};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
 /// Returns the chapter with each link that leaves the book resolved against the site's URL.
-pub fn to_site(chapter: &str, site: Site<'_>) -> String {
+pub fn to_site(chapter: &str, site: Site<'_>, definition_lists: bool) -> String {
     let out_of_book = "../".repeat(site.depth + 1);
     // Returns the offset of the destination after a span's last `delimiter`, if it leaves the book.
     let destination = |span: Range<usize>, delimiter: &str| {
@@ -15,7 +16,7 @@ pub fn to_site(chapter: &str, site: Site<'_>) -> String {
         let rest = rest.trim_start().trim_start_matches('<');
         rest.starts_with(&out_of_book).then(|| span.end - rest.len())
     };
-    let parser = Parser::new_ext(chapter, Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES);
+    let parser = markdown::parser(chapter, definition_lists);
     let definitions = parser.reference_definitions().iter();
     let mut starts: BTreeSet<_> =
         definitions.filter_map(|(_, it)| destination(it.span.clone(), "]:")).collect();
@@ -43,6 +44,6 @@ mod tests {
                     [d]: ../../hol/\n";
         let expected = "[a](https://example.org/cap/?n=3) [b](<https://example.org/>) [c][d] \
                         [e](../e.md) `[f](../../f/)`\n\n[d]: https://example.org/hol/\n";
-        assert_eq!(to_site(text, site), expected);
+        assert_eq!(to_site(text, site, true), expected);
     }
 }

@@ -4,7 +4,7 @@
 
 use anyhow::{Context, Result, bail};
 use clap::{Parser, Subcommand};
-use mdbook_bivalent::{BlockError, OutputTarget, Site, expand_in};
+use mdbook_bivalent::{BlockError, OutputTarget, Site, SourceMap, expand_in};
 use mdbook_preprocessor::{PreprocessorContext, parse_input};
 use std::cell::{Cell, RefCell};
 use std::io::{self, Write};
@@ -64,6 +64,10 @@ struct Settings {
     strict: bool,
     /// True if a highlight that is not drawn fails the build.
     strict_highlights: bool,
+    /// True if every warning about a block or a linked word fails the build.
+    strict_all: bool,
+    /// mdBook's own setting, from `[output.html]`.
+    definition_lists: bool,
 }
 
 impl Settings {
@@ -84,8 +88,10 @@ impl Settings {
         };
         let site_links = is_on("site-links")?;
         let number_figures = is_on("number-figures")?;
-        let strict = is_on("strict")?;
-        let strict_highlights = is_on("strict-highlights")?;
+        let strict_all = is_on("strict-all")?;
+        let strict = is_on("strict")? || strict_all;
+        let strict_highlights = is_on("strict-highlights")? || strict_all;
+        let definition_lists = context.config.html_config().unwrap_or_default().definition_lists;
         if site_links && base.is_none() {
             bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
         }
@@ -95,7 +101,16 @@ impl Settings {
             Ok(language) => language,
             Err(message) => bail!("book.toml: invalid language: {message}"),
         };
-        Ok(Self { base, site_links, number_figures, language, strict, strict_highlights })
+        Ok(Self {
+            base,
+            site_links,
+            number_figures,
+            language,
+            strict,
+            strict_highlights,
+            strict_all,
+            definition_lists,
+        })
     }
 }
 
@@ -103,8 +118,8 @@ fn run() -> Result<()> {
     let input = parse_input(io::stdin());
     let (context, mut book) =
         input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
-    let Settings { base, site_links, number_figures, language, strict, strict_highlights } =
-        Settings::read(&context)?;
+    let settings = Settings::read(&context)?;
+    let Settings { base, language, .. } = &settings;
     if let Some(built_in) = language.as_deref().and_then(languages::find) {
         // Tours and reference tables are translated once, when they are first read.
         i18n::set_process_catalogue(built_in.whole().catalogue());
@@ -113,27 +128,32 @@ fn run() -> Result<()> {
     // `expand` updates both cells. Figure numbers continue from one chapter to the next.
     let figure_count = Cell::new(0);
     let warnings = RefCell::new(Vec::new());
-    let mut failures = Vec::new();
+    let (mut failures, mut chapter_number) = (Vec::new(), 0);
     book.for_each_chapter_mut(|chapter| {
         let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
         let path_in_book = context.config.book.src.join(file_name);
         let path_on_disk = context.root.join(&path_in_book);
         let folders = chapter.path.as_deref().map(parent_folders).unwrap_or_default();
         let site_url = base.as_deref().map(|base| base_from_root(base, &source_dir, &folders));
+        chapter_number += 1;
         let target = OutputTarget {
             html: context.renderer == "html",
             site: site_url.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
             folder: path_on_disk.parent(),
-            site_links,
-            figure_count: number_figures.then_some(&figure_count),
+            chapter_number,
+            definition_lists: settings.definition_lists,
+            site_links: settings.site_links,
+            figure_count: settings.number_figures.then_some(&figure_count),
             page: None,
             // Without a list to collect them in, `expand` returns warnings as errors.
-            warnings: if strict { None } else { Some(&warnings) },
-            highlight_warnings: if strict_highlights { None } else { Some(&warnings) },
+            warnings: (!settings.strict).then_some(&warnings),
+            highlight_warnings: (!settings.strict_highlights).then_some(&warnings),
+            notes: (!settings.strict_all).then_some(&warnings),
         };
         let expanded = expand_in(language.as_deref(), &chapter.content, target);
-        let with_location = |BlockError { line, message }: &BlockError| {
-            format!("{}:{line}: {message}", path_in_book.display())
+        let with_location = |BlockError { line, message, .. }: &BlockError| {
+            let sources = SourceMap::read(&context.root, &path_in_book, &chapter.content);
+            format!("{}: {message}", sources.location(*line))
         };
         for warning in warnings.take() {
             log(&format!("warning: {}", with_location(&warning)));

@@ -14,6 +14,10 @@ pub struct OutputTarget<'a> {
     pub site: Option<Site<'a>>,
     /// The folder of the chapter's source file, if the chapter has one.
     pub folder: Option<&'a Path>,
+    /// A number that no other chapter of the book has. It makes the ids of figures unique.
+    pub chapter_number: usize,
+    /// True if the book's Markdown has definition lists.
+    pub definition_lists: bool,
     /// True if a relative link that leaves the book's source folder leads to the site.
     pub site_links: bool,
     /// The number of figures in the book so far, or `None` if figures are not numbered.
@@ -24,9 +28,39 @@ pub struct OutputTarget<'a> {
     pub warnings: Option<&'a RefCell<Vec<BlockError>>>,
     /// Collects the highlights that are not drawn. Without a collector, they are errors.
     pub highlight_warnings: Option<&'a RefCell<Vec<BlockError>>>,
+    /// Collects the problems that an earlier release accepted even in a strict book. Without a
+    /// collector, they are errors.
+    pub notes: Option<&'a RefCell<Vec<BlockError>>>,
 }
 
 impl OutputTarget<'_> {
+    /// Adds problems to the notes. Without a collector, returns the first as an error.
+    pub(crate) fn note(
+        self,
+        problems: impl IntoIterator<Item = BlockError>,
+    ) -> Result<(), BlockError> {
+        let Some(notes) = self.notes else {
+            return problems.into_iter().next().map_or(Ok(()), Err);
+        };
+        notes.borrow_mut().extend(problems);
+        Ok(())
+    }
+
+    /// Returns a function that restores the present warnings and figure count, for another attempt.
+    pub(crate) fn checkpoint(self) -> impl Fn() {
+        let lists = [self.warnings, self.highlight_warnings, self.notes].into_iter().flatten();
+        let lists: Vec<_> = lists.map(|list| (list, list.borrow().clone())).collect();
+        let count = self.figure_count.map(|cell| (cell, cell.get()));
+        move || {
+            for (list, saved) in &lists {
+                list.borrow_mut().clone_from(saved);
+            }
+            if let Some((cell, saved)) = count {
+                cell.set(saved);
+            }
+        }
+    }
+
     /// Returns false for the translation of a host page, whose original has checked the claims.
     pub(crate) fn checks_claims(self) -> bool {
         self.page.is_none() || !is_translating()

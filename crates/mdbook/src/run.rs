@@ -4,11 +4,12 @@ use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
+use crate::words::setting_keys;
 use diagrams::ENTRIES;
 use figure::{Figure, image, second_link};
 use lessons::Unmet;
 use machine::Time;
-use params::Link;
+use params::{Link, Warning};
 use std::collections::btree_map::{BTreeMap, Entry};
 
 /// The runs of a block.
@@ -53,18 +54,38 @@ impl Runs {
         }
     }
 
-    /// Checks the block's claims, and the ids in its other options. An unknown id is a warning.
+    /// Returns the warnings of a variant that concern the keys in its `overrides`. The page does not
+    /// report that another setting has made an intervention ineffective either.
+    pub fn warnings_about(&self, overrides: &str) -> Vec<String> {
+        let all = [&self.first].into_iter().chain(&self.second).flat_map(|run| &run.warnings);
+        let own = all.filter(|it| setting_keys(overrides).any(|key| key == it.key));
+        own.map(|it| format!("with {overrides}: {}", it.message)).collect()
+    }
+
+    /// Reports the runs' warnings, and checks the block's claims and the ids in its other options.
+    /// An unknown id is a warning.
     pub fn check_options(
         &mut self,
         block: &Block,
         book: OutputTarget<'_>,
     ) -> Result<(), BlockError> {
+        let second = self.second.as_ref().zip(block.option("against").map(|it| it.line));
+        for (run, line) in [(&self.first, block.line)].into_iter().chain(second) {
+            let located = |it: &Warning| BlockError::new(line, &it.message);
+            book.note(run.warnings.iter().map(located))?;
+        }
         let mut variants = BTreeMap::new();
         for option in &block.options {
             let at_line = |message| BlockError::new(option.line, message);
             if option.key == "expect" {
-                if let Err(unmet) = self.check_claim(&option.value, block, &mut variants) {
-                    let error = at_line(format!("expect: {}", unmet.message));
+                let in_claim = |message| at_line(format!("expect: {message}"));
+                let claim = Claim::parse(&option.value).map_err(in_claim)?;
+                let checked = self.check_claim(&claim, block, &mut variants);
+                if let Some(runs) = variants.get(claim.overrides) {
+                    book.note(runs.warnings_about(claim.overrides).into_iter().map(in_claim))?;
+                }
+                if let Err(unmet) = checked {
+                    let error = BlockError { is_false_claim: true, ..in_claim(unmet.message) };
                     claim::report(error, unmet.is_warning, book)?;
                 }
             } else if let Err(message) = self.first.check_option_ids(option) {
@@ -79,11 +100,10 @@ impl Runs {
     /// keeps those runs for the block's other claims.
     fn check_claim(
         &mut self,
-        text: &str,
+        claim: &Claim<'_>,
         block: &Block,
         variants: &mut BTreeMap<String, Self>,
     ) -> Result<(), Unmet> {
-        let claim = Claim::parse(text)?;
         let check = |Self { first, second }: &mut Self| {
             claim.check(&mut first.figure, second.as_mut().map(|run| &mut run.figure), block)
         };
@@ -113,11 +133,13 @@ pub struct Run {
     pub figure: Figure,
     /// The author's link, with the block's names for nodes, clients and keys.
     pub link: Link,
+    /// The warnings that only the computed run reveals, such as an intervention without effect.
+    warnings: Vec<Warning>,
 }
 
 impl Run {
-    /// Computes the run of a link. `names`, unless empty, replaces the link's own names. Any
-    /// warning about the link or the run is an error.
+    /// Computes the run of a link. `names`, unless empty, replaces the link's own names. An
+    /// invalid link, a run that exceeds a limit and a wrong fingerprint are errors.
     fn new(link_text: &str, names: &str) -> Result<Self, String> {
         let (mut link, mut warnings) = Link::parse(link_text);
         if !names.is_empty() {
@@ -128,13 +150,13 @@ impl Run {
             return Err(format!("unknown diagram {:?}; expected one of {ids}", link.diagram));
         };
         let mut figure = entry.open(&link);
-        warnings.extend_from_slice(figure.warnings());
+        warnings.extend(figure.take_warnings());
         warnings.extend(image::run_to_end(&mut figure));
         warnings.extend(figure.replay_warning().cloned());
         if let Some(warning) = warnings.first() {
             return Err(format!("{link_text}: {}: {}", warning.key, warning.message));
         }
-        Ok(Self { figure, link })
+        Ok(Self { warnings: figure.take_warnings(), figure, link })
     }
 
     fn variant(&self, overrides: &str) -> Result<Self, String> {

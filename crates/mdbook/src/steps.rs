@@ -50,7 +50,7 @@ const BLOCK_ELEMENTS: [&str; 20] = [
 ];
 
 /// One step of a block's story.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct BlockStep {
     /// The line of the chapter that errors in this step refer to.
     pub line: usize,
@@ -85,12 +85,12 @@ fn mark(index: usize) -> String {
 /// Fails if the text is not one complete list, or if a step or its question is malformed.
 pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError> {
     let tokens = tokenize(html);
-    let mut steps = parse_tokens(&tokens, first_line, |formula, following| {
-        let text = formula.text();
+    let mut steps = parse_tokens(&tokens, first_line, |preceding, formula, following| {
+        let text = formula.text_after(preceding);
         [&*text, gap_after_script(&text, following)].concat()
     })?;
     let mut formulas = Vec::new();
-    let marked = parse_tokens(&tokens, first_line, |formula, _| {
+    let marked = parse_tokens(&tokens, first_line, |_, formula, _| {
         formulas.push(formula.html());
         mark(formulas.len() - 1)
     })?;
@@ -100,13 +100,13 @@ pub fn parse(html: &str, first_line: usize) -> Result<Vec<BlockStep>, BlockError
     Ok(steps)
 }
 
-/// `write` returns the text that replaces a formula. It also receives the text after the formula.
+/// `write` returns the text that replaces a formula. It also receives the text on both sides.
 fn parse_tokens(
     mut tokens: &[(usize, Token)],
     first_line: usize,
-    mut write: impl FnMut(&Formula, &str) -> String,
+    mut write: impl FnMut(&str, &Formula, &str) -> String,
 ) -> Result<Vec<BlockStep>, BlockError> {
-    let mut parser = Parser::default();
+    let (mut parser, mut preceding) = (Parser::default(), String::new());
     while let Some((line_in_html, token)) = tokens.first() {
         let line = first_line + line_in_html - 1;
         let result = if let Some((formula, count)) = Formula::read(tokens) {
@@ -115,8 +115,12 @@ fn parse_tokens(
                 Token::CharacterTokens(text) => Some(&**text),
                 _ => None,
             });
-            parser.text(&write(&formula, following.unwrap_or_default()))
+            preceding = write(&preceding, &formula, following.unwrap_or_default());
+            parser.text(&preceding)
         } else {
+            if let Token::CharacterTokens(text) = token {
+                preceding.push_str(text);
+            }
             tokens = &tokens[1..];
             parser.consume(token, line)
         };
@@ -140,7 +144,8 @@ pub fn translation(html: &str) -> Option<String> {
     attribute(&first_tag?, "data-translation")
 }
 
-fn tokenize(html: &str) -> Vec<(usize, Token)> {
+/// Returns the tokens of an HTML text, each with its line number.
+pub(crate) fn tokenize(html: &str) -> Vec<(usize, Token)> {
     let input = BufferQueue::default();
     input.push_back(html.into());
     let tokenizer = Tokenizer::new(Tokens::default(), TokenizerOpts::default());
@@ -348,7 +353,7 @@ impl Draft {
 }
 
 /// Returns the value of an attribute, if the tag has it.
-fn attribute(tag: &Tag, name: &str) -> Option<String> {
+pub(crate) fn attribute(tag: &Tag, name: &str) -> Option<String> {
     let found = tag.attrs.iter().find(|attribute| &*attribute.name.local == name);
     found.map(|attribute| attribute.value.to_string())
 }

@@ -59,13 +59,17 @@ pub fn play(
     if !book.checks_claims() {
         return story.play_once(ENTRIES, visit).map(drop).map_err(|problem| located(&problem));
     }
-    for problem in story.play(ENTRIES, visit).unwrap_or_else(|problem| vec![problem]) {
+    for problem in story.play(ENTRIES, visit).map_err(|problem| located(&problem))? {
         let warnings = match problem.kind {
             ProblemKind::Error => None,
             ProblemKind::Warning => book.warnings,
             ProblemKind::Highlight => book.highlight_warnings,
         };
-        warnings.ok_or_else(|| located(&problem))?.borrow_mut().push(located(&problem));
+        let is_false_claim = problem.kind == ProblemKind::Error;
+        warnings
+            .ok_or_else(|| BlockError { is_false_claim, ..located(&problem) })?
+            .borrow_mut()
+            .push(located(&problem));
     }
     Ok(())
 }

@@ -1,18 +1,25 @@
-//! Linked words: Markdown links to `fig:TARGETS?SETTINGS#LABEL`, whose title is a look.
+//! Linked words: Markdown or HTML links to `fig:TARGETS?SETTINGS#LABEL`, whose title is a look.
 //!
 //! A word highlights objects of a figure, or changes its settings. Without a label, it refers to
 //! the next figure of its chapter.
 
+mod address;
+
+pub use address::{WordAddress, setting_keys};
+
 use crate::block::Block;
 use crate::error::BlockError;
+use crate::markdown::{self, Edit, line_at};
 use crate::output::OutputTarget;
 use crate::run::{Run, Runs, require_one_of};
+use crate::steps::attribute;
 use figure::Frame;
 use figure::image::BOOK_SIZE;
+use html5ever::tokenizer::{Tag as HtmlTag, TagKind};
 use lessons::story::locale::in_english;
 use machine::Time;
 use params::Link;
-use pulldown_cmark::{Event, LinkType, Options, Parser, Tag, TagEnd};
+use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
 use scene::Scene;
 use std::collections::BTreeSet;
 use std::fmt::Write;
@@ -20,16 +27,21 @@ use std::ops::Range;
 
 const LOOKS: [&str; 6] = ["node", "observer", "new", "old", "pending", "fault"];
 
-/// One link. The parts that it lacks are empty.
+/// One link.
 struct Word {
     line: usize,
-    /// The byte ranges of the whole link and of its text.
-    range: Range<usize>,
-    text: Range<usize>,
-    targets: Vec<String>,
-    settings: String,
-    label: String,
+    /// The byte range of the markup before the link's text.
+    start: Range<usize>,
+    form: Form,
+    address: WordAddress,
     look: String,
+}
+
+enum Form {
+    /// A Markdown link, with the byte range of the markup after its text.
+    Markdown(Range<usize>),
+    /// An `<a>`, with its start tag.
+    Html(HtmlTag),
 }
 
 impl Word {
@@ -37,112 +49,171 @@ impl Word {
         BlockError::new(self.line, format!("fig: {message}"))
     }
 
-    /// Checks the word's form, and returns the index of its figure.
-    fn figure_among(&self, figures: &[Block]) -> Result<usize, String> {
-        if !self.look.is_empty() {
-            require_one_of("the look", &self.look, &LOOKS)?;
-        } else if self.targets.is_empty() && self.settings.is_empty() {
-            return Err("expected a target or a setting, as in fig:n:B or fig:?lat=200ms".into());
+    /// Reports a mistake, and returns it if it fails the build. Releases up to 0.5.0 did not check
+    /// an `<a>`, so its mistakes are only notes.
+    fn report(&self, message: &str, book: OutputTarget<'_>) -> Option<BlockError> {
+        match self.form {
+            Form::Markdown(_) => Some(self.error(message)),
+            Form::Html(_) => book.note([self.error(message)]).err(),
         }
-        if self.label.is_empty() {
-            let next = figures.iter().position(|block| block.line > self.line);
-            return next.ok_or("no figure follows in this chapter; name one with #LABEL".into());
-        }
-        let named = figures.iter().position(|block| block.value("label") == Some(&self.label));
-        named.ok_or_else(|| format!("no figure in this chapter has the label {}", self.label))
     }
 
+    /// Returns the start tag. An `<a>` keeps its name and its other attributes, as in the browser.
     fn start_tag(&self, is_live: bool) -> String {
-        if !is_live {
-            let look = if self.look.is_empty() { "word" } else { &self.look };
-            return format!("<span class=\"bivalent-{}\">", svg::escape(look));
-        }
-        let mut tag = format!("<span data-figure=\"{}\"", svg::escape(&self.label));
-        let targets = self.targets.join(" ");
-        for (name, value) in
-            [("highlight", &targets), ("set", &self.settings), ("look", &self.look)]
-        {
-            if !value.is_empty() {
-                // A bar would end a table's cell.
-                _ = write!(tag, " data-{name}=\"{}\"", svg::escape(value).replace('|', "&#124;"));
+        let (name, own) = match &self.form {
+            Form::Markdown(_) => ("span", &[][..]),
+            Form::Html(tag) => ("a", &tag.attrs[..]),
+        };
+        let mut attributes: Vec<_> =
+            own.iter().map(|it| (&*it.name.local, it.value.to_string())).collect();
+        attributes.retain(|(key, _)| !["href", "title", "target"].contains(key));
+        let WordAddress { targets, settings, figure } = &self.address;
+        if is_live {
+            let optional = [
+                ("data-highlight", targets.join(" ")),
+                ("data-set", settings.clone()),
+                ("data-look", self.look.clone()),
+            ];
+            attributes.push(("data-figure", figure.clone()));
+            attributes.extend(optional.into_iter().filter(|(_, value)| !value.is_empty()));
+        } else {
+            let class =
+                format!("bivalent-{}", if self.look.is_empty() { "word" } else { &self.look });
+            match attributes.iter_mut().find(|(key, _)| *key == "class") {
+                Some((_, classes)) => *classes = format!("{classes} {class}"),
+                None => attributes.push(("class", class)),
             }
+        }
+        let mut tag = format!("<{name}");
+        for (key, value) in attributes {
+            // A bar would end a table's cell, and a new line would end a quotation.
+            let value = svg::escape(&value).replace('|', "&#124;").replace('\n', " ");
+            _ = write!(tag, " {key}=\"{value}\"");
         }
         tag + ">"
     }
 }
 
-fn find(chapter: &str) -> Vec<Word> {
-    let options = Options::ENABLE_FOOTNOTES | Options::ENABLE_TABLES;
-    let mut events = Parser::new_ext(chapter, options).into_offset_iter();
+fn markdown_words(chapter: &str, parser: Parser<'_>) -> Vec<Word> {
+    let mut events = parser.into_offset_iter();
     let mut words = Vec::new();
     while let Some((event, mut range)) = events.next() {
         let Event::Start(Tag::Link { dest_url, title, link_type, .. }) = event else { continue };
-        let Some(address) = dest_url.strip_prefix("fig:") else { continue };
+        let Some(address) = WordAddress::parse(&dest_url) else { continue };
         if link_type == LinkType::Collapsed && chapter[range.end..].starts_with("[]") {
             range.end += "[]".len();
         }
-        let (address, label) = address.split_once('#').unwrap_or((address, ""));
-        let (targets, settings) = address.split_once('?').unwrap_or((address, ""));
-        // A request has the target `value:?`, whose question mark would start the settings.
-        let targets = targets.replace("%3F", "?");
         let inside = events.by_ref().take_while(|(event, _)| *event != Event::End(TagEnd::Link));
-        let start = range.start + 1;
-        words.push(Word {
-            line: chapter[..start].matches('\n').count() + 1,
-            range,
-            text: start..inside.last().map_or(start, |(_, last)| last.end),
-            targets: targets
-                .split([',', ' '])
-                .filter(|it| !it.is_empty())
-                .map(Into::into)
-                .collect(),
-            settings: settings.to_owned(),
-            label: label.to_owned(),
-            look: title.to_string(),
-        });
+        let start = range.start..range.start + 1;
+        let form = Form::Markdown(inside.last().map_or(start.end, |(_, last)| last.end)..range.end);
+        let (line, look) = (line_at(chapter, range.start), title.to_string());
+        words.push(Word { line, start, form, address, look });
     }
     words
 }
 
-/// Replaces each word with a `<span>`. Unless the figures are live, that has only a class.
-pub fn expand(chapter: &str, is_live: bool) -> String {
-    let (mut out, mut copied_until) = (String::new(), 0);
-    for word in find(chapter) {
-        let (before, tag) = (&chapter[copied_until..word.range.start], word.start_tag(is_live));
-        _ = write!(out, "{before}{tag}{}</span>", &chapter[word.text]);
-        copied_until = word.range.end;
-    }
-    out + &chapter[copied_until..]
+/// The linked words of a chapter.
+pub struct Words {
+    all: Vec<Word>,
+    /// The last line of each `<bivalent-figure>` that the author wrote in HTML.
+    element_lines: Vec<usize>,
+    /// The ids in the author's HTML.
+    ids: Vec<String>,
 }
 
-/// Checks the words of a chapter against its figures.
-///
-/// # Errors
-/// Returns an error for each unknown figure, look or setting, and for each target that a sketch
-/// never shows. In any other view, such a target is a highlight that is not drawn.
-pub fn check(
-    chapter: &str,
-    figures: &[Block],
-    book: OutputTarget<'_>,
-) -> Result<(), Vec<BlockError>> {
-    let (words, mut errors) = (find(chapter), Vec::new());
-    let mut by_figure = vec![Vec::new(); figures.len()];
-    for word in &words {
-        match word.figure_among(figures) {
-            Ok(index) => by_figure[index].push(word),
-            Err(message) => errors.push(word.error(&message)),
+impl Words {
+    /// Finds the words outside code.
+    pub fn find(chapter: &str, book: OutputTarget<'_>) -> Self {
+        let parser = || markdown::parser(chapter, book.definition_lists);
+        let mut all = markdown_words(chapter, parser());
+        let (mut element_lines, mut ids) = (Vec::new(), Vec::new());
+        for (start, tag) in markdown::html_tags(parser()) {
+            ids.extend(attribute(&tag, "id"));
+            let href = attribute(&tag, "href").filter(|_| &*tag.name == "a");
+            if let Some(address) = href.as_deref().and_then(WordAddress::parse) {
+                let line = line_at(chapter, start.start);
+                let look = attribute(&tag, "title").unwrap_or_default();
+                all.push(Word { line, start, form: Form::Html(tag), address, look });
+            } else if &*tag.name == "bivalent-figure" && tag.kind == TagKind::EndTag {
+                element_lines.push(line_at(chapter, start.start));
+            }
         }
+        Self { all, element_lines, ids }
     }
-    for (block, words) in figures.iter().zip(by_figure) {
-        let is_drawn =
-            book.page.is_none_or(|it| it.wants_images(&Link::parse(&block.link).0.diagram));
-        if !words.is_empty() && is_drawn && book.checks_claims() {
-            errors
-                .extend(in_english(|| mistakes(block, &words, book)).unwrap_or_else(|it| vec![it]));
+
+    /// Returns true if the chapter has no linked word.
+    pub fn is_empty(&self) -> bool {
+        self.all.is_empty()
+    }
+
+    /// Returns the edits that replace the links. Unless the figures are live, a word gets only a class.
+    pub fn edits(&self, is_live: bool) -> Vec<Edit> {
+        let mut edits = Vec::new();
+        for word in &self.all {
+            edits.push((word.start.clone(), word.start_tag(is_live)));
+            if let Form::Markdown(end) = &word.form {
+                edits.push((end.clone(), "</span>".to_owned()));
+            }
         }
+        edits
     }
-    errors.sort_by_key(|error| error.line);
-    if errors.is_empty() { Ok(()) } else { Err(errors) }
+
+    /// Checks each word against its figure, and gives it that figure's id. The browser could not
+    /// find the figure by its position, because mdBook moves footnotes.
+    ///
+    /// # Errors
+    /// Returns an error for each unknown figure, look or setting, and for each target that a sketch
+    /// never shows. In any other view, such a target is a highlight that is not drawn.
+    pub fn bind(
+        &mut self,
+        figures: &[Block],
+        book: OutputTarget<'_>,
+    ) -> Result<(), Vec<BlockError>> {
+        let found: Vec<_> = self.all.iter().map(|word| self.figure_of(word, figures)).collect();
+        let (mut by_figure, mut errors) = (vec![Vec::new(); figures.len()], Vec::new());
+        for (word, found) in self.all.iter_mut().zip(found) {
+            match found {
+                Ok(Some(index)) => {
+                    word.address.figure = figures[index].value("id").unwrap_or_default().into();
+                    by_figure[index].push(&*word);
+                }
+                Ok(None) => {}
+                Err(message) => errors.extend(word.report(&message, book)),
+            }
+        }
+        for (block, words) in figures.iter().zip(by_figure) {
+            let is_drawn =
+                book.page.is_none_or(|it| it.wants_images(&Link::parse(&block.link).0.diagram));
+            if !words.is_empty() && is_drawn && book.checks_claims() {
+                let found = in_english(|| mistakes(block, &words, book));
+                errors.extend(found.unwrap_or_else(|error| vec![error]));
+            }
+        }
+        errors.sort_by_key(|error| error.line);
+        if errors.is_empty() { Ok(()) } else { Err(errors) }
+    }
+
+    /// Checks a word's form, and returns the index of its figure. Returns `None` if the word refers
+    /// to the author's own HTML, which only the browser can check.
+    fn figure_of(&self, word: &Word, figures: &[Block]) -> Result<Option<usize>, String> {
+        let WordAddress { targets, settings, figure: label } = &word.address;
+        if !word.look.is_empty() {
+            require_one_of("the look", &word.look, &LOOKS)?;
+        } else if targets.is_empty() && settings.is_empty() {
+            return Err("expected a target or a setting, as in fig:n:B or fig:?lat=200ms".into());
+        }
+        if label.is_empty() {
+            let blocks = figures.iter().enumerate().map(|(index, block)| (block.line, Some(index)));
+            let all = blocks.chain(self.element_lines.iter().map(|line| (*line, None)));
+            let next = all.filter(|(line, _)| *line >= word.line).min().map(|(_, index)| index);
+            return next.ok_or("no figure follows in this chapter; name one with #LABEL".into());
+        }
+        let named = figures.iter().position(|block| block.value("label") == Some(label));
+        if named.is_none() && (self.element_lines.is_empty() || !self.ids.contains(label)) {
+            return Err(format!("no figure in this chapter has the label {label}"));
+        }
+        Ok(named)
+    }
 }
 
 /// Returns the mistakes in one figure's words. A target may need another word's settings.
@@ -156,17 +227,20 @@ fn mistakes(
     let view = runs.first.view(block).map_err(|message| BlockError::new(block.line, message))?;
     let keys: Vec<_> = entry.specs.iter().map(|spec| spec.id).chain(["ev"]).collect();
     let vary = |settings: &str| {
-        for pair in settings.split('&') {
-            require_one_of("a setting", pair.split('=').next().unwrap_or_default(), &keys)?;
-        }
-        let shown = runs.variant(settings)?.into_shown(block).map_err(|it| it.message)?;
-        shown[0].view(block).map(|_| shown)
+        setting_keys(settings).try_for_each(|key| require_one_of("a setting", &key, &keys))?;
+        let variant = runs.variant(settings)?;
+        let warnings = variant.warnings_about(settings);
+        let shown = variant.into_shown(block).map_err(|it| it.message)?;
+        shown[0].view(block).map(|_| (shown, warnings))
     };
     let (mut errors, mut variants) = (Vec::new(), Vec::new());
-    for word in words.iter().filter(|word| !word.settings.is_empty()) {
-        match vary(&word.settings) {
-            Ok(shown) => variants.extend(shown),
-            Err(message) => errors.push(word.error(&message)),
+    for word in words.iter().filter(|word| !word.address.settings.is_empty()) {
+        match vary(&word.address.settings) {
+            Ok((shown, warnings)) => {
+                variants.extend(shown);
+                errors.extend(book.note(warnings.iter().map(|it| word.error(it))).err());
+            }
+            Err(message) => errors.extend(word.report(&message, book)),
         }
     }
     let is_outside = |target: &str| {
@@ -181,7 +255,7 @@ fn mistakes(
         .chain(variants)
         .flat_map(|run| scenes(run, block, view));
     for (word, target) in
-        words.iter().flat_map(|word| word.targets.iter().map(move |it| (word, it)))
+        words.iter().flat_map(|word| word.address.targets.iter().map(move |it| (word, it)))
     {
         while is_missing(target, &drawn)
             && let Some(scene) = scenes.next()
@@ -192,10 +266,10 @@ fn mistakes(
         }
         if is_missing(target, &drawn) {
             let drawn = drawn.iter().map(String::as_str).collect::<Vec<_>>().join(" ");
-            let error = word.error(&format!("the figure never shows {target:?}; it has: {drawn}"));
+            let message = format!("the figure never shows {target:?}; it has: {drawn}");
             match book.highlight_warnings.filter(|_| !entry.is_sketch(view)) {
-                Some(warnings) => warnings.borrow_mut().push(error),
-                None => errors.push(error),
+                Some(warnings) => warnings.borrow_mut().push(word.error(&message)),
+                None => errors.extend(word.report(&message, book)),
             }
         }
     }

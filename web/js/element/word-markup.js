@@ -6,12 +6,13 @@ import { tr } from "../i18n.js";
 /** Selects linked words. A page may have its own use for `data-figure` alone, or on a step. */
 export const WORD = ["highlight", "set", "look"].map((name) => `[data-figure][data-${name}]:not([data-t])`).join();
 
-const LOOKS = ["node", "observer", "new", "old", "pending", "fault"];
+export const LOOKS = ["node", "observer", "new", "old", "pending", "fault"];
 
 /** @typedef {{ figure?: string, highlight?: string, set?: string, look?: string }} WordData a word's data attributes */
 
 /**
  * Converts the short form, a link to `fig:TARGETS?SETTINGS#FIGURE` whose title is the look.
+ * crates/mdbook/src/words/address.rs follows the same rules, and tests/words.json has the cases that both must pass.
  * @param {string} href
  * @param {string} title
  * @returns {WordData}
@@ -21,14 +22,11 @@ export function fromShortForm(href, title) {
   return { figure: decoded(figure), highlight: decoded(targets), ...(set && { set }), ...(title && { look: title }) };
 }
 
-/** @param {string} text a part of an address, which a Markdown renderer may have percent-encoded */
-function decoded(text) {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
-}
+/**
+ * Undoes a Markdown renderer's percent-encoding. Unlike `decodeURIComponent`, it accepts a bare percent sign.
+ * @param {string} text
+ */
+const decoded = (text) => text.replace(/(%[\da-f]{2})+/gi, (escapes) => new URLSearchParams(`text=${escapes}`).get("text") ?? "");
 
 /** @param {WordData} word @returns {string[]} */
 export const targetsOf = ({ highlight }) => highlight?.match(/[^\s,]+/g) ?? [];

@@ -31,6 +31,19 @@ const isVisible = (node) => (typeof node === "string" ? /[^ \t\r\n\f]/.test(node
 export const formulaText = (node) => written(node, true).replace(/\s+/g, " ").trim();
 
 /**
+ * Returns a formula's text in a sentence, in which an ordinal such as "2nd" is not a power.
+ * @param {string} preceding
+ * @param {FormulaNode} node
+ */
+export function formulaTextAfter(preceding, node) {
+  const isPlain = typeof node !== "string" && node.name === "sup" && node.children.every((child) => typeof child === "string");
+  const suffix = isPlain ? node.children.join("").trim() : "";
+  // The second group could also be exponents, as in e^(st), unless they follow a number.
+  const isOrdinal = /^(th|ère|ème|º|ª)$/i.test(suffix) || (/^(st|nd|rd|er|re)$/i.test(suffix) && /\d\)*$/.test(preceding));
+  return isOrdinal ? suffix : formulaText(node);
+}
+
+/**
  * @param {FormulaNode} node
  * @param {boolean} isAlone true if nothing is next to the node, so that a fraction needs no parentheses
  * @returns {string}

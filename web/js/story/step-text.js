@@ -1,6 +1,6 @@
 // Reads the text of an author's HTML, with its emphasis, its links and the positions of its formulas.
 
-import { formulaText, gapAfterScript } from "./formula-text.js";
+import { formulaText, formulaTextAfter, gapAfterScript } from "./formula-text.js";
 import { tr } from "../i18n.js";
 
 /** @import { Span } from "../../types/page.d.ts" */
@@ -77,7 +77,7 @@ export function readText(root, omitted = NOT_TEXT) {
   };
   /** @param {Element} source @param {Omit<Span, "text">} style */
   const addFormula = (source, style) => {
-    const text = formulaText(treeOf(source));
+    const text = formulaTextAfter(whole, treeOf(source));
     add(text, style);
     if (text) formulas.push({ start: whole.length - text.length, end: whole.length, source });
   };

@@ -16,6 +16,12 @@ const ELEMENTS: [&str; 8] = ["sup", "sub", "em", "i", "strong", "b", "code", "no
 
 const INVISIBLE: [&str; 5] = ["annotation", "annotation-xml", "mphantom", "script", "style"];
 
+/// The ordinal suffixes that could also be exponents, as in `e^(st)`, unless they follow a number.
+const NUMBER_SUFFIXES: [&str; 5] = ["st", "nd", "rd", "er", "re"];
+
+/// The other ordinal suffixes.
+const SUFFIXES: [&str; 5] = ["th", "ère", "ème", "º", "ª"];
+
 /// The deepest nesting of elements in a formula, which limits the recursion.
 const DEPTH_MAX: usize = 64;
 
@@ -83,8 +89,25 @@ impl Formula {
         format!("<{name}{attributes}>{content}</{name}>")
     }
 
+    /// Returns the text in a sentence, in which an ordinal such as "2nd" is not a power.
+    pub fn text_after(&self, preceding: &str) -> String {
+        if let Self::Element(tag, children) = self
+            && let ("sup", [Self::Text(text)]) = (&*tag.name, &children[..])
+        {
+            let suffix = text.trim().to_lowercase();
+            let follows_number =
+                preceding.trim_end_matches(')').ends_with(|char: char| char.is_ascii_digit());
+            if SUFFIXES.contains(&&*suffix)
+                || (follows_number && NUMBER_SUFFIXES.contains(&&*suffix))
+            {
+                return text.trim().to_owned();
+            }
+        }
+        self.text()
+    }
+
     /// Returns the text, such as `2^(n−1)`.
-    pub fn text(&self) -> String {
+    fn text(&self) -> String {
         self.written(true).split_whitespace().collect::<Vec<_>>().join(" ")
     }
 

@@ -1,5 +1,9 @@
 //! The preprocessor's library, through its public interface.
 
+mod notes;
+mod released_chapter;
 mod sketches;
+mod source_map;
 mod steps;
 mod stories;
+mod words;

@@ -5,7 +5,7 @@ use base64::engine::general_purpose::STANDARD;
 use mdbook_bivalent::{HostPage, OutputTarget, Site, expand, expand_in};
 use std::cell::{Cell, RefCell};
 
-const HTML: OutputTarget<'static> = OutputTarget {
+pub const HTML: OutputTarget<'static> = OutputTarget {
     html: true,
     site: Some(Site { from_root: "https://example.org/", depth: 0 }),
     folder: None,
@@ -14,16 +14,19 @@ const HTML: OutputTarget<'static> = OutputTarget {
     page: None,
     warnings: None,
     highlight_warnings: None,
+    notes: None,
+    chapter_number: 1,
+    definition_lists: true,
 };
-const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
+pub const PAPER: OutputTarget<'static> = OutputTarget { html: false, ..HTML };
 
 /// B is partitioned, and answers a read.
 const RUN: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1\
                    &ev=pB@0.9,ic2-0@1.1";
 /// In the second run, a write finishes at A before that read.
-const PAIR: &str = "against = &ev=pB@0.9,ic1-1@1,ic2-0@1.1\nobserver = B";
+pub const PAIR: &str = "against = &ev=pB@0.9,ic1-1@1,ic2-0@1.1\nobserver = B";
 
-fn block(options: &str) -> String {
+pub fn block(options: &str) -> String {
     format!("```bivalent\n{RUN}\nbare\n{options}\n```\n")
 }
 
@@ -139,11 +142,21 @@ fn the_keys_of_a_claim_about_the_first_run_need_not_fit_the_second() {
 }
 
 #[test]
+fn a_second_run_without_an_observer_may_list_only_its_keys() {
+    assert_eq!(error(&block("against = &w=2")), "");
+}
+
+#[test]
+fn a_longer_order_with_the_same_inputs_is_indistinguishable() {
+    let pair = "bivalence?player=hand&order=AB\nagainst = &order=CA,AB\nobserver = B";
+    assert_eq!(error(&format!("```bivalent\n{pair}\nexpect = indistinguishable: B\n```\n")), "");
+}
+
+#[test]
 fn the_options_of_a_pair_must_fit_together() {
     for (options, expected) in [
         ("observer = B", "4: observer needs the option against"),
         ("titles = a|b", "4: titles needs the option observer"),
-        ("against = &w=2", "4: against needs a whole link"),
         ("expect = indistinguishable: B", "4: expect: this claim needs a second run"),
         ("against = &ev=\nobserver = Z", "5: observer: The observer \"Z\""),
         ("against = &ev=\nobserver = B\nview = lanes", "6: observer needs the view sketch"),
@@ -159,9 +172,11 @@ fn a_word_becomes_a_span_except_in_code() {
     // The value 2 appears only after the last phrase.
     let rest = "\n[Write](fig:value:%3F?ev=ic1-1@1#a)\n\n[2]: fig:value:2 \"new\"\n";
     let chapter = format!("{prose}\n\n{}{rest}", block("label = a"));
-    let live = "<span data-figure=\"\" data-highlight=\"n:B cut\" data-look=\"observer\">*B*</span> \
-                `[x](fig:x)` <span data-figure=\"a\" data-set=\"lat=9ms&amp;r=2\">\\*</span> \
-                <span data-figure=\"\" data-highlight=\"value:2\" data-look=\"new\">2</span>";
+    let live = "<span data-figure=\"bivalent-1-1\" data-highlight=\"n:B cut\" \
+                data-look=\"observer\">*B*</span> `[x](fig:x)` \
+                <span data-figure=\"bivalent-1-1\" data-set=\"lat=9ms&amp;r=2\">\\*</span> \
+                <span data-figure=\"bivalent-1-1\" data-highlight=\"value:2\" \
+                data-look=\"new\">2</span>";
     let printed = "<span class=\"bivalent-observer\">*B*</span> `[x](fig:x)` \
                    <span class=\"bivalent-word\">\\*</span> <span class=\"bivalent-new\">2</span>";
     for (book, expected) in [(HTML, live), (PAPER, printed)] {

@@ -16,6 +16,9 @@ fn strict_book(html: bool) -> OutputTarget<'static> {
         page: None,
         warnings: None,
         highlight_warnings: None,
+        notes: None,
+        chapter_number: 1,
+        definition_lists: true,
     }
 }
 

@@ -71,15 +71,19 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         html: true,
         site: Some(mdbook_bivalent::Site { from_root: "../", depth: 0 }),
         folder: None,
+        chapter_number: 0,
+        definition_lists: false,
         site_links: false,
         figure_count: Some(&figure_count),
         page: Some(&images),
         // Without a list to collect them in, warnings are errors.
         warnings: None,
         highlight_warnings: None,
+        notes: None,
     };
     let (mut html, mut ids) = (String::new(), BTreeSet::new());
-    for (name, text) in sources() {
+    for (chapter_number, (name, text)) in (1..).zip(sources()) {
+        let target = OutputTarget { chapter_number, ..target };
         let describe =
             |it: &BlockError| format!("content/chapter/{name}:{}: {}", it.line, it.message);
         let language = site.language.map(|language| language.tag);
@@ -92,8 +96,8 @@ pub fn files(site: &Site<'_>, selection: Selection<'_>) -> Result<Vec<(String, S
         html = for_translated_page(&html);
     }
     // The style sheet shows this label above each side section.
-    let aside = format!("<aside data-label=\"{}\" ", svg::escape(tr!("Side section")));
-    let html = Value::from_safe_string(html.replace("<aside ", &aside));
+    let section = format!("<section data-label=\"{}\" ", svg::escape(tr!("Side section")));
+    let html = Value::from_safe_string(html.replace("<section ", &section));
     let content = context! { sections => contents(), html, messages => modules::ALL };
     let mut files = images.files.into_inner();
     files.push((PAGE.file(), site.render(&PAGE, content)?));
