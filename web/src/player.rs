@@ -11,6 +11,7 @@
 //!   into numbered *work items* for web workers.
 //! - The *narration* is a list of timed sentences that describe the run.
 
+mod fault_test;
 mod sketch;
 
 use crate::js::{to_js, to_js_or_undefined};
@@ -55,6 +56,17 @@ pub fn run_hash(link: &str) -> Result<String, JsError> {
     Ok(format!("{:016x}", figure.hash()))
 }
 
+/// Returns true if a query has a key that means something to the diagram with this id.
+///
+/// # Errors
+/// Fails if this module does not contain the diagram.
+#[wasm_bindgen]
+pub fn has_known_key(id: &str, query: &str) -> Result<bool, JsError> {
+    let Entry { specs, texts, .. } = entry(&Link::parse(id).0)?;
+    let ids = || specs.iter().map(|spec| spec.id).chain(texts.iter().map(|text| text.id));
+    Ok(Link::keys_in(query).any(|key| Link::is_common_key(&key) || ids().any(|id| id == key)))
+}
+
 /// A live figure and its most recently drawn scene.
 #[wasm_bindgen]
 pub struct Player {
@@ -70,6 +82,8 @@ pub struct Player {
     frame: Frame,
     device_pixel_ratio: f64,
     last_sent: LastSent,
+    /// The experiment for the latest "Why?".
+    fault_test: Option<figure::FaultTest>,
     /// The scene and the theme on the canvas, if [`Player::paint_changes`] has painted them.
     on_canvas: Option<(Scene, Theme)>,
 }
@@ -101,6 +115,7 @@ impl Player {
             frame: Frame { width: 0.0, height: 0.0, view: None, zoom: 1.0 },
             device_pixel_ratio: 1.0,
             last_sent: LastSent::default(),
+            fault_test: None,
             on_canvas: None,
         })
     }
@@ -372,6 +387,12 @@ impl Player {
         let (items, segments) = (scene.items.clone(), scene.segments.clone());
         let copy = Scene { width, height, pointed, items, segments, ..Scene::default() };
         self.on_canvas = Some((copy, theme));
+    }
+
+    /// Returns true if the last drawn picture lacks a result that is still being computed.
+    #[must_use]
+    pub fn is_provisional(&self) -> bool {
+        self.scene.is_provisional
     }
 
     /// Returns the focusable hit regions of the last drawn picture, or `undefined` if they have not

@@ -238,7 +238,10 @@ fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
     let cues = transcript.narration.iter().map(|cue| format!("{} {}\n", cue.at, cue.text));
     let result = format!("\nResult: {}. {}\n", headline.title, headline.sentence);
     let why = transcript.why.iter().map(|why| format!("Why? {}\n", why.text));
-    cues.chain([result]).chain(why).collect()
+    let notes = transcript.faults.notes.iter().map(|note| format!("{note}\n"));
+    let removals = transcript.faults.removals.iter();
+    let removals = removals.map(|removal| format!("{}\n  {}\n", removal.text, removal.link));
+    cues.chain([result]).chain(why).chain(notes).chain(removals).collect()
 }
 
 /// Formats the run's result, verdicts and metrics as text.

@@ -62,7 +62,7 @@ pub use replay::replay;
 
 use crate::kit::entry::base_entry;
 use crate::kit::views::views;
-use figure::{Clock, Entry, Gesture, View, page_text};
+use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, View, page_text};
 use i18n::tr;
 
 views! {
@@ -103,5 +103,6 @@ pub static ENTRY: Entry = Entry {
     claims: &[("decided", tr!(const "a process has decided")), ("validity", tr!(const "validity"))],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
+    faults: &[FaultSetting::new(FaultKind::ScheduledCrashes, "crashed", "none")],
     ..base_entry::<diagram::Bivalence>("bivalence", 2)
 };

@@ -50,6 +50,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
+    faults: &[figure::FaultSetting::LOSS],
     ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
 };
 

@@ -45,7 +45,7 @@ mod text_alternative;
 use crate::kit::agreement::{DECIDED, VALID};
 use crate::kit::entry::base_entry;
 use crate::kit::views::views;
-use figure::{Entry, Gesture, View, page_text};
+use figure::{Entry, FaultKind, FaultSetting, Gesture, View, page_text};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend and views.
@@ -77,6 +77,7 @@ pub static ENTRY: Entry = Entry {
     claims: &[VALID, DECIDED],
     gesture: Gesture::Drag,
     sketcher: Some(crate::kit::sketch::SKETCHER),
+    faults: &[FaultSetting::LOSS, FaultSetting::new(FaultKind::ScheduledCrashes, "crashes", "0")],
     ..base_entry::<diagram::Triangle>("flp-triangle", 1)
 };
 

@@ -42,7 +42,7 @@ pub use run::END;
 
 use crate::kit::entry::base_entry;
 use crate::kit::views::views;
-use figure::{Chart, Curve, Entry, View, page_text};
+use figure::{Chart, Curve, Entry, FaultSetting, View, page_text};
 use i18n::tr;
 
 /// The diagram's catalogue entry: its title, controls, legend, views and charts.
@@ -59,6 +59,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
+    faults: &[FaultSetting::LOSS],
     ..base_entry::<diagram::Hol>("hol", 11)
 };
 

@@ -58,7 +58,9 @@ mod workbench;
 use crate::kit::agreement;
 use crate::kit::entry::base_entry;
 use crate::kit::views::views;
-use figure::{Clock, Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{
+    Clock, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
+};
 use i18n::tr;
 
 views! {
@@ -90,6 +92,13 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     legend: &FULL_LEGEND,
     sketcher: Some(crate::kit::sketch::SKETCHER),
+    faults: &[
+        FaultSetting::new(FaultKind::Loss, "drop", "0%"),
+        FaultSetting::new(FaultKind::ScheduledCrashes, "down", "0"),
+        FaultSetting::new(FaultKind::ScheduledCrashes, "dead", "none"),
+        FaultSetting::new(FaultKind::ScheduledCrashes, "bad", "0"),
+        FaultSetting::new(FaultKind::ClockError, "skew", "0%"),
+    ],
     ..base_entry::<diagram::Layers>("layers", 14)
 };
 

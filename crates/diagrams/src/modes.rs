@@ -38,7 +38,9 @@ use crate::kit::cluster::{self, LEGEND};
 use crate::kit::views::views;
 use figure::Figure;
 use figure::curves::sampling;
-use figure::{Chart, Curve, Entry, LegendSymbol, View, concat_legends, page_text};
+use figure::{
+    Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
+};
 use i18n::tr;
 
 /// The diagram's entry.
@@ -77,6 +79,12 @@ pub static ENTRY: Entry = Entry {
     legend: &SYMBOLS,
     sampler: Some(sampling::sample::<systems::Systems>),
     start: Figure::start::<systems::Systems>,
+    faults: &[
+        FaultSetting::PARTITION,
+        FaultSetting::LOSS,
+        FaultSetting::CRASHES,
+        FaultSetting::new(FaultKind::NetworkFault, "outage", "0ms").starting("outage-at"),
+    ],
     ..cluster::entry::<diagram::OperatingModes>("modes", 7)
 };
 

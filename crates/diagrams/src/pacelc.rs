@@ -46,7 +46,9 @@ mod tree;
 use crate::kit::cluster::{self, LEGEND};
 use crate::kit::geography;
 use crate::kit::views::views;
-use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
+use figure::{
+    Entry, FaultKind, FaultSetting, LegendSymbol, PasteBox, View, concat_legends, page_text,
+};
 use i18n::tr;
 
 /// The diagram's entry.
@@ -66,6 +68,12 @@ pub static ENTRY: Entry = Entry {
     retired: &[("history", "cluster")],
     legend: &SYMBOLS,
     claims: &[("class", tr!(const "class measured")), cluster::CONVERGED],
+    faults: &[
+        // The partition has no switch, but no run lasts an hour.
+        FaultSetting::new(FaultKind::Partition, "at", "3600s").starting("at"),
+        FaultSetting::LOSS,
+        FaultSetting::CRASHES,
+    ],
     ..cluster::entry::<diagram::Pacelc>("pacelc", 4)
 };
 

@@ -59,6 +59,8 @@ pub struct Entry {
     /// The id of the menu that changes the subject, if there is one. Choosing one of its entries
     /// opens the first example that has this entry, because each subject needs its own scenario.
     pub subject: Option<&'static str>,
+    /// The parameters that inject faults. "Why?" repeats the run without each of them.
+    pub faults: &'static [crate::FaultSetting],
     /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
@@ -118,6 +120,7 @@ impl Entry {
             subject: None,
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
+            faults: &[],
             legend: &[],
             clock: Clock::Time,
             views: &[],

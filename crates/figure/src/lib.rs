@@ -17,6 +17,7 @@ pub mod curves;
 pub mod diagram;
 pub mod entry;
 mod fact;
+mod fault;
 pub mod fingerprint;
 pub mod guidance;
 mod headline;
@@ -57,11 +58,12 @@ pub use crate::export::{
     Access, HistoryEvent, HistoryEventKind, TraceEvent, TraceKind, TraceMessage,
 };
 pub use crate::fact::Fact;
+pub use crate::fault::{FaultKind, FaultSetting};
 pub use crate::fingerprint::Fingerprint;
 pub use crate::headline::{Cure, Explanation, Headline, Tone};
 pub use crate::kinds::{CueKind, FactKind};
 pub use crate::legend::{LEGEND_SAMPLE_SIZE, LegendSymbol, concat_legends};
-pub use crate::live::{Figure, second_link};
+pub use crate::live::{FaultReport, FaultTest, Figure, Removal, second_link};
 pub use crate::milestone::{Milestone, MilestoneId, MilestoneResult};
 pub use crate::narration::{Cue, Narration, Reason, sentences};
 pub use crate::outcome_kind::OutcomeKind;

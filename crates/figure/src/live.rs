@@ -10,6 +10,7 @@
 mod adjust;
 mod any_params;
 mod experiment;
+mod fault_test;
 mod instance;
 mod pair;
 mod pending_seek;
@@ -20,6 +21,7 @@ mod settings;
 mod sliders;
 mod stretch;
 
+pub use self::fault_test::{FaultReport, FaultTest, Removal};
 pub use self::pair::second_link;
 
 use self::adjust::{Origin, Playhead};
@@ -68,6 +70,8 @@ pub struct Figure {
     warnings: Vec<Warning>,
     /// The number of warnings that concern the link.
     link_warning_count: usize,
+    /// The warnings that [`Figure::take_warnings`] has returned.
+    taken_warnings: Vec<Warning>,
     instance: Box<dyn Instance>,
     /// The maximum number of events in a run.
     events: u64,
@@ -120,7 +124,7 @@ impl Figure {
     #[must_use]
     pub fn start<D: Diagram>(link: &Link, events: u64) -> Self {
         let defaults: Params = Box::new(TypedParams::<D>(Default::default()));
-        Self::open(D::ENTRY, &defaults, link, events)
+        Self::open(D::ENTRY, &defaults, &settings::repaired(link, &defaults, events), events)
     }
 
     fn open(entry: &'static Entry, defaults: &Params, link: &Link, events: u64) -> Self {
@@ -137,6 +141,7 @@ impl Figure {
             params,
             link_warning_count: warnings.len(),
             warnings,
+            taken_warnings: Vec::new(),
             logged_until: Time::ZERO,
             last_step: None,
             highlights: Vec::new(),
@@ -300,6 +305,15 @@ impl Figure {
     /// Returns the warnings about the opened link, followed by those about the run.
     pub fn warnings(&self) -> &[Warning] {
         &self.warnings
+    }
+
+    /// Returns the warnings that no earlier call has returned. A program that prints them after
+    /// opening a link, and again after computing its run, prints each warning of the page once.
+    pub fn take_warnings(&mut self) -> Vec<Warning> {
+        let mut new = self.warnings.clone();
+        new.retain(|warning| !self.taken_warnings.contains(warning));
+        self.taken_warnings.extend_from_slice(&new);
+        new
     }
 
     /// Computes and checks about `events` more events. Returns true while work remains.

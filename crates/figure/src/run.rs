@@ -84,6 +84,10 @@ pub trait Notation {
     fn write(&self, input: &Self::Input) -> String;
     /// Returns the time of an intervention.
     fn time_of(&self, input: &Self::Input) -> Time;
+    /// Returns the names of the processes, if this is the simulator's notation.
+    fn node_names(&self) -> Option<NodeNames> {
+        None
+    }
 }
 
 /// Describes an error in an intervention's code, for [`Notation::read`] and [`Notation::read_all`].
@@ -125,6 +129,10 @@ impl Notation for NodeNames {
 
     fn time_of(&self, input: &Input) -> Time {
         input.at
+    }
+
+    fn node_names(&self) -> Option<NodeNames> {
+        Some(*self)
     }
 }
 

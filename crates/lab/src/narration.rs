@@ -1,7 +1,7 @@
 //! Exports a run's narration and its answer to "Why?", with the events that each text rests on.
 
 use crate::trace::EventJson;
-use figure::{Basis, Fact, Figure, TraceEvent};
+use figure::{Basis, Fact, FaultReport, FaultTest, Figure, TraceEvent};
 use machine::Time;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,6 +13,8 @@ pub struct Transcript {
     pub narration: Vec<Statement>,
     /// The answer to "Why?" about the result at the playhead, if there is one.
     pub why: Option<Statement>,
+    /// The faults whose removal changes that result.
+    pub faults: FaultReport,
 }
 
 /// A cue, or an answer to "Why?".
@@ -58,7 +60,8 @@ impl Transcript {
         let narration =
             cues.into_iter().map(|cue| statement(cue.at, cue.kind.id(), cue.text, cue.basis));
         let why = reason.map(|reason| statement(now, reason.kind, reason.text, reason.basis));
-        Self { narration: narration.collect(), why }
+        let faults = figure.fault_test().map(FaultTest::finish).unwrap_or_default();
+        Self { narration: narration.collect(), why, faults }
     }
 }
 

@@ -73,6 +73,8 @@ fn page_types() -> String {
         declared::<figure::Narration>(),
         declared::<figure::Cue>(),
         declared::<wire::Reason<'_>>(),
+        declared::<figure::FaultReport>(),
+        declared::<figure::Removal>(),
         declared::<figure::Explanation>(),
         declared::<figure::Cure>(),
         declared::<figure::Adjustment>(),

@@ -48,3 +48,17 @@ fn packets_and_deliveries_have_causes_too() {
         reader.wait_for_text(".causes p", cause);
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn the_answer_links_to_the_run_without_the_responsible_fault() {
+    let reader = Reader::on_desktop(
+        "quorums/?thrifty=on&clients=2&pace=manual&ev=ic2-1@0.4,xC@0.8,wC@0.9,ic1-0@1&t=2",
+    );
+    reader.wait_for_text(".headline", "Not linearizable");
+    reader.click(".headline .link");
+    reader.wait_for_text(".removals a", "Without C's disk loss: Reads see completed writes.");
+    reader.assert_no_errors("the test of the faults");
+    reader.click(".removals a");
+    reader.wait_for_text(".headline", "Reads see completed writes");
+}

@@ -1,5 +1,6 @@
-// The plain answer to "Why?" about a figure's result: two sentences and a highlight.
+// The plain answer to "Why?" about a figure's result: two sentences, a highlight and the test of the faults.
 
+import { startFaultTest } from "./fault-test.js";
 import { button, h } from "./shell.js";
 import { tr } from "../i18n.js";
 
@@ -7,7 +8,7 @@ import { tr } from "../i18n.js";
 
 /**
  * Explains the result in place of the caption, until the reader closes the answer or moves the playhead.
- * A result without a plain answer opens its formal check instead.
+ * A result with neither a plain answer nor a fault opens its formal check instead.
  * @param {Figure} figure
  * @param {string | undefined} verdict the id of the formal check behind the result
  */
@@ -15,8 +16,9 @@ export function reason(figure, verdict) {
   figure.asked?.close();
   figure.pause();
   const answer = figure.call("reason");
-  if (!answer) return void (verdict && figure.panel.openVerdict(verdict));
   const [opened, moment] = [new AbortController(), figure.moment];
+  const removals = startFaultTest(figure, opened.signal);
+  if (!answer && !removals) return void (verdict && figure.panel.openVerdict(verdict));
   const close = () => {
     opened.abort();
     if (el.matches(":focus-within")) figure.panel.headline.why.focus({ preventScroll: true });
@@ -29,7 +31,7 @@ export function reason(figure, verdict) {
   const el = h(
     "div.caption.causes.reason",
     { role: "group", "aria-label": tr("Why?"), tabIndex: -1, onkeydown },
-    h("p.serif", {}, answer.text),
+    h("div.words", {}, h("p.serif", {}, answer?.text ?? figure.panel.headline.sentence.textContent), removals),
     h("div.steps", {}, check, button(tr("Close"), close)),
   );
   figure.stage.look(0);
@@ -37,7 +39,7 @@ export function reason(figure, verdict) {
   figure.setAnswer({ question: "", close });
   figure.highlights.set(
     "why",
-    answer.targets.map((target) => `focus:${target}`),
+    (answer?.targets ?? []).map((target) => `focus:${target}`),
   );
   figure.addEventListener("move", () => figure.moment !== moment && close(), opened);
   el.focus({ preventScroll: true });

@@ -201,6 +201,10 @@ fn the_narration_has_its_causes_and_the_events_of_the_trace() {
     }
     let text = bivalent(&format!("run {PROOF_AP} --narration")).out;
     assert!(cues.iter().all(|cue| text.contains(cue["text"].as_str().expect("a text"))), "{text}");
-    assert!(text.ends_with(&format!("Why? {}\n", run["why"]["text"].as_str().expect("a text"))));
+    let removal = &run["faults"]["removals"][0];
+    assert_eq!((&removal["fault"], &run["faults"]["untested"]), (&"partition".into(), &0.into()));
+    let [why, without, link] =
+        [&run["why"]["text"], &removal["text"], &removal["link"]].map(|it| it.as_str().unwrap());
+    assert!(text.ends_with(&format!("Why? {why}\n{without}\n  {link}\n")), "{text}");
     assert_eq!(bivalent("run cap --narration --trace").status, 3);
 }

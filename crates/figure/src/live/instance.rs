@@ -14,7 +14,7 @@ use i18n::tr;
 use machine::Time;
 use params::Warning;
 use scene::Scene;
-use sim::INPUTS_MAX;
+use sim::{INPUTS_MAX, NodeNames};
 
 /// The state and the run of any diagram.
 pub trait Instance {
@@ -30,6 +30,7 @@ pub trait Instance {
     fn hash(&self) -> u64;
     fn remove_input(&mut self, index: usize);
     fn warnings(&self) -> Vec<Warning>;
+    fn node_names(&self) -> Option<NodeNames>;
     fn input_count(&self) -> usize;
     fn inputs(&self) -> Vec<InterventionRecord>;
     fn ineffective_inputs(&self) -> Vec<InterventionRecord>;
@@ -128,6 +129,10 @@ impl<D: Diagram> Instance for TypedInstance<D> {
 
     fn warnings(&self) -> Vec<Warning> {
         self.run.warnings(&D::notation(&self.params))
+    }
+
+    fn node_names(&self) -> Option<NodeNames> {
+        D::notation(&self.params).node_names()
     }
 
     fn input_count(&self) -> usize {

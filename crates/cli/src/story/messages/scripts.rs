@@ -82,6 +82,7 @@ const EXPLORED: &[(Condition, &[&str])] = &[
             "element/placeholder.js",
             "figure/canvas.js",
             "figure/edits.js",
+            "figure/fault-test.js",
             "figure/moments.js",
             "figure/objects.js",
             "figure/panel.js",

@@ -75,6 +75,7 @@ impl Survey<'_> {
             // The caption shows the hint after a reader has left the story's run.
             self.log.see(Place::Changed, [translate(entry.hint)]);
             if self.explores {
+                self.see_fault_tests(&mut entry.open(&link), steps);
                 self.explore(&mut figure, &views);
             }
         }
@@ -95,6 +96,16 @@ impl Survey<'_> {
             self.actions.extend(menus.map(|item| (step.at, item)));
             self.see_moment(figure, view, Place::Picture);
             with_wider_text(WIDENING, || self.see_moment(figure, view, Place::Picture));
+        }
+    }
+
+    /// Asks "Why?" at each step, which repeats the run without its faults.
+    fn see_fault_tests(&mut self, figure: &mut Figure, steps: &[Step]) {
+        image::run_to_end(figure);
+        for step in steps {
+            figure.seek(step.at);
+            let report = figure.fault_test().map(figure::FaultTest::finish);
+            self.log.see_json(Place::Exploring, &json!(report));
         }
     }
 

@@ -9,6 +9,7 @@ use super::legend::LEGEND;
 use super::menu;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
+use super::setback;
 use crate::kit::entry::base_entry;
 use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
@@ -34,7 +35,7 @@ use sim::{Input, Intervention, NodeNames};
 pub const fn entry<C: ClusterDiagram>(id: &'static str, number: u8) -> Entry {
     let base = base_entry::<ClusterAdapter<C>>(id, number);
     let base = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..base };
-    Entry { views: VIEWS, legend: LEGEND, ..base }
+    Entry { views: VIEWS, legend: LEGEND, faults: figure::FaultSetting::OF_STORE, ..base }
 }
 
 /// The adapter that implements [`Diagram`] for a [`ClusterDiagram`], by adding the shared views,
@@ -166,7 +167,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn outcome<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn figure::Outcome + 'a> {
-        self.specific.outcome(self.cluster_at(at))
+        setback::outcome(&self.specific, self.cluster_at(at))
     }
 
     fn account<'a>(&'a self, at: RunAt<'a, Self>) -> Box<dyn Account + 'a> {
@@ -206,7 +207,7 @@ impl<C: ClusterDiagram> Account for Query<'_, ClusterAdapter<C>> {
     }
 
     fn narrate(&self) -> Vec<Cue> {
-        self.diagram.specific.narrate(self.diagram.cluster_at(self.at))
+        setback::narrate(&self.diagram.specific, self.diagram.cluster_at(self.at))
     }
 
     fn sketch(&self) -> Option<Sketch> {

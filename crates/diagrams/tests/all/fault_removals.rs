@@ -1,0 +1,147 @@
+//! "Why?" finds the faults behind a result by repeating the run without them.
+
+use crate::helpers::{assert_none, finish, open, opening, run, selected};
+use figure::{FaultReport, FaultTest, Figure};
+use machine::Time;
+
+const DISK_LOSS: &str =
+    "quorums?thrifty=on&clients=2&pace=manual&ev=ic2-1@0.4,xC@0.8,wC@0.9,ic1-0@1";
+const TWO_NODES: &str = "cap?nodes=2&stored=on&clients=2&pace=manual&part=none&r=1&w=1";
+
+fn report_of(figure: &Figure) -> FaultReport {
+    figure.fault_test().map(FaultTest::finish).unwrap_or_default()
+}
+
+fn blamed(report: &FaultReport) -> Vec<&'static str> {
+    report.removals.iter().map(|removal| removal.fault).collect()
+}
+
+/// Returns the title of the result that a link opens with.
+fn title_at(link: &str) -> String {
+    let mut figure = open(link);
+    while figure.work(10_000) || figure.work_auxiliary(10_000) {}
+    figure.report().headline.title
+}
+
+#[test]
+fn a_disk_loss_is_named_instead_of_its_crash() {
+    let report = report_of(&run(DISK_LOSS));
+    let [removal] = &report.removals[..] else { panic!("{report:?}") };
+    assert_eq!(removal.text, "Without C's disk loss: Reads see completed writes.");
+    assert!(removal.link.contains("xC@0.8,rC@0.9"), "{}", removal.link);
+    assert_eq!(title_at(&removal.link), "Reads see completed writes");
+    assert_eq!((removal.seeds_with, removal.seeds_without, report.untested), (20, 0, 0));
+
+    let named = report_of(&run(&format!("{DISK_LOSS}&names=C:Oslo")));
+    assert!(named.removals[0].text.starts_with("Without Oslo's disk loss"), "{named:?}");
+}
+
+#[test]
+fn each_kind_of_fault_is_found() {
+    for (link, fault) in [
+        ("partitions?kind=healthy&det=fixed&len=4s&ev=gA-1000@2", "clock-change"),
+        ("partitions?kind=healthy&det=fixed&len=4s&ev=zA@1,aA@3", "pause"),
+        ("partitions?kind=full&det=fixed&len=6s", "network-fault"),
+        (
+            "cap?copies=5&r=5&w=5&sloppy=off&pace=manual&part=none&ev=ic1-1@0.1,pE@0.5,ic1-0@1",
+            "partition",
+        ),
+        ("cap?mode=cp", "partition"),
+        ("cap?mode=cp&part=none&loss=45%", "loss"),
+        ("quorums?r=5&pace=manual&ev=xE@0.1,ic1-0@0.5", "crash"),
+    ] {
+        let report = report_of(&run(link));
+        assert_eq!(blamed(&report), [fault], "{link}: {report:?}");
+    }
+}
+
+#[test]
+fn faults_that_each_suffice_are_blamed_together() {
+    let report = report_of(&run("quorums?r=5&pace=manual&ev=xD@0.1,pE@0.2,ic1-0@0.5"));
+    assert_eq!(blamed(&report), ["all"]);
+    assert_eq!(report.notes, ["No single fault explains this result."]);
+}
+
+#[test]
+fn a_harmless_early_crash_in_a_lossy_run_is_not_blamed() {
+    let mut changed_by_chance = 0;
+    for seed in 1..=20 {
+        let link = |crash| {
+            format!(
+                "cap?mode=cp&n=3&pace=manual&part=none&loss=20%&tries=1&len=4s&seed={seed}\
+                 &ev={crash}ic1-1@2,ic2-0@3"
+            )
+        };
+        let figure = run(&link("xC@0.05,rC@0.1,"));
+        let without = run(&link(""));
+        changed_by_chance +=
+            u32::from(figure.report().headline.title != without.report().headline.title);
+        let report = report_of(&figure);
+        assert!(!blamed(&report).contains(&"crash"), "seed {seed}: {report:?}");
+    }
+    assert!(changed_by_chance >= 3, "single runs must mislead: {changed_by_chance}");
+}
+
+#[test]
+fn a_later_fault_does_not_hide_the_cause_at_the_playhead() {
+    let ev = "pB@0.2,ic1-1@0.3,ic2-0@0.5,h@0.8,pB@2,ic1-1@2.1,ic2-0@2.3";
+    let mut figure = run(&format!("{TWO_NODES}&ev={ev}"));
+    assert_eq!(blamed(&report_of(&figure)), ["all"]);
+    figure.seek(Time::ms(700));
+    assert_eq!(blamed(&report_of(&figure)), ["partition"]);
+    figure.seek(Time::ms(100));
+    assert!(figure.fault_test().is_none());
+}
+
+#[test]
+fn a_fault_before_a_numbered_message_is_reported_as_untested() {
+    let report = report_of(&run(&format!("{DISK_LOSS},l20-5@1.001")));
+    assert_eq!((blamed(&report), report.untested), (vec![], 2));
+    assert!(report.notes[0].contains("by number"), "{report:?}");
+}
+
+#[test]
+fn faults_beyond_the_limit_are_reported_as_untested() {
+    let pauses: String = (10..25).map(|it| format!(",zE@0.{it},aE@0.{it}5")).collect();
+    let report = report_of(&run(&format!("{DISK_LOSS}{pauses}")));
+    assert_eq!((blamed(&report), report.untested), (vec!["disk-loss"], 5));
+    assert!(report.notes[0].starts_with("5 faults were not tested"), "{report:?}");
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --full"]
+fn the_test_of_a_long_run_stops_at_its_budget() {
+    let report = report_of(&run("cap?mode=cp&rate=100&len=300s"));
+    assert_eq!((blamed(&report), report.untested), (vec![], 1));
+    assert!(report.notes[0].contains("too long"), "{report:?}");
+}
+
+#[test]
+fn every_declared_fault_has_a_valid_value_that_removes_it() {
+    for entry in selected() {
+        let spec = |key| entry.specs.iter().find(|spec| spec.id == key).expect(key);
+        for fault in entry.faults {
+            assert_eq!(open(entry.id).set_param(fault.key, fault.off), Ok(()), "{}", entry.id);
+            assert!(fault.start.is_none_or(|key| spec(key).kind == params::Kind::Duration));
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test --full"]
+fn in_every_opening_a_removal_links_to_the_result_that_it_names() {
+    let mut problems = Vec::new();
+    for entry in selected() {
+        let mut figure = opening(entry.id);
+        let opened_at = figure.now();
+        finish(&mut figure);
+        figure.seek(opened_at);
+        for removal in report_of(&figure).removals {
+            let title = title_at(&removal.link);
+            if !removal.text.contains(&title) || title == figure.report().headline.title {
+                problems.push(format!("{removal:?} opens with {title:?}"));
+            }
+        }
+    }
+    assert_none(&problems);
+}

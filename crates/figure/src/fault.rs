@@ -1,0 +1,244 @@
+//! Lists the faults of a run, so that each can be removed together with its recovery.
+//!
+//! A fault is either a setting, such as the message loss, or an intervention, such as a crash.
+
+use crate::names::node::marked;
+use i18n::tr;
+use machine::{NodeId, Time};
+use sim::{Input, Intervention, NodeNames};
+
+/// The kind of a fault.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FaultKind {
+    /// The crash of one process.
+    Crash(NodeId),
+    /// A restart from an empty disk.
+    DiskLoss(NodeId),
+    /// The pause of one process.
+    Pause(NodeId),
+    /// A change in the speed of one clock.
+    ClockChange(NodeId),
+    /// Blocked links.
+    Partition,
+    /// A scheduled period in which links lose or delay messages.
+    NetworkFault,
+    /// A rate of message loss.
+    Loss,
+    /// A rate of crashes.
+    RandomCrashes,
+    /// The crashes that a setting schedules.
+    ScheduledCrashes,
+    /// An error in the rates or the offsets of all clocks.
+    ClockError,
+}
+
+impl FaultKind {
+    /// Returns the stable id of the kind.
+    pub(crate) fn id(self) -> &'static str {
+        match self {
+            Self::Crash(_) => "crash",
+            Self::DiskLoss(_) => "disk-loss",
+            Self::Pause(_) => "pause",
+            Self::ClockChange(_) => "clock-change",
+            Self::Partition => "partition",
+            Self::NetworkFault => "network-fault",
+            Self::Loss => "loss",
+            Self::RandomCrashes => "random-crashes",
+            Self::ScheduledCrashes => "scheduled-crashes",
+            Self::ClockError => "clock-error",
+        }
+    }
+
+    /// Returns the label of a run without this fault.
+    pub(crate) fn removal_label(self, names: Option<NodeNames>) -> String {
+        let name = |id: NodeId| marked(names.map_or_else(|| id.to_string(), |it| it.name(id)));
+        match self {
+            Self::Crash(id) => tr!("Without {node}'s crash", node = name(id)),
+            Self::DiskLoss(id) => tr!("Without {node}'s disk loss", node = name(id)),
+            Self::Pause(id) => tr!("Without {node}'s pause", node = name(id)),
+            Self::ClockChange(id) => tr!("Without {node}'s clock change", node = name(id)),
+            Self::Partition => tr!("Without the partition").to_owned(),
+            Self::NetworkFault => tr!("Without the network fault").to_owned(),
+            Self::Loss => tr!("Without message loss").to_owned(),
+            Self::RandomCrashes => tr!("Without random crashes").to_owned(),
+            Self::ScheduledCrashes => tr!("Without scheduled crashes").to_owned(),
+            Self::ClockError => tr!("Without the clock error").to_owned(),
+        }
+    }
+
+    /// Returns the fault that an intervention starts, if any.
+    fn started_by(intervention: &Intervention) -> Option<Self> {
+        Some(match *intervention {
+            Intervention::Crash(node) => Self::Crash(node),
+            Intervention::Restart { node, wiped: true } => Self::DiskLoss(node),
+            Intervention::Pause(node) => Self::Pause(node),
+            Intervention::ClockRate { node, percent } if percent != 100 => Self::ClockChange(node),
+            Intervention::Partition(_)
+            | Intervention::CutOneWay(..)
+            | Intervention::CutLink(..) => Self::Partition,
+            _ => return None,
+        })
+    }
+
+    /// Returns true if an intervention ends this fault or a part of it.
+    fn is_repaired_by(self, intervention: &Intervention) -> bool {
+        match *intervention {
+            Intervention::Restart { node, .. } => self == Self::Crash(node),
+            Intervention::Resume(node) => self == Self::Pause(node),
+            Intervention::ClockRate { node, percent: 100 } => self == Self::ClockChange(node),
+            Intervention::Heal | Intervention::HealLink(..) => {
+                matches!(self, Self::Partition | Self::NetworkFault)
+            }
+            _ => false,
+        }
+    }
+}
+
+/// A parameter that injects a fault.
+#[derive(Clone, Copy, Debug)]
+pub struct FaultSetting {
+    /// The kind of the fault.
+    pub kind: FaultKind,
+    /// The parameter's link key.
+    pub key: &'static str,
+    /// The value that removes the fault, in link syntax.
+    pub off: &'static str,
+    /// The link key of the time at which the fault starts, unless it lasts for the whole run.
+    pub start: Option<&'static str>,
+}
+
+impl FaultSetting {
+    /// The usual setting for message loss.
+    pub const LOSS: Self = Self::new(FaultKind::Loss, "loss", "0%");
+    /// The usual setting for random crashes.
+    pub const CRASHES: Self = Self::new(FaultKind::RandomCrashes, "crash", "0");
+    /// The usual setting for a scheduled partition.
+    pub const PARTITION: Self = Self::new(FaultKind::Partition, "part", "none").starting("at");
+    /// The three usual settings of a replicated store.
+    pub const OF_STORE: &[Self] = &[Self::PARTITION, Self::LOSS, Self::CRASHES];
+
+    /// Declares that `key=off` removes a fault.
+    #[must_use]
+    pub const fn new(kind: FaultKind, key: &'static str, off: &'static str) -> Self {
+        Self { kind, key, off, start: None }
+    }
+
+    /// Names the parameter that holds the fault's start time.
+    #[must_use]
+    pub const fn starting(self, key: &'static str) -> Self {
+        Self { start: Some(key), ..self }
+    }
+}
+
+/// One fault of a run. Its indices refer to the run's interventions.
+pub(crate) struct Fault {
+    pub kind: FaultKind,
+    pub start: Time,
+    /// The parameter that injects the fault, unless interventions do.
+    pub setting: Option<FaultSetting>,
+    /// The interventions that inject the fault, and those that repair it.
+    inputs: Vec<usize>,
+}
+
+impl Fault {
+    /// Returns the fault that a setting injects from the time `start`.
+    pub fn of_setting(setting: FaultSetting, start: Time, inputs: &[Input]) -> Self {
+        let first = inputs.partition_point(|input| input.at < start);
+        let inputs = recoveries(setting.kind, inputs, first);
+        Self { kind: setting.kind, start, setting: Some(setting), inputs }
+    }
+
+    /// Returns the faults among a run's interventions. Simultaneous cuts form one partition.
+    pub fn among(inputs: &[Input]) -> Vec<Self> {
+        let mut faults: Vec<Self> = Vec::new();
+        for (index, Input { at, intervention }) in inputs.iter().enumerate() {
+            let Some(kind) = FaultKind::started_by(intervention) else { continue };
+            let mut own = recoveries(kind, inputs, index + 1);
+            own.push(index);
+            match faults.iter_mut().find(|it| (it.kind, it.start) == (kind, *at)) {
+                Some(fault) => fault.inputs.extend(own),
+                None => faults.push(Self { kind, start: *at, setting: None, inputs: own }),
+            }
+        }
+        faults
+    }
+
+    /// Returns true if `other` is the disk loss with which this crash ends.
+    pub fn includes(&self, other: &Self) -> bool {
+        matches!((self.kind, other.kind), (FaultKind::Crash(_), FaultKind::DiskLoss(_)))
+            && other.inputs.iter().any(|index| self.inputs.contains(index))
+    }
+}
+
+/// Returns the indices of the interventions from `first` on that repair a fault.
+fn recoveries(kind: FaultKind, inputs: &[Input], first: usize) -> Vec<usize> {
+    let mut found = Vec::new();
+    for (index, Input { intervention, .. }) in inputs.iter().enumerate().skip(first) {
+        if kind.is_repaired_by(intervention) {
+            found.push(index);
+            // Other links of the partition may still be blocked.
+            if !matches!(intervention, Intervention::HealLink(..)) {
+                break;
+            }
+        }
+    }
+    found
+}
+
+/// Returns the interventions without the faults at the indices `removed`. A recovery stays if a
+/// remaining fault needs it. Without its disk loss, a process restarts from its disk.
+pub(crate) fn inputs_without(inputs: &[Input], faults: &[Fault], removed: &[usize]) -> Vec<Input> {
+    let remaining = |(index, input): (usize, &Input)| {
+        let (mut input, mut is_removed, mut is_needed) = (input.clone(), false, false);
+        for (number, fault) in faults.iter().enumerate() {
+            match (fault.kind, removed.contains(&number)) {
+                _ if !fault.inputs.contains(&index) => {}
+                (FaultKind::DiskLoss(node), is_gone) => {
+                    input.intervention = Intervention::Restart { node, wiped: !is_gone };
+                }
+                (_, true) => is_removed = true,
+                (_, false) => is_needed = true,
+            }
+        }
+        (is_needed || !is_removed).then_some(input)
+    };
+    inputs.iter().enumerate().filter_map(remaining).collect()
+}
+
+/// Returns true if an intervention names a message by its number.
+pub(crate) fn names_message(input: &Input) -> bool {
+    use Intervention::{Delay, Deliver, Drop};
+    matches!(input.intervention, Drop(_) | Delay { .. } | Deliver(_))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the interventions without each fault in turn, and then without all faults.
+    fn removals(ev: &str) -> Vec<String> {
+        let names = NodeNames { servers: 3, nodes: 4 };
+        let inputs = names.read_inputs(ev).0;
+        let faults = Fault::among(&inputs);
+        let all: Vec<usize> = (0..faults.len()).collect();
+        let write = |removed| names.write_inputs(&inputs_without(&inputs, &faults, removed));
+        all.chunks(1).chain([&all[..]]).map(write).collect()
+    }
+
+    #[test]
+    fn a_fault_is_removed_with_its_own_recovery() {
+        assert_eq!(removals("xA@1,rA@2,xA@3,rA@4"), ["xA@3,rA@4", "xA@1,rA@2", ""]);
+        assert_eq!(removals("zA@1,gB-50@2,aA@3,gB-100@4"), ["gB-50@2,gB-100@4", "zA@1,aA@3", ""]);
+        assert_eq!(removals("kAB@1,kAC@1,ic1-0@2,mAB@3,h@4"), ["ic1-0@2", "ic1-0@2"]);
+    }
+
+    #[test]
+    fn a_heal_stays_for_the_remaining_partition() {
+        assert_eq!(removals("pA@1,kBC@2,h@3"), ["kBC@2,h@3", "pA@1,h@3", ""]);
+    }
+
+    #[test]
+    fn without_its_disk_loss_a_process_still_crashes_and_restarts() {
+        assert_eq!(removals("xC@1,wC@2"), ["", "xC@1,rC@2", ""]);
+    }
+}

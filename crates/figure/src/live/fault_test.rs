@@ -1,0 +1,265 @@
+//! Finds the faults that cause a result, by running the link again without them.
+//!
+//! A *variant* is the link without one fault, or without all of them. A removal also shifts the
+//! run's random numbers, so one changed run proves nothing. A variant whose result differs is
+//! therefore *sampled* with other seeds, and so is the original link.
+
+mod report;
+mod significance;
+
+pub use self::report::{FaultReport, Removal};
+
+use self::significance::{SEEDS, is_clearly_lower};
+use super::Figure;
+use super::any_params::Params;
+use super::experiment::resting_time;
+use super::instance::Instance;
+use super::stretch::end_of;
+use crate::fault::{Fault, FaultSetting, inputs_without, names_message};
+use crate::names::Names;
+use crate::{Clock, Entry, OutcomeKind, Tone};
+use machine::Time;
+use params::Kind;
+use sim::NodeNames;
+
+/// The number of faults that are removed one at a time.
+const FAULTS_MAX: usize = 12;
+/// The number of events in one slice of work.
+const SLICE: u32 = 1_000;
+/// The number of slices in a whole test.
+const SLICES_MAX: u32 = 4_000;
+/// The number of evenly spaced times at which the rest of a run is searched for another result.
+const PROBES: u64 = 16;
+
+/// The experiment behind "Why?", which is computed in slices. See [`Figure::fault_test`].
+pub struct FaultTest {
+    entry: &'static Entry,
+    names: Names,
+    nodes: Option<NodeNames>,
+    /// The maximum number of events in a run.
+    events: u64,
+    /// The time at which the reader asked.
+    asked_at: Time,
+    /// The result to explain.
+    kind: OutcomeKind,
+    /// The time at which the runs are compared. A run that ends earlier is compared at its end.
+    horizon: Time,
+    faults: Vec<Fault>,
+    /// The number of faults before `asked_at` that precede a numbered message.
+    before_numbered: usize,
+    /// The original link, followed by its variants.
+    variants: Vec<Variant>,
+    /// The unfinished run, with the index of its variant.
+    running: Option<(usize, Box<dyn Instance>)>,
+    slices_left: u32,
+}
+
+/// A link without some of its faults.
+struct Variant {
+    /// The indices of the removed faults.
+    removed: Vec<usize>,
+    params: Params,
+    ev: String,
+    /// The result with the link's own seed, once it is computed.
+    result: Option<RunResult>,
+    /// The number of other seeds that have run.
+    sampled: u32,
+    /// The number of those seeds that gave the result to explain.
+    hits: u32,
+}
+
+/// The result of one run, with a time at which a figure shows it.
+struct RunResult {
+    kind: OutcomeKind,
+    title: String,
+    at: Time,
+}
+
+/// The effect of a removal on the result.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Effect {
+    /// The effect is unknown until the variant with this index has another run.
+    Needs(usize),
+    None,
+    /// This run changes, but that may be due to other random numbers.
+    Unclear,
+    Clear,
+}
+
+/// Returns the kind of a run's result at the time `at`. A violation differs from any other result.
+fn kind_at(run: &dyn Instance, at: Time) -> OutcomeKind {
+    let outcome = run.outcome(at.min(end_of(run)));
+    outcome.kind().with(outcome.headline().tone == Tone::Violated)
+}
+
+impl Figure {
+    /// Prepares the experiment that finds the faults behind the result at the playhead. Returns
+    /// `None` if there is no result yet, or if no fault has occurred.
+    pub fn fault_test(&self) -> Option<FaultTest> {
+        let (now, nodes) = (self.now(), self.instance.node_names());
+        let inputs = nodes.map(|it| it.read_inputs(&self.instance.ev()).0).unwrap_or_default();
+        let of_setting = |it| Some(Fault::of_setting(it, self.start_of(it)?, &inputs));
+        let mut faults: Vec<_> = self.entry.faults.iter().copied().filter_map(of_setting).collect();
+        // Settings and recent interventions come first, in case the budget runs out.
+        faults.extend(Fault::among(&inputs).into_iter().rev());
+
+        let past: Vec<usize> = (0..faults.len()).filter(|it| faults[*it].start <= now).collect();
+        let is_waiting = self.instance.outcome(now).headline().tone == Tone::Waiting;
+        if past.is_empty() || is_waiting && now < self.end() {
+            return None;
+        }
+        // After a removal, the same number would name another message.
+        let numbered_at = inputs.iter().rfind(|it| names_message(it)).map(|it| it.at);
+        let mut testable = past.clone();
+        testable.retain(|it| numbered_at.is_none_or(|at| at < faults[*it].start));
+
+        let variant = |removed: &[usize]| {
+            let mut params = self.params.clone();
+            for setting in removed.iter().filter_map(|it| faults[*it].setting) {
+                params = without_setting(&params, setting);
+            }
+            let remaining = inputs_without(&inputs, &faults, removed);
+            let ev = nodes.map_or_else(|| self.instance.ev(), |it| it.write_inputs(&remaining));
+            Variant { removed: removed.to_vec(), params, ev, result: None, sampled: 0, hits: 0 }
+        };
+        let all = (past.len() > 1 && testable == past).then_some(&past[..]);
+        let removals = [&[][..]].into_iter().chain(testable.chunks(1).take(FAULTS_MAX)).chain(all);
+        Some(FaultTest {
+            entry: self.entry,
+            names: self.names.clone(),
+            nodes,
+            events: self.events,
+            asked_at: now,
+            kind: kind_at(&*self.instance, now),
+            horizon: now,
+            before_numbered: past.len() - testable.len(),
+            variants: removals.map(variant).collect(),
+            faults,
+            running: None,
+            slices_left: SLICES_MAX,
+        })
+    }
+
+    /// Returns the start time of a setting's fault, if the run has that fault.
+    fn start_of(&self, setting: FaultSetting) -> Option<Time> {
+        let index = |key| self.entry.specs.iter().position(|spec| spec.id == key);
+        let is_active = self.entry.specs[index(setting.key)?].applies(|id| self.params.text(id))
+            && *without_setting(&self.params, setting) != *self.params;
+        let start_us = setting.start.and_then(index).map_or(0, |it| self.params.get(it));
+        is_active.then_some(Time::us(start_us))
+    }
+}
+
+fn without_setting(params: &Params, setting: FaultSetting) -> Params {
+    Figure::params_after(params, &[(setting.key.to_owned(), setting.off.to_owned())]).0
+}
+
+impl FaultTest {
+    /// Does one short slice of work. Returns true while work remains.
+    pub fn work(&mut self) -> bool {
+        let Some(next) = self.next_run() else { return false };
+        self.slices_left -= 1;
+        let (index, mut run) = self.running.take().unwrap_or_else(|| (next, self.start(next)));
+        let is_running = run.work(SLICE);
+        if run.check_run(!is_running) || is_running {
+            self.running = Some((index, run));
+        } else if run.hit_limit() {
+            self.slices_left = 0;
+        } else {
+            self.record(index, &*run);
+        }
+        self.next_run().is_some()
+    }
+
+    /// Does all remaining work, and returns the report.
+    #[must_use]
+    pub fn finish(mut self) -> FaultReport {
+        while self.work() {}
+        self.report()
+    }
+
+    /// Returns the index of the variant that must run next, unless the test is over.
+    fn next_run(&self) -> Option<usize> {
+        let next = self.effects().into_iter().find_map(|(_, effect)| match effect {
+            Effect::Needs(index) => Some(index),
+            _ => None,
+        });
+        next.filter(|_| self.slices_left > 0)
+    }
+
+    /// Returns the variants with their effects. The removal of all faults matters only if no single
+    /// removal has a clear effect.
+    fn effects(&self) -> Vec<(&Variant, Effect)> {
+        let mut effects: Vec<(&Variant, Effect)> = Vec::new();
+        for (index, variant) in self.variants.iter().enumerate().skip(1) {
+            if variant.removed.len() == 1 || effects.iter().all(|it| it.1 != Effect::Clear) {
+                effects.push((variant, self.effect(index)));
+            }
+        }
+        effects
+    }
+
+    fn effect(&self, index: usize) -> Effect {
+        let (original, variant) = (&self.variants[0], &self.variants[index]);
+        match &variant.result {
+            _ if original.result.is_none() => Effect::Needs(0),
+            None => Effect::Needs(index),
+            Some(result) if result.kind == self.kind => Effect::None,
+            _ if original.sampled < SEEDS => Effect::Needs(0),
+            // Further seeds could only add hits.
+            _ if !is_clearly_lower(variant.hits, original.hits) => Effect::Unclear,
+            _ if variant.sampled < SEEDS => Effect::Needs(index),
+            _ => Effect::Clear,
+        }
+    }
+
+    /// Starts a variant's next run. The sample omits the link's own seed, because that seed was
+    /// selected for its result.
+    fn start(&self, index: usize) -> Box<dyn Instance> {
+        let variant = &self.variants[index];
+        let mut params = variant.params.clone();
+        let seed = self.entry.specs.iter().position(|spec| spec.kind == Kind::Seed);
+        if let Some(seed) = seed.filter(|_| variant.result.is_some()) {
+            params.set(seed, params.get(seed) ^ u64::from(variant.sampled + 1));
+        }
+        params.start(&variant.ev, self.events, &mut Vec::new())
+    }
+
+    /// Records the result of a variant's completed run.
+    fn record(&mut self, index: usize, run: &dyn Instance) {
+        if self.variants[0].result.is_none() {
+            // Some results come from many auxiliary runs, which are too costly to repeat.
+            if kind_at(run, self.asked_at) != self.kind {
+                self.slices_left = 0;
+            }
+            self.horizon = self.horizon_in(run);
+        }
+        let (kind, variant) = (kind_at(run, self.horizon), &mut self.variants[index]);
+        if variant.result.is_some() {
+            variant.sampled += 1;
+            variant.hits += u32::from(kind == self.kind);
+            return;
+        }
+        let last = self.horizon.min(end_of(run));
+        let at = resting_time(run, last).filter(|at| kind_at(run, *at) == kind).unwrap_or(last);
+        let headline = run.outcome(at).headline();
+        let is_over = self.entry.clock == Clock::Time && at == end_of(run);
+        let title = if is_over { headline.at_end() } else { headline }.title;
+        variant.result = Some(RunResult { kind, title, at });
+    }
+
+    /// Chooses the time at which the runs are compared. Events come sooner or later in other runs, so
+    /// it is the end if possible. If the original run has a later result or a later fault, it is
+    /// halfway to that event.
+    fn horizon_in(&self, original: &dyn Instance) -> Time {
+        let (now, end) = (self.asked_at, end_of(original).max(self.asked_at));
+        let starts = self.faults.iter().map(|fault| fault.start);
+        let next_fault = starts.filter(|at| now < *at && *at < end).min();
+        if next_fault.is_none() && kind_at(original, end) == self.kind {
+            return Time::MAX;
+        }
+        let probe = |index: u64| now + (next_fault.unwrap_or(end) - now) * index / PROBES;
+        let same = (1..=PROBES).take_while(|index| kind_at(original, probe(*index)) == self.kind);
+        probe(same.last().unwrap_or(0) / 2)
+    }
+}
