@@ -1,10 +1,13 @@
 //! The result of the CAP diagram: the store's finding, and the choice that a partition has forced.
 
 use super::diagram::Cap;
-use crate::kit::cluster::{ClusterAt, Fault, StoreFinding};
+use super::params::Mode;
+use crate::kit::cluster::{Circumstance, ClientOperation, ClusterAt, StoreFinding};
 use figure::{Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
+use protocols::store::client::Op;
+use protocols::store::reason::Obstacle;
 
 /// The finding of a run, with the context that puts it into words.
 pub struct CapOutcome<'a> {
@@ -17,17 +20,44 @@ impl<'a> CapOutcome<'a> {
         Self { finding: StoreFinding::of(&at.report), at }
     }
 
-    /// Returns the alternative that the store had, if a partition has caused the finding.
-    fn alternative(&self, reason: &Reason) -> Option<&'static str> {
+    /// Returns the rule by which the store has made its choice.
+    fn rule(&self, reason: &Reason) -> Option<String> {
         let report = &self.at.report;
         let StoreFinding::NotAvailable(index) = self.finding else {
             let is_forced = reason.basis.causes.iter().any(|it| it.kind == FactKind::Partitioned);
-            return is_forced.then(|| tr!("The only alternative was not to answer."));
+            return is_forced.then(|| tr!("The only alternative was not to answer.").to_owned());
         };
         let request = &report.operations()[index];
-        let blamed = report.blame(request, report.record.failure(request.id, request.ended?)?);
-        let is_forced = blamed.iter().any(|it| it.fault == Fault::Partition);
-        is_forced.then(|| tr!("Answering would have risked a stale read."))
+        match self.at.params.mode {
+            Mode::Ap => self.missing_quorum(request),
+            Mode::Cp => report
+                .is_stopped_by_partition(request)
+                .then(|| tr!("Answering would have risked a stale read.").to_owned()),
+        }
+    }
+
+    /// Names the replicas that the quorum of a failed request needs.
+    fn missing_quorum(&self, request: &ClientOperation) -> Option<String> {
+        let ClusterAt { params, report, .. } = self.at;
+        let (letter, size) = match request.op {
+            Op::Read(_) => ('R', params.read_quorum),
+            Op::Write(..) => ('W', params.write_quorum),
+        };
+        let Circumstance::Obstacle(obstacle, _) = report.failure(request)?.circumstance else {
+            return None;
+        };
+        let eligible = if params.sloppy { params.servers() } else { params.replication };
+        let (silent, spare) = match obstacle {
+            Obstacle::TooFewReplies(silent, spare) => (silent, spare.into()),
+            Obstacle::Suspects(silent) => (silent, (eligible - size) as usize),
+            _ => return None,
+        };
+        let (quorum, peers) = (format!("{letter} = {size}"), report.group(silent));
+        match silent.len().saturating_sub(spare) {
+            0 => None,
+            _ if spare == 0 => Some(tr!("{quorum} needs {peers}.")),
+            missing => Some(tr!("{quorum} needs {missing} of {peers}.")),
+        }
     }
 }
 
@@ -46,7 +76,7 @@ impl Outcome for CapOutcome<'_> {
 
     fn reason(&self) -> Option<Reason> {
         let mut reason = self.finding.reason(&self.at.report)?;
-        reason.text = sentences(&reason.text, self.alternative(&reason).unwrap_or_default());
+        reason.text = sentences(&reason.text, &self.rule(&reason).unwrap_or_default());
         Some(reason)
     }
 
@@ -55,9 +85,6 @@ impl Outcome for CapOutcome<'_> {
     }
 
     fn caption(&self) -> String {
-        // A failure is only the background of a read that has succeeded.
-        let is_failure = !matches!(self.finding, StoreFinding::Linearizable(_));
-        let explanation = self.explanation().filter(|_| is_failure);
-        explanation.map_or_else(|| self.finding.caption(&self.at.report), |it| it.cause)
+        self.explanation().map_or_else(|| self.finding.caption(&self.at.report), |it| it.cause)
     }
 }

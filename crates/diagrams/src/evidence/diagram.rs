@@ -251,6 +251,11 @@ impl ClusterDiagram for Evidence {
         narration::narrate(at.params, at.run, &at.report)
     }
 
+    /// No lease keeps a paused holder from relying on it for too long.
+    fn promises(_params: &Params, id: &str) -> bool {
+        id != "one-holder"
+    }
+
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let (params, report) = (at.params, &at.report);
         let ledger = report.evidence();

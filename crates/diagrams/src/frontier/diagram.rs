@@ -163,6 +163,10 @@ impl ClusterDiagram for Frontier {
         Box::new(FrontierOutcome { at, designs: self.designs.get(at.params) })
     }
 
+    fn promises(params: &Params, id: &str) -> bool {
+        params.values.store.is_linearizable() && matches!(id, "linearizable" | "no-lost-write")
+    }
+
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let report = &at.report;
         vec![

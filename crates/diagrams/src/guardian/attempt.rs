@@ -49,6 +49,8 @@ fn draw_tinted(scene: &mut Scene, rect: Rect, fill: Token, outline: Token) {
 pub struct AttemptView<'a> {
     /// The mechanism.
     pub guard: Guard,
+    /// True if the run has the mechanism.
+    pub on: bool,
     /// The number of servers.
     pub servers: usize,
     /// The attempt, or the reason why there is none.
@@ -121,6 +123,13 @@ impl AttemptView<'_> {
         (bar.right(), remark)
     }
 
+    /// Returns the number of slots. An action is measured against the mechanism, but an attempt that
+    /// fails is measured against its own run's quorum, which may be one less than a majority.
+    fn needed(&self, attempt: &Attempt) -> usize {
+        let has_small_quorum = self.guard == Guard::Majority && !self.on;
+        attempt.needed - usize::from(has_small_quorum && attempt.taken_at().is_none())
+    }
+
     /// Draws the slots. Returns their right edge, and two wordings of a remark on them.
     fn draw_evidence(
         &self,
@@ -131,7 +140,7 @@ impl AttemptView<'_> {
         if let Some(wait) = attempt.wait {
             return Self::draw_wait(attempt.waited(wait, self.now), wait, area, scene);
         }
-        let (pieces, needed) = (attempt.pieces(self.now), attempt.needed);
+        let (pieces, needed) = (attempt.pieces(self.now), self.needed(attempt));
         let count = pieces.len().max(needed);
         let widths = pieces.iter().map(|piece| text_width(&piece.label, TEXT.bold().font) + 22.0);
         let width = widths.fold(area.h, f32::max) + SLOT_GAP;

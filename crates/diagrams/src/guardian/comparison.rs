@@ -186,7 +186,8 @@ impl Panel<'_> {
             _ if !self.attempts.covers(now) => Err(tr!("Not recorded this late")),
             attempt => attempt.ok_or(tr!("None is needed yet")),
         };
-        AttemptView { guard, servers: report.servers(), attempt, now }.draw(attempt_area, scene);
+        AttemptView { guard, on: self.on, servers: report.servers(), attempt, now }
+            .draw(attempt_area, scene);
         let view = ClusterView { panel: self, report: &report, verdict: &verdict };
         (!is_narrow || self.on == self.params.on).then(|| view.draw(cluster, scene))
     }

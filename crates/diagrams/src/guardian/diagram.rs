@@ -131,8 +131,8 @@ impl ClusterDiagram for Guardian {
         vec![Warning { key: "n".to_owned(), message }]
     }
 
-    fn measure(_params: &Params) -> Measure {
-        measure::measure()
+    fn measure(params: &Params) -> Measure {
+        measure::measure(params.guard)
     }
 
     fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
@@ -231,6 +231,10 @@ impl ClusterDiagram for Guardian {
         };
         let control = pair.is_narrated.then(|| narrated(!params.on, &pair.control.run, &other));
         narration::narrate(params.guard, &narrated(params.on, run, &report), control.as_ref())
+    }
+
+    fn promises(params: &Params, id: &str) -> bool {
+        params.guard.invariant_id().is_none_or(|own| own == id)
     }
 
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {

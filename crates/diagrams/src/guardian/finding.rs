@@ -6,13 +6,14 @@ use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use super::{cause, chain, violation};
-use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFinding};
 use crate::kit::parts::client::latest_operation;
 use figure::run::Run as _;
 use figure::{
-    Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus, sentences,
+    Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus,
+    sentences,
 };
 use i18n::{tr, translate};
 use machine::Time;
@@ -53,7 +54,7 @@ pub enum Finding<'a> {
     Violated(Time),
     /// The run has been tested, and has kept the invariant. It has its last failed request, if any.
     Holds(Option<&'a ClientOperation>),
-    /// No read has tested the invariant, and this read has failed.
+    /// No read has tested the invariant, and this read has failed or outlasts the run.
     Unanswered(&'a ClientOperation),
     /// Nothing has tested the invariant yet.
     Untested,
@@ -83,6 +84,7 @@ impl<'a> Finding<'a> {
             VerdictStatus::Violated => Self::Violated(verdict.since.unwrap_or(report.now)),
             VerdictStatus::Holds if !verdict.waiting => Self::Holds(failed.next()),
             VerdictStatus::Holds if verdict.id == "linearizable" => failed
+                .chain(report.overdue_request().map(|index| &report.operations()[index]))
                 .find(|it| matches!(it.op, Op::Read(_)))
                 .map_or(Self::Untested, Self::Unanswered),
             _ => Self::Untested,
@@ -121,6 +123,8 @@ pub struct MainFinding<'a> {
     pair: &'a RefCell<Option<Pair>>,
     finding: Finding<'a>,
     verdict: Verdict,
+    /// The wrong read, if the violated invariant is linearizability.
+    anomaly: Option<StoreFinding>,
 }
 
 impl<'a> MainFinding<'a> {
@@ -132,7 +136,9 @@ impl<'a> MainFinding<'a> {
             pair.control.catch_up(now);
             Some(invariant_verdict(params.guard, &pair.control.report(now)))
         });
-        Self { at, pair, finding, verdict }
+        let is_anomaly = matches!(finding, Finding::Violated(_)) && verdict.id == "linearizable";
+        let anomaly = is_anomaly.then(|| StoreFinding::of(&at.report));
+        Self { at, pair, finding, verdict, anomaly }
     }
 
     fn pair(&self) -> RefMut<'a, Pair> {
@@ -148,6 +154,7 @@ impl<'a> MainFinding<'a> {
     fn failure(&self, request: &ClientOperation) -> String {
         let client = self.at.report.name(request.id.client);
         match request.op {
+            _ if request.ended.is_none() => self.at.report.describe_wait(request),
             Op::Read(_) => tr!("{client}'s read failed."),
             Op::Write(..) => tr!("{client}'s write failed."),
         }
@@ -166,8 +173,7 @@ impl<'a> MainFinding<'a> {
         } else {
             tr!("Without {mechanism}, {violation}.")
         };
-        let of_read =
-            || report.cause(report.operations().iter().find(|it| it.ended == self.verdict.since)?);
+        let of_read = || report.cause(&report.operations()[self.anomaly?.request()?]);
         match self.cause() {
             Some(cause) => sentences(&event, &cause.sentence),
             None if violation::is_in_logs(&self.verdict) => {
@@ -194,8 +200,8 @@ impl Outcome for MainFinding<'_> {
             Finding::Untested => (Tone::Waiting, tr!("Not tested yet")),
         };
         let sentence = match self.finding {
-            Finding::Violated(_) if verdict.id == "linearizable" => {
-                StoreFinding::of(report).headline(report).sentence
+            Finding::Violated(_) if let Some(anomaly) = self.anomaly => {
+                anomaly.headline(report).sentence
             }
             Finding::Violated(_) if on => {
                 tr!("With {mechanism}, the run violated the invariant at {at} s.")
@@ -237,9 +243,7 @@ impl Outcome for MainFinding<'_> {
         Some(match self.finding {
             Finding::Violated(at) => {
                 let cause = self.cause();
-                if self.verdict.id == "linearizable"
-                    && let Some(reason) = StoreFinding::of(report).reason(report)
-                {
+                if let Some(reason) = self.anomaly.and_then(|it| it.reason(report)) {
                     return Some(reason.because(cause));
                 }
                 let text = tr!(
@@ -262,13 +266,15 @@ impl Outcome for MainFinding<'_> {
                 "holds-with-mechanism",
                 &tr!("The run has kept the invariant so far. It has this mechanism: {mechanism}"),
             ),
-            Finding::Holds(_) => reason(
-                "holds-without-mechanism",
-                tr!(
+            Finding::Holds(failed) => {
+                let text = tr!(
                     "The run lacks the mechanism, but has kept the invariant so far. It breaks only \
                      if the threat occurs at the wrong moment."
-                ),
-            ),
+                );
+                let text = sentences(text, &failed.map(|it| self.failure(it)).unwrap_or_default());
+                reason("holds-without-mechanism", &text)
+                    .because(failed.and_then(|it| report.cause(it)))
+            }
             Finding::Unanswered(read) => {
                 reason("unanswered", &self.failure(read)).because(report.cause(read))
             }
@@ -277,13 +283,18 @@ impl Outcome for MainFinding<'_> {
 
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
-        match self.finding {
-            Finding::Violated(_) => None,
+        let failed = match self.finding {
+            Finding::Violated(_) => return None,
             // With the mechanism, the invariant would hold without the failed request too.
-            Finding::Holds(_) if params.on => report.explain_outranked_forgery(),
-            _ => explain_failures(*params, run, report)
-                .or_else(|| report.explain_outranked_forgery()),
-        }
+            Finding::Holds(failed) => {
+                failed.filter(|_| !params.on && report.untested_forgery().is_none())
+            }
+            Finding::Unanswered(read) => Some(read),
+            Finding::Untested => None,
+        };
+        failed
+            .and_then(|request| explain_failure(*params, run, report, request))
+            .or_else(|| report.explain_outranked_forgery())
     }
 
     fn caption(&self) -> String {

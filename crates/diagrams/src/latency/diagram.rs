@@ -458,7 +458,7 @@ impl Latency {
 /// Returns the reads of the reader's client that had ended by the time of the report.
 pub fn own_reads<'a>(
     sites: &Sites,
-    report: &'a ClusterReport<'_>,
+    report: &ClusterReport<'a>,
 ) -> impl DoubleEndedIterator<Item = &'a ClientOperation> {
     let (client, now) = (sites.own_client(), report.now);
     report.operations().iter().filter(move |operation| {

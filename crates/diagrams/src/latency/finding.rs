@@ -8,8 +8,8 @@ use super::params::ConsistencyLevel;
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::{guarantee, reason};
-use crate::kit::cluster::explanation::{explain_failure, explain_failures};
-use crate::kit::cluster::{ClientOperation, ClusterAt, EventKind};
+use crate::kit::cluster::explanation::explain_failure;
+use crate::kit::cluster::{ClientOperation, ClusterAt, EventKind, fits_caption};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
@@ -20,24 +20,31 @@ const MEDIAN_READS_MIN: usize = 3;
 
 /// The result of the reader's finished reads.
 #[derive(Clone, Copy)]
-enum Finding {
+enum Finding<'a> {
     /// No read has finished.
     NoRead,
     /// Too few reads have finished for a median under random faults.
     TooFew,
     /// The only read of a script, or else the median read, took this time.
-    Answered(Time),
-    /// Most reads have failed.
-    Failed,
+    Answered(&'a ClientOperation, Time),
+    /// Most reads have failed, and this one was the first.
+    Failed(&'a ClientOperation),
+}
+
+/// The numbers of the reader's reads.
+#[derive(Clone, Copy)]
+struct Counts {
+    finished: usize,
+    stale: usize,
+    failed: usize,
 }
 
 /// The finding, with the data that its wordings need.
 pub struct Reads<'a> {
     at: ClusterAt<'a, Latency>,
     races: &'a Races,
-    finding: Finding,
-    /// The numbers of the finished, the stale and the failed reads.
-    counts: [usize; 3],
+    finding: Finding<'a>,
+    counts: Counts,
     /// True if the result is about a script's only read, and claims no median.
     is_single: bool,
 }
@@ -46,38 +53,51 @@ impl<'a> Reads<'a> {
     /// Decides the result at the time of the report.
     pub fn new(at: ClusterAt<'a, Latency>, races: &'a Races) -> Self {
         let (params, report) = (at.params, &at.report);
-        let [mut count, mut stale, mut failed] = [0; 3];
-        for read in own_reads(params.texts.sites(), report) {
-            count += 1;
-            stale += usize::from(read.stale.is_some());
-            failed += usize::from(!read.answered_by(report.now));
-        }
-        let is_single = count == 1 && is_scripted(params);
-        let is_chance = !is_single && count < MEDIAN_READS_MIN && params.values.has_random_faults();
-        let finding = match Median::of(params.texts.sites(), report) {
-            None => Finding::NoRead,
-            Some(Median::Failed) => Finding::Failed,
-            Some(_) if is_chance => Finding::TooFew,
-            Some(Median::Answered(latency)) => Finding::Answered(latency),
+        let reads = || own_reads(params.texts.sites(), report);
+        let (answered, failed): (Vec<_>, Vec<_>) =
+            reads().partition(|it| it.answered_by(report.now));
+        let counts = Counts {
+            finished: answered.len() + failed.len(),
+            stale: reads().filter(|it| it.stale.is_some()).count(),
+            failed: failed.len(),
         };
-        Self { at, races, finding, counts: [count, stale, failed], is_single }
+        let is_single = counts.finished == 1 && is_scripted(params);
+        let is_chance =
+            !is_single && counts.finished < MEDIAN_READS_MIN && params.values.has_random_faults();
+        let finding = Median::of(params.texts.sites(), report).and_then(|median| match median {
+            Median::Failed => failed.first().copied().map(Finding::Failed),
+            Median::Answered(_) if is_chance => Some(Finding::TooFew),
+            Median::Answered(latency) => {
+                let read =
+                    answered.into_iter().find(|it| it.ended == Some(it.invoked + latency))?;
+                Some(Finding::Answered(read, latency))
+            }
+        });
+        Self { at, races, finding: finding.unwrap_or(Finding::NoRead), counts, is_single }
     }
 
-    /// Returns a read that shows the finding.
-    fn read(&self) -> Option<&ClientOperation> {
-        let report = &self.at.report;
-        own_reads(self.at.params.texts.sites(), report).find(|read| match self.finding {
-            Finding::Answered(time) => {
-                read.answered_by(report.now) && read.ended == Some(read.invoked + time)
-            }
-            Finding::Failed => !read.answered_by(report.now),
-            Finding::NoRead | Finding::TooFew => false,
-        })
+    /// Describes the race of a script's only read, once both of its levels have finished.
+    fn race_caption(&self, read: &ClientOperation) -> Option<String> {
+        let (params, report) = (self.at.params, &self.at.report);
+        let traced = self.is_single.then(|| self.races.get(params, self.at.run))?;
+        let mut races = traced.races.iter().map(|race| {
+            let index = usize::from(race.reads[1].level == params.values.level);
+            (&race.reads[index], &race.reads[1 - index])
+        });
+        let (own, rival) =
+            races.find(|(own, rival)| own.read.id == read.id && rival.read.ended <= report.now)?;
+        let text = result_cue(own, params, report).text;
+        if !read.answered_by(report.now) {
+            return Some(text);
+        }
+        let rival = result_cue(rival, params, report).text;
+        let full = sentences(&sentences(&text, &self.delay(&own.read)), &rival);
+        Some(if fits_caption(&full) { full } else { sentences(&text, &rival) })
     }
 
     /// Returns the title and the sentence for reads that take `latency`.
     fn answered(&self, latency: Time) -> (String, String) {
-        let (params, [count, stale, failed]) = (self.at.params, self.counts);
+        let (params, Counts { finished: count, stale, failed }) = (self.at.params, self.counts);
         let (region, time) = (params.texts.sites().own_region_name(), duration(latency.as_us()));
         if self.is_single {
             let sentence = match stale {
@@ -104,10 +124,10 @@ impl<'a> Reads<'a> {
     }
 
     /// Explains a leader that a random crash has moved to another region.
-    fn moved_leader(&self) -> Option<Explanation> {
+    fn moved_leader(&self, read: &ClientOperation) -> Option<Explanation> {
         use ConsistencyLevel::{Lease, Log, Primary, ReadIndex};
         let (params, report) = (self.at.params, &self.at.report);
-        let (sites, ended) = (params.texts.sites(), self.read()?.ended?);
+        let (sites, ended) = (params.texts.sites(), read.ended?);
         let leader = report.leader_before(ended).filter(|it| it.index() != sites.leader)?;
         // The initial leader must have crashed while it was still the leader.
         let has_crashed = report.record.events.iter().any(|event| {
@@ -158,11 +178,18 @@ impl<'a> Reads<'a> {
 
 impl Outcome for Reads<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        let kind = OutcomeKind::of(&self.finding);
+        match (self.finding, self.at.params.values.latency_target()) {
+            (Finding::Answered(_, latency), Some(target)) if self.is_single => {
+                kind.with(latency <= target)
+            }
+            _ => kind,
+        }
     }
 
     fn headline(&self) -> Headline {
-        let (params, report, [count, _, failed]) = (self.at.params, &self.at.report, self.counts);
+        let (params, report, Counts { finished: count, failed, .. }) =
+            (self.at.params, &self.at.report, self.counts);
         let region = params.texts.sites().own_region_name();
         let checked = |title: &str, sentence: String| {
             let promise = guarantee::verdict(&params.values, report);
@@ -170,15 +197,15 @@ impl Outcome for Reads<'_> {
                 .explained_by(promise.map_or("linearizable", |it| it.id))
         };
         let (title, sentence) = match self.finding {
-            Finding::Answered(latency) => {
+            Finding::Answered(_, latency) => {
                 let (title, sentence) = self.answered(latency);
                 return checked(&title, sentence);
             }
-            Finding::Failed if self.is_single => {
+            Finding::Failed(_) if self.is_single => {
                 let sentence = tr!("The read from {region} was refused or timed out.");
                 return checked(tr!("Your read fails"), sentence);
             }
-            Finding::Failed => (
+            Finding::Failed(_) => (
                 if failed == count {
                     tr!("No read succeeded")
                 } else {
@@ -225,57 +252,52 @@ impl Outcome for Reads<'_> {
     }
 
     fn reason(&self) -> Option<Reason> {
-        let (params, report, read) = (self.at.params, &self.at.report, self.read()?);
-        let Finding::Answered(latency) = self.finding else {
-            let target = LatencyTarget::Strategy(params.values.level.id()).into();
-            let reason = Reason::new("failed-read", reason::rule(&params.values), vec![target]);
-            return Some(reason.because(report.cause(read)));
-        };
-        let traced = self.races.get(params, self.at.run);
-        Some(reason::reason(
-            params,
-            report,
-            latency,
-            traced.reads.iter().find(|it| it.id == read.id),
-        ))
+        let (params, report) = (self.at.params, &self.at.report);
+        match self.finding {
+            Finding::Answered(read, latency) => {
+                let traced = self.races.get(params, self.at.run);
+                let journey = traced.reads.iter().find(|it| it.id == read.id);
+                Some(
+                    reason::reason(params, report, latency, journey)
+                        .because(report.pause_cause(read)),
+                )
+            }
+            Finding::Failed(read) => {
+                let target = LatencyTarget::Strategy(params.values.level.id()).into();
+                let reason = Reason::new("failed-read", reason::rule(&params.values), vec![target]);
+                Some(reason.because(report.cause(read)))
+            }
+            Finding::NoRead | Finding::TooFew => None,
+        }
     }
 
     fn explanation(&self) -> Option<Explanation> {
         let ClusterAt { params, run, report } = &self.at;
-        if let Finding::Answered(_) = self.finding {
-            return self.moved_leader();
+        match self.finding {
+            Finding::Answered(read, _) => self.moved_leader(read),
+            Finding::Failed(read) => {
+                let mut explanation = explain_failure(*params, run, report, read)?;
+                // A quicker restart does not shorten the elections for which reads wait.
+                explanation.cure.take_if(|_| params.values.faults.crashes > 0);
+                Some(explanation)
+            }
+            Finding::NoRead | Finding::TooFew => None,
         }
-        let mut explanation = match self.read() {
-            Some(read) => explain_failure(*params, run, report, read)?,
-            None => explain_failures(*params, run, report)?,
-        };
-        // A quicker restart does not shorten the elections for which reads wait.
-        explanation.cure.take_if(|_| params.values.faults.crashes > 0);
-        Some(explanation)
     }
 
     fn caption(&self) -> String {
-        let (params, report) = (self.at.params, &self.at.report);
-        let traced = self.races.get(params, self.at.run);
-        let race = traced.races.iter().rfind(|race| race.by_arrival()[1].read.ended <= report.now);
-        if let Some(race) = race.filter(|_| self.is_single) {
-            let index = usize::from(race.reads[1].level == params.values.level);
-            let (own, rival) = (&race.reads[index], &race.reads[1 - index]);
-            let text = result_cue(own, params, report).text;
-            if let Finding::Failed = self.finding {
-                return self.explanation().map_or(text, |it| it.cause);
+        let cause = || self.explanation().map(|it| it.cause);
+        let caption = match self.finding {
+            Finding::Answered(read, latency) => {
+                self.race_caption(read).or_else(cause).or_else(|| {
+                    let region = self.at.params.texts.sites().own_region_name();
+                    let time = duration(latency.as_us());
+                    Some(tr!("At this level, the median read from {region} takes {time}."))
+                })
             }
-            let text = sentences(&text, &self.delay(&own.read));
-            return sentences(&text, &result_cue(rival, params, report).text);
-        }
-        match (self.explanation(), self.finding) {
-            (Some(explanation), _) => explanation.cause,
-            (None, Finding::Answered(latency)) => tr!(
-                "At this level, the median read from {region} takes {time}.",
-                region = params.texts.sites().own_region_name(),
-                time = duration(latency.as_us())
-            ),
-            (None, _) => self.headline().sentence,
-        }
+            Finding::Failed(read) => cause().or_else(|| self.race_caption(read)),
+            Finding::NoRead | Finding::TooFew => None,
+        };
+        caption.unwrap_or_else(|| self.headline().sentence)
     }
 }

@@ -5,7 +5,7 @@ use super::finding::Finding;
 use super::params::Policy;
 use super::periods::{self, ModePeriod};
 use super::{headline, measure, reason};
-use crate::kit::cluster::explanation::explain_failures;
+use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::{ClusterAt, ClusterReport};
 use figure::run::Run as _;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
@@ -87,8 +87,8 @@ impl Outcome for ReplicasOutcome<'_> {
         let ClusterAt { params, run, report } = self.at;
         match self.finding {
             // Only an AP store breaks its promise by failing requests.
-            Finding::BrokenPromise(_) if params.policy == Policy::Ap => {
-                explain_failures(params, run, &report)
+            Finding::BrokenPromise(request) if params.policy == Policy::Ap => {
+                explain_failure(params, run, &report, &report.operations()[request?])
             }
             Finding::FalseAlarms(alarms) | Finding::LateDetection { alarms: Some(alarms), .. } => {
                 measure::explain_false_alarm(params, &report, &alarms.first)

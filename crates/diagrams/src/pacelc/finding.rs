@@ -3,23 +3,28 @@
 use super::causes::Causes;
 use super::class::DuringPartition;
 use super::diagram::{Pacelc, discards_writes};
-use super::followed::has_failed;
+use super::followed::{has_failed, typical_read};
 use super::params::Params;
 use super::requests::{Phase, Phases, Tally};
 use super::{headline, reason};
 use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport};
+use crate::kit::cluster::{Circumstance, ClientOperation, ClusterAt, ClusterReport};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
+use protocols::store::reason::Obstacle;
+use std::cell::OnceCell;
+use std::cmp::Reverse;
 
 /// The number of requests that are searched for a cause, which bounds the work in a long run.
-pub const CANDIDATES_MAX: usize = 20;
+const CANDIDATES_MAX: usize = 20;
 
 /// The result of a run up to some time.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Finding {
     /// This many acknowledged writes are lost.
     LostWrites(usize),
+    /// Requests have failed, and no election has succeeded.
+    NoLeader,
     /// Running replicas have failed requests that began in this phase.
     Failures(Phase),
     /// Reads that began during a partition were stale.
@@ -35,7 +40,7 @@ pub enum Finding {
 }
 
 impl Finding {
-    /// Decides the result. Lost writes come first, unless the store discards writes by design.
+    /// Decides the result. It is the first finding in the list that applies.
     /// Also returns the numbers on the two chosen cards: without a partition, and during one.
     pub fn of(params: &Params, report: &ClusterReport<'_>, phases: &Phases) -> (Self, [Tally; 2]) {
         let requests = phases.requests(report.record, report.operations());
@@ -46,23 +51,21 @@ impl Finding {
         let fails_in = |phase| failures.iter().any(|it| phases.at(it.invoked) == phase);
         // Anomalies without a partition are the price of low latency (EL).
         let is_only_el = healthy.stale > 0 && partitioned.requests == 0;
-        let finding = if lost > 0 && !discards_writes(params) {
-            Self::LostWrites(lost)
-        } else if fails_in(Phase::Partitioned) {
-            Self::Failures(Phase::Partitioned)
-        } else if partitioned.stale > 0 {
-            Self::StaleReads
-        } else if lost > 0 && !is_only_el {
-            Self::LostWrites(lost)
-        } else if let Some(it) = report.linearizability_violation().filter(|_| healthy.stale == 0) {
-            Self::NotLinearizable(it.violated_at)
-        } else if fails_in(Phase::Healthy) {
-            Self::Failures(Phase::Healthy)
-        } else if partitioned.failed > 0 {
-            Self::Unanswered
-        } else {
-            healthy.median_read.map_or(Self::NoReads, Self::ReadLatency)
-        };
+        let anomaly = report.linearizability_violation().filter(|_| healthy.stale == 0);
+        // A store that discards writes by design reports the price of its choices first.
+        let has_price = fails_in(Phase::Partitioned) || partitioned.stale > 0 || is_only_el;
+        let findings = [
+            (lost > 0 && !(discards_writes(params) && has_price)).then_some(Self::LostWrites(lost)),
+            (!failures.is_empty() && report.has_never_elected(report.now))
+                .then_some(Self::NoLeader),
+            fails_in(Phase::Partitioned).then_some(Self::Failures(Phase::Partitioned)),
+            (partitioned.stale > 0).then_some(Self::StaleReads),
+            anomaly.map(|it| Self::NotLinearizable(it.violated_at)),
+            fails_in(Phase::Healthy).then_some(Self::Failures(Phase::Healthy)),
+            (partitioned.failed > 0).then_some(Self::Unanswered),
+            healthy.median_read.map(Self::ReadLatency),
+        ];
+        let finding = findings.into_iter().flatten().next().unwrap_or(Self::NoReads);
         (finding, [healthy, partitioned])
     }
 }
@@ -78,6 +81,8 @@ pub struct PacelcOutcome<'a> {
     /// The first half of the store's class.
     pub choice: DuringPartition,
     phases: Phases,
+    /// The request that shows the finding. It is chosen on demand, because playback needs none.
+    request: OnceCell<Option<ClientOperation>>,
 }
 
 impl<'a> PacelcOutcome<'a> {
@@ -85,7 +90,53 @@ impl<'a> PacelcOutcome<'a> {
     pub fn new(at: ClusterAt<'a, Pacelc>, choice: DuringPartition) -> Self {
         let phases = Phases::of(at.report.record);
         let (finding, tallies) = Finding::of(at.params, &at.report, &phases);
-        Self { at, finding, tallies, choice, phases }
+        Self { at, finding, tallies, choice, phases, request: OnceCell::new() }
+    }
+
+    /// Returns the one request that "Why?", the explanation and its cure are about.
+    pub fn request(&self) -> Option<&ClientOperation> {
+        self.request.get_or_init(|| self.choose_request().cloned()).as_ref()
+    }
+
+    fn choose_request(&self) -> Option<&ClientOperation> {
+        let report = &self.at.report;
+        match self.finding {
+            Finding::NoLeader => report.failures_at_live_replicas().into_iter().max_by_key(|it| {
+                let circumstance = report.failure(it).map(|it| it.circumstance);
+                matches!(circumstance, Some(Circumstance::Obstacle(Obstacle::NoLeader(_), _)))
+            }),
+            Finding::Failures(phase) => {
+                self.curable(phase).or_else(|| self.example(phase, has_failed))
+            }
+            Finding::Unanswered => self
+                .curable(Phase::Partitioned)
+                .or_else(|| self.requests(Phase::Partitioned).rfind(|it| has_failed(it))),
+            Finding::StaleReads => self.example(Phase::Partitioned, |read| read.stale.is_some()),
+            Finding::ReadLatency(_) => typical_read(self.requests(Phase::Healthy)),
+            Finding::LostWrites(_) | Finding::NotLinearizable(_) | Finding::NoReads => None,
+        }
+    }
+
+    /// Returns the last request that a setting has made fail.
+    fn curable(&self, phase: Phase) -> Option<&ClientOperation> {
+        let failed = self.requests(phase).rev().filter(|it| has_failed(it) && !self.is_cut_off(it));
+        failed.take(CANDIDATES_MAX).find(|request| self.explain(request).is_some())
+    }
+
+    /// Returns the last request that `has_price`, of those with the most detailed recorded cause.
+    fn example(
+        &self,
+        phase: Phase,
+        has_price: fn(&ClientOperation) -> bool,
+    ) -> Option<&ClientOperation> {
+        let candidates =
+            self.requests(phase).rev().filter(|it| has_price(it) && !it.lost_in_network);
+        let detail = |request| self.at.report.cause(request).map_or(0, |it| it.basis.causes.len());
+        candidates.take(CANDIDATES_MAX).min_by_key(|request| Reverse(detail(request)))
+    }
+
+    fn explain(&self, request: &ClientOperation) -> Option<Explanation> {
+        explain_failure(self.at.params, self.at.run, &self.at.report, request)
     }
 
     /// Returns the source of the run's causes.
@@ -141,16 +192,7 @@ impl Outcome for PacelcOutcome<'_> {
 
     /// No setting is to blame for a request that the partition alone would have made fail.
     fn explanation(&self) -> Option<Explanation> {
-        let phase = match self.finding {
-            Finding::Failures(phase) => phase,
-            Finding::Unanswered => Phase::Partitioned,
-            _ => return None,
-        };
-        let ClusterAt { params, run, report } = &self.at;
-        let failed = self.requests(phase).rev().filter(|it| has_failed(it) && !self.is_cut_off(it));
-        failed
-            .take(CANDIDATES_MAX)
-            .find_map(|request| explain_failure(*params, run, report, request))
+        self.explain(self.request().filter(|it| has_failed(it) && !self.is_cut_off(it))?)
     }
 
     fn caption(&self) -> String {

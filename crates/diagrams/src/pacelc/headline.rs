@@ -33,6 +33,7 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
             };
             (title, sentences(&partition_failures(partitioned), remark), "available")
         }
+        Finding::NoLeader => (tr!("No leader is elected"), healthy_failures(healthy), "available"),
         Finding::Failures(_) => (tr!("Not available"), healthy_failures(healthy), "available"),
         Finding::StaleReads => {
             let stale = match partitioned.stale_share() {
@@ -40,7 +41,9 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
                     tr!("During the partition, {part} of {count} read was stale."
                         | "During the partition, {part} of {count} reads were stale." % whole)
                 }
-                Share::Percent(share) => tr!("During the partition, {share} of reads were stale."),
+                Share::Percent(share) => {
+                    tr!("During the partition, {share} of answered reads were stale.")
+                }
             };
             (tr!("Not consistent"), sentences(&stale, otherwise), "linearizable")
         }
@@ -111,17 +114,22 @@ fn read_latency(median: Time, healthy: Tally) -> Headline {
         .explained_by("linearizable")
 }
 
+/// Names the replicas on a minority side at which requests have failed, if there are any.
+pub fn cut_off(outcome: &PacelcOutcome<'_>) -> Option<String> {
+    let report = &outcome.at.report;
+    let failed =
+        outcome.requests(Phase::Partitioned).filter(|it| has_failed(it) && outcome.is_cut_off(it));
+    let homes: NodeSet = failed.map(|it| report.home(it.id.client)).collect();
+    let replicas = (!homes.is_empty()).then(|| report.group(homes))?;
+    Some(tr!("The partition cuts off {replicas}, so requests fail there."))
+}
+
 /// Returns the caption, which has one sentence for each branch of the tree.
 pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
-    let report = &outcome.at.report;
     let failed = || outcome.requests(Phase::Partitioned).filter(|it| has_failed(it));
     let first = match outcome.finding {
         Finding::Failures(Phase::Partitioned) if failed().all(|it| outcome.is_cut_off(it)) => {
-            let homes: NodeSet = failed().map(|it| report.home(it.id.client)).collect();
-            tr!(
-                "The partition cuts off {replicas}, so requests fail there.",
-                replicas = report.group(homes)
-            )
+            cut_off(outcome).unwrap_or_default()
         }
         Finding::Failures(Phase::Partitioned) => {
             tr!("During the partition, requests fail even on the side with a majority.").to_owned()

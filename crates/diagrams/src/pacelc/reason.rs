@@ -1,11 +1,11 @@
 //! The answer to "Why?": one request that shows the price in the result, with its recorded cause.
 
 use super::class::DuringPartition;
-use super::finding::{CANDIDATES_MAX, Finding, PacelcOutcome};
-use super::followed::{has_failed, is_read, latency, typical_read};
-use super::leaf;
+use super::finding::{Finding, PacelcOutcome};
+use super::followed::{is_read, latency};
 use super::requests::Phase;
 use super::target::PacelcTarget;
+use super::{headline, leaf};
 use crate::kit::cluster::ClientOperation;
 use crate::kit::target::ClusterTarget;
 use figure::{Reason, sentences};
@@ -28,9 +28,18 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
                 None => reason,
             });
         }
+        Finding::NoLeader => {
+            let request = outcome.request()?;
+            (Phase::Healthy, failure(request, &home(request)).because(causes.of_outcome(request)))
+        }
         Finding::Failures(phase) => {
-            let request = example(outcome, phase, has_failed)?;
+            let request = outcome.request()?;
             let mut reason = failure(request, &home(request)).because(causes.of_outcome(request));
+            // The result also counts the failures that the setting does not explain.
+            if phase == Phase::Partitioned && figure::Outcome::explanation(outcome).is_some() {
+                reason.text =
+                    sentences(&reason.text, &headline::cut_off(outcome).unwrap_or_default());
+            }
             if phase == Phase::Partitioned && outcome.choice == DuringPartition::Available {
                 let remark = tr!(
                     "PA does not promise that every request succeeds. It means that a partition \
@@ -41,14 +50,14 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
             (phase, reason)
         }
         Finding::Unanswered => {
-            let request = outcome.requests(Phase::Partitioned).rfind(|it| has_failed(it))?;
+            let request = outcome.request()?;
             (
                 Phase::Partitioned,
                 failure(request, &home(request)).because(causes.of_outcome(request)),
             )
         }
         Finding::StaleReads => {
-            let read = example(outcome, Phase::Partitioned, |read| read.stale.is_some())?;
+            let read = outcome.request()?;
             let text = tr!(
                 "{home} answered a read during the partition, although it had missed a finished \
                  write. To stay consistent, it would have had to wait or refuse.",
@@ -60,7 +69,7 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
             (Phase::Partitioned, reason)
         }
         Finding::ReadLatency(_) => {
-            let read = typical_read(outcome.requests(Phase::Healthy))?;
+            let read = outcome.request()?;
             let (home, took) = (home(read), scene::number::duration(latency(read).as_us()));
             let (kind, text) = match read.stale {
                 Some(_) => {
@@ -80,19 +89,6 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
         leaves.find(|leaf| leaf.partitioned == in_partition && leaf.applied_to(class) == class)?;
     reason.targets.push(PacelcTarget::Leaf(leaf.id).into());
     Some(reason)
-}
-
-/// Returns the last request that `has_price`, of those with the most detailed recorded cause.
-fn example<'a>(
-    outcome: &'a PacelcOutcome<'_>,
-    phase: Phase,
-    has_price: fn(&ClientOperation) -> bool,
-) -> Option<&'a ClientOperation> {
-    let candidates =
-        outcome.requests(phase).rev().filter(|it| has_price(it) && !it.lost_in_network);
-    let detail =
-        |request| outcome.at.report.cause(request).map_or(0, |cause| cause.basis.causes.len());
-    candidates.take(CANDIDATES_MAX).min_by_key(|request| std::cmp::Reverse(detail(request)))
 }
 
 /// Returns the answer about a failed request at the replica `home`, without its cause.

@@ -160,6 +160,11 @@ impl ClusterDiagram for Register {
         narration::narrate(at.params, at.run, &at.report)
     }
 
+    fn promises(params: &Params, id: &str) -> bool {
+        id != register::invariants::ANSWERS_ARE_STORED.id
+            || params.values.write_back != WriteBack::Never
+    }
+
     fn verdicts(&self, at: ClusterAt<'_, Self>) -> Vec<Verdict> {
         let report = &at.report;
         let mut verdicts = vec![

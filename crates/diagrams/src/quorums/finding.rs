@@ -7,7 +7,10 @@ use super::replies::UsedQuorums;
 use super::target::QuorumTarget;
 use crate::kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
 use crate::kit::remarks;
-use figure::{Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
+use figure::{
+    Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus,
+    sentences,
+};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
@@ -117,6 +120,7 @@ impl Outcome for QuorumOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
         match self.finding {
             Finding::Store => OutcomeKind::of(&self.finding).and(&self.store),
+            Finding::Fresh(..) => OutcomeKind::of(&self.finding).and(&self.headline().tone),
             _ => OutcomeKind::of(&self.finding),
         }
     }

@@ -175,9 +175,12 @@ impl<'a> Case<'a> {
                 let is_end = |it: &&TraceEvent| {
                     is_at(it, self.claim.field("client")) && fact(it, "no-answer").is_some()
                 };
-                let end =
-                    Past(self.claim.trace).since(self.at).0.iter().position(|it| is_end(&it))?;
-                let until_end = Past(&Past(self.claim.trace).since(self.at).0[..end]);
+                // A request that never ends has the cause of its last attempt that timed out.
+                let is_timeout =
+                    |it: &TraceEvent| it.kind == Timeout && is_at(it, self.claim.field("client"));
+                let later = Past(self.claim.trace).since(self.at).0;
+                let end = later.iter().position(|it| is_end(&it));
+                let until_end = Past(&later[..end.or_else(|| later.iter().rposition(is_timeout))?]);
                 self.sent_now().any(|it| is_hop(it) && until_end.arrival(it).is_none())
             }
             "too-few-replies" => self.was_asked() && self.all_peers(|peer| self.awaits(peer)),
@@ -190,6 +193,10 @@ impl<'a> Case<'a> {
         let write = self.claim.cause.field("newer").and_then(|value| self.past.write_of(value));
         let asked = self.during.of_kind(Sent).find(|it| ends(it) == (self.node, peer));
         let waited = self.at - write.or(asked).map_or(self.at, |it| it.at);
+        // Each attempt of a request waits for one timeout.
+        let timeout = self.claim.figure.param_value("timeout").filter(|_| write.is_none());
+        let timeout = timeout.and_then(|it| params::parse_duration_us(&it).ok());
+        let waited = timeout.map_or(waited, |it| waited.min(Time::us(it)));
         let whole = Past(self.claim.trace);
         whole.of_kind(Sent).filter(|it| ends(it).1 == peer).any(|sent| {
             let id = |it: &TraceEvent| it.message.as_ref().map(|message| message.id);
@@ -357,6 +364,15 @@ impl<'a> Case<'a> {
                 let mut reads =
                     past.of_kind(TraceKind::Client).filter(|it| fact(it, "read").is_some());
                 self.was_asked() && reads.any(|it| is_at(it, value("client")))
+            }
+            "restart" => {
+                let since = past.since(past.write_of(value("newer"))?.at);
+                self.have_answered()
+                    && self.all_peers(|peer| {
+                        since
+                            .of_kind(Restart)
+                            .any(|it| is_at(it, peer) && it.text.contains("disk lost"))
+                    })
             }
             "answered-by" => self.have_answered(),
             "missed-write" => {

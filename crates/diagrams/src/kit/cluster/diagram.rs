@@ -110,6 +110,13 @@ pub trait ClusterDiagram: Default + 'static {
         at.report.verdicts()
     }
 
+    /// Returns false if the chosen protocol may violate the verdict `id` by design, so that the
+    /// result may still have a tick.
+    fn promises(params: &Self::Params, id: &str) -> bool {
+        let _ = (params, id);
+        true
+    }
+
     /// Returns the metrics.
     fn metrics(&self, at: ClusterAt<'_, Self>) -> Vec<Metric> {
         at.report.metrics()

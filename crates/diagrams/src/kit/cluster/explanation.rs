@@ -6,12 +6,10 @@
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::{Run, latency};
 use super::elections::Elections;
-use super::finding::StoreFinding;
-use super::reason::Fault;
 use super::record::{Circumstance, EventKind, Failure};
 use super::report::ClusterReport;
 use super::store::ObservableStore;
-use figure::{Cure, Explanation};
+use figure::{Cure, Explanation, FactKind};
 use i18n::tr;
 use machine::Time;
 use params::{Kind, Parameters, Spec};
@@ -22,8 +20,6 @@ use scene::number::duration;
 const MANY_ATTEMPTS: u64 = 5;
 /// The downtime that is shorter than a client's timeout.
 const SHORT_DOWNTIME: Time = Time::ms(50);
-/// The time after the end of a fault during which it may still cause elections and suspicions.
-const AFTERMATH: Time = Time::s(1);
 /// The largest number of round trips that a request needs.
 const ROUND_TRIPS_MAX: u64 = 4;
 
@@ -47,45 +43,33 @@ pub fn raise_duration(
     Some((spec.id, spec.text(raised)))
 }
 
-/// Explains the failure that [`StoreFinding`] names, or else the last one.
-pub fn explain_failures<S: ObservableStore>(
-    params: &impl Parameters,
-    run: &Run<S>,
-    report: &ClusterReport<'_>,
-) -> Option<Explanation> {
-    let request = match StoreFinding::of(report) {
-        StoreFinding::NotAvailable(it) | StoreFinding::ReadLost(it) => it,
-        _ => report.last_ended(&|it| !it.answered_by(report.now))?,
-    };
-    explain_failure(params, run, report, &report.operations()[request])
-}
-
-/// Explains a failed request by the latency, the random crashes or the message loss, if one of
-/// these settings is to blame.
+/// Explains a failed request by the latency, the random crashes or the message loss, if its
+/// recorded causes name that fault. The answer to "Why?" states the same causes.
 pub fn explain_failure<S: ObservableStore>(
     params: &impl Parameters,
     run: &Run<S>,
     report: &ClusterReport<'_>,
     request: &ClientOperation,
 ) -> Option<Explanation> {
-    let failure = report.record.failure(request.id, request.ended?)?;
-    let (blamed, round_trip) = (report.blame(request, failure), latency(run) * 2);
+    use FactKind as F;
+    let (failure, round_trip) = (report.failure(request)?, latency(run) * 2);
+    let causes = report.cause(request)?.basis.causes;
+    let states = |kinds: &[FactKind]| causes.iter().any(|it| kinds.contains(&it.kind));
     // No setting helps against these faults.
-    if blamed.iter().any(|it| it.suffices && matches!(it.fault, Fault::Partition | Fault::Pause)) {
+    if report.is_stopped_by_partition(request) || states(&[F::PeersPaused, F::ServerPaused]) {
         return None;
     }
-    let mut faults: Vec<Fault> = blamed.iter().map(|it| it.fault).collect();
-    if faults.is_empty() {
-        faults = indirect_faults(report, failure, round_trip);
-    }
     let active =
-        |key, fault| setting(params, key).filter(|(_, it)| *it > 0 && faults.contains(&fault));
+        |key, kinds: &[FactKind]| setting(params, key).filter(|(_, it)| *it > 0 && states(kinds));
+    let crashes =
+        active("crash", &[F::PeersDown, F::ReceiverDown, F::ServerCrashed, F::NoMajority]);
+    let loss = active("loss", &[F::MessagesLost, F::RequestLost]);
     let slowness = || match failure.circumstance {
         Circumstance::Obstacle(
             Obstacle::NoLeader(_) | Obstacle::NotLeader | Obstacle::SteppedDown,
             _,
         ) => explain_slow_votes(params, round_trip, report),
-        _ if faults.contains(&Fault::Latency) => {
+        _ if states(&[F::PeersSlow, F::InFlight]) => {
             let cause = describe_slowness(failure, round_trip, report.timeout)?;
             let settings = longer_timeout_settings(params, round_trip, Time::ZERO);
             Some(Explanation { cause, cure: cure(tr!("Raise the request timeout"), settings) })
@@ -93,40 +77,8 @@ pub fn explain_failure<S: ObservableStore>(
         _ => None,
     };
     slowness()
-        .or_else(|| Some(explain_crashes(params, active("crash", Fault::Crash)?.0, failure)))
-        .or_else(|| Some(explain_loss(params, active("loss", Fault::Loss)?, failure)))
-}
-
-/// Returns the faults that can have led to a failure which none has hit directly, for example by
-/// deposing a leader. Random faults count only if no partition or pause was recent.
-fn indirect_faults(report: &ClusterReport<'_>, failure: Failure, round_trip: Time) -> Vec<Fault> {
-    let (is_late, is_disturbed) = match failure.circumstance {
-        Circumstance::Obstacle(Obstacle::TooFewReplies(..) | Obstacle::Suspects(_), _) => {
-            (true, true)
-        }
-        Circumstance::Obstacle(
-            Obstacle::NoLeader(_)
-            | Obstacle::NotLeader
-            | Obstacle::SteppedDown
-            | Obstacle::NoLease
-            | Obstacle::SuspectsMaster(_),
-            _,
-        ) => (false, true),
-        _ => (false, false),
-    };
-    let is_recent = |at: Time| at > Time::ZERO && at + AFTERMATH > failure.at;
-    let (network, outages) =
-        (connectivity_at(report.record, failure.at), report.record.outages(failure.at));
-    let had = |is_crash| outages.iter().any(|it| it.is_crash == is_crash && is_recent(it.to));
-    let is_random =
-        is_disturbed && !network.is_partitioned && !is_recent(network.at) && !had(false);
-    let had_fault = report.record.first_fault.is_some_and(|at| at < failure.at);
-    let faults = [
-        (Fault::Latency, is_late && (is_random && !had(true) || round_trip >= report.timeout)),
-        (Fault::Crash, is_random && had(true)),
-        (Fault::Loss, is_random && had_fault && !had(true)),
-    ];
-    faults.into_iter().filter_map(|(fault, applies)| applies.then_some(fault)).collect()
+        .or_else(|| Some(explain_crashes(params, crashes?.0, failure)))
+        .or_else(|| Some(explain_loss(params, loss?, failure)))
 }
 
 /// Explains a request that fails because the network loses messages.

@@ -1,8 +1,8 @@
 //! The main result of a store's run. It is decided once, and every text only puts it into words.
 
-use super::analysis::ClientOperation;
+use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
-use super::explanation::explain_failures;
+use super::explanation::explain_failure;
 use super::report::ClusterReport;
 use super::store::ObservableStore;
 use super::text;
@@ -93,14 +93,21 @@ impl StoreFinding {
                 });
                 (Tone::Violated, tr!("Not linearizable"), sentence)
             }
-            Self::NotAvailable(_) => {
+            Self::NotAvailable(last) => {
                 // A history without an answer is linearizable, but says nothing about the store.
                 let is_tested = linearizable.status == VerdictStatus::Holds && answered > 0;
                 let failed = ended - answered;
                 let sentence =
                     describe_failures((failed, ended), failed > total.refused, is_tested);
-                return Headline::new(Tone::Violated, tr!("Not available"), sentence)
-                    .explained_by("available");
+                let is_cut = |at| connectivity_at(report.record, at).is_partitioned;
+                let is_past = !is_cut(report.now)
+                    && report.is_stopped_by_partition(&report.operations()[last]);
+                let title = if is_past {
+                    tr!("Not available until the heal")
+                } else {
+                    tr!("Not available")
+                };
+                return Headline::new(Tone::Violated, title, sentence).explained_by("available");
             }
             Self::Linearizable(_) => {
                 let sentence =
@@ -174,17 +181,15 @@ impl StoreFinding {
         }
     }
 
-    /// Returns the setting that made a request fail. Failures do not explain a stale read.
+    /// Returns the setting that made the finding's request fail.
     pub fn explanation<S: ObservableStore>(
         self,
         params: &impl Parameters,
         run: &Run<S>,
         report: &ClusterReport<'_>,
     ) -> Option<Explanation> {
-        match self {
-            Self::NotLinearizable { .. } => None,
-            _ => explain_failures(params, run, report),
-        }
+        let (Self::NotAvailable(request) | Self::ReadLost(request)) = self else { return None };
+        explain_failure(params, run, report, &report.operations()[request])
     }
 }
 
@@ -230,19 +235,31 @@ impl ClusterReport<'_> {
     /// Describes the response to a request with its causes, briefly enough for a caption. A
     /// successful write has no caption.
     pub fn caption(&self, request: &ClientOperation) -> Option<String> {
-        let (response, causes) = (self.response(request)?.text, self.causes(request));
+        self.with_brief_causes(&self.response(request)?.text, request)
+    }
+
+    /// Appends as many causes of a request to `response` as fit into a caption.
+    pub(super) fn with_brief_causes(
+        &self,
+        response: &str,
+        request: &ClientOperation,
+    ) -> Option<String> {
+        let causes = self.causes(request);
         // The faults matter more than the first cause, which is their effect at a replica.
         let mut wordings = (0..=causes.len()).map(|skipped| {
             causes[skipped..]
                 .iter()
-                .fold(response.clone(), |text, it| sentences(&text, &it.sentence))
+                .fold(response.to_owned(), |text, it| sentences(&text, &it.sentence))
         });
-        wordings.find(|text| {
-            let mut plain = text.clone();
-            scene::id_marks::unmark(&mut plain);
-            plain.chars().count() <= CAPTION_MAX
-        })
+        wordings.find(|text| fits_caption(text))
     }
+}
+
+/// Returns true if a text is short enough for a caption.
+pub fn fits_caption(text: &str) -> bool {
+    let mut plain = text.to_owned();
+    scene::id_marks::unmark(&mut plain);
+    plain.chars().count() <= CAPTION_MAX
 }
 
 /// Describes the read `later`, which contradicts the finished operation `earlier`.

@@ -4,11 +4,9 @@
 //! the objects of the picture that the sentence refers to. The fact of a cause has the field `at`,
 //! which is the time of the event that it rests on.
 
-mod blame;
 mod failure;
 mod read;
-
-pub use blame::Fault;
+mod silence;
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
@@ -67,6 +65,15 @@ impl ClusterReport<'_> {
     pub fn side_of(&self, server: NodeId, at: Time) -> NodeSet {
         let mut sides = connectivity_at(self.record, at).components.iter().copied();
         sides.find(|side| side.contains(server)).unwrap_or_default()
+    }
+
+    /// Returns the typical delay of a message between two processes.
+    fn delay(&self, from: NodeId, to: NodeId) -> Time {
+        if from == to {
+            Time::ZERO
+        } else {
+            self.network.delay(from, to, self.homes.len()).typical()
+        }
     }
 
     /// Returns the most recently elected leader, unless it had crashed or stepped down before `at`.
@@ -131,9 +138,9 @@ impl ClusterReport<'_> {
     /// Returns the parts of [`Self::cause`]: the direct cause, and then the faults behind it.
     pub(super) fn causes(&self, operation: &ClientOperation) -> Vec<Cause> {
         let causes = match operation.outcome {
-            None | Some(Outcome::Written) => None,
+            Some(Outcome::Written) => None,
             Some(Outcome::Read(..)) => self.read_causes(operation),
-            Some(Outcome::Refused | Outcome::Unknown) => self.failure_causes(operation),
+            None | Some(Outcome::Refused | Outcome::Unknown) => self.failure_causes(operation),
         };
         causes.unwrap_or_default()
     }
@@ -159,7 +166,7 @@ impl ClusterReport<'_> {
                 tr!("{client} had finished writing {new} before {reader} began to read.")
             }
         };
-        let home = self.home(read.id.client);
+        let home = self.receiver(read);
         let source = self.origin(read).map(|origin| origin.node);
         let result = match source.filter(|node| *node != home && node.index() < self.servers()) {
             Some(source) => {
@@ -199,14 +206,14 @@ impl ClusterReport<'_> {
         Some(Reason::new(kind, text, self.operation_targets(index)).because(self.cause(operation)))
     }
 
-    /// Returns the targets of the operation with this index, of its client and of that client's
-    /// replica.
+    /// Returns the targets of the operation with this index, of its client and of the replica
+    /// to which it was sent.
     pub fn operation_targets(&self, index: usize) -> Vec<Target> {
         let client = self.operations()[index].id.client;
         vec![
             RunTarget::Operation(index).into(),
             self.target(client),
-            self.target(self.home(client)),
+            self.target(self.receiver(&self.operations()[index])),
         ]
     }
 }

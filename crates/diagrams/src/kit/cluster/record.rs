@@ -43,7 +43,7 @@ pub struct Record {
     /// The indices in `history` at which a client gave up although no server owed it a response.
     /// The request or its response was lost in the network.
     pub lost_in_network: Vec<u32>,
-    /// The end and the circumstance of each failed request that has a recorded one.
+    /// The end and the circumstance of each failed attempt that has a recorded one.
     failures: Vec<(Time, OpId, Failure)>,
     /// The end and the origin of each read whose server has reported one.
     origins: Vec<(Time, OpId, Origin)>,
@@ -63,6 +63,11 @@ impl Record {
     /// Returns the circumstance of the request `id`, which failed at the time `ended`.
     pub fn failure(&self, id: OpId, ended: Time) -> Option<Failure> {
         requests::find(&self.failures, id, ended)
+    }
+
+    /// Returns the circumstance of the latest failed attempt of the request `id`.
+    pub fn failed_attempt(&self, id: OpId) -> Option<Failure> {
+        self.failures.iter().rfind(|(_, failed, _)| *failed == id).map(|&(.., failure)| failure)
     }
 
     /// Returns the origin of the value that the read `id` returned at the time `ended`.

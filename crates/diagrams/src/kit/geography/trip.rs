@@ -5,7 +5,7 @@
 
 use super::{ROUTE, Sites};
 use crate::kit::cluster::{
-    Circumstance, ClientOperation, ClusterMonitor, EndedMessage, EventKind, Fault, MessageKind,
+    Circumstance, ClientOperation, ClusterMonitor, EndedMessage, EventKind, MessageKind,
     ObservableStore, Role, Run,
 };
 use i18n::tr;
@@ -103,9 +103,8 @@ impl<'a> Trip<'a> {
                         Obstacle::NoLeader(_) | Obstacle::SuspectsMaster(_),
                         _
                     )
-            ) || request.is_some_and(|request| {
-                report.blame(request, failure).iter().any(|it| it.fault == Fault::Partition)
-            });
+            ) || request
+                .is_some_and(|request| report.is_stopped_by_partition(request));
             lacks_leader && failure.at >= network.at && failure.node == report.home(client)
         });
         let mut legs: Vec<Leg> = Vec::new();

@@ -1,63 +1,34 @@
 //! Puts the recorded circumstance of a failed request into words.
 
-use super::blame::{Blame, Fault};
 use super::{ids, recorded};
 use crate::kit::cluster::analysis::ClientOperation;
 use crate::kit::cluster::record::{Circumstance, Failure, Hop};
 use crate::kit::cluster::report::ClusterReport;
 use crate::kit::cluster::text;
-use figure::{Cause, Fact, FactKind};
+use figure::{Cause, FactKind};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::NodeSet;
 use protocols::store::reason::Obstacle;
-use scene::number::duration;
 use sim::LossReason;
 
 impl ClusterReport<'_> {
+    /// Returns the circumstance in which a request has failed. For a request that is still pending,
+    /// it is that of the latest failed attempt.
+    pub fn failure(&self, request: &ClientOperation) -> Option<Failure> {
+        match request.ended {
+            Some(ended) => self.record.failure(request.id, ended),
+            None => self.record.failed_attempt(request.id),
+        }
+    }
+
     /// Returns the recorded causes of a request that was refused or timed out.
     pub(super) fn failure_causes(&self, request: &ClientOperation) -> Option<Vec<Cause>> {
-        let failure = self.record.failure(request.id, request.ended?)?;
+        let failure = self.failure(request)?;
         let mut cause = self.describe_failure(request, failure);
         if failure.is_retried {
             cause.sentence = tr!("After a retry: {cause}", cause = cause.sentence);
         }
-        let (mut causes, mut blamed) = (vec![cause], self.blame(request, failure));
-        match failure.circumstance {
-            Circumstance::Obstacle(Obstacle::NoLeader(votes), _) => {
-                if let Some(minority) = self.minority_cause(failure.node, failure.at, votes) {
-                    causes.push(minority);
-                    blamed.retain(|it| it.fault == Fault::Pause);
-                }
-            }
-            Circumstance::Obstacle(..) => {}
-            // The event on the request's path is itself the first fault.
-            _ => _ = blamed.remove(0),
-        }
-        causes.extend(blamed.into_iter().map(|it| self.describe_fault(request, failure, it)));
-        Some(causes)
-    }
-
-    fn describe_fault(&self, request: &ClientOperation, failure: Failure, blame: Blame) -> Cause {
-        let (peers, count) = (self.group(blame.peers), blame.peers.len());
-        let (kind, sentence) = match blame.fault {
-            Fault::Partition => {
-                (FactKind::PeersBlocked, tr!("The partition blocked messages to or from {peers}."))
-            }
-            Fault::Crash => {
-                (FactKind::PeersDown, tr!("{peers} was down." | "{peers} were down." % count))
-            }
-            Fault::Pause => {
-                (FactKind::PeersPaused, tr!("{peers} was paused." | "{peers} were paused." % count))
-            }
-            Fault::Loss => (FactKind::MessagesLost, tr!("Messages to or from {peers} were lost.")),
-            Fault::Latency => {
-                let delay = blame.peers.iter().map(|peer| self.delay(failure.node, peer)).min();
-                let trip = duration(delay.map_or(0, |it| it.as_us() * 2));
-                (FactKind::PeersSlow, tr!("A round trip of {trip} was too slow."))
-            }
-        };
-        let fact = self.request_fact(kind, request, failure.node).with("peers", ids(blame.peers));
-        recorded(fact, failure.at, sentence)
+        Some([cause].into_iter().chain(self.silence_causes(request, failure)).collect())
     }
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
@@ -111,6 +82,10 @@ impl ClusterReport<'_> {
                 let sentence = tr!("{name} held no valid lease, and knew no other holder.");
                 state((FactKind::NoLease, sentence), nobody)
             }
+            Circumstance::Obstacle(Obstacle::NoLeader(_), _) if self.has_never_elected(at) => {
+                let sentence = tr!("{name} knew no leader, and no election had succeeded.");
+                state((FactKind::NoLeader, sentence), nobody)
+            }
             Circumstance::Obstacle(obstacle, _) => {
                 let peers = match obstacle {
                     Obstacle::TooFewReplies(peers, _) | Obstacle::Suspects(peers) => peers,
@@ -120,43 +95,6 @@ impl ClusterReport<'_> {
                 state(describe_obstacle(obstacle, &name, &self.group(peers)), peers)
             }
         }
-    }
-
-    /// Returns a cause if the running servers that `node` can reach at the time `at` are no
-    /// majority, and the `votes` that an election needs are one.
-    pub fn minority_cause(&self, node: NodeId, at: Time, votes: u8) -> Option<Cause> {
-        let (blamed, running) =
-            (self.blame_election(node, at, votes), self.reachable_servers(node, at));
-        if 2 * running.len() > self.servers() {
-            return None;
-        }
-        let find = |fault| blamed.iter().find(|it| it.fault == fault);
-        let others = |blame: &Blame| NodeSet::first(self.servers()).minus(blame.peers);
-        let side = |partition| {
-            let names = self.group(others(partition));
-            tr!("Its side of the partition ({names}) is not a majority.")
-        };
-        let survivors = |crash| {
-            let (names, count) = (self.group(others(crash)), others(crash).len());
-            tr!("Only {names} is running, which is not a majority."
-                | "Only {names} are running, which is not a majority." % count)
-        };
-        let (faults, sentence) = match (find(Fault::Partition), find(Fault::Crash)) {
-            (None, None) => return None,
-            (Some(partition), None) => ("partition", side(partition)),
-            (None, Some(crash)) => ("crash", survivors(crash)),
-            (Some(partition), Some(crash)) if partition.suffices && crash.suffices => {
-                ("partition,crash", figure::sentences(&side(partition), &survivors(crash)))
-            }
-            (Some(_), Some(_)) => {
-                let (names, count) = (self.group(running), running.len());
-                let sentence = tr!("Only {names} is running on its side, which is not a majority."
-                    | "Only {names} are running on its side, which is not a majority." % count);
-                ("partition,crash", sentence)
-            }
-        };
-        let fact = Fact::new(FactKind::NoMajority).with("node", node).with("peers", ids(running));
-        Some(recorded(fact.with("faults", faults), at, sentence))
     }
 }
 

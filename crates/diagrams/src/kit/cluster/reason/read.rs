@@ -38,6 +38,23 @@ impl ClusterReport<'_> {
         self.record.origin(read.id, read.ended?)
     }
 
+    /// Returns the pause of a read's home or of its answering server, if it ended during the read.
+    pub fn pause_cause(&self, read: &ClientOperation) -> Option<Cause> {
+        let servers = [Some(self.receiver(read)), self.origin(read).map(|it| it.node)];
+        let ended = read.ended?;
+        let pause = self.record.outages(ended).into_iter().rfind(|it| {
+            !it.is_crash
+                && servers.contains(&Some(it.node))
+                && read.invoked < it.to
+                && it.to < ended
+        })?;
+        let time = scene::number::duration((pause.to - pause.from.max(read.invoked)).as_us());
+        let sentence =
+            tr!("{name} was paused for {time} of this read.", name = self.name(pause.node));
+        let fact = self.request_fact(FactKind::PeersPaused, read, pause.node);
+        Some(recorded(fact.with("peers", pause.node), pause.to, sentence))
+    }
+
     /// Returns the recorded causes of a read's value, if that value is old or forged.
     pub(super) fn read_causes(&self, read: &ClientOperation) -> Option<Vec<Cause>> {
         let (Op::Read(key), Outcome::Read(old, siblings)) = (read.op, read.outcome?) else {
@@ -71,9 +88,8 @@ impl ClusterReport<'_> {
         let is_missing =
             self.timestamp(new).is_some() || overwrite.is_none() && self.is_never_replaced(case);
         let Some(since) = self.separation(case, replicas).filter(|_| is_missing) else {
-            return Some(vec![
-                overwrite.unwrap_or_else(|| self.missed_write_cause(case, replicas)),
-            ]);
+            let cause = overwrite.unwrap_or_else(|| self.missed_write_cause(case, replicas));
+            return Some([cause].into_iter().chain(self.lost_disks(case, replicas)).collect());
         };
         let mut causes = self.partition_causes(case, replicas, since);
         // The partition also explains a low timestamp, unless the old write precedes the partition.
@@ -81,10 +97,28 @@ impl ClusterReport<'_> {
         Some(causes)
     }
 
+    /// Names the answering `replicas` that have restarted without their disks since the new write.
+    fn lost_disks(&self, case: OldRead<'_>, replicas: NodeSet) -> Option<Cause> {
+        let period = case.new_write.invoked..=case.origin.at;
+        let restarts = self
+            .record
+            .events
+            .iter()
+            .filter(|it| it.kind == EventKind::Restarted(true) && period.contains(&it.at));
+        let wiped = replicas.intersection(restarts.map(|it| it.node).collect());
+        (!wiped.is_empty()).then(|| {
+            let (names, count) = (self.group(wiped), wiped.len());
+            let sentence =
+                tr!("{names} had lost its disk." | "{names} had lost their disks." % count);
+            let fact = self.values_fact(FactKind::Restart, case).with("peers", ids(wiped));
+            recorded(fact, case.origin.at, sentence)
+        })
+    }
+
     /// Returns the start of a partition that has kept the new write from `replicas` throughout.
     fn separation(&self, case: OldRead<'_>, replicas: NodeSet) -> Option<Time> {
         let OldRead { origin, new_write, .. } = case;
-        let writer = self.home(new_write.id.client);
+        let writer = self.receiver(new_write);
         let separates = |network: &Connectivity| {
             let side = network.components.iter().find(|side| side.contains(writer));
             network.one_way.is_none() && side.is_some_and(|it| it.intersection(replicas).is_empty())
@@ -96,7 +130,7 @@ impl ClusterReport<'_> {
         was_separated.then_some(first.at)
     }
 
-    /// Blames the partition, and also the latency if the write could not have arrived in time.
+    /// Names the partition, and also the latency if the write could not have arrived in time.
     fn partition_causes(&self, case: OldRead<'_>, replicas: NodeSet, since: Time) -> Vec<Cause> {
         let OldRead { read, origin, new_write, .. } = case;
         let (names, new) = (self.group(replicas), text::assignment(read.op.key(), case.new));
@@ -108,7 +142,7 @@ impl ClusterReport<'_> {
             state(FactKind::MissedWrite, tr!("The answer came from {names}.")),
             state(FactKind::Partitioned, blocked).rests_on(since),
         ];
-        let writer = self.home(new_write.id.client);
+        let writer = self.receiver(new_write);
         let sent = new_write.invoked + self.delay(new_write.id.client, writer);
         let delay = replicas.iter().map(|it| self.delay(writer, it)).min();
         if let Some(delay) = delay.filter(|delay| sent + *delay > origin.at) {

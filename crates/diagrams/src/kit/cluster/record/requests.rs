@@ -63,6 +63,13 @@ pub struct Silence {
     pub lost: NodeSet,
 }
 
+impl Silence {
+    /// Returns the servers that have any fault.
+    pub fn servers(self) -> NodeSet {
+        self.blocked.union(self.down).union(self.paused).union(self.lost)
+    }
+}
+
 /// The receiver and the direction of a message on the path of a request.
 #[derive(Clone, Copy, Debug)]
 pub struct Hop {
@@ -171,17 +178,25 @@ impl Tracker {
                 losses: Vec::new(),
             });
         };
-        match (outcome, path.latest, path.holder) {
-            (Outcome::Read(value, _), ..) => {
+        match outcome {
+            Outcome::Read(value, _) => {
                 // Two attempts of a read may have found different values.
                 let origin = path.origin.filter(|(chosen, _)| *chosen == value);
                 record.origins.extend(origin.map(|(_, origin)| (at, id, origin)));
             }
-            (Outcome::Written, ..) | (_, None, None) => {}
-            (_, Some(failure), holder) if holder.is_none() || !failure.is_chance() => {
+            Outcome::Written => {}
+            Outcome::Refused | Outcome::Unknown => self.on_failed_attempt(at, path, record),
+        }
+    }
+
+    /// Records the circumstance of an attempt that its client has just given up.
+    fn on_failed_attempt(&mut self, at: Time, path: Path, record: &mut Record) {
+        match (path.latest, path.holder) {
+            (None, None) => {}
+            (Some(failure), holder) if holder.is_none() || !failure.is_chance() => {
                 path.fail(at, failure, record);
             }
-            (_, _, Some(node)) if self.paused.contains(node) => {
+            (_, Some(node)) if self.paused.contains(node) => {
                 path.fail(at, path.event(at, node, Circumstance::Paused), record);
             }
             _ => self.timed_out = Some(path),
@@ -232,7 +247,10 @@ impl Tracker {
     }
 
     /// Notes that a client has sent its request, for the first time or again.
-    pub fn on_attempt(&mut self, at: Time, id: OpId) {
+    pub fn on_attempt(&mut self, at: Time, id: OpId, record: &mut Record) {
+        if let Some(previous) = self.path(id).filter(|path| at > path.invoked).cloned() {
+            self.on_failed_attempt(at, previous, record);
+        }
         if let Some(path) = self.path(id) {
             path.is_retried = at > path.invoked;
             let has_ended = |it: &Failure| {

@@ -162,7 +162,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         let loss = if let SimEvent::Lost(_, reason) = *event { Some(reason) } else { None };
         let loss = loss.map(|reason| requests.blame(flight.to, reason));
         if let (SimEvent::Sent(_), WireMessage::Request(id, ..)) = (event, &flight.msg) {
-            requests.on_attempt(at, *id);
+            requests.on_attempt(at, *id, &mut self.record);
         }
         let id = match &flight.msg {
             WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) => {

@@ -1,0 +1,194 @@
+//! Keeps a result from hiding a worse event than the one that its diagram looks for.
+//!
+//! A *setback* is a broken promise of the store, or a request that has timed out and is unanswered
+//! at the end of the run. It replaces a tick, and also a result that is still waiting at the end.
+
+use super::analysis::ClientOperation;
+use super::diagram::{ClusterAt, ClusterDiagram};
+use super::explanation::explain_failure;
+use super::finding::StoreFinding;
+use super::narration::Narrator;
+use super::report::ClusterReport;
+use crate::kit::target::ClusterTarget;
+use figure::{
+    Cue, CueKind, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus,
+};
+use i18n::tr;
+use machine::Time;
+use protocols::store::client::{self, Op};
+use scene::number;
+
+enum Setback {
+    /// The history is not linearizable.
+    NotLinearizable(StoreFinding),
+    /// An acknowledged write is lost.
+    LostWrite(Verdict),
+    /// Another promised property is violated.
+    BrokenPromise(Verdict),
+    /// The request with this index has no answer.
+    Unanswered(usize),
+}
+
+impl Setback {
+    /// Returns the setback that the diagram's `own` result would hide, and its moment.
+    fn of<C: ClusterDiagram>(
+        diagram: &C,
+        at: ClusterAt<'_, C>,
+        own: &dyn Outcome,
+    ) -> Option<(Self, Time)> {
+        let report = &at.report;
+        let has_tick = match own.headline().tone {
+            Tone::Holds => true,
+            Tone::Waiting if report.now >= report.end => false,
+            _ => return None,
+        };
+        // No store promises to be available under every fault.
+        let broken = diagram.verdicts(at).into_iter().find(|it| {
+            it.status == VerdictStatus::Violated
+                && it.id != "available"
+                && C::promises(at.params, it.id)
+        });
+        let Some(verdict) = broken else {
+            let request =
+                report.overdue_request().or_else(|| abandoned_request(report, has_tick))?;
+            return Some((Self::Unanswered(request), report.end));
+        };
+        let moment = own.moment().max(verdict.since).filter(|_| has_tick).unwrap_or(report.end);
+        let setback = match verdict.id {
+            "linearizable" => Self::NotLinearizable(StoreFinding::of(report)),
+            "no-lost-write" => Self::LostWrite(verdict),
+            _ => Self::BrokenPromise(verdict),
+        };
+        Some((setback, moment))
+    }
+}
+
+/// Returns the index of the last request of a finished run, if its client has given up. A write that
+/// has timed out may have taken effect, so it does not cost a result its tick.
+fn abandoned_request(report: &ClusterReport<'_>, has_tick: bool) -> Option<usize> {
+    let (last, earlier) = report.operations().split_last()?;
+    let counts = !has_tick || matches!(last.op, Op::Read(_));
+    (counts && report.now >= report.end && last.outcome == Some(client::Outcome::Unknown))
+        .then_some(earlier.len())
+}
+
+impl ClusterReport<'_> {
+    /// Returns the index of a request that is still waiting at the end of the run, after a timeout.
+    pub fn overdue_request(&self) -> Option<usize> {
+        let operations = (self.now >= self.end).then(|| self.operations())?;
+        operations.iter().rposition(|it| it.ended.is_none() && it.invoked + self.timeout < self.end)
+    }
+
+    /// Describes the wait of a request that has timed out or never ends.
+    pub fn describe_wait(&self, request: &ClientOperation) -> String {
+        let client = self.name(request.id.client);
+        let time = number::duration((request.ended.unwrap_or(self.end) - request.invoked).as_us());
+        match (request.op, request.ended) {
+            (Op::Read(_), None) => tr!("{client}'s read is still waiting after {time}."),
+            (Op::Write(..), None) => tr!("{client}'s write is still waiting after {time}."),
+            (Op::Read(_), Some(_)) => tr!("{client}'s read timed out after {time}."),
+            (Op::Write(..), Some(_)) => tr!("{client}'s write timed out after {time}."),
+        }
+    }
+}
+
+/// Returns the result of a run: its setback, or else the diagram's own finding.
+pub fn outcome<'a, C: ClusterDiagram>(
+    diagram: &'a C,
+    at: ClusterAt<'a, C>,
+) -> Box<dyn Outcome + 'a> {
+    let own = diagram.outcome(at);
+    match Setback::of(diagram, at, &*own) {
+        Some((setback, moment)) => Box::new(SetbackOutcome { at, setback, moment }),
+        None => own,
+    }
+}
+
+/// Returns the diagram's narration. If the reader's request never ends, and that is the result, a
+/// last cue reports it.
+pub fn narrate<C: ClusterDiagram>(diagram: &C, at: ClusterAt<'_, C>) -> Vec<Cue> {
+    let (mut cues, report) = (diagram.narrate(at), &at.report);
+    if let Some(request) = report.overdue_request().map(|index| &report.operations()[index])
+        && Narrator::new(at.run, report).is_requested(request)
+        && let Some((Setback::Unanswered(_), end)) = Setback::of(diagram, at, &*diagram.outcome(at))
+    {
+        // Playback after the reader's click must not pause at the start of the request.
+        for cue in cues.iter_mut().filter(|cue| cue.at == request.invoked) {
+            cue.is_outcome = false;
+        }
+        let cue = Cue::new(CueKind::RequestTimedOut, end, report.describe_wait(request));
+        cues.push(cue.because(report.causes(request).pop()).outcome());
+    }
+    cues
+}
+
+/// A setback, with the run that puts it into words.
+struct SetbackOutcome<'a, C: ClusterDiagram> {
+    at: ClusterAt<'a, C>,
+    setback: Setback,
+    moment: Time,
+}
+
+impl<C: ClusterDiagram> Outcome for SetbackOutcome<'_, C> {
+    fn kind(&self) -> OutcomeKind {
+        // The name keeps these variants apart from those of the diagram's own finding.
+        OutcomeKind::of(&self.setback).with("setback")
+    }
+
+    fn headline(&self) -> Headline {
+        let report = &self.at.report;
+        match &self.setback {
+            Setback::NotLinearizable(finding) => finding.headline(report),
+            Setback::LostWrite(verdict) => {
+                let sentence = tr!("The store has lost data: {loss}.", loss = verdict.label);
+                Headline::of(verdict, tr!("Acknowledged writes lost"), sentence)
+            }
+            Setback::BrokenPromise(verdict) => {
+                let sentence =
+                    tr!("A check of this run has failed ({verdict}).", verdict = verdict.label);
+                Headline::of(verdict, tr!("Invariant violated"), sentence)
+            }
+            Setback::Unanswered(index) => {
+                let sentence = report.describe_wait(&report.operations()[*index]);
+                Headline::new(Tone::Measured, tr!("A request got no answer"), sentence)
+            }
+        }
+    }
+
+    fn moment(&self) -> Option<Time> {
+        Some(self.moment)
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let report = &self.at.report;
+        Some(match &self.setback {
+            Setback::NotLinearizable(finding) => finding.reason(report)?,
+            Setback::LostWrite(verdict) => Reason::new(
+                "write-lost",
+                &verdict.explanation,
+                vec![ClusterTarget::LostWrites.into()],
+            ),
+            Setback::BrokenPromise(verdict) => {
+                Reason::new("violation", &verdict.explanation, Vec::new())
+            }
+            Setback::Unanswered(index) => {
+                let (request, targets) =
+                    (&report.operations()[*index], report.operation_targets(*index));
+                Reason::new("request-timed-out", report.describe_wait(request), targets)
+                    .because(report.cause(request))
+            }
+        })
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let ClusterAt { params, run, report } = self.at;
+        let Setback::Unanswered(index) = self.setback else { return None };
+        explain_failure(params, run, &report, &report.operations()[index])
+    }
+
+    fn caption(&self) -> String {
+        let (report, sentence) = (&self.at.report, self.headline().sentence);
+        let Setback::Unanswered(index) = self.setback else { return sentence };
+        report.with_brief_causes(&sentence, &report.operations()[index]).unwrap_or(sentence)
+    }
+}

@@ -1,0 +1,108 @@
+//! A store's "Why?" gives the recorded mechanism, and its cure is for a fault that "Why?" names.
+
+use crate::agreeing_texts::{after_change, picture};
+use crate::helpers::{assert_none, opening, run};
+use figure::{FactKind as F, Figure};
+
+fn why(figure: &Figure) -> String {
+    figure.reason().expect("a reason").text.replace('\u{a0}', " ")
+}
+
+#[test]
+fn why_ends_with_the_recorded_mechanism() {
+    for (link, mechanism) in [
+        ("pacelc?scale=390&loss=43%", "knew no leader, and no election had succeeded."),
+        (
+            "cap?copies=5&r=5&w=5&sloppy=off&pace=manual&part=none&ev=ic1-1@0.1,pE@0.5,ic1-0@1",
+            "R = 5 needs E.",
+        ),
+        (
+            "quorums?thrifty=on&clients=2&pace=manual&ev=ic2-1@0.4,xC@0.8,wC@0.9,ic1-0@1",
+            "C had lost its disk.",
+        ),
+        (
+            "cap?r=1&sync=0&part=none&pace=manual&ev=ic1-1@0.4,xA@0.8,wA@0.9,ic1-0@1",
+            "A had lost its disk.",
+        ),
+        (
+            "latency?level=eventual&writes=local&pace=manual&len=4s&ev=zC@1,ic3-0@1.1,aC@2",
+            "C was paused for 900 ms of this read.",
+        ),
+    ] {
+        let text = why(&run(link));
+        assert!(text.ends_with(mechanism), "{link}: {text}");
+    }
+}
+
+/// The start of each explanation of a failed request, with the causes that name its fault.
+const EXPLANATIONS: [(&str, &[F]); 5] = [
+    ("The network loses", &[F::MessagesLost, F::RequestLost]),
+    ("Replicas now crash", &[F::PeersDown, F::ReceiverDown, F::ServerCrashed, F::NoMajority]),
+    ("A round trip now", &[F::PeersSlow, F::InFlight]),
+    ("The slowest requests", &[F::PeersSlow, F::InFlight]),
+    ("A vote takes", &[F::NoLeader, F::NotLeader, F::LostLeadership]),
+];
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_fault_of_a_cure_is_among_those_of_why() {
+    let mut problems = Vec::new();
+    for (id, settings, latency) in [
+        ("cap", "r=2&w=2", ("lat", "300ms")),
+        ("cap", "mode=cp", ("lat", "300ms")),
+        ("quorums", "tries=1&timeout=400ms", ("lat", "300ms")),
+        ("pacelc", "p=consistent", ("scale", "400%")),
+        ("latency", "tries=1", ("scale", "400%")),
+        ("guardian", "tries=1", ("lat", "300ms")),
+        ("modes", "mode=ap", ("lat", "300ms")),
+    ] {
+        let mut compared = 0;
+        let losses = ["5%", "10%", "20%", "50%"].map(|it| ("loss", it));
+        for (key, value) in losses.into_iter().chain([("crash", "30"), ("crash", "60"), latency]) {
+            let mut figure = opening(id);
+            for (key, value) in
+                settings.split('&').filter_map(|it| it.split_once('=')).chain([(key, value)])
+            {
+                figure.adjust(key, value);
+                while figure.work(10_000) {}
+            }
+            // A false alarm of `modes` is about heartbeats, and not about a request.
+            let explanation =
+                figure.report().explanation.filter(|it| !it.cause.contains("false alarm"));
+            let cause = explanation.map(|it| it.cause).unwrap_or_default();
+            let Some((_, kinds)) = EXPLANATIONS.iter().find(|it| cause.starts_with(it.0)) else {
+                continue;
+            };
+            compared += 1;
+            let stated = figure.reason().map(|it| it.basis.causes).unwrap_or_default();
+            if !stated.iter().any(|it| kinds.contains(&it.kind)) {
+                problems.push(format!("{}: {cause} {stated:?}", figure.link(true)));
+            }
+        }
+        problems.extend((compared == 0).then(|| format!("{id}?{settings} explains no failure")));
+    }
+    assert_none(&problems);
+}
+
+#[test]
+fn loss_during_a_partition_has_both_causes() {
+    let text = why(&after_change("pacelc", "loss", "5%"));
+    assert!(text.contains("lost") && text.contains("The partition cuts off"), "{text}");
+}
+
+#[test]
+fn a_heal_ends_the_unavailability_that_its_partition_caused() {
+    let link = "cap?mode=cp&part=none&pace=manual&tries=1&len=3s&ev=pDE@1,ic3-0@2";
+    assert_eq!(run(link).report().headline.title, "Not available");
+    assert_eq!(
+        run(&format!("{link},h@2.5")).report().headline.title,
+        "Not available until the heal"
+    );
+}
+
+#[test]
+fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
+    let texts = picture(&mut after_change("guardian", "lat", "200ms"), "comparison");
+    let (without, _) = texts.split_once("With majority").expect("two panels");
+    assert!(without.contains("Blocked") && without.contains("1 of 2 required"), "{without}");
+}
