@@ -241,7 +241,9 @@ fn the_web_code_names_no_diagram() {
             before.is_some_and(|c| "\"'`/.#".contains(c)) && !after.is_some_and(is_id_char)
         })
     };
-    for file in files(&root().join("web"), &["js", "css", "html", "rs"]) {
+    let sources = files(&root().join("web"), &["js", "css", "html", "rs"]);
+    // This table is generated from the list of diagrams.
+    for file in sources.into_iter().filter(|file| !file.ends_with("sketch-sizes.js")) {
         let text = without_tests(&read(&file));
         for entry in diagrams::ENTRIES {
             assert!(!mentions(&text, entry.id), "{} names `{}`", file.display(), entry.id);

@@ -1,7 +1,9 @@
 // The height of a figure for its attributes and its width. The placeholder reserves it, and the live figure stretches its
 // picture to fill it. The numbers are CSS pixels, measured in the layouts of css/embed.css.
 
-import { hasTwoFigures, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
+import { diagramOf, hasTwoFigures, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
+import { withOpening } from "./opening.js";
+import { SKETCHES } from "./sketch-sizes.js";
 
 /** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
 const LAYOUTS = [0, 480, 620, 760, 860];
@@ -11,6 +13,9 @@ const [SIDE_BY_SIDE, GAP] = [584, 24];
 
 /** The widths from which a sketch has large nodes, its inboxes beside its runs, and both. */
 const [LARGE, BESIDE, LARGE_BESIDE] = [440, 568, 604];
+
+/** The most nodes and clients of a sketch, and the height of the sentence that replaces a larger one. */
+const [NODES_MAX, CLIENTS_MAX, NOTICE] = [7, 6, 96];
 
 /** The height of a bare picture that is not a sketch. css/bare.css has the same number. */
 const BARE_PICTURE = 340;
@@ -24,20 +29,34 @@ export const WIDTHS = [...LAYOUTS, LARGE, BESIDE, LARGE_BESIDE, SIDE_BY_SIDE, ..
 const at = (width, heights) => heights[LAYOUTS.filter((least) => least <= width).length - 1];
 
 /**
- * Estimates the height of a sketch from the number of nodes in its link, as crates/diagrams/src/kit/sketch/ lays it out.
+ * Returns the numbers of nodes and of clients in an element's sketch, or null if its run has no sketch.
+ * @param {Element} el
+ */
+function actorsOf(el) {
+  const known = SKETCHES[diagramOf(sourceOf(el))];
+  const link = isOn(el, "opening") ? withOpening(sourceOf(el), known?.opening, false) : sourceOf(el);
+  const defaults = known?.sizes?.find(([setting]) => !setting || link.split(/[?&]/).includes(setting));
+  if (!defaults) return null;
+  /** @param {string[]} keys */
+  const count = (...keys) => keys.map((key) => Number(keyOf(link, key))).find((value) => value > 0);
+  const [, nodes, clients] = defaults;
+  return { nodes: count("nodes", "voters", "n") ?? nodes, clients: count("clients") ?? clients };
+}
+
+/**
+ * Estimates the height of a sketch, as crates/diagrams/src/kit/sketch/ lays it out. tests/sketch-heights.tsv has its results.
  * @param {Element} el
  * @param {number} width
  */
 function sketchHeight(el, width) {
-  const nodes = Math.min(
-    7,
-    ["nodes", "voters", "copies", "n"].map((key) => Number(keyOf(sourceOf(el), key))).find((count) => count > 0) ?? 3,
-  );
+  const actors = actorsOf(el);
+  if (!actors || actors.nodes > NODES_MAX || actors.clients > CLIENTS_MAX) return NOTICE;
+  const { nodes, clients } = actors;
   const isNarrow = width < LARGE || (isObserved(el) && width >= BESIDE && width < LARGE_BESIDE);
   const row = [122, 110, 102][Number(isNarrow) + Number(nodes > 4)];
   // A triangle without clients is flatter.
-  const overlap = nodes === 3 && !keyOf(sourceOf(el), "clients") ? 36 : 0;
-  const run = Math.ceil(nodes / 2) * row + (nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
+  const overlap = nodes === 3 && !clients ? 36 : 0;
+  const run = Math.ceil(Math.max(nodes, clients) / 2) * row + (nodes > 4 ? 32 : nodes > 2 ? 56 : 0) - overlap;
   const [title, between] = [20, width < BESIDE ? 90 : 30];
   return isObserved(el) ? 2 * (title + run) + between : run;
 }
@@ -48,7 +67,7 @@ function sketchHeight(el, width) {
  * @param {number} width
  */
 function bareHeight(el, width) {
-  if (viewOf(el) !== "sketch") return BARE_PICTURE;
+  if (viewOf(el) !== "sketch" || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
   const narrow = width < LARGE ? el.querySelector(":scope>[slot=poster] source[height]") : null;
   const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
   const [posterWidth, posterHeight] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)));

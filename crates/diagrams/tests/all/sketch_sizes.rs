@@ -1,0 +1,86 @@
+//! Generates the data from which the element reserves a sketch's height before any module has loaded.
+
+use crate::helpers::{open, run};
+use diagrams::ENTRIES;
+use figure::Entry;
+use params::Kind;
+use std::fmt::Write;
+use std::path::Path;
+use std::{env, fs};
+
+const HEADER: &str = "\
+// Made by `UPDATE=1 cargo test -p diagrams --test all sketch_sizes -- --include-ignored`.
+
+/**
+ * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
+ * its subjects have a sketch, each has its own numbers, after the setting that selects it.
+ * @type {Record<string, { opening: string, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
+ */
+// prettier-ignore
+export const SKETCHES = {
+";
+
+/// Links whose heights `web/tests/heights.test.js` checks, besides the defaults and the openings.
+const CASES: [&str; 9] = [
+    "cap?mode=cp",
+    "cap?copies=2",
+    "cap?nodes=2",
+    "cap?nodes=2&clients=2",
+    "cap?n=3&clients=1",
+    "quorums?n=7",
+    "partitions?nodes=2",
+    "flp-triangle?n=4",
+    "layers?show=vote&voters=5",
+];
+
+fn assert_current(path: &str, generated: &str) {
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path);
+    if env::var_os("UPDATE").is_some() {
+        fs::write(&file, generated).expect("a writable file");
+    }
+    let committed = fs::read_to_string(&file).unwrap_or_default();
+    assert!(committed == generated, "{path} is out of date; run this test with UPDATE=1");
+}
+
+/// Returns each setting that gives the diagram a sketch, with its numbers of nodes and clients.
+fn sizes(entry: &Entry) -> Vec<(String, usize, usize)> {
+    let size = |setting: String| {
+        let figure = run(&format!("{}?{setting}", entry.id));
+        let (_, sketch) = &figure.sheet().ok()?.runs[0];
+        Some((setting, sketch.node_count(), sketch.actors.len() - sketch.node_count()))
+    };
+    if let Some(default) = size(String::new()) {
+        return vec![default];
+    }
+    let (default, mut sizes) = (open(entry.id), Vec::new());
+    for spec in entry.specs.iter().filter(|spec| spec.applies(|id| default.param_value(id))) {
+        if let Kind::Choice(options) = spec.kind {
+            sizes.extend(options.iter().filter_map(|it| size(format!("{}={}", spec.id, it.id))));
+        }
+    }
+    sizes
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_element_knows_the_sizes_of_sketches() {
+    let (mut script, mut links) = (HEADER.to_owned(), CASES.map(str::to_owned).to_vec());
+    for entry in ENTRIES.iter().filter(|entry| entry.sketcher.is_some()) {
+        let opening = lessons::opening_link(entry.id).to_string();
+        _ = writeln!(script, "  {:?}: {{ opening: {opening:?}, sizes: [", entry.id);
+        for (setting, nodes, clients) in sizes(entry) {
+            _ = writeln!(script, "    [{setting:?}, {nodes}, {clients}],");
+            links.push(format!("{}?{setting}", entry.id));
+        }
+        script += "  ] },\n";
+        links.push(opening);
+    }
+    let mut cases = String::from("link\t350\t700\n");
+    for link in links {
+        let figure = run(&link);
+        let [narrow, wide] = [350.0, 700.0].map(|width| figure.sketch_height(width));
+        _ = writeln!(cases, "{link}\t{narrow}\t{wide}");
+    }
+    assert_current("web/js/element/sketch-sizes.js", &(script + "};\n"));
+    assert_current("tests/sketch-heights.tsv", &cases);
+}

@@ -1,0 +1,41 @@
+// Made by `UPDATE=1 cargo test -p diagrams --test all sketch_sizes -- --include-ignored`.
+
+/**
+ * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
+ * its subjects have a sketch, each has its own numbers, after the setting that selects it.
+ * @type {Record<string, { opening: string, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
+ */
+// prettier-ignore
+export const SKETCHES = {
+  "flp-triangle": { opening: "flp-triangle?v=1&len=800ms&t=0.617", sizes: [
+    ["", 3, 0],
+  ] },
+  "bivalence": { opening: "bivalence?v=1&len=36&t=34", sizes: [
+    ["", 3, 0],
+  ] },
+  "cap": { opening: "cap?v=1&mode=ap&copies=5&r=1&w=1&tries=5&timeout=200ms&pace=manual&values=ordered&clients=2&part=none&sync=0&lat=40ms&len=3s&homes=ends&ev=ic1-1@0.6,pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2&t=1.42", sizes: [
+    ["", 5, 3],
+  ] },
+  "quorums": { opening: "quorums?v=1&wb=never&clients=2&pace=manual&values=ordered&jitter=0%25&thrifty=on&timeout=2200ms&tries=10&len=5s&ev=ic1-1@0.05,ic2-1@0.4,ic1-0@1&t=1.3", sizes: [
+    ["", 5, 3],
+  ] },
+  "partitions": { opening: "partitions?v=1&kind=asymmetric&det=fixed&hb=250ms&p50=200ms&p99=220ms&to=750ms&sp=500ms&so=1s&len=10s&t=10", sizes: [
+    ["", 5, 0],
+  ] },
+  "layers": { opening: "layers?v=1&async=off&from=cap&t=5", sizes: [
+    ["show=pbft", 4, 0],
+    ["show=hotstuff", 4, 0],
+    ["show=bracha", 4, 0],
+    ["show=coin", 4, 0],
+    ["show=rabin", 4, 0],
+    ["show=local", 4, 0],
+    ["show=flood", 4, 0],
+    ["show=chain", 4, 0],
+    ["show=close", 4, 0],
+    ["show=gossip", 4, 0],
+    ["show=data", 4, 0],
+    ["show=bank", 4, 0],
+    ["show=commit", 4, 0],
+    ["show=vote", 3, 0],
+  ] },
+};
