@@ -91,10 +91,11 @@ pub fn convert_section(
         Event::End(TagEnd::Heading(level)) => {
             Event::Html(format!("</a></{}>\n", demote(level)).into())
         }
-        // The role keeps screen readers from listing each `<aside>` as a landmark of the page.
+        // A browser's reader mode would remove an `<aside>`.
         Event::Html(html) if html.trim_end() == "<aside>" => {
-            Event::Html("<aside role=\"note\">\n".into())
+            Event::Html("<section role=\"note\">\n".into())
         }
+        Event::Html(html) if html.trim_end() == "</aside>" => Event::Html("</section>\n".into()),
         other => other,
     });
     to_html(events.collect(), resolve)
@@ -244,8 +245,8 @@ mod tests {
         assert_eq!(ids, ["cap", "banks", "proof"]);
         let html =
             convert_section(source, source, &mut BTreeSet::new(), |it| Target::Url(it.to_owned()));
-        let expected = "<aside role=\"note\">\n<h3 id=\"banks\"><a href=\"#banks\">Banks</a></h3>\n\
-                        <p><em>Money</em></p>\n</aside>\n<h3 id=\"proof\">";
+        let expected = "<section role=\"note\">\n<h3 id=\"banks\"><a href=\"#banks\">Banks</a></h3>\n\
+                        <p><em>Money</em></p>\n</section>\n<h3 id=\"proof\">";
         assert!(html.as_ref().unwrap().contains(expected), "{html:?}");
     }
 
