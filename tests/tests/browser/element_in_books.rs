@@ -89,10 +89,9 @@ fn a_smooth_scroll_past_loading_figures_arrives_at_its_heading() {
     let browser = open_in_column(Screen::DESKTOP, &page);
     browser.click("a");
     let last = "document.querySelector('.tall')";
-    wait_until_true(
-        &browser,
-        &format!("{last}.figure && Math.abs(end.getBoundingClientRect().top) < 2"),
-    );
+    browser.wait_for("the last figure to start", &format!("return Boolean({last}.figure)"));
+    let has_arrived = "return Math.abs(end.getBoundingClientRect().top) < 2";
+    browser.wait_for("the scroll to arrive at its heading", has_arrived);
     browser.run(&format!("{last}.scrollIntoView()"), &[]);
     wait_until_true(&browser, &format!("{last}.offsetHeight > 900"));
 }
