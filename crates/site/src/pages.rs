@@ -106,6 +106,7 @@ impl<'a> Site<'a> {
             translated,
             english => Value::from_safe_string(english.to_owned()),
             versions => list(versions::of(page.path), version),
+            draft => self.is_draft,
             absolute => self.base.is_some(),
             assets => format!("{root}{}", self.assets.path("")),
             build => &self.assets.build,

@@ -8,6 +8,7 @@ use std::{fs, io};
 use suite::book::LOAD_ALL_FIGURES;
 use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
+use xtask::engine::Engine;
 
 /// The most bytes, after gzip, that the chapter may load from the site.
 pub const BUDGET: u64 = 2_000_000;
@@ -40,7 +41,12 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
     assert_eq!(strings(&browser.run(early, &[])), [""; 0], "these figures loaded too early");
     let last_poster =
         "return [...document.querySelectorAll('bivalent-figure img')].at(-1).naturalWidth";
-    assert_eq!(browser.run(last_poster, &[]), 0, "the last poster loaded too early");
+    if Engine::selected() == Engine::WebKit {
+        // WebKit fetches no image for print.
+        browser.wait_for("the last poster", &format!("{last_poster} > 0"));
+    } else {
+        assert_eq!(browser.run(last_poster, &[]), 0, "the last poster loaded too early");
+    }
 
     browser.run_async(LOAD_ALL_FIGURES, &[]);
     let idle = "return [...document.querySelectorAll('bivalent-figure')]

@@ -57,6 +57,7 @@ mod picture_controls;
 mod playback;
 mod quorums;
 mod reader;
+mod reading_aids;
 mod reference;
 mod release;
 mod released_pages;

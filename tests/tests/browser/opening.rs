@@ -1,4 +1,4 @@
-//! The first moments of a figure: the attribute `opening`, and the poster that covers an incomplete picture.
+//! The first moments of a figure: the attribute `opening`, and the poster that precedes the live picture.
 
 use crate::host_page::{eval_on_figure, open_in_column, wait_until_true};
 use crate::reader::{Reader, strings};
@@ -50,7 +50,7 @@ fn the_attribute_opening_shows_the_run_that_the_command_draws() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn a_figure_shows_nothing_but_its_poster_until_it_is_complete() {
+fn a_finished_poster_stays_while_precomputed_results_are_downloaded() {
     if !Capability::EarlyScripts.is_supported() {
         return;
     }
@@ -71,19 +71,21 @@ fn a_figure_shows_nothing_but_its_poster_until_it_is_complete() {
 }
 
 #[test]
-#[ignore = "needs the built site and a browser: cargo xtask test --full"]
-fn using_a_figure_removes_its_poster() {
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_figure_draws_and_plays_while_it_still_computes() {
     // This browser samples no runs, so the view "Many runs" never becomes complete.
     let figure = "<bivalent-figure src='cap?t=1' view=runs params=lat><i slot=poster>Poster</i></bivalent-figure>";
     let browser = open_in_column(Screen::DESKTOP, figure);
-    if Capability::EarlyScripts.is_supported() {
-        wait_until_true(&browser, "!figure.figure.working");
-        browser.wait_for_frames();
-        wait_until_true(
-            &browser,
-            "figure.firstChild.checkVisibility() && shown('.area > .poster').length",
-        );
-    }
-    eval_on_figure(&browser, "inside('.area').click()");
     wait_until_true(&browser, "!figure.firstChild.checkVisibility() && !shown('.poster').length");
+    if Capability::EarlyScripts.is_supported() {
+        wait_until_true(&browser, "!figure.figure.working && shown('.computing').length");
+    }
+    // The auxiliary runs of this figure never end, but its view draws none of them.
+    let endless = "void (figure.figure.Player.prototype.work = () => true, figure.view = 'cluster', \
+                   figure.src = 'cap?t=2', await figure.play())";
+    eval_on_figure(&browser, endless);
+    wait_until_true(
+        &browser,
+        "figure.figure.working && seconds(figure) > 2 && !shown('.computing,.poster').length",
+    );
 }

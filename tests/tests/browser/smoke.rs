@@ -4,7 +4,7 @@ use crate::reader::Reader;
 use serde_json::{Value, json};
 use std::fs;
 use std::path::Path;
-use suite::browser::{BrowserConfig, Screen, Theme};
+use suite::browser::{BrowserConfig, Capability, Screen, Theme};
 use suite::site;
 use xtask::served_site::publish;
 use xtask::server::Server;
@@ -59,6 +59,35 @@ fn play_and_move_a_slider(reader: &Reader, id: &str) {
     assert_eq!(reader.console_errors(), [""; 0], "{id}");
 }
 
+/// A script that records in `window.look` what a reader sees in the first frame that has a picture.
+const WATCH_FIRST_PICTURE: &str = "(function watch() {
+      const canvas = document.querySelector('.area canvas');
+      const pixels = canvas?.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data;
+      if (!pixels || new Set(new Uint32Array(pixels.buffer)).size < 3) return requestAnimationFrame(watch);
+      const shown = css => [...document.querySelectorAll(css)].some(el => el.checkVisibility({ opacityProperty: true }));
+      window.look = { picture: shown('.area canvas') && !shown('.poster, #figure img'), progress: shown('.computing') };
+    })()";
+
+/// Asserts that nothing covers the first picture of any page of a draft without precomputed results.
+fn look_at_every_opening(url: &str) {
+    if !Capability::EarlyScripts.is_supported() {
+        return;
+    }
+    let reader = new_reader();
+    reader.before_each_page(WATCH_FIRST_PICTURE);
+    for entry in diagrams::ENTRIES {
+        reader.open(&format!("{url}{}/", entry.id));
+        let look = reader.wait_for(&format!("the picture of {}", entry.id), "return window.look");
+        assert_eq!(look["picture"], true, "{} hides its picture", entry.id);
+        if entry.id == "frontier" {
+            assert_eq!(look["progress"], true, "the designs are still being measured");
+        } else {
+            let is_complete = "return document.querySelector('.computing').hidden";
+            reader.wait_for(&format!("the complete picture of {}", entry.id), is_complete);
+        }
+    }
+}
+
 fn use_every_diagram(reader: &Reader, url: &str) {
     for entry in diagrams::ENTRIES {
         // The map with which `layers` opens has no slider, but its protocol runs have.
@@ -91,6 +120,7 @@ fn the_first_draft_plays_and_its_pages_outlast_the_next_draft() {
     }
     publish(&first, &root, None).expect("the first draft");
     let server = Server::start(&root, 0).expect("a free port");
+    look_at_every_opening(&server.url());
     let (player, waiting) = (new_reader(), new_reader());
     use_every_diagram(&player, &server.url());
     player.open(&format!("{}cap/", server.url()));

@@ -115,6 +115,22 @@ fn a_cached_page_or_element_updates_itself_without_a_service_worker() {
     wait_for_new_link(&browser, &host);
 }
 
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_figure_that_loads_after_a_new_release_asks_for_a_reload() {
+    let host = StaticHost::without_cache_headers("while-reading");
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    open_embed(&browser, &host, "hol");
+    browser.wait_for("a live figure", EMBED_LIVE);
+    host.publish_next_release();
+    let load = "const element = document.querySelector('bivalent-figure');
+        element.src = 'quorums';
+        await element.start();
+        return element.shadowRoot.querySelector('.problem').textContent";
+    let message = browser.run_async(load, &[]).to_string();
+    assert!(message.contains("has been updated, so please reload this page"), "{message}");
+}
+
 /// Makes the page look for a newer service worker, and returns true if one takes over.
 const UPDATE: &str = "const registration = await navigator.serviceWorker.getRegistration();
     await registration.update();

@@ -14,6 +14,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
   classList.toggle("small", isSmall(element));
   classList.toggle("bare", isBare(element));
+  classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));
   classList.toggle("two", hasTwoFigures(element));
   classList.toggle("guided", hasStory(element));

@@ -13,11 +13,13 @@ import { isDiagramId, load, NAME, script, shownLink } from "./loading.js";
 import { applyHostStyles, applyStyles, ENGLISH, make } from "./markup.js";
 import { openAt } from "./moment.js";
 import { Placeholder } from "./placeholder.js";
+import { printImageUntilChanged } from "./print.js";
 import { reflectAttributes, upgradeProperties } from "./properties.js";
 import { Selection } from "./selection.js";
 import { answerKey, hasStory, hasStrayStep, stepSources } from "./story-source.js";
 import { unwatchSurroundings, watchSurroundings } from "./surroundings.js";
 import { offerToWords, watchWords } from "./words.js";
+import { offerDarkImages } from "../site/images.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { BivalentMethods } from "../../types/element.d.ts" */
@@ -97,6 +99,7 @@ class BivalentFigure extends HTMLElement {
     upgradeProperties(this);
     this.#connected = true;
     offerToWords(this);
+    [this, this.#shadow].forEach(offerDarkImages);
     watchSurroundings(this, this.#sensor, (settled) => this.#followSurroundings(settled));
     this.#children.observe(this, { childList: true, subtree: true, characterData: true, attributes: true });
     applyTheme(this, this.#root);
@@ -267,7 +270,7 @@ class BivalentFigure extends HTMLElement {
     try {
       loaded = await load(diagramOf(saved ?? sourceOf(this)), (module) => this.#loadLanguage(module));
       sources = await Promise.all([sourceOf(this), this.getAttribute("against") ?? ""].map((source) => shownLink(this, source)));
-      if (hasTwoFigures(this)) comparison = await script("pair");
+      if (hasTwoFigures(this)) [comparison, sources[1]] = [await script("pair"), loaded.secondLink(sources[0], sources[1])];
     } catch (error) {
       if (generation === this.#generation) this.#fail(error);
       return null;
@@ -298,7 +301,7 @@ class BivalentFigure extends HTMLElement {
   }
 
   /**
-   * Moves the static image over the live picture, until that is complete.
+   * Moves the static image over the live picture, until the figure can draw.
    * @param {Awaited<ReturnType<typeof load>>} loaded
    * @param {Promise<unknown>} narrated resolves once the story or the attribute `moment` has taken effect
    */
@@ -308,9 +311,11 @@ class BivalentFigure extends HTMLElement {
     if (pair && !this.#placeholder.isSupplied) return;
     const figures = pair ? await Promise.all(pair.elements.map((one) => one.start())) : [this.#figure];
     if (generation !== this.#generation || !figures.every((figure) => figure?.player)) return;
-    await keepPoster(figures, { ...this.#placeholder.asPoster(figures, narrated), place: pair?.el.querySelector(".runs") });
-    this.#body.prepend(el);
-    el.hidden = !this.#live.hidden;
+    const poster = this.#placeholder.asPoster(figures, narrated);
+    const onRemove = () => this.#body.prepend(Object.assign(el, { hidden: !this.#live.hidden }));
+    keepPoster(figures, { ...poster, onRemove, place: pair?.el.querySelector(".runs") });
+    await poster.opened;
+    printImageUntilChanged(this, this.#root, figures);
   }
 
   /** @param {string[]} sources @param {Awaited<ReturnType<typeof load>>} loaded */

@@ -4,7 +4,7 @@ import { hasOnlyKeys, diagramOf, isOn, linkIn, sourceOf } from "./attributes.js"
 import { withOpening } from "./opening.js";
 import { hasStory } from "./story-source.js";
 import { asset, build, importAsset, isInlined, site } from "../site/addresses.js";
-import { isOutdated, refreshElementScript, updatedReason } from "../site/release.js";
+import { askToReload, checkRelease, updatedReason } from "../site/release.js";
 import { isSupportedBrowser, supportedBrowsers } from "../site/support.js";
 import { tr } from "../i18n.js";
 
@@ -23,31 +23,28 @@ function once(load) {
     }));
 }
 
-/** Resolves to true if the host has another release. The next load of the page then gets that release. */
-const checkRelease = once(async () => {
-  const outdated = await isOutdated(site, build);
-  if (outdated) await refreshElementScript(site);
-  return outdated;
-});
+/** A page that runs an outdated release from its cache gets the new release when it is next loaded. */
+const checkReleaseOnce = once(() => checkRelease(site, build));
 
 /**
- * Throws the error of a failed load, or a plainer one if the host no longer has this release.
+ * Throws the error of a failed load, or a plainer one if the host no longer has this release. It asks the host again,
+ * because a new release may have arrived since the page was loaded.
  * @param {Error} error
  * @returns {Promise<never>}
  */
 async function explainFailure(error) {
-  throw (await checkRelease()) ? new Error(updatedReason(), { cause: error }) : error;
+  throw (await checkRelease(site, build)) ? new Error(updatedReason(), { cause: error }) : error;
 }
 
 /**
  * Loads one of this build's scripts.
- * @param {"shell" | "pair" | "narration" | "language"} name
+ * @param {"pair" | "narration" | "language"} name
  * @returns {Promise<any>}
  */
-export const script = (name) => importAsset(`${name}.js`).catch(explainFailure);
+export const script = (name) => importAsset(`${name}.js`).catch(askToReload).catch(explainFailure);
 
 /** The scripts and styles that all figures share. */
-const common = once(() => Promise.all([script("shell"), styles()]));
+const common = once(() => Promise.all([importAsset("shell.js"), styles()]));
 
 /** @type {() => Promise<import("../../types/page.d.ts").Catalogue>} the site's catalogue */
 const listed = once(async () => (await file("catalogue.json")).json());
@@ -72,16 +69,16 @@ export async function load(id, loadLanguage) {
     throw new Error(tr("this browser is too old, and the figure needs {browsers}", { browsers: supportedBrowsers() }));
   if (typeof WebAssembly !== "object") throw new Error(tr("WebAssembly is unsupported or disabled in this browser"));
   if (isInlined) throw new Error(tr("the page contains a copy of bivalent.js, but must load that script from the site"));
-  checkRelease();
-  const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(explainFailure);
+  checkReleaseOnce();
+  const [[shell, style], { figures, weights }] = await Promise.all([common(), listed()]).catch(askToReload).catch(explainFailure);
   /** @type {typeof import("../figure/shell.js")} */
   const { Figure, keepPoster, module, selectLanguage } = shell;
   const ids = figures.map((one) => one.id);
   if (!ids.includes(id)) throw new Error(tr('there is no diagram "{id}"; the diagrams are {ids}', { id, ids: ids.join(", ") }));
   const name = chosen(id, weights);
-  const [exports, language] = await Promise.all([module(name).catch(explainFailure), loadLanguage(name)]);
+  const [exports, language] = await Promise.all([module(name).catch(askToReload), loadLanguage(name)]).catch(explainFailure);
   const { Player } = language?.translate(exports) ?? exports;
-  return { Figure, Player, keepPoster, selectLanguage, language, module: name, style };
+  return { Figure, Player, secondLink: exports.second_link, keepPoster, selectLanguage, language, module: name, style };
 }
 
 /**

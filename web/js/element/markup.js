@@ -36,6 +36,8 @@ const BASE_STYLE = [
   "margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
+  // site/images.js explains this property.
+  ".root{--if-dark:initial}@media screen{.root[data-theme=dark]{--if-dark: }}",
   ".root.guided{--guide:130px}",
   "@container (min-width:620px){.root{--foot:30px}.root.guided{--guide:160px}}",
   ...WIDTHS.map((width) => `@container (min-width:${width}px){.root{--high:var(--high-${width})}}`),
@@ -66,8 +68,9 @@ const BASE_STYLE = [
   "@container (max-width:479.98px){.two .coming slot[name=poster]{display:block}.two .coming ::slotted(img){max-height:50%}}}",
   "@media print{:host{height:auto}.root{--zero:initial}.root,.body{display:block}figcaption{break-before:avoid}",
   // A static image takes its colours from this property.
-  ".root{color-scheme:light!important}.stand{break-inside:avoid}.poster .addresses,.supplied .addresses{display:none}",
+  ".root{color-scheme:light!important}.stand{break-inside:avoid}.supplied .addresses{display:none}",
   ".addresses a{display:block;margin:4px 0;color:#000;font:12px/1.4 system-ui;overflow-wrap:anywhere}",
+  ".prints-image .stand{display:block!important}.prints-image .running{display:none!important}",
   ".start,.blank,.illustrated :is(.stand,.running,.foot){display:none!important}}",
 ].join("");
 

@@ -1,8 +1,9 @@
 // The static image that a reader sees until the figure is live, and the button that starts the figure.
 
-import { diagramOf, isBare, isObserved, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
+import { diagramOf, hasOnlyKeys, isBare, isObserved, linkIn, sourceOf, viewOf, withKey } from "./attributes.js";
 import { picture, shownLink } from "./loading.js";
 import { ENGLISH, make } from "./markup.js";
+import { overridden } from "./overrides.js";
 import { hasStory, stepElements, storyFragment } from "./story-source.js";
 import { isInlined, site } from "../site/addresses.js";
 import { selectLanguage, tr } from "../i18n.js";
@@ -94,11 +95,11 @@ export class Placeholder {
     if (update !== this.#updates || this.el.hidden) return;
     this.#showsRun = showsRun;
     this.#show(src, alt);
-    this.#showAddresses(links);
+    this.#showAddresses(links.map((one) => (hasOnlyKeys(one) ? overridden(links[0], one) : one)));
   }
 
   /**
-   * Shows the image again, and returns the options with which it covers live figures until they are complete.
+   * Shows the image again, and returns the options with which it covers live figures until they can draw.
    * @param {Figure[]} figures
    * @param {Promise<unknown>} narrated resolves once the story or the attribute `moment` has taken effect
    */

@@ -3,6 +3,7 @@
 
 import { save } from "../figure/save.js";
 import { button, h, later, show, text } from "../figure/shell.js";
+import { askToReload } from "../site/release.js";
 import { tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -55,7 +56,7 @@ export function exportControls(figure, story) {
       setBusy(true, tr("Making {name}.", { name }));
       let result;
       try {
-        const blob = await make(await later("exports"));
+        const blob = await make(await later("exports").catch(askToReload));
         save(name, blob);
         result = tr("Saved {name}: {size}.", { name, size: `${(blob.size / 1e6).toFixed(2)} MB` });
       } catch (error) {

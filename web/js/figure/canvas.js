@@ -50,7 +50,8 @@ export class Stage {
     this.tip = h("div.tip", { hidden: true });
     this.loop = s("polyline", {});
     this.overlay = s("svg", { class: "loop", "aria-hidden": "true" }, this.loop);
-    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.makeObjectsButton(), this.tip);
+    this.progress = h("div.computing", { hidden: true, role: "progressbar", "aria-label": tr("Computing the runs…") });
+    this.area = h("div.area", {}, this.canvas, this.overlay, this.hits, this.makeObjectsButton(), this.progress, this.tip);
     this.tabs = new Tabs(figure.entry, (view) => this.openTab(view));
     this.part = button(tr("Draw a partition"), () => this.setDrawing(!this.drawing));
     this.part.setAttribute("aria-pressed", "false");

@@ -8,7 +8,6 @@ export class Cycle {
   #figure;
   /** @type {number | null} the view whose cycle is known, or null if the run has changed since */
   #view = null;
-  /** The time of the outcome. */
   #outcome = 0;
   /** @type {{ scene: string, points: [number, number][] } | null} the author's cycle, which applies again if the reader undoes a change */
   #opening = null;
@@ -20,10 +19,15 @@ export class Cycle {
     this.isBare = isBare;
   }
 
-  /** True if nothing shows the results of auxiliary runs. A run that counts steps may need them to continue. */
+  /** True if nothing shows the results of auxiliary runs. */
   get skipsAuxiliaryRuns() {
-    const { stage, entry } = this.#figure;
-    return this.isBare && !entry.clock && stage.tabs.idOf(stage.view) === "sketch";
+    const { stage } = this.#figure;
+    return this.isBare && stage.tabs.idOf(stage.view) === "sketch";
+  }
+
+  /** The time of the outcome. */
+  get outcome() {
+    return this.#outcome;
   }
 
   /** Records that the run is new or has changed. */

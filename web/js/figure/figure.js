@@ -7,10 +7,11 @@ import { perform, setParameter } from "./changes.js";
 import { Controls } from "./controls.js";
 import { Cycle } from "./cycle.js";
 import { clamp, h, section } from "./dom.js";
+import { loadCurves, openFeature } from "./features.js";
 import { Guide } from "./guide.js";
 import { Highlights } from "./highlights.js";
 import { Loop } from "./loop.js";
-import { later } from "./modules.js";
+import { forgetLoop } from "./loop-switch.js";
 import { Narrator } from "./narrator.js";
 import { Notice } from "./notice.js";
 import { openPlayback } from "./opening-playback.js";
@@ -29,6 +30,8 @@ let figures = 0;
 
 /** @import { Answer, Args, Example, Methods, Player, Schema, Texts } from "../../types/page.d.ts" */
 /** @import { Language } from "../language/language.js" */
+
+/** @typedef {{ link: string, overrides: string }} SecondRun a pair's second run, and the settings that it keeps after a change */
 
 /**
  * Other scripts call its methods, and never assign its fields. It dispatches two internal events: `move` when
@@ -54,7 +57,7 @@ export class Figure extends EventTarget {
     now: () => this.call("now"),
     end: () => this.call("end"),
     computed: () => this.call("computed"),
-    isComputing: () => this.working,
+    isComputing: () => this.loop.isRunPending,
   });
   voice = new Voice(this);
   narrator = new Narrator(this);
@@ -85,13 +88,10 @@ export class Figure extends EventTarget {
    * With a `language`, `Player` must be in that language too.
    * @param {HTMLElement} root
    * @param {string} link
-   * @param {{ Player: new (link: string) => Player, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
+   * @param {{ Player: new (link: string, second?: SecondRun) => Player, second?: SecondRun, module?: string, base: URL, page?: boolean, host?: HTMLElement, themed?: HTMLElement, caption?: string, deferTexts?: boolean, language?: Language, cycle?: import("./cycle.js").CycleOptions }} options
    */
-  constructor(
-    root,
-    link,
-    { Player, module = link.split("?")[0], base, page = false, host = root, themed, caption = "", deferTexts = false, language, cycle },
-  ) {
+  constructor(root, link, { Player, module = link.split("?")[0], base, page = false, host = root, themed, ...options }) {
+    const { caption = "", deferTexts = false, language, cycle, second } = options;
     selectLanguage(language);
     super();
     this.language = language;
@@ -107,7 +107,7 @@ export class Figure extends EventTarget {
     this.cycle = cycle && new Cycle(this, cycle);
     this.uid = `f${++figures}`;
     root.classList.add("figure");
-    if (!this.load(link)) return;
+    if (!this.load(link, second)) return;
     this.stage = new Stage(this);
     this.panel = new Panel(this);
     this.controls = new Controls(this);
@@ -136,15 +136,9 @@ export class Figure extends EventTarget {
     this.#textsDeferred = deferTexts;
     /** What is told of it, once that is read. */
     this.texts = startTexts(this, deferTexts);
-    if (this.entry.curves) this.#loadCurves();
+    if (this.entry.curves) loadCurves(this);
     // Who cannot be told of the run sees it all the same.
     this.texts.catch(() => {});
-  }
-
-  /** The sliders work without their curves, so a script that cannot be loaded is no error. */
-  async #loadCurves() {
-    const script = await later("curves").catch(() => null);
-    if (script && this.player) new script.Curves(this);
   }
 
   /** True if the reader has changed the run since its link was opened. */
@@ -160,6 +154,12 @@ export class Figure extends EventTarget {
   /** The link to the current run, without a moment. */
   get plain() {
     return this.#plain;
+  }
+
+  /** @returns {SecondRun | undefined} */
+  get secondRun() {
+    const link = this.call("partner_link");
+    return link ? { link, overrides: this.call("partner_overrides") ?? "" } : undefined;
   }
 
   /** True if the reader has opened or changed a run. */
@@ -255,11 +255,15 @@ export class Figure extends EventTarget {
     (this.texts = loadTexts(this, false)).catch(() => {});
   }
 
-  /** Puts the run of a link in place of the one at hand; false if there is no such run. */
-  load(link) {
+  /**
+   * Replaces the run with that of a link. Returns false if there is no such run.
+   * @param {string} link
+   * @param {SecondRun} [second] the second run of a pair, in place of the author's
+   */
+  load(link, second) {
     let player;
     try {
-      player = new this.Player(link);
+      player = new this.Player(link, second);
       this.entry ??= player.schema();
     } catch (error) {
       this.fail(error, link);
@@ -406,6 +410,7 @@ export class Figure extends EventTarget {
   }
 
   pause() {
+    forgetLoop(this);
     this.narrator.release();
     this.playback.pause();
     this.loop.reportSoon();
@@ -494,15 +499,7 @@ export class Figure extends EventTarget {
   }
 
   /** Calls the function that a module loaded only now is named after; if it cannot be loaded, says so. */
-  async later(name, ...args) {
-    try {
-      const loaded = await later(name);
-      this.useLanguage();
-      return await loaded[name](this, ...args);
-    } catch (error) {
-      console.error(error);
-      this.useLanguage();
-      this.status(tr("This feature could not be opened ({reason}). Try again, or reload the page.", { reason: error.message }));
-    }
+  later(name, ...args) {
+    return openFeature(this, name, args);
   }
 }

@@ -1,6 +1,6 @@
 // A figure's frames: each computes ahead, moves the playhead and paints what changed. With nothing to do, it sleeps.
 
-import { clamp } from "./dom.js";
+import { clamp, show } from "./dom.js";
 import { Glide } from "./glide.js";
 import { later } from "./modules.js";
 import { dark } from "./theme.js";
@@ -45,14 +45,26 @@ export class Loop {
     this.#figure = figure;
   }
 
-  /** True until the run is computed to its end. */
+  /** True until the run and its auxiliary runs are computed. */
   get isComputing() {
     return this.#computing;
   }
 
-  /** True until the run itself is computed. A run that counts steps may grow during auxiliary work. */
+  /** True until the run itself is computed. */
   get isRunPending() {
-    return this.#figure.entry.clock ? this.#computing : this.#isRunPending;
+    return this.#isRunPending;
+  }
+
+  /** True if the picture lacks the result of an auxiliary or a sampled run that is still being computed. */
+  get isProvisional() {
+    const figure = this.#figure;
+    return (this.#computing || figure.stage.showsManyRuns) && Boolean(figure.call("is_provisional"));
+  }
+
+  /** True unless the picture waits for the time that it is to show. A run that counts steps draws its own progress. */
+  get canPaint() {
+    const { playback, entry } = this.#figure;
+    return !playback.awaitsCycle && (!playback.isSeeking || Boolean(entry.clock));
   }
 
   /** True if a part of the figure is in the window. Otherwise, the figure has no frames. */
@@ -152,9 +164,11 @@ export class Loop {
     this.#advanceGlide(elapsed);
     // Antialiasing can differ along the edge of a patch, so a picture at rest is painted whole.
     if (figure.stage.isPatched && !playback.isPlaying) this.#dirty = true;
-    // A seek past the end of a run that counts steps waits for auxiliary work, while the result is already shown.
-    if (this.#dirty && !playback.awaitsCycle && (!playback.isSeeking || figure.entry.clock)) this.paint();
+    // A new result can change the picture without changing the report.
+    if (due && this.#computing && this.isProvisional) this.#dirty = true;
+    if (this.#dirty && this.canPaint) this.paint();
     if (!figure.player) return;
+    show(figure.stage.progress, this.#isRunPending || this.isProvisional);
     figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
     if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty || this.glide.isMoving) return this.wake();
@@ -176,17 +190,18 @@ export class Loop {
       now += took;
       // One step of an auxiliary run can take longer than a frame, so the new picture comes first.
       if (!wasRunPending || this.#isRunPending) continue;
-      if (this.#figure.cycle?.skipsAuxiliaryRuns) this.#computing = false;
-      else if (this.#figure.cycle?.isBare) this.#shareWork();
+      this.#completeRun();
       break;
     }
     shared.spent = now - start;
-    if (!this.#computing) this.#completed();
+    if (!this.#computing) [this.#reported, this.#dirty] = [0, true];
   }
 
-  /** Takes note that the run is computed to its end. */
-  #completed() {
+  /** Shows the computed run, without waiting for its auxiliary runs. */
+  #completeRun() {
     const figure = this.#figure;
+    if (figure.cycle?.skipsAuxiliaryRuns) this.#computing = false;
+    else if (figure.cycle?.isBare) this.#shareWork();
     this.#reported = 0;
     this.#dirty = true;
     if (figure.isChanged) figure.notice.showLimit(figure.call("issues"));

@@ -1,6 +1,7 @@
 // Loads code on demand: the WebAssembly modules, and the scripts that most visits do not need.
 
-import { importAsset } from "../site/addresses.js";
+import { build, importAsset, site } from "../site/addresses.js";
+import { checkRelease } from "../site/release.js";
 
 /** The scripts that load on demand. The bundler puts each into a file of its own. */
 const SCRIPTS = {
@@ -39,7 +40,12 @@ const SCRIPTS = {
  * @param {keyof typeof SCRIPTS} name
  * @returns {Promise<any>}
  */
-export const later = (name) => SCRIPTS[name]();
+export const later = (name) =>
+  SCRIPTS[name]().catch((error) => {
+    // The caller asks for a reload, which must not get the same release from the cache.
+    checkRelease(site, build);
+    throw error;
+  });
 
 /**
  * Loads and selects the language of one of the site's pages. If that fails, the scripts' texts stay English.

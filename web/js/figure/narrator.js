@@ -83,8 +83,12 @@ export class Narrator {
       if (!figure.cycle) figure.playback.setPace(narration.pace);
       figure.transport.moments.show(narration.cues.filter(({ name }) => name));
     }
-    if (!this.#consequence) return;
-    if (!figure.still) figure.playback.pauseAt(this.#consequence());
-    else if (!figure.working) figure.seek(this.#consequence());
+    const consequence = this.#consequence;
+    if (!consequence) return;
+    if (!figure.still) return figure.playback.pauseAt(consequence());
+    if (figure.loop.isRunPending || (figure.working && figure.moment === Math.min(consequence(), figure.call("end")))) return;
+    figure.seek(consequence());
+    // An auxiliary run can still add a sentence.
+    if (figure.working) this.#consequence = consequence;
   }
 }

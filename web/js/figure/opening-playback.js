@@ -1,5 +1,7 @@
 // Starts a figure's playback in the way that its link asks for.
 
+import { addLoop } from "./loop-switch.js";
+
 /**
  * @param {import("./figure.js").Figure} figure a figure that has just loaded a link
  * @param {URLSearchParams} query the link's query
@@ -13,4 +15,5 @@ export function openPlayback(figure, query) {
     explicit: hasCycle || query.has("play") || query.has("why"),
   });
   if (hasCycle) figure.playback.awaitCycle("opening");
+  if (figure.cycle?.repeats) addLoop(figure);
 }

@@ -1,6 +1,9 @@
-// Keeps a poster, which is a static image, over a live figure's picture until that picture is complete.
+// Hands over from a poster, which is a static image, to the live picture.
+//
+// A poster never waits for auxiliary or sampled runs to be computed. The live picture shows their progress instead.
 
 import { h } from "./dom.js";
+import { whenDownloaded } from "./texts.js";
 
 /** @import { Figure } from "./figure.js" */
 
@@ -8,18 +11,7 @@ import { h } from "./dom.js";
  * Returns true if the picture shows the moment at which the figure opens.
  * @param {Figure} figure
  */
-const hasArrived = (figure) =>
-  !figure.playback.isSeeking && !figure.playback.awaitsCycle && (!figure.playback.awaitsLinkedMoment || figure.call("has_fingerprint"));
-
-/**
- * Returns true if the picture also has the results of all auxiliary and sampled runs.
- * @param {Figure} figure
- */
-function isComplete(figure) {
-  if (figure.working || !hasArrived(figure)) return false;
-  const { showsManyRuns, width, height } = figure.stage;
-  return !showsManyRuns || (figure.call("chart", width, height)?.progress ?? "final") === "final";
-}
+const hasArrived = ({ playback }) => !playback.isSeeking && !playback.awaitsCycle && !playback.awaitsLinkedMoment;
 
 /**
  * Returns a text that changes with the run, the view and the moment.
@@ -28,22 +20,27 @@ function isComplete(figure) {
 const stateOf = ({ plain, stage, playback }) => String([plain, stage.view, playback.linkedMoment ?? playback.moment]);
 
 /**
- * Covers the pictures of some figures. The figures can be used meanwhile, and any use removes the poster.
+ * Covers the pictures of some figures until they can draw. Any use of a figure removes the poster.
  * @param {Figure[]} figures
  * @param {object} poster
  * @param {Element | null} poster.content the poster, or null to cover the picture with its background
- * @param {boolean} poster.isExact true if it shows the same as the figures will. Any other poster stays only
- *   until they have reached their moment.
+ * @param {boolean} poster.isExact true if it is the finished picture. It then stays until the figures have reached their
+ *   moment, and while results that they draw are being downloaded.
  * @param {Promise<unknown>} [poster.opened] resolves once the figures have been sent to their run and their moment
  * @param {Element} [poster.place] the element to cover, by default the first figure's picture
- * @returns {Promise<void>} resolves when the poster is gone
+ * @param {() => void} [poster.onRemove] called when the poster is gone
  */
-export async function keepPoster(figures, { content, isExact, opened, place = figures[0].stage.area }) {
-  const cover = h("div.poster", { "aria-hidden": "true" }, content);
+export function keepPoster(figures, { content, isExact, opened, place = figures[0].stage.area, onRemove }) {
+  const cover = place.appendChild(h("div.poster", { "aria-hidden": "true" }, content));
   const removed = new AbortController();
   const { signal } = removed;
-  const remove = () => removed.abort();
-  place.append(cover);
+  const remove = () => {
+    removed.abort();
+    cover.remove();
+    for (const { root } of figures) root.classList.remove("covered", "unopened");
+    onRemove?.();
+  };
+  addEventListener("beforeprint", remove, { signal });
   for (const { root, host, until } of figures) {
     root.classList.add("covered");
     root.classList.toggle("unopened", Boolean(opened));
@@ -51,6 +48,13 @@ export async function keepPoster(figures, { content, isExact, opened, place = fi
     host.addEventListener("error", () => figures.some(({ player }) => !player) && remove(), { signal });
     until.signal.addEventListener("abort", remove, { signal });
   }
+  let isDownloading = true;
+  Promise.allSettled(figures.map(whenDownloaded)).then(() => {
+    isDownloading = false;
+    for (const { loop } of figures) loop.reportSoon();
+  });
+  /** @param {Figure} figure */
+  const isReady = (figure) => (isExact ? hasArrived(figure) && !(isDownloading && figure.loop.isProvisional) : figure.loop.canPaint);
   Promise.allSettled([opened]).then(() => {
     if (signal.aborted) return;
     for (const figure of figures) {
@@ -59,15 +63,10 @@ export async function keepPoster(figures, { content, isExact, opened, place = fi
       figure.addEventListener("move", () => isUsed() && remove(), { signal });
       const onReport = () => {
         if (hasArrived(figure)) figure.root.classList.remove("unopened");
-        if (isUsed() || figures.every(isExact ? isComplete : hasArrived)) remove();
+        if (isUsed() || figures.every(isReady)) remove();
       };
       figure.addEventListener("report", onReport, { signal });
       figure.loop.reportSoon();
     }
   });
-  await new Promise((resolve) => {
-    signal.addEventListener("abort", resolve);
-  });
-  cover.remove();
-  for (const { root } of figures) root.classList.remove("covered", "unopened");
 }

@@ -52,6 +52,8 @@ function followPixelRatio(figure) {
  * @param {Figure} figure
  */
 function plate(figure) {
+  // An element cancels this event if it prints a static image instead.
+  if (!figure.dispatchEvent(new Event("print", { cancelable: true }))) return;
   figure.loop.finish();
   figure.status(figure.address(permalink(figure, true)));
   figure.call("set_print", true);

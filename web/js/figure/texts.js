@@ -6,6 +6,9 @@ import { asset } from "../site/addresses.js";
 /** @import { Figure } from "./figure.js" */
 /** @import { Texts } from "../../types/page.d.ts" */
 
+/** @type {WeakMap<Figure, Promise<void>>} each figure's last download of precomputed results */
+const downloads = new WeakMap();
+
 /**
  * Loads the texts at once, or if `deferred`, when the reader first uses the figure. In that case the
  * promise resolves to null as soon as the figure's keys work.
@@ -63,8 +66,18 @@ function addNotes(figure, { Notes }) {
 export function requestPrecomputed(figure) {
   if (!figure.precomputed[figure.plain]) return;
   // If the script cannot be loaded, the figure computes the results itself.
-  later("precomputed").then(
+  const download = later("precomputed").then(
     ({ loadPrecomputed }) => loadPrecomputed(figure),
     () => {},
   );
+  downloads.set(figure, download);
+}
+
+/**
+ * Resolves once the figure has all the precomputed results that it will get for its run.
+ * @param {Figure} figure
+ */
+export async function whenDownloaded(figure) {
+  await figure.texts;
+  await downloads.get(figure);
 }

@@ -2,6 +2,7 @@
 
 import { button, h, name, slide, text } from "./dom.js";
 import { Dropdown } from "./dropdown.js";
+import { switchLoops } from "./loop-switch.js";
 import { Moments } from "./moments.js";
 import { tr } from "../i18n.js";
 
@@ -77,8 +78,9 @@ export class Transport {
   /** Plays or pauses. If the guide waits at a step, it continues instead. */
   playOrNext() {
     const { figure } = this;
-    if (figure.guide.waits) figure.guide.steps?.next();
-    else figure.toggle();
+    if (figure.guide.waits) return void figure.guide.steps?.next();
+    figure.toggle();
+    if (figure.cycle?.repeats) switchLoops(figure);
   }
 
   /** @param {number} direction 1 to move forward by a fiftieth of the run, or -1 to move back */
@@ -118,7 +120,7 @@ export class Transport {
     this.playing = playing;
     const label = playing ? tr("Pause") : tr("Play");
     this.play.querySelector("path").setAttribute("d", playing ? PAUSE : PLAY);
-    name(this.play, label);
+    name(this.play, playing && this.figure.cycle?.repeats ? tr("Pause all repeating figures") : label);
     text(this.playLabel, label);
   }
 

@@ -15,7 +15,7 @@ import {
   trusted,
   withData,
 } from "../figure/shell.js";
-import { withoutAppended } from "./appended.js";
+import { restored } from "./appended.js";
 import { site } from "../site/addresses.js";
 import { tr } from "../i18n.js";
 
@@ -27,10 +27,10 @@ const main = document.querySelector("main");
 const live = part("figure");
 const poster = live.querySelector("img");
 
-const [query, hash] = [location.search, location.hash].map(withoutAppended);
-if (page && query + hash !== location.search + location.hash) history.replaceState(null, "", location.pathname + query + hash);
+const sent = restored(location);
+if (page && sent !== location.search + location.hash) history.replaceState(null, "", location.pathname + sent);
 
-if (page && new URLSearchParams(location.search).has("embed")) later("embed");
+if (page && new URLSearchParams(location.search).has("embed")) later("embed").catch(reportError);
 else {
   const language = pageLanguage();
   if (language) language.then(() => themeButton(part("theme")));
@@ -59,8 +59,12 @@ async function opened(ownLanguage) {
   const { Player } = language?.translate(exports) ?? exports;
   // Without a link of its own, a page opens on its first example.
   const { first, told } = document.body.dataset;
+  // No list of tracking keys is complete. The figure still reports the unknown keys, which may be typing mistakes.
+  const query = page ? location.search.slice(1) : "";
+  const unknown = query && !exports.has_known_key(id ?? "", query) ? `&${query}` : "";
+  if (unknown) history.replaceState(null, "", location.pathname + location.hash);
   const linked = page && withData(location.search, location.hash);
-  const run = linked || (first ? `?${first}` : "");
+  const run = (linked || (first ? `?${first}` : "")) + unknown;
   const figure = new Figure(live, id + run, { Player, language, base: site, page: Boolean(page), caption: linked ? "" : told });
   return { figure, script };
 }
@@ -110,7 +114,8 @@ function cover(figure, story) {
   const opening = new URLSearchParams(document.body.dataset.first);
   const linked = page && location.search ? new URLSearchParams(location.search) : opening;
   const isOpening = same(figure.entry, linked, opening) && ["t", "view", "zoom"].every((key) => linked.get(key) === opening.get(key));
-  if (isOpening) keepPoster([figure], { content: poster, isExact: true });
+  // The poster of a draft may be only a title.
+  if (isOpening && !("draft" in document.body.dataset)) keepPoster([figure], { content: poster, isExact: true });
 }
 
 /**
@@ -134,7 +139,7 @@ function missing(error) {
   reportError(error);
   const why =
     typeof WebAssembly === "object"
-      ? tr("The module could not be loaded ({reason}).", { reason: error.message })
+      ? tr("The module could not be loaded ({reason}). Try reloading the page.", { reason: error.message })
       : tr("WebAssembly is unsupported or disabled in this browser.");
   const still = new DOMParser().parseFromString(trusted.createHTML(document.querySelector("noscript")?.textContent ?? ""), "text/html");
   still.querySelector(".failed")?.remove();

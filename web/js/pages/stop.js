@@ -3,6 +3,7 @@
 
 import { button, h, stored } from "../figure/dom.js";
 import { later } from "../site/basics.js";
+import { askToReload } from "../site/release.js";
 import { tr } from "../i18n.js";
 
 const STORAGE_KEY = "bivalent-predictions";
@@ -76,7 +77,7 @@ class TourStep {
   async run() {
     const { link, view, verdict = "none" } = this.el.dataset;
     const src = link.replace(/&t=[^&]*/, "");
-    await later("bivalent");
+    await later("bivalent").catch(askToReload);
     const live = h("bivalent-figure", { src, verdicts: verdict, actions: "none", transport: "play" });
     if (view) live.setAttribute("view", view);
     this.el.querySelector(".shown").append(live);

@@ -5,6 +5,7 @@
 // its name, and keep reading the attributes `data-policy` and `data-build`.
 
 import { closeMenuAfterUse, keepPlaceAcrossLanguages } from "./header.js";
+import { loadImagesForPrint, offerDarkImages } from "./images.js";
 import { isOutdated } from "./release.js";
 import { isSupportedBrowser, supportedBrowsers } from "./support.js";
 import { selectLanguage, tr } from "../i18n.js";
@@ -21,6 +22,8 @@ if (!isFile) {
   applyPolicy();
   reloadIfOutdated();
 }
+loadImagesForPrint();
+offerDarkImages(document);
 if (isSupportedBrowser()) {
   addEventListener("error", reportFailure, true);
   closeMenuAfterUse();

@@ -31,5 +31,25 @@ export async function refreshElementScript(site) {
   }
 }
 
+/**
+ * Returns true if the host now has another build. The next load of the page then gets that build.
+ * @param {URL} site the site's folder
+ * @param {string} build the id of the running build
+ */
+export async function checkRelease(site, build) {
+  const outdated = await isOutdated(site, build);
+  if (outdated) await refreshElementScript(site);
+  return outdated;
+}
+
 /** The reason that a figure gives if its release is no longer on the host. */
 export const updatedReason = () => tr("its site has been updated, so please reload this page");
+
+/**
+ * Throws the error of a failed import with a request to reload, because a browser does not repeat such an import.
+ * @param {Error} error
+ * @returns {never}
+ */
+export function askToReload(error) {
+  throw new Error(tr("a download failed ({reason}), so please reload this page", { reason: error.message }), { cause: error });
+}
