@@ -234,6 +234,10 @@ export class Player {
      */
     invitation(target: string, text: string): Float32Array;
     /**
+     * Returns true if the last drawn picture lacks a result that is still being computed.
+     */
+    is_provisional(): boolean;
+    /**
      * Returns the warnings about invalid link values and about limits that the run has hit.
      */
     issues(): wire.Issue[];
@@ -289,6 +293,14 @@ export class Player {
      * Returns the link of the second run of a pair.
      */
     partner_link(): string | undefined;
+    /**
+     * Returns the settings that the second run of a pair keeps after each change, as a query.
+     */
+    partner_overrides(): string | undefined;
+    /**
+     * Replaces the settings that the second run of a pair keeps after each change.
+     */
+    set_partner_overrides(query: string): void;
     /**
      * Returns the link to share. It carries the run's fingerprint once the run is computed.
      */
@@ -591,6 +603,16 @@ export function load_catalogue(records: string): number;
  * Fails if this module does not contain the diagram.
  */
 export function run_hash(link: string): string;
+
+/**
+ * Returns true if a query has a key that means something to the diagram with this id.
+ */
+export function has_known_key(id: string, query: string): boolean;
+
+/**
+ * Returns the whole link of a second run. `against` may list only the keys that differ.
+ */
+export function second_link(first: string, against: string): string;
 
 /**
  * Translates all later texts with the catalogue of this number. The number 0 selects English.

@@ -91,7 +91,8 @@ export function perform(figure, { kind, code }) {
     return void open(figure.address(code), figure.page ? "_self" : "_blank");
   }
   const wasAtEnd = figure.moment >= figure.call("end");
-  const [before, shownTime, issue] = [figure.plain, figure.moment, figure.call("act", kind, code)];
+  const playhead = figure.call("now");
+  const [before, second, shownTime, issue] = [figure.plain, figure.secondRun, figure.moment, figure.call("act", kind, code)];
   if (issue) figure.notes?.edits.refuse(issue.message);
   // A change of settings can take effect and still have a warning.
   if (issue && figure.call("link", false) === before) return figure.status(issue.message);
@@ -99,9 +100,11 @@ export function perform(figure, { kind, code }) {
   const replayFrom = kind === "set" ? new URLSearchParams(code).get("t") : null;
   const now = replayFrom ? Math.round(Number(replayFrom) * 1e6) : figure.cycle && kind === "set" ? shownTime : figure.call("now");
   const intervention = figure.rerun(now)?.findLast(({ at }) => at === now);
+  // An opening's caption describes one moment, so the narration replaces it at any other moment of its run.
+  if (now !== playhead && figure.plain === before) figure.guide.startNarrating();
   if (kind === "look" || kind === "seek") return;
   if (kind === "sample") figure.stage.look(0);
-  figure.notes?.edits.made(before, Boolean(issue));
+  figure.notes?.edits.made(before, Boolean(issue), second);
   if (issue) figure.status(issue.message);
   else if (intervention && kind !== "sample") figure.status(`${figure.says(now)}: ${intervention.label}`);
   if (figure.cycle) return void ((kind === "intervene" || replayFrom) && playConsequence(figure));
