@@ -71,7 +71,7 @@ pub fn try_start() -> Result<()> {
         anyhow!(
             "the browser {} does not work with the driver {driver:?}: {error:#}\n{}",
             capabilities["goog:chromeOptions"]["binary"],
-            Platform::current().browser_advice(Engine::Chromium)
+            Engine::Chromium.installation_advice(Platform::current())
         )
     })
 }

@@ -1,7 +1,7 @@
 //! The browser engines in which the site is tested, and their detection.
 
 use crate::platform::Platform;
-use crate::tool_path::{which, which_avoiding_snaps};
+use crate::tool_path::{cache, which, which_avoiding_snaps};
 use std::env;
 use std::fs;
 use std::path::PathBuf;
@@ -72,6 +72,38 @@ impl Engine {
         }
     }
 
+    /// Returns true if `apt-get` can install a usable browser from [`Self::packages`].
+    pub(crate) fn has_packages_on(self, platform: Platform) -> bool {
+        matches!((platform, self), (Platform::Debian, _) | (Platform::Ubuntu, Self::WebKit))
+    }
+
+    /// Returns the instructions for installing a browser and its driver.
+    pub(crate) fn installation_advice(self, platform: Platform) -> String {
+        let install_chrome = match (platform, self) {
+            _ if self.has_packages_on(platform) => return platform.package_advice(self.packages()),
+            (Platform::Ubuntu, Self::Chromium) => {
+                "Ubuntu's Chromium is a snap, whose private /tmp hides its profile from the tests. \
+                 On x86-64, install Google Chrome:\n  \
+                 curl -fo /tmp/chrome.deb \
+                 https://dl.google.com/linux/direct/google-chrome-stable_current_amd64.deb\n  \
+                 sudo apt-get install /tmp/chrome.deb fonts-dejavu-core fonts-liberation"
+            }
+            (Platform::MacOs, Self::Chromium) => {
+                "Install Google Chrome, or update it:\n  brew install --cask google-chrome"
+            }
+            _ => {
+                return format!("Put these programs on the PATH: {}", self.programs().join(", "));
+            }
+        };
+        format!(
+            "{install_chrome}\nThen install its driver, and repeat this after each major update of Chrome:\n  \
+             tools=\"{}\"; mkdir -p \"$tools/bin\"\n  \
+             ln -sf \"$(npx --yes @puppeteer/browsers@2 install chromedriver@stable --path \"$tools\" \
+             --format '{{{{path}}}}')\" \"$tools/bin/\"",
+            cache().display()
+        )
+    }
+
     /// Returns the programs that the engine needs: the driver, the browser, and then any helpers.
     #[must_use]
     pub fn programs(self) -> &'static [&'static str] {
@@ -132,4 +164,24 @@ fn mini_browser() -> Option<PathBuf> {
     let folders = fs::read_dir("/usr/lib").ok()?.flatten().map(|entry| entry.path());
     let folders = folders.chain([PathBuf::from("/usr/libexec")]);
     folders.map(|dir| dir.join("webkit2gtk-4.1/MiniBrowser")).find(|file| file.is_file())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_platform_gets_only_commands_that_it_has() {
+        for (platform, right, wrong) in [
+            (Platform::Debian, "apt-get install chromium chromium-driver", "brew"),
+            (Platform::Ubuntu, "apt-get install /tmp/chrome.deb", "chromium-"),
+            (Platform::MacOs, "brew install --cask google-chrome", "apt-get"),
+            (Platform::Other, "chromedriver, chromium", "apt-get"),
+        ] {
+            let advice = Engine::Chromium.installation_advice(platform);
+            assert!(advice.contains(right) && advice.contains("driver"), "{advice}");
+            assert!(!advice.contains(wrong), "{advice}");
+        }
+        assert!(!Engine::Firefox.installation_advice(Platform::Ubuntu).contains("firefox-esr"));
+    }
 }

@@ -61,7 +61,7 @@ impl Missing {
                 return format!(
                     "{} or its driver is missing. {}",
                     engine.title(),
-                    platform.browser_advice(engine)
+                    engine.installation_advice(platform)
                 );
             }
             let packages = Self::find(&[*requirement]).packages;
@@ -73,7 +73,7 @@ impl Missing {
     /// Fails with instructions if something is missing that this process cannot install.
     pub(super) fn check_installable(&self) -> Result<()> {
         let has_packages = |requirement: &Requirement| match *requirement {
-            Requirement::Browser(engine) => Platform::current().has_packages_of(engine),
+            Requirement::Browser(engine) => engine.has_packages_on(Platform::current()),
             _ => true,
         };
         let can_install = || {
