@@ -23,5 +23,5 @@ test("the attribute opening reserves the height of the opening's sketch", () => 
 });
 
 test("a diagram without a sketch reserves the height of its main picture", () => {
-  assert.deepEqual(reserved({ src: "hol" }), reserved({ src: "hol", view: "streams" }));
+  assert.deepEqual(reserved({ src: "other" }), reserved({ src: "other", view: "main" }));
 });

@@ -33,6 +33,7 @@ mod run;
 mod source_map;
 mod steps;
 mod story;
+mod word_address;
 mod words;
 
 pub use error::BlockError;
@@ -40,4 +41,4 @@ pub use expansion::{expand, expand_in};
 pub use output::{HostPage, OutputTarget, Site};
 pub use source_map::SourceMap;
 pub use steps::{BlockStep, parse as parse_steps};
-pub use words::WordAddress;
+pub use word_address::WordAddress;

@@ -4,7 +4,7 @@ use crate::block::{Block, BlockOption, link_from_address};
 use crate::claim::{self, Claim};
 use crate::error::BlockError;
 use crate::output::OutputTarget;
-use crate::words::setting_keys;
+use crate::word_address::setting_keys;
 use diagrams::ENTRIES;
 use figure::{Figure, image, second_link};
 use lessons::Unmet;

@@ -3,16 +3,13 @@
 //! A word highlights objects of a figure, or changes its settings. Without a label, it refers to
 //! the next figure of its chapter.
 
-mod address;
-
-pub use address::{WordAddress, setting_keys};
-
 use crate::block::Block;
 use crate::error::BlockError;
 use crate::markdown::{self, Edit, line_at};
 use crate::output::OutputTarget;
 use crate::run::{Run, Runs, require_one_of};
 use crate::steps::attribute;
+use crate::word_address::{WordAddress, setting_keys};
 use figure::Frame;
 use figure::image::BOOK_SIZE;
 use html5ever::tokenizer::{Tag as HtmlTag, TagKind};

@@ -12,7 +12,7 @@ export const LOOKS = ["node", "observer", "new", "old", "pending", "fault"];
 
 /**
  * Converts the short form, a link to `fig:TARGETS?SETTINGS#FIGURE` whose title is the look.
- * crates/mdbook/src/words/address.rs follows the same rules, and tests/words.json has the cases that both must pass.
+ * crates/mdbook/src/word_address.rs follows the same rules, and tests/words.json has the cases that both must pass.
  * @param {string} href
  * @param {string} title
  * @returns {WordData}
