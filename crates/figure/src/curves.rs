@@ -9,6 +9,7 @@
 //! is enough to draw a first outline. The second pass adds all remaining runs.
 
 mod chart;
+mod faults;
 pub mod grid;
 mod measure;
 mod plot;
@@ -17,6 +18,7 @@ mod summary;
 mod text;
 
 pub(crate) use chart::{ChartTarget, draw_chart};
+pub(crate) use faults::HiddenFaults;
 pub use measure::{Estimate, Measure, Sample, Series, Unit, occurred, percent};
 pub use plot::{Plot, Remark};
 pub use summary::{ChartView, Label, Layer};
@@ -86,6 +88,8 @@ pub struct CurvePlan {
     pub present: String,
     /// The curve, unless no slider has one.
     pub curve: Option<SliderCurve>,
+    /// The faults in the sampled runs that no slider shows, as message keys.
+    pub hidden_faults: Vec<&'static str>,
 }
 
 /// A plan, the results so far, and the runs that remain.

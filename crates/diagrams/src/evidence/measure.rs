@@ -13,6 +13,10 @@ use machine::{Ratio, Time};
 use scene::Token;
 use sim::Input;
 
+/// The reason why runs with fencing can still have a late action.
+const BEFORE_NEW_TOKEN: &str =
+    tr!(const "Fencing admits a late action until the new holder's token reaches the storage.");
+
 /// Returns the measure whose values [`sample`] gives.
 pub fn measure(params: &Params) -> Measure {
     let late = Series {
@@ -41,7 +45,8 @@ pub fn measure(params: &Params) -> Measure {
             tr!(const "These runs add steady reads. An old leader that receives one can answer it \
                        late."),
         ),
-        _ => (
+        Validator::Storage => (tr!(const "no late attempt"), BEFORE_NEW_TOKEN),
+        Validator::Holder => (
             tr!(const "no late attempt"),
             tr!(const "In a late attempt, a holder acts after its lease has expired."),
         ),
@@ -55,11 +60,15 @@ pub fn measure(params: &Params) -> Measure {
         Plot::bands(tr!(const "outcomes"), &parts).note(note),
         Plot::lines(label, &[("vacant", label)]),
     ];
-    let remarks = vec![Remark {
+    let mut remarks = vec![Remark {
         series: "violating",
         sliders: &["lat", "loss", "crash"],
         text: tr!(const "Faults are no cure. They only keep a former holder from trying to act."),
     }];
+    if params.checks == Validator::Storage {
+        let sliders = &["pause", "lease", "lat"];
+        remarks.insert(0, Remark { series: "violating", sliders, text: BEFORE_NEW_TOKEN });
+    }
     let series = [vacant, late].into_iter().chain(bands).collect();
     let workload = tr!(const "Other runs with steady traffic");
     Measure { workload, remarks, ..Measure::new(STEADY_TRAFFIC, series, plots) }

@@ -18,6 +18,7 @@ pub fn measure() -> Measure {
     let plot = Plot::lines(tr!(const "yearly cost"), &[("cost", tr!(const "cost"))]);
     Measure {
         is_random: false,
+        unnamed_faults: &["ev"],
         ..Measure::new(tr!(const "With these settings"), vec![cost], vec![plot])
     }
 }

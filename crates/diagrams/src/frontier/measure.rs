@@ -35,7 +35,13 @@ pub fn measure(settings: &Settings) -> Measure {
     let series = [series(first, Token::Blue), series(second, Token::Cyan)];
     let plot =
         Plot::lines(tr!(const "your design"), &series.map(|series| (series.id, series.label)));
-    Measure::new(tr!(const "In a larger sample"), series.to_vec(), vec![plot])
+    // Only the failure rate is measured after the crash.
+    let has_crash = settings.axes().contains(&Axis::FailureRate);
+    Measure {
+        injected_fault: has_crash.then_some(tr!(const "the loss of one region")),
+        unnamed_faults: &["part"],
+        ..Measure::new(tr!(const "In a larger sample"), series.to_vec(), vec![plot])
+    }
 }
 
 /// Measures each design in one run, so that the mark of the user's design shows the values of the

@@ -5,9 +5,9 @@
 //! decides which replica that is. The sampled runs therefore use the search's settings and its
 //! fault injector, with the reader's network.
 
-use super::nemesis;
 use super::params::{Guard, Params};
 use super::seed_search::SeedSearch;
+use super::{chain, nemesis};
 use crate::kit::outcomes::{self, RunOutcome};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, occurred};
 use i18n::tr;
@@ -19,7 +19,7 @@ use sim::Input;
 const LENGTH_FACTOR: u64 = 4;
 
 /// Returns the measure whose values [`sample`] gives.
-pub fn measure() -> Measure {
+pub fn measure(guard: Guard) -> Measure {
     let without = Series {
         id: "without",
         label: tr!(const "violating runs without the mechanism"),
@@ -42,11 +42,25 @@ pub fn measure() -> Measure {
         ("safe", tr!(const "prevented")),
     ];
     let series = [without, with].into_iter().chain(bands).collect();
-    Measure::new(
+    let measure = Measure::new(
         tr!(const "Under targeted faults"),
         series,
         vec![Plot::bands(tr!(const "outcomes"), &parts)],
-    )
+    );
+    Measure { injected_fault: injected_fault(guard), ..measure }
+}
+
+/// Returns the name of the fault with which the sampled runs attack a mechanism.
+fn injected_fault(guard: Guard) -> Option<&'static str> {
+    use nemesis::{Fault, Nemesis, Trigger};
+    let Nemesis { trigger, fault, .. } = chain::of(guard).nemesis;
+    Some(match (guard, trigger, fault) {
+        (Guard::Masking | Guard::Pbft, Trigger::Never, _) => tr!(const "Byzantine replicas"),
+        (Guard::CommitWait, Trigger::Never, _) => tr!(const "clock skew"),
+        (_, Trigger::Never, _) => return None,
+        (.., Fault::Crash | Fault::Outage) => tr!(const "scheduled crashes"),
+        (.., Fault::Isolate | Fault::CutLink | Fault::Remove) => tr!(const "network partitions"),
+    })
 }
 
 /// Replaces the scenario with that of the search, and keeps the settings of the visible sliders.

@@ -91,7 +91,8 @@ pub fn draw_chart(shown: Option<(&Curves, &SliderCurve)>, scene: &mut Scene) {
         Progress::Pending | Progress::Coarse => tr!("The runs are still being computed."),
     };
     let remark = curves.remark(curve, &curves.enlarged_series(curve));
-    let note = crate::sentences(note, remark.unwrap_or_default());
+    let note = crate::sentences(&curves.fault_sentence(), note);
+    let note = crate::sentences(&note, remark.unwrap_or_default());
     let chart = draw_paragraph(scene, below_title, &note, TEXT.muted());
     let height = (chart.h - BOTTOM_MARGIN) / panels.len() as f32;
     for (row, content) in panels.iter().enumerate() {

@@ -16,6 +16,7 @@ pub struct Measure {
     /// The conditions of the sampled runs, as a title: "With steady traffic".
     pub conditions: &'static str,
     /// The start of the small chart's title, which sets the sampled runs apart from the shown run.
+    /// If the runs have faults that no slider shows, the title names those instead.
     pub workload: &'static str,
     /// The quantities. A [`Sample`] has one value for each of them. They are columns of the CSV
     /// output, so new ones go last.
@@ -26,6 +27,11 @@ pub struct Measure {
     pub remarks: Vec<Remark>,
     /// False if every seed gives the same values, so that the number of runs means nothing.
     pub is_random: bool,
+    /// The name of a fault that sampling injects, although the sample's link does not have it.
+    pub injected_fault: Option<&'static str>,
+    /// The link keys, possibly `ev`, whose faults the chart does not name. They have no effect on
+    /// the sample, or are details of another fault.
+    pub unnamed_faults: &'static [&'static str],
 }
 
 impl Measure {
@@ -33,7 +39,16 @@ impl Measure {
     #[must_use]
     pub fn new(conditions: &'static str, series: Vec<Series>, plots: Vec<Plot>) -> Self {
         let workload = tr!(const "Other runs with these settings");
-        Self { conditions, workload, series, plots, remarks: Vec::new(), is_random: true }
+        Self {
+            conditions,
+            workload,
+            series,
+            plots,
+            remarks: Vec::new(),
+            is_random: true,
+            injected_fault: None,
+            unnamed_faults: &[],
+        }
     }
 }
 

@@ -135,10 +135,13 @@ impl Curves {
         let side = |x| Column { x, lower_y: area.h, upper_y: 0.0 };
         let mut view = ChartView {
             slider: curve.spec.id,
-            title: tr!(
-                "{workload}: {quantity} by {slider}",
-                workload = translate(measure.workload)
-            ),
+            title: match self.fault_list() {
+                Some(faults) => tr!("Other runs with {faults}: {quantity} by {slider}"),
+                None => tr!(
+                    "{workload}: {quantity} by {slider}",
+                    workload = translate(measure.workload)
+                ),
+            },
             note,
             gist: String::new(),
             progress,

@@ -33,10 +33,11 @@ impl Curves {
         let result = |index: &usize| measure.series[*index].describe(self.estimate(link, *index));
         let results = shown.iter().map(result).collect::<Vec<_>>().join("; ");
         let conditions = translate(measure.conditions);
-        match measure.is_random {
+        let results = match measure.is_random {
             true => tr!("{conditions} ({runs}\u{a0}runs): {results}.", runs = RUNS),
             false => tr!("{conditions}: {results}."),
-        }
+        };
+        crate::sentences(&results, &self.fault_sentence())
     }
 
     /// Summarizes the curves of the `shown` quantities in one sentence.

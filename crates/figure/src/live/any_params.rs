@@ -34,6 +34,7 @@ pub trait AnyParams: Any {
     fn depends_on_inputs(&self) -> bool;
     fn conditions(&self) -> &'static [&'static str];
     fn measure(&self) -> Option<Measure>;
+    fn node_names(&self) -> Option<sim::NodeNames>;
     /// Returns the scenario that is sampled for these settings and interventions.
     fn steady(&self, ev: &str) -> (Params, String);
     /// Returns the sample's run with this seed, prepared to replace a run with the settings `shown`.
@@ -141,6 +142,10 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
 
     fn measure(&self) -> Option<Measure> {
         Some((D::SAMPLING?.measure)(&self.0))
+    }
+
+    fn node_names(&self) -> Option<sim::NodeNames> {
+        D::notation(&self.0).node_names()
     }
 
     fn steady(&self, ev: &str) -> (Params, String) {

@@ -6,7 +6,9 @@
 
 use super::any_params::Params;
 use super::experiment::resting_time;
-use crate::curves::{ChartTarget, CurvePlan, CurvePoint, Curves, RUNS, SliderCurve, grid};
+use crate::curves::{
+    ChartTarget, CurvePlan, CurvePoint, Curves, HiddenFaults, RUNS, SliderCurve, grid,
+};
 use crate::{Action, Entry, Figure, InterventionRecord, MenuItem};
 use i18n::tr;
 use params::{Link, Spec};
@@ -64,9 +66,11 @@ impl Sliders {
     }
 }
 
-/// Returns the link of the sample for these settings and interventions.
-fn sample_link(entry: &Entry, params: &Params, ev: &str) -> String {
+/// Returns the link of the sample for these settings and interventions, and notes its faults.
+fn sample_link(entry: &Entry, params: &Params, ev: &str, faults: &mut HiddenFaults) -> String {
     let (params, ev) = params.steady(ev);
+    let inputs = params.node_names().map(|names| names.read_inputs(&ev).0).unwrap_or_default();
+    faults.add(&|id| params.text(id), &inputs);
     let mut pairs = params.to_pairs();
     pairs.retain(|(id, _)| entry.seed().is_none_or(|seed| seed.id != id));
     Link { diagram: entry.id.to_owned(), pairs, ev, ..Link::default() }.to_string()
@@ -74,7 +78,13 @@ fn sample_link(entry: &Entry, params: &Params, ev: &str) -> String {
 
 /// Plans the curve of the parameter at `index`. The curve leaves out the values that the other
 /// settings rule out, such as a quorum that is larger than the cluster.
-fn plan_curve(entry: &Entry, params: &Params, ev: &str, index: usize) -> SliderCurve {
+fn plan_curve(
+    entry: &Entry,
+    params: &Params,
+    ev: &str,
+    index: usize,
+    faults: &mut HiddenFaults,
+) -> SliderCurve {
     let (spec, present) = (&entry.specs[index], params.get(index));
     let mut values = grid::values(spec);
     // The present value gets a point too, unless a link has set it beyond the slider's end.
@@ -89,7 +99,7 @@ fn plan_curve(entry: &Entry, params: &Params, ev: &str, index: usize) -> SliderC
         changed.propagate_change(&**params);
         changed.normalize();
         let is_possible = changed.get(index) == value;
-        is_possible.then(|| CurvePoint { value, link: sample_link(entry, &changed, ev) })
+        is_possible.then(|| CurvePoint { value, link: sample_link(entry, &changed, ev, faults) })
     };
     SliderCurve { spec, present, points: values.into_iter().filter_map(point).collect() }
 }
@@ -118,12 +128,16 @@ impl Figure {
         };
         let selected = self.sliders.enlarged.as_deref().and_then(slider_index);
         let index = selected.filter(|index| indices.contains(index)).or(indices.first().copied());
-        let curve = index.map(|index| plan_curve(self.entry, params, &ev, index));
+        let shown = indices.iter().map(|index| self.entry.specs[*index].id).collect();
+        let mut faults = HiddenFaults::new(self.entry, &measure, shown);
+        let present = sample_link(self.entry, params, &ev, &mut faults);
+        let curve = index.map(|index| plan_curve(self.entry, params, &ev, index, &mut faults));
         // Workers receive only links, so the settings must fit in one.
-        self.fits_in_link().then(|| CurvePlan {
+        self.fits_in_link().then_some(CurvePlan {
             measure,
-            present: sample_link(self.entry, params, &ev),
+            present,
             curve,
+            hidden_faults: faults.names,
         })
     }
 
