@@ -10,7 +10,7 @@ use protocols::store::client::Op;
 /// Returns a short cue that lasts from a request until its response.
 pub fn request(report: &ClusterReport<'_>, operation: &ClientOperation) -> Cue {
     let client = report.name(operation.id.client);
-    let home = report.name(report.home(operation.id.client));
+    let home = report.name(report.receiver(operation));
     let (kind, text) = match operation.op {
         Op::Read(name) => (CueKind::Read, tr!("{client} asks {home} for {key}.", key = key(name))),
         Op::Write(name, value) => {

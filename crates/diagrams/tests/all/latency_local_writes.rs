@@ -104,3 +104,18 @@ fn the_rival_of_a_local_read_does_not_cross_a_partition() {
     let mut causes = during().flat_map(|cue| &cue.basis.causes);
     assert!(causes.all(|cause| cause.kind.id() != "leader-check"), "{cues:?}");
 }
+
+#[test]
+fn the_narration_names_the_server_that_a_moving_client_asks() {
+    for writes in ["raft", "local"] {
+        let figure = run(&format!(
+            "latency?level=eventual&writes={writes}&move=on&pace=manual&len=3s&\
+             ev=ic1-0@1,ic1-0@1.5,ic1-0@2"
+        ));
+        for (ms, server) in [(1_000, "A"), (1_500, "B"), (2_000, "C")] {
+            let narration = figure.narration();
+ let cue = narration.cue_at(machine::Time::ms(ms)).expect("a cue");
+            assert_eq!(cue.text, format!("Client 1 asks {server} for x."));
+        }
+    }
+}

@@ -134,7 +134,8 @@ impl<'a> Narrator<'a> {
     /// response.
     pub fn request(&self, operation: &ClientOperation) -> Vec<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.invoked);
-        let home = self.name(self.report.home(operation.id.client));
+        let receiver = self.report.receiver(operation);
+        let home = self.name(receiver);
         let invocation = match operation.op {
             Op::Read(key) => Cue::new(
                 CueKind::Read,
@@ -146,6 +147,7 @@ impl<'a> Narrator<'a> {
                 let side = self.report.side_of(self.report.home(operation.id.client), at);
                 // Under a one-way fault, a write can reach servers that are not on its side.
                 let is_confined = side.len() < self.report.servers()
+                    && side.contains(receiver)
                     && connectivity_at(self.report.record, at).one_way.is_none();
                 let text = match self.majority_commit(operation) {
                     _ if is_confined => {

@@ -152,13 +152,13 @@ impl ClusterReport<'_> {
         ))
     }
 
-    /// Returns true if the client's home replica was down at any time during the request. A paused
+    /// Returns true if the replica that was asked was down at any time during the request. A paused
     /// replica has not failed: in an asynchronous system, it is only slow (Gilbert & Lynch 2002,
     /// sec. 2).
     ///
     /// `faults` has every crash and restart, sorted by node and then by time.
     fn home_was_down(&self, operation: &ClientOperation, faults: &[&RecordedEvent]) -> bool {
-        let home = self.home(operation.id.client);
+        let home = self.receiver(operation);
         let first_fault_after =
             |at: Time| faults.partition_point(|fault| (fault.node, fault.at) <= (home, at));
         // The last fault before the request, and all faults during it. The first of them belongs to
