@@ -258,3 +258,14 @@ fn the_caption_follows_the_switch_in_every_example() {
         }
     }
 }
+
+#[test]
+fn a_replica_catches_up_on_updates_that_depend_on_each_other() {
+    for (joint, value) in [("on", Some(3)), ("off", None)] {
+        let figure = run(&format!(
+            "guardian?guard=causes&on=on&joint={joint}&n=3&keys=2&pace=manual&values=ordered&\
+             len=10s&ev=pC@0.1,ic1-1@0.2,ic1-3@0.4,ic1-1@0.6,h@1,ic3-0@9"
+        ));
+        assert_eq!(figure.history().last().expect("a read").value, value);
+    }
+}
