@@ -5,6 +5,7 @@
 
 use super::diagram::Store;
 use crate::kit::cluster::{Cluster, HistoryRecorder, MessageKind, ObservableStore, Run, text};
+use check::{OpStatus, RegisterOp};
 use machine::{Machine, NodeId, Time};
 use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
@@ -37,6 +38,17 @@ pub struct Hop {
     pub label: String,
 }
 
+/// A write, as it relates to a later read.
+#[derive(Clone, Copy)]
+pub struct LastWrite {
+    /// The written value.
+    pub value: Value,
+    /// The time from the start of the write to the end of the read.
+    pub age: Time,
+    /// True if the write was acknowledged before the read began.
+    pub is_finished: bool,
+}
+
 /// One finished read.
 #[derive(Clone)]
 pub struct Journey {
@@ -56,6 +68,8 @@ pub struct Journey {
     pub is_timed_out: bool,
     /// True if a later write than that of `value` had finished before the read began.
     pub is_stale: bool,
+    /// The last write to the key that began before the read, unless it was refused.
+    pub last_write: Option<LastWrite>,
     /// The messages that the response waited for, in time order. Without a response, they are the
     /// messages that carried the request.
     pub hops: Vec<Hop>,
@@ -221,12 +235,23 @@ impl Tracer {
                     is_refused: outcome == Outcome::Refused,
                     is_timed_out: self.response.is_none(),
                     is_stale: false,
+                    last_write: self.last_write(key, invoked, at),
                     hops,
                     lost,
                 });
             }
             ClientNote::Invoked(..) => {}
         }
+    }
+
+    /// Returns the last write before a read of `key` that lasted from `invoked` to `ended`.
+    fn last_write(&self, key: Key, invoked: Time, ended: Time) -> Option<LastWrite> {
+        self.requests.history.ops().iter().rev().find_map(|op| {
+            let RegisterOp::Write(value) = op.data else { return None };
+            let is_finished = op.end == OpStatus::Ok && op.ended <= Some(invoked);
+            (op.key == u32::from(key) && op.invoked < invoked && op.end != OpStatus::Failed)
+                .then(|| LastWrite { value, age: ended - op.invoked, is_finished })
+        })
     }
 
     /// Marks the stale reads of the finished trace.

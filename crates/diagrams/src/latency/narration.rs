@@ -206,7 +206,22 @@ pub fn result_cue(racer: &RacingRead, params: &Params, report: &ClusterReport<'_
         Some(value) if read.is_stale => {
             cue(CueKind::StaleRead, tr!("The {name} takes {time}, but returns the stale {value}."))
         }
-        Some(value) => cue(CueKind::ReadResult, tr!("The {name} returns {value} after {time}.")),
+        Some(value) => {
+            // Faults shift the requests in time, and so can seem to cure a weak read.
+            let is_lucky = params.values.has_random_faults() && !racer.level.is_linearizable();
+            let text = match read.last_write.filter(|_| is_lucky) {
+                Some(write) if read.value == Some(write.value) => tr!(
+                    "The {name} is fresh: {value} had {age} to arrive.",
+                    age = duration(write.age.as_us())
+                ),
+                Some(write) if !write.is_finished => tr!(
+                    "The {name} returns {value}; {newer} was unconfirmed.",
+                    newer = assignment(read.key, write.value)
+                ),
+                _ => tr!("The {name} returns {value} after {time}."),
+            };
+            cue(CueKind::ReadResult, text)
+        }
         // The read succeeded, but at another time than its rival, so its value is left out.
         None => cue(CueKind::ReadResult, tr!("The {name} takes {time}.")),
     }

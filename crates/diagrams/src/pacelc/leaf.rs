@@ -26,7 +26,6 @@ pub struct Leaf {
     pub partitioned: bool,
     /// True if the leaf keeps consistency.
     consistent: bool,
-    title: &'static str,
     /// The stores that make this choice, and are modelled on products.
     products: [Setup; 2],
 }
@@ -48,7 +47,6 @@ pub static ALL: [Leaf; 4] = [
         query: "p=consistent",
         partitioned: true,
         consistent: true,
-        title: tr!(const "Consistent (PC)"),
         products: [Setup::Log, Setup::Lease],
     },
     Leaf {
@@ -56,7 +54,6 @@ pub static ALL: [Leaf; 4] = [
         query: "p=available",
         partitioned: true,
         consistent: false,
-        title: tr!(const "Available (PA)"),
         products: [Setup::CassandraOne, Setup::Dynamo],
     },
     Leaf {
@@ -64,7 +61,6 @@ pub static ALL: [Leaf; 4] = [
         query: "e=consistent",
         partitioned: false,
         consistent: true,
-        title: tr!(const "Consistent (EC)"),
         products: [Setup::Log, Setup::Spanner],
     },
     Leaf {
@@ -72,7 +68,6 @@ pub static ALL: [Leaf; 4] = [
         query: "e=fast",
         partitioned: false,
         consistent: false,
-        title: tr!(const "Low latency (EL)"),
         products: [Setup::Follower, Setup::Cosmos],
     },
 ];
@@ -134,14 +129,17 @@ impl Card {
         let inner =
             if is_full { area.inset(area.w * 0.065, 9.0) } else { area.inset(10.0, area.h * 0.06) };
         let [title, meters, products] = inner.rows([line(true), Share(1.0), line(is_full)], 0.0);
-        scene.fit_text(title, &[translate(leaf.title)], text.bold());
+        let [name, short] = self.names();
+        let titles =
+            [name, short].map(|name| tr!("{name} ({class})", class = class::name(self.class)));
+        scene.fit_text(title, &[&titles[0], &titles[1], class::name(self.class)], text.bold());
         // The consistent leaf of a partition can have stale reads only with low latency.
         let allows_stale = leaf.partitioned && self.class == PC_EL;
         let quantities = [
             if leaf.partitioned { Quantity::Failed } else { Quantity::Latency(slowest) },
             if allows_stale && tally.stale > 0 { Quantity::StaleDueToEl } else { Quantity::Stale },
         ];
-        let label = sentences(&self.describe(quantities), origin);
+        let label = sentences(&self.describe(&titles[0], quantities), origin);
         let label = sentences(&label, if allows_stale { translate(PC_EL_CAVEAT) } else { "" });
         scene.add_hit(Hit::new(PacelcTarget::Leaf(leaf.id), label, area).symbol("leaf"));
         // A low card has room for only one bar or row, which shows the price of consistency.
@@ -167,13 +165,27 @@ impl Card {
         meters[0]
     }
 
-    /// Returns the leaf's title with the values of its meters.
-    fn describe(&self, quantities: [Quantity; 2]) -> String {
+    /// Returns the long and the short name of the choice. Neither claims more than the meters show.
+    fn names(&self) -> [&'static str; 2] {
+        let Tally { requests, failed, stale, .. } = self.tally;
+        match (self.leaf.consistent, self.leaf.partitioned) {
+            (true, _) if self.class == PC_EL => [tr!("No write conflicts"), tr!("No conflicts")],
+            (true, _) if stale > 0 => [tr!("Not consistent"), tr!("Inconsistent")],
+            (true, _) => [tr!("Consistent"); 2],
+            (false, true) if failed == 0 => [tr!("Available"); 2],
+            (false, true) if failed < requests => [tr!("Partly available"), tr!("Partly up")],
+            (false, true) => [tr!("Not available"), tr!("Down")],
+            (false, false) => [tr!("Low latency"); 2],
+        }
+    }
+
+    /// Returns the card's title with the values of its meters.
+    fn describe(&self, title: &str, quantities: [Quantity; 2]) -> String {
         let [first, second] = quantities.map(|quantity| {
             let [unit, _] = quantity.names(self.tally);
             tr!("number and unit" => "{number} {unit}", number = quantity.text(self.tally))
         });
-        tr!("{title}: {first}, {second}.", title = translate(self.leaf.title))
+        tr!("{title}: {first}, {second}.")
     }
 
     /// Returns the products to name. Once the other switch gives up consistency, the card measures

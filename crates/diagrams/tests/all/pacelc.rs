@@ -257,7 +257,8 @@ fn a_leaf_that_is_not_chosen_predicts_the_run_that_chooses_it() {
             figure.seek(Time::s(7));
             chosen.seek(Time::s(7));
             let expected = leaf(&mut chosen, id);
-            assert!(expected.contains(" % stale reads"), "{expected}");
+            let units = [" % stale reads", " % of answered reads are stale"];
+            assert!(units.iter().any(|unit| expected.contains(unit)), "{expected}");
             assert_eq!(leaf(&mut figure, id), expected, "{faults}");
         }
     }

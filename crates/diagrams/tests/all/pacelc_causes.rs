@@ -240,8 +240,8 @@ fn the_opening_example_has_this_narration() {
     let texts: Vec<_> = cues(link).into_iter().map(|cue| cue.text.replace('\u{a0}', " ")).collect();
     let expected = [
         "At first, the network is healthy.",
-        "The read from London (B) waits for other replicas.",
-        "The read from London returns the latest value after 40 ms.",
+        "The read from Frankfurt (C) waits for other replicas.",
+        "The read from Frankfurt returns the latest value after 53 ms.",
         "A partition separates D and E from A, B and C.",
         "The read from London (B) can reach 3 of 5 replicas. The request succeeds.",
         "The write from Seattle (E) can reach 2 of 5 replicas.",
