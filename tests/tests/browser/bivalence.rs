@@ -165,3 +165,20 @@ fn dragging_scrolls_the_path_and_pans_the_zoomed_graph() {
     reader.wait_for_text(".time", "delivery 12");
     reader.assert_no_errors("after dragging");
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_click_on_an_earlier_state_replaces_the_caption_of_the_opening() {
+    let reader = Reader::without_motion("bivalence/");
+    reader.open_page("bivalence/");
+    reader.wait_for_targets();
+    reader.wait_for_text(".caption", "would leave only 0");
+    reader.wait_for(
+        "the state after 31 deliveries",
+        "const button = [...document.querySelectorAll('.hits button')]\
+           .find(el => el.ariaLabel.includes('31 deliveries')); \
+         button?.click(); return button !== undefined",
+    );
+    reader.wait_for_text(".time", "delivery 31");
+    reader.wait_for_text(".caption", "The adversary can repeat them forever");
+}
