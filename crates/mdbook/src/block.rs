@@ -306,7 +306,7 @@ fn unquoted(value: &str, is_prose: bool) -> Result<String, String> {
             Some('"') if chars.as_str().is_empty() => return Ok(text),
             Some('"') => return Err(format!("{value} has text after its closing quote")),
             Some('\\') if !is_prose || chars.as_str().starts_with(['"', '\\']) => {
-                text.extend(chars.next())
+                text.extend(chars.next());
             }
             Some(char) => text.push(char),
             None => return Err(format!("{value} has no closing quote")),

@@ -233,6 +233,8 @@ impl ClusterDiagram for Guardian {
         narration::narrate(params.guard, &narrated(params.on, run, &report), control.as_ref())
     }
 
+    const BLOCKS_WRITES: bool = true;
+
     fn promises(params: &Params, id: &str) -> bool {
         params.guard.invariant_id().is_none_or(|own| own == id)
     }

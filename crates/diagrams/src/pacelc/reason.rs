@@ -16,6 +16,7 @@ use protocols::store::client::Outcome;
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
     let (report, causes) = (&outcome.at.report, outcome.causes());
     let home = |request: &ClientOperation| report.name(report.home(request.id.client));
+    let failed = |request| failure(request, &home(request)).because(causes.of_outcome(request));
     let (phase, mut reason) = match outcome.finding {
         Finding::LostWrites(_) => {
             let reason = Reason::new(
@@ -28,13 +29,9 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
                 None => reason,
             });
         }
-        Finding::NoLeader => {
-            let request = outcome.request()?;
-            (Phase::Healthy, failure(request, &home(request)).because(causes.of_outcome(request)))
-        }
+        Finding::NoLeader => (Phase::Healthy, failed(outcome.request()?)),
         Finding::Failures(phase) => {
-            let request = outcome.request()?;
-            let mut reason = failure(request, &home(request)).because(causes.of_outcome(request));
+            let mut reason = failed(outcome.request()?);
             // The result also counts the failures that the setting does not explain.
             if phase == Phase::Partitioned && figure::Outcome::explanation(outcome).is_some() {
                 reason.text =
@@ -49,13 +46,7 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
             }
             (phase, reason)
         }
-        Finding::Unanswered => {
-            let request = outcome.request()?;
-            (
-                Phase::Partitioned,
-                failure(request, &home(request)).because(causes.of_outcome(request)),
-            )
-        }
+        Finding::Unanswered => (Phase::Partitioned, failed(outcome.request()?)),
         Finding::StaleReads => {
             let read = outcome.request()?;
             let text = tr!(

@@ -365,15 +365,7 @@ impl<'a> Case<'a> {
                     past.of_kind(TraceKind::Client).filter(|it| fact(it, "read").is_some());
                 self.was_asked() && reads.any(|it| is_at(it, value("client")))
             }
-            "restart" => {
-                let since = past.since(past.write_of(value("newer"))?.at);
-                self.have_answered()
-                    && self.all_peers(|peer| {
-                        since
-                            .of_kind(Restart)
-                            .any(|it| is_at(it, peer) && it.text.contains("disk lost"))
-                    })
-            }
+            "restart" => self.have_lost_disks(past.write_of(value("newer"))?.at),
             "answered-by" => self.have_answered(),
             "missed-write" => {
                 self.have_answered() && self.all_peers(|peer| !self.shows(peer, value("newer")))
@@ -426,6 +418,15 @@ impl<'a> Case<'a> {
             }
             _ => return None,
         })
+    }
+
+    /// Returns true if the named replicas have answered, and have each lost their disk since `from`.
+    fn have_lost_disks(&self, from: Time) -> bool {
+        let since = self.past.since(from);
+        self.have_answered()
+            && self.all_peers(|peer| {
+                since.of_kind(Restart).any(|it| is_at(it, peer) && it.text.contains("disk lost"))
+            })
     }
 
     /// Returns true if `node` was asked, and if every other named replica has replied to it.

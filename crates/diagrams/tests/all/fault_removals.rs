@@ -56,6 +56,14 @@ fn each_kind_of_fault_is_found() {
 }
 
 #[test]
+fn a_result_with_an_unchanged_title_is_described_by_its_sentence() {
+    let figure = run(&format!("{}&crash=50", opening("guarantees").link(false)));
+    let removal = &report_of(&figure).removals[0];
+    assert_eq!(title_at(&removal.link), figure.report().headline.title);
+    assert!(removal.text.starts_with("Without random crashes: A client"), "{removal:?}");
+}
+
+#[test]
 fn faults_that_each_suffice_are_blamed_together() {
     let report = report_of(&run("quorums?r=5&pace=manual&ev=xD@0.1,pE@0.2,ic1-0@0.5"));
     assert_eq!(blamed(&report), ["all"]);

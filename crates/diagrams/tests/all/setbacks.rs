@@ -122,6 +122,7 @@ fn a_setback_replaces_a_tick_or_a_missing_result() {
         (lww, "Acknowledged writes lost"),
         (&format!("{lww},ic1-0@3"), "Acknowledged writes lost"),
         ("quorums?pace=manual&ev=ic1-0@0.1,xA@1,ic1-0@1.5", "A request got no answer"),
+        ("quorums?pace=manual&ev=ic1-0@0.1,xA@1,ic1-1@1.5", "A request got no answer"),
     ] {
         let result = run(link).report().headline;
         assert_eq!((&*result.title, result_problem(&result)), (title, None), "{link}");

@@ -252,7 +252,7 @@ fn a_lease_is_not_tested_by_requests_that_fail() {
     {
         let figure = run(&format!("{link}&{query}"));
         assert_eq!(figure.report().headline.tone, figure::Tone::Measured, "{query}");
-        assert!(figure.reason().is_none(), "{query}");
+        assert_eq!(figure.reason().map(|it| it.kind), Some("request-refused"), "{query}");
     }
     let served = run(&format!("{link}&pause=0&buffer=200ms&ev=ic1-1@0.7,ic3-1@3"));
     assert_eq!(served.report().headline.title, "No late action so far");

@@ -17,7 +17,7 @@ use super::instance::Instance;
 use super::stretch::end_of;
 use crate::fault::{Fault, FaultSetting, inputs_without, names_message};
 use crate::names::Names;
-use crate::{Clock, Entry, OutcomeKind, Tone};
+use crate::{Clock, Entry, Headline, OutcomeKind, Tone};
 use machine::Time;
 use params::Kind;
 use sim::NodeNames;
@@ -41,7 +41,7 @@ pub struct FaultTest {
     /// The time at which the reader asked.
     asked_at: Time,
     /// The result to explain.
-    kind: OutcomeKind,
+    kind: ResultKind,
     /// The time at which the runs are compared. A run that ends earlier is compared at its end.
     horizon: Time,
     faults: Vec<Fault>,
@@ -70,8 +70,8 @@ struct Variant {
 
 /// The result of one run, with a time at which a figure shows it.
 struct RunResult {
-    kind: OutcomeKind,
-    title: String,
+    kind: ResultKind,
+    headline: Headline,
     at: Time,
 }
 
@@ -86,10 +86,17 @@ enum Effect {
     Clear,
 }
 
-/// Returns the kind of a run's result at the time `at`. A violation differs from any other result.
-fn kind_at(run: &dyn Instance, at: Time) -> OutcomeKind {
+/// The parts of a result by which runs are compared.
+#[derive(PartialEq, Eq)]
+struct ResultKind {
+    finding: OutcomeKind,
+    is_violation: bool,
+}
+
+/// Returns the kind of a run's result at the time `at`.
+fn kind_at(run: &dyn Instance, at: Time) -> ResultKind {
     let outcome = run.outcome(at.min(end_of(run)));
-    outcome.kind().with(outcome.headline().tone == Tone::Violated)
+    ResultKind { finding: outcome.kind(), is_violation: outcome.headline().tone == Tone::Violated }
 }
 
 impl Figure {
@@ -244,8 +251,8 @@ impl FaultTest {
         let at = resting_time(run, last).filter(|at| kind_at(run, *at) == kind).unwrap_or(last);
         let headline = run.outcome(at).headline();
         let is_over = self.entry.clock == Clock::Time && at == end_of(run);
-        let title = if is_over { headline.at_end() } else { headline }.title;
-        variant.result = Some(RunResult { kind, title, at });
+        let headline = if is_over { headline.at_end() } else { headline };
+        variant.result = Some(RunResult { kind, headline, at });
     }
 
     /// Chooses the time at which the runs are compared. Events come sooner or later in other runs, so

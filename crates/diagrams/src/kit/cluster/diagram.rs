@@ -110,6 +110,10 @@ pub trait ClusterDiagram: Default + 'static {
         at.report.verdicts()
     }
 
+    /// True if the diagram shows mechanisms that succeed by blocking a write. The result then keeps
+    /// its tick when the client gives up that write.
+    const BLOCKS_WRITES: bool = false;
+
     /// Returns false if the chosen protocol may violate the verdict `id` by design, so that the
     /// result may still have a tick.
     fn promises(params: &Self::Params, id: &str) -> bool {

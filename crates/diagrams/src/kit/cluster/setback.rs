@@ -49,8 +49,9 @@ impl Setback {
                 && C::promises(at.params, it.id)
         });
         let Some(verdict) = broken else {
+            let counts_writes = !(has_tick && C::BLOCKS_WRITES);
             let request =
-                report.overdue_request().or_else(|| abandoned_request(report, has_tick))?;
+                report.overdue_request().or_else(|| abandoned_request(report, counts_writes))?;
             return Some((Self::Unanswered(request), report.end));
         };
         let moment = own.moment().max(verdict.since).filter(|_| has_tick).unwrap_or(report.end);
@@ -63,11 +64,10 @@ impl Setback {
     }
 }
 
-/// Returns the index of the last request of a finished run, if its client has given up. A write that
-/// has timed out may have taken effect, so it does not cost a result its tick.
-fn abandoned_request(report: &ClusterReport<'_>, has_tick: bool) -> Option<usize> {
+/// Returns the index of the last request of a finished run, if its client has given up.
+fn abandoned_request(report: &ClusterReport<'_>, counts_writes: bool) -> Option<usize> {
     let (last, earlier) = report.operations().split_last()?;
-    let counts = !has_tick || matches!(last.op, Op::Read(_));
+    let counts = counts_writes || matches!(last.op, Op::Read(_));
     (counts && report.now >= report.end && last.outcome == Some(client::Outcome::Unknown))
         .then_some(earlier.len())
 }

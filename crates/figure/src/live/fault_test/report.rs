@@ -82,20 +82,25 @@ impl FaultTest {
 
     fn removal(&self, variant: &Variant) -> Option<Removal> {
         let run = variant.result.as_ref()?;
-        let result = &run.title;
+        // Findings of one kind may share their title, and then only the sentence shows the difference.
+        let result = if run.kind.finding == self.kind.finding {
+            run.headline.sentence.clone()
+        } else {
+            tr!("result as a sentence" => "{title}.", title = run.headline.title)
+        };
         let (fault, text) = if let [index] = variant.removed[..] {
             let fault = &self.faults[index];
             let removal = fault.kind.removal_label(self.nodes);
             let past = self.faults.iter().filter(|it| it.start <= self.asked_at);
             let text = if past.filter(|it| it.kind == fault.kind).count() > 1 {
                 let time = describe_time(self.entry.clock, fault.start);
-                tr!("{removal} (at {time}): {result}.")
+                tr!("{removal} (at {time}): {result}")
             } else {
-                tr!("{removal}: {result}.")
+                tr!("{removal}: {result}")
             };
             (fault.kind.id(), text)
         } else {
-            ("all", tr!("With all faults removed: {result}."))
+            ("all", tr!("With all faults removed: {result}"))
         };
         let link = Link {
             diagram: self.entry.id.to_owned(),
