@@ -94,6 +94,15 @@ fn a_smooth_scroll_past_loading_figures_arrives_at_its_heading() {
     browser.wait_for("the scroll to arrive at its heading", has_arrived);
     browser.run(&format!("{last}.scrollIntoView()"), &[]);
     wait_until_true(&browser, &format!("{last}.offsetHeight > 900"));
+
+    // The figure must not scroll the page when it loads across the window's top edge.
+    show_in_column(&browser, &page);
+    let jump =
+        format!("scrollTo({{ top: {last}.offsetTop + 170, behavior: 'instant' }}); return scrollY");
+    let position = browser.run(&jump, &[]);
+    wait_until_true(&browser, &format!("{last}.figure"));
+    browser.wait_for_frames();
+    assert_eq!(browser.run("return scrollY", &[]), position);
 }
 
 #[test]

@@ -5,8 +5,6 @@
 
 /** The time without a scroll event after which the page is at rest, in milliseconds. */
 const SCROLL_PAUSE = 150;
-/** The number of frames that this time must include. On a busy machine, it can pass between two steps of one scroll. */
-const QUIET_FRAMES = 8;
 
 /** A figure in the window's top quarter may only precede the heading that the reader has jumped to. */
 const READING_AREA = "-25% 0px 0px";
@@ -14,17 +12,14 @@ const NEARLY_ALL = 0.95;
 
 /** @type {Set<() => void>} the functions that release the figures in the reading area */
 const reached = new Set();
-let request = 0;
+let timer = 0;
+let scrolls = 0;
 
 function releaseAtRest() {
-  const start = performance.now();
-  /** @param {number} frames the number of frames since the last scroll event */
-  const wait = (frames) => {
-    if (frames >= QUIET_FRAMES && performance.now() - start >= SCROLL_PAUSE) reached.forEach((release) => release());
-    else request = requestAnimationFrame(() => wait(frames + 1));
-  };
-  cancelAnimationFrame(request);
-  wait(0);
+  const count = ++scrolls;
+  clearTimeout(timer);
+  // A busy page delays its scroll events, but they come before the next frame's callbacks.
+  timer = setTimeout(() => requestAnimationFrame(() => count === scrolls && reached.forEach((release) => release())), SCROLL_PAUSE);
 }
 
 addEventListener("scroll", () => reached.size && releaseAtRest(), { capture: true, passive: true });

@@ -61,6 +61,8 @@ const BASE_STYLE = [
   "@media screen{.key,.narrated slot[name=steps]{display:none}",
   ".body:is(.coming,:has(>.running:not([hidden])))~figcaption slot[name=instruction]{display:block}",
   ".addresses{display:none}.root.held{height:var(--full,var(--held));overflow-y:clip}",
+  // Scroll anchoring must not follow a part that moves inside a held figure, not even a part with an absolute position.
+  ".root.held{position:relative;overflow-anchor:none}",
   ".coming{min-height:var(--zero,calc(var(--high) + var(--guide) + var(--foot)))}.coming .stand{flex:1;min-height:160px}",
   ".coming slot[name=poster]{display:block;position:absolute;inset:0}.coming img,.coming ::slotted(img){max-height:100%}",
   // The static images of two runs share the space of one.
