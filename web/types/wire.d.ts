@@ -441,6 +441,48 @@ export type Reason = { text: string,
 targets: Array<string>, };
 
 /**
+ * The faults that cause a result. The field names are a stable format.
+ */
+export type FaultReport = {
+/**
+ * The removals that change the result.
+ */
+removals: Array<Removal>,
+/**
+ * The number of faults that were not tested.
+ */
+untested: number,
+/**
+ * Sentences about the test itself: its limits, or an unclear effect.
+ */
+notes: Array<string>, };
+
+/**
+ * A run without a fault, whose result differs.
+ */
+export type Removal = {
+/**
+ * The kind of the removed fault, such as `disk-loss`, or `all`.
+ */
+fault: string,
+/**
+ * The removal and its result, for the reader.
+ */
+text: string,
+/**
+ * The link to the run, at a time that shows its result.
+ */
+link: string,
+/**
+ * The number of sampled seeds that give the original result with the fault.
+ */
+seeds_with: number,
+/**
+ * The number of sampled seeds that give the original result without the fault.
+ */
+seeds_without: number, };
+
+/**
  * The reason why a setting has changed the lesson of a run.
  */
 export type Explanation = {
