@@ -32,7 +32,7 @@ test("an address is restored without its diagram", () => {
 
 test("keys override a link or an opening", () => {
   for (const [link, overrides, query] of cases.overrides) assert.equal(queryOf(overridden(link, overrides)), query);
-  const opening = "cap?v=1&seed=3";
+  const opening = "example?v=1&seed=3";
   for (const link of cases.completeRuns) assert.equal(withOpening(link, opening, false), link);
   for (const link of cases.partialRuns) assert.ok(withOpening(link, opening, false).startsWith(opening), link);
 });
@@ -46,7 +46,7 @@ test("the command's link to a story is read and written again", async () => {
 
 test("a linked story has the limits of the command", async () => {
   const { steps, bytes } = cases.storyLimits;
-  const step = { link: "cap", at: 0, highlight: [], caption: "A step." };
+  const step = { link: "example", at: 0, highlight: [], caption: "A step." };
   const encoded = (title, count) => encodeStory({ title: "a".repeat(title), steps: Array(count).fill(step) });
   await decodeStory(await encoded(1, steps));
   await decodeStory(await encoded(bytes - 300, 1));

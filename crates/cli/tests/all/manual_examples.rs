@@ -151,7 +151,7 @@ fn is_valid_task(task: &str, args: &[&str]) -> bool {
     let mut steps = only.flat_map(|pair| pair[1].split(','));
     is_task
         && args.iter().filter_map(|arg| arg.strip_prefix("--")).all(is_flag)
-        && steps.all(|step| checks.contains(&format!("\n    {step},")))
+        && steps.all(|step| checks.contains(&format!("\n    {},", step.replace('-', ""))))
 }
 
 #[test]

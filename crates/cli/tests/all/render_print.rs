@@ -81,7 +81,9 @@ fn the_default_svg_is_light_for_a_renderer_without_custom_properties() {
     assert!(pixels(&auto) == pixels(&bivalent("render cap --theme light").out));
     let dark = bivalent("render cap --theme dark").out.replace("bv-dark", "bv-auto");
     let (_, query) = auto.split_once("@media (prefers-color-scheme:dark){").expect("a query");
-    let (query, _) = query.split_once("}}</style>").expect("the query comes last");
+    let (query, by_fragment) = query.split_once("}}@media screen{").expect("the rules of #dark");
+    let (by_fragment, _) = by_fragment.split_once("}}</style>").expect("they come last");
+    assert_eq!(by_fragment, query.replace(".bv-auto ", ".bv-auto:target "));
     assert!(query.split('}').all(|rule| dark.contains(rule)), "{query}");
 }
 
