@@ -12,8 +12,8 @@ use super::target::BivalenceTarget;
 use super::text::{self, message_name};
 use explore::valency::Valency;
 use figure::{
-    Cause, Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict,
-    VerdictStatus, sentences,
+    Cause, Cure, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone,
+    Verdict, VerdictStatus, sentences,
 };
 use i18n::tr;
 use machine::Time;

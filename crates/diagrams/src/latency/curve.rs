@@ -141,7 +141,7 @@ impl Curve<'_> {
         } else if self.rows.is_empty() {
             tr!("Median wait")
         } else if self.params.values.network.loss > Ratio::ZERO {
-            tr!("Loss hits each row by chance")
+            tr!("Each row has its own losses")
         } else {
             tr!("Median wait, with faults")
         };

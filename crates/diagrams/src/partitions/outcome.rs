@@ -48,8 +48,10 @@ impl DetectorOutcome<'_> {
         let (needed, running) =
             (nodes / 2 + 1, nodes - self.input.truth.down(self.input.now).len());
         let minority = (running < needed).then(|| {
-            let sentence = tr!("An election needs {needed} votes, but {count} node is running."
-                | "An election needs {needed} votes, but {count} nodes are running." % running);
+            let sentence =
+                tr!("An election needs {needed} votes, but only {count} node is running."
+                    | "An election needs {needed} votes, but only {count} nodes are running."
+                        % running);
             Cause::new(Fact::new(FactKind::MinorityRunning).with("count", running), sentence)
         });
         Reason::new("leader-lost", text::leader_loss(loss), vec![process(loss.node)])

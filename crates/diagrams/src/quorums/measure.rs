@@ -36,7 +36,7 @@ pub fn measure(params: &Params) -> Measure {
     if has_trials(&params.values) {
         measure.conditions = tr!(const "With each write kept on W replicas");
         measure.workload = tr!(const "Other runs that read after a finished write");
-        measure.plots[0].note = tr!(const "A partition keeps each write on W replicas. A read follows, and retries if blocked.");
+        measure.plots[0].note = tr!(const "A partition limits each write to W replicas. A read follows, and retries if blocked.");
         measure.remarks.retain(|remark| !remark.sliders.contains(&"lat"));
     }
     measure

@@ -114,7 +114,7 @@ fn the_narration_names_the_server_that_a_moving_client_asks() {
         ));
         for (ms, server) in [(1_000, "A"), (1_500, "B"), (2_000, "C")] {
             let narration = figure.narration();
- let cue = narration.cue_at(machine::Time::ms(ms)).expect("a cue");
+            let cue = narration.cue_at(machine::Time::ms(ms)).expect("a cue");
             assert_eq!(cue.text, format!("Client 1 asks {server} for x."));
         }
     }

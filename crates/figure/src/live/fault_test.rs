@@ -17,7 +17,7 @@ use super::instance::Instance;
 use super::stretch::end_of;
 use crate::fault::{Fault, FaultSetting, inputs_without, names_message};
 use crate::names::Names;
-use crate::{Clock, Entry, Headline, OutcomeKind, Tone};
+use crate::{Entry, Headline, OutcomeKind, Tone};
 use machine::Time;
 use params::Kind;
 use sim::NodeNames;
@@ -250,8 +250,6 @@ impl FaultTest {
         let last = self.horizon.min(end_of(run));
         let at = resting_time(run, last).filter(|at| kind_at(run, *at) == kind).unwrap_or(last);
         let headline = run.outcome(at).headline();
-        let is_over = self.entry.clock == Clock::Time && at == end_of(run);
-        let headline = if is_over { headline.at_end() } else { headline };
         variant.result = Some(RunResult { kind, headline, at });
     }
 

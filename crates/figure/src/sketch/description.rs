@@ -47,7 +47,7 @@ impl Sheet {
             parts.push(match observation.difference_by(now) {
                 Some(_) => tr!("{name} can tell the runs apart."),
                 None if observation.is_pending(now) => {
-                    tr!("So far, {name} has received more in one run than in the other.")
+                    tr!("So far, {name} has received more inputs in one run than in the other.")
                 }
                 None => tr!("{name} cannot tell the runs apart."),
             });

@@ -213,7 +213,7 @@ impl<'a> Drawing<'a> {
         let wordings = if is_lucky {
             [
                 tr!("All three in this run, but not in every run"),
-                tr!("All three: not in every run"),
+                tr!("Not always all three"),
                 tr!("Not in every run"),
             ]
         } else if is_impossible {

@@ -165,7 +165,7 @@ impl<'a> Circuit<'a> {
         let detail = match node.layer {
             _ if !reaches(self.limit, node) => String::new(),
             Layer::Pattern if !is_highlighted && applies(self.map.params, node) => {
-                tr!("Not forced by this limit").to_owned()
+                tr!("Not needed here").to_owned()
             }
             _ => status(self.map.params, node),
         };

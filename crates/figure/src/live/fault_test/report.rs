@@ -3,6 +3,7 @@
 use super::significance::{SEEDS, is_clearly_lower};
 use super::{Effect, FaultTest, Variant};
 use crate::link_inputs::describe_time;
+use crate::{Headline, Tone, sentences};
 use i18n::tr;
 use params::Link;
 use serde::Serialize;
@@ -82,11 +83,15 @@ impl FaultTest {
 
     fn removal(&self, variant: &Variant) -> Option<Removal> {
         let run = variant.result.as_ref()?;
-        // Findings of one kind may share their title, and then only the sentence shows the difference.
-        let result = if run.kind.finding == self.kind.finding {
-            run.headline.sentence.clone()
-        } else {
-            tr!("result as a sentence" => "{title}.", title = run.headline.title)
+        let Headline { tone, title, sentence, .. } = &run.headline;
+        let title = tr!("result as a sentence" => "{title}.");
+        let result = match tone {
+            // Findings of one kind may share their title, so only the sentence shows the difference.
+            _ if run.kind.finding == self.kind.finding => sentence.clone(),
+            Tone::Waiting => sentence.clone(),
+            // The reader must learn what still goes wrong.
+            Tone::Violated => sentences(&title, sentence),
+            Tone::Holds | Tone::Measured => title,
         };
         let (fault, text) = if let [index] = variant.removed[..] {
             let fault = &self.faults[index];
