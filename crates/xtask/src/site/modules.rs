@@ -53,6 +53,8 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
     let folders = fs::read_dir(crates).into_iter().flatten().flatten();
     let flags = folders.map(|folder| format!("--remap-path-prefix={}=", folder.path().display()));
     let flags = flags.chain([format!("-Clink-arg=--max-memory={MEMORY_MAX}")]);
+    // Loop strength reduction is tuned for native addressing modes, and makes a module 2% larger.
+    let flags = flags.chain(["-Cllvm-args=-disable-lsr".to_owned()]);
     let flags = flags.collect::<Vec<_>>().join(" ");
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", flags)
 }
@@ -61,7 +63,7 @@ pub(super) fn with_flags(command: &mut Command) -> &mut Command {
 pub(super) fn write_optimised(programs: &[&str], out: &Path) -> Result<()> {
     in_parallel(&compile(WEB_PROFILE, programs)?, |program| {
         let name = program.file_stem().and_then(|name| name.to_str()).unwrap_or_default();
-        bind(program, &["--remove-name-section"], out)?;
+        bind(program, &["--remove-name-section", "--sort-functions"], out)?;
         minify(&out.join(format!("{name}.js")))
     })
 }
