@@ -187,6 +187,10 @@ export class Player {
      */
     events(): number;
     /**
+     * Returns the results of the finished fault test.
+     */
+    fault_report(): wire.FaultReport;
+    /**
      * Returns true if a link can hold all of the figure's settings.
      */
     fits_in_link(): boolean;
@@ -298,10 +302,6 @@ export class Player {
      */
     partner_overrides(): string | undefined;
     /**
-     * Replaces the settings that the second run of a pair keeps after each change.
-     */
-    set_partner_overrides(query: string): void;
-    /**
      * Returns the link to share. It carries the run's fingerprint once the run is computed.
      */
     permalink(with_moment: boolean): string;
@@ -352,6 +352,10 @@ export class Player {
      */
     set(id: string, text: string): wire.Issue | undefined;
     /**
+     * Replaces the settings that the second run of a pair keeps after each change.
+     */
+    set_partner_overrides(query: string): void;
+    /**
      * Chooses whether later pictures are for print, and so have no words of the interface.
      */
     set_print(print: boolean): void;
@@ -371,6 +375,11 @@ export class Player {
      * Returns the height that the sketch needs at a width.
      */
     sketch_height(width: number): number;
+    /**
+     * Starts to test which faults cause the result at the playhead. Returns false if there is
+     * nothing to test.
+     */
+    start_fault_test(): boolean;
     /**
      * Moves the playhead by one event.
      */
@@ -399,6 +408,10 @@ export class Player {
      * Computes about `events` more events, then auxiliary runs. Returns true while work remains.
      */
     work(events: number): boolean;
+    /**
+     * Does one short slice of the fault test. Returns true while work remains.
+     */
+    work_on_fault_test(): boolean;
     /**
      * Computes about `events` more events, without auxiliary runs. Returns true while the run
      * itself has work left.
@@ -592,6 +605,14 @@ export class Whole {
 }
 
 /**
+ * Returns true if a query has a key that means something to the diagram with this id.
+ *
+ * # Errors
+ * Fails if this module does not contain the diagram.
+ */
+export function has_known_key(id: string, query: string): boolean;
+
+/**
  * Reads the records of a catalogue, and returns its number, which is at least 1.
  */
 export function load_catalogue(records: string): number;
@@ -603,11 +624,6 @@ export function load_catalogue(records: string): number;
  * Fails if this module does not contain the diagram.
  */
 export function run_hash(link: string): string;
-
-/**
- * Returns true if a query has a key that means something to the diagram with this id.
- */
-export function has_known_key(id: string, query: string): boolean;
 
 /**
  * Returns the whole link of a second run. `against` may list only the keys that differ.
