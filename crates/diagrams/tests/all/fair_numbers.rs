@@ -62,5 +62,5 @@ fn latency_explains_the_lucky_and_the_unlucky_reads_under_loss() {
     let caption = figure.report().caption.expect("a caption");
     assert!(caption.contains("is fresh") && caption.contains("to arrive"), "{caption}");
     let bars = picture(&mut figure, "curve");
-    assert!(bars.contains("2.54 s, 4 retries") && bars.contains("by chance"), "{bars}");
+    assert!(bars.contains("2.54 s, 4 retries") && bars.contains("its own losses"), "{bars}");
 }
