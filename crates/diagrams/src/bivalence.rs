@@ -104,5 +104,5 @@ pub static ENTRY: Entry = Entry {
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],
     faults: &[FaultSetting::new(FaultKind::ScheduledCrashes, "crashed", "none")],
-    ..base_entry::<diagram::Bivalence>("bivalence", 2)
+    ..base_entry!(Entry::of::<diagram::Bivalence>("bivalence", 2))
 };

@@ -8,6 +8,7 @@ mod diagram;
 mod finding;
 mod params;
 
+use crate::kit::entry::base_entry;
 use crate::kit::{cluster, views::views};
 use figure::{Entry, View, page_text};
 use i18n::tr;
@@ -25,7 +26,7 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     sketcher: Some(crate::kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
-    ..cluster::entry::<diagram::Cap>("cap", 3)
+    ..base_entry!(cluster::entry::<diagram::Cap>("cap", 3))
 };
 
 views! {

@@ -36,6 +36,7 @@ mod text;
 mod values;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::{
     Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
@@ -68,7 +69,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::new(FaultKind::Pause(machine::NodeId(0)), "pause", "0ms"),
         FaultSetting::new(FaultKind::ClockError, "drift", "0%"),
     ],
-    ..cluster::entry::<diagram::Evidence>("evidence", 5)
+    ..base_entry!(cluster::entry::<diagram::Evidence>("evidence", 5))
 };
 
 const CHARTS: &[Chart] = &[Chart {

@@ -33,6 +33,7 @@ mod trade_off;
 mod transit;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
@@ -51,7 +52,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     faults: &[figure::FaultSetting::LOSS],
-    ..cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13)
+    ..base_entry!(cluster::entry::<diagram::EvidenceCost>("evidence-cost", 13))
 };
 
 views! {

@@ -78,7 +78,7 @@ pub static ENTRY: Entry = Entry {
     gesture: Gesture::Drag,
     sketcher: Some(crate::kit::sketch::SKETCHER),
     faults: &[FaultSetting::LOSS, FaultSetting::new(FaultKind::ScheduledCrashes, "crashes", "0")],
-    ..base_entry::<diagram::Triangle>("flp-triangle", 1)
+    ..base_entry!(Entry::of::<diagram::Triangle>("flp-triangle", 1))
 };
 
 views! {

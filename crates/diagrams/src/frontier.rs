@@ -40,6 +40,7 @@ mod target;
 mod text_alternative;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::geography;
 use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
@@ -61,7 +62,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[("history", "lanes")],
     legend: &FULL_LEGEND,
     claims: &[diagram::ON_FRONTIER],
-    ..cluster::entry::<diagram::Frontier>("frontier", 15)
+    ..base_entry!(cluster::entry::<diagram::Frontier>("frontier", 15))
 };
 
 views! {

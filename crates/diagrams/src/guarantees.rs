@@ -45,6 +45,7 @@ pub use chain::PATHS_MAX;
 pub use compose::{Composition, Graph};
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
@@ -66,7 +67,7 @@ pub static ENTRY: Entry = Entry {
     keeps_violations: true,
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
-    ..cluster::entry::<diagram::Guarantees>("guarantees", 6)
+    ..base_entry!(cluster::entry::<diagram::Guarantees>("guarantees", 6))
 };
 
 views! {

@@ -46,6 +46,7 @@ pub use evidence::EVIDENCE_EVENTS_MAX;
 pub use probe::EVENTS_MAX;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
@@ -69,7 +70,7 @@ pub static ENTRY: Entry = Entry {
     keeps_violations: true,
     retired: &[("chain", "comparison"), ("history", "cluster")],
     legend: &SYMBOLS,
-    ..cluster::entry::<diagram::Guardian>("guardian", 9)
+    ..base_entry!(cluster::entry::<diagram::Guardian>("guardian", 9))
 };
 
 views! {

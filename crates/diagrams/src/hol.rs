@@ -60,7 +60,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
     faults: &[FaultSetting::LOSS],
-    ..base_entry::<diagram::Hol>("hol", 11)
+    ..base_entry!(Entry::of::<diagram::Hol>("hol", 11))
 };
 
 views! {

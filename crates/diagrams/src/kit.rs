@@ -13,7 +13,6 @@
 //!   [`history`] draws client histories.
 //! - `parts` has the look of a replica, and common legend symbols, menu entries and text.
 //! - `bars` draws periods of time as bars, and `state_diagram` draws states with moving tokens.
-//! - `query` bundles a diagram's state with its run, to answer a figure's questions.
 //! - `sketch` records and draws the view of that name.
 //! - `views` declares a diagram's views.
 //! - `target` names the objects that a reader can point at in the shared views.
@@ -38,16 +37,17 @@ pub(crate) mod bars;
 pub(crate) mod batch;
 pub(crate) mod client_median;
 pub(crate) mod cluster;
+pub(crate) mod crash_remarks;
 pub(crate) mod entry;
 #[cfg(feature = "files")]
 pub(crate) mod facts;
 pub(crate) mod geography;
 pub(crate) mod item_results;
+pub(crate) mod message_interventions;
 pub(crate) mod one_of;
 pub(crate) mod outcomes;
 pub(crate) mod parts;
 pub(crate) mod plot;
-pub(crate) mod query;
 pub(crate) mod remarks;
 pub(crate) mod replica_row;
 pub(crate) mod request_cues;

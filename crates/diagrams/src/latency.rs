@@ -43,6 +43,7 @@ mod track;
 mod transactions;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::geography;
 use crate::kit::views::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
@@ -68,7 +69,7 @@ pub static ENTRY: Entry = Entry {
     retired: &[("history", "lanes")],
     legend: &SYMBOLS,
     claims: &[("promise", tr!(const "guarantee of the level"))],
-    ..cluster::entry::<diagram::Latency>("latency", 8)
+    ..base_entry!(cluster::entry::<diagram::Latency>("latency", 8))
 };
 
 views! {

@@ -99,7 +99,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::new(FaultKind::ScheduledCrashes, "bad", "0"),
         FaultSetting::new(FaultKind::ClockError, "skew", "0%"),
     ],
-    ..base_entry::<diagram::Layers>("layers", 14)
+    ..base_entry!(Entry::of::<diagram::Layers>("layers", 14))
 };
 
 static FULL_LEGEND: [LegendSymbol; draw::SYMBOLS.len() + agreement::LEGEND.len()] = {

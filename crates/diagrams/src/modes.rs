@@ -35,6 +35,7 @@ mod systems;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::Figure;
 use figure::curves::sampling;
@@ -85,7 +86,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::CRASHES,
         FaultSetting::new(FaultKind::NetworkFault, "outage", "0ms").starting("outage-at"),
     ],
-    ..cluster::entry::<diagram::OperatingModes>("modes", 7)
+    ..base_entry!(cluster::entry::<diagram::OperatingModes>("modes", 7))
 };
 
 const CHARTS: &[Chart] = &[Chart {

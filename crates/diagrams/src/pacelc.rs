@@ -44,6 +44,7 @@ mod text_alternative;
 mod tree;
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::geography;
 use crate::kit::views::views;
 use figure::{
@@ -74,7 +75,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::LOSS,
         FaultSetting::CRASHES,
     ],
-    ..cluster::entry::<diagram::Pacelc>("pacelc", 4)
+    ..base_entry!(cluster::entry::<diagram::Pacelc>("pacelc", 4))
 };
 
 views! {

@@ -77,7 +77,7 @@ pub static ENTRY: Entry = Entry {
         FaultSetting::new(FaultKind::RandomCrashes, "crashes", "0"),
         FaultSetting::new(FaultKind::ScheduledCrashes, "crash", "0ms").starting("crash"),
     ],
-    ..base_entry::<diagram::Partitions>("partitions", 12)
+    ..base_entry!(Entry::of::<diagram::Partitions>("partitions", 12))
 };
 
 views! {

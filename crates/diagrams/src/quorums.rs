@@ -37,6 +37,7 @@ mod target;
 pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use crate::kit::cluster::{self, LEGEND};
+use crate::kit::entry::base_entry;
 use crate::kit::views::views;
 use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
@@ -63,7 +64,7 @@ pub static ENTRY: Entry = Entry {
     sketcher: Some(crate::kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
-    ..cluster::entry::<diagram::Register>("quorums", 10)
+    ..base_entry!(cluster::entry::<diagram::Register>("quorums", 10))
 };
 
 const CHARTS: &[Chart] = &[Chart {

@@ -17,7 +17,6 @@ use super::snapshot::{Endpoints, Snapshot};
 use super::target::BivalenceTarget;
 use super::tasks::TaskChecker;
 use super::{target, text};
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -237,7 +236,13 @@ impl Diagram for Bivalence {
     }
 }
 
-impl Account for Query<'_, Bivalence> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a> {
+    diagram: &'a Bivalence,
+    at: RunAt<'a, Bivalence>,
+}
+
+impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
         self.diagram.report_input(self.at).map_or_else(Vec::new, |report| report.verdicts())
     }
@@ -306,7 +311,7 @@ impl Account for Query<'_, Bivalence> {
     }
 }
 
-impl Objects for Query<'_, Bivalence> {
+impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
         self.diagram.target_context(self.at)?.describe(target)
     }

@@ -13,7 +13,6 @@ use super::target::TriangleTarget;
 use super::{ENTRY, competition, crashes, measure, target, text, text_alternative};
 use crate::kit::agreement::Narrator;
 use crate::kit::parts::{menu, text as common};
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -167,7 +166,13 @@ impl Diagram for Triangle {
     }
 }
 
-impl Account for Query<'_, Triangle> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a> {
+    diagram: &'a Triangle,
+    at: RunAt<'a, Triangle>,
+}
+
+impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
         report_input(self.at).verdicts()
     }
@@ -217,7 +222,7 @@ impl Account for Query<'_, Triangle> {
     }
 }
 
-impl Objects for Query<'_, Triangle> {
+impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
         let at = self.at;
         target::describe(at.params, at.run, target)

@@ -6,10 +6,10 @@ use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use super::{cause, chain, violation};
+use crate::kit::cluster::client_box::latest_operation;
 use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFinding};
-use crate::kit::parts::client::latest_operation;
 use figure::run::Run as _;
 use figure::{
     Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus,

@@ -8,12 +8,12 @@ use super::config::byzantine;
 use super::evidence::Act;
 use super::params::Guard;
 use super::violation;
+use crate::kit::cluster::client_box::latest_operation;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
     self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
 };
-use crate::kit::parts::client::latest_operation;
 use crate::kit::parts::label::try_fit;
 use crate::kit::parts::replica::{Look, Replica, radius};
 use crate::kit::parts::symbols::lost_at;

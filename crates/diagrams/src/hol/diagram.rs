@@ -11,7 +11,6 @@ use super::params::{Mode, NAMES, Params};
 use super::report::ReportInput;
 use super::run::{QUIC, TCP};
 use super::{curves, narration, target, text};
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::run::Run as _;
@@ -162,7 +161,13 @@ impl Diagram for Hol {
     }
 }
 
-impl Account for Query<'_, Hol> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a> {
+    diagram: &'a Hol,
+    at: RunAt<'a, Hol>,
+}
+
+impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
         self.diagram.report_input(self.at).verdicts()
     }
@@ -210,7 +215,7 @@ impl Account for Query<'_, Hol> {
     }
 }
 
-impl Objects for Query<'_, Hol> {
+impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
         self.diagram.target_context(self.at).target(target)?.describe()
     }

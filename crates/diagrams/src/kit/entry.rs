@@ -1,18 +1,19 @@
 //! The base of every diagram's catalogue entry.
 
-use figure::Entry;
-use figure::diagram::Diagram;
-
-/// Returns [`Entry::of`] for a diagram of this crate.
+/// Returns the given [`figure::Entry`], for use as the base of a diagram's own entry.
 ///
-/// In the crate's unit tests, the entry cannot open a figure. The compiler generates the code that a
-/// static refers to even if no test uses it, so it would otherwise compile all diagrams again.
-pub const fn base_entry<D: Diagram>(id: &'static str, number: u8) -> Entry {
-    let entry = Entry::of::<D>(id, number);
-    if cfg!(test) {
-        let start = |_: &_, _| panic!("a test that opens a figure belongs in tests/all");
-        Entry { start, sampler: None, ..entry }
-    } else {
-        entry
-    }
+/// In the unit tests of the calling crate, the entry cannot open a figure. The compiler generates the
+/// code that a static refers to even if no test uses it, so it would otherwise compile the diagram
+/// again.
+macro_rules! base_entry {
+    ($entry:expr) => {
+        if cfg!(test) {
+            let start = |_: &_, _| panic!("a test that opens a figure belongs in tests/all");
+            figure::Entry { start, sampler: None, ..$entry }
+        } else {
+            $entry
+        }
+    };
 }
+
+pub(crate) use base_entry;

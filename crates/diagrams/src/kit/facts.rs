@@ -1,12 +1,10 @@
 //! Converts the protocols' notes to [facts](Fact). The kinds, field names and values are part of
 //! the public interface, so they never come from displayed text.
 
-use super::cluster::{NEVER_WRITTEN, ids};
-use super::parts::text::key;
+use super::parts::text::ids;
 use figure::{Fact, FactKind};
 use machine::NodeSet;
 use protocols::consensus;
-use protocols::store::client::{ClientNote, Op, Outcome};
 use protocols::store::modes::Mode;
 use protocols::store::raft::{self, AdminAction, AdminNote, AdminRequest};
 use protocols::store::{isr, lock};
@@ -25,30 +23,6 @@ pub fn network(names: NodeNames, blocked: &BlockedLinks) -> Fact {
     let groups = blocked.components(NodeSet::first(names.servers.into()));
     Fact::new(FactKind::Partition)
         .with("groups", groups.into_iter().map(ids).collect::<Vec<_>>().join("/"))
-}
-
-/// Returns the fact of a client's request or response.
-pub fn client(note: ClientNote) -> Fact {
-    match note {
-        ClientNote::Invoked(_, Op::Read(name)) => {
-            Fact::new(FactKind::ReadStart).with("key", key(name))
-        }
-        ClientNote::Invoked(_, Op::Write(name, value)) => {
-            Fact::new(FactKind::WriteStart).with("key", key(name)).with("value", value)
-        }
-        ClientNote::Returned(_, Outcome::Read(NEVER_WRITTEN, _)) => {
-            Fact::new(FactKind::Read).with("value", "none")
-        }
-        ClientNote::Returned(_, Outcome::Read(value, siblings)) if siblings <= 1 => {
-            Fact::new(FactKind::Read).with("value", value)
-        }
-        ClientNote::Returned(_, Outcome::Read(_, siblings)) => {
-            Fact::new(FactKind::Read).with("siblings", siblings)
-        }
-        ClientNote::Returned(_, Outcome::Written) => Fact::new(FactKind::Written),
-        ClientNote::Returned(_, Outcome::Refused) => Fact::new(FactKind::Refused),
-        ClientNote::Returned(_, Outcome::Unknown) => Fact::new(FactKind::NoAnswer),
-    }
 }
 
 /// Returns the fact of a consensus protocol's note.

@@ -1,6 +1,5 @@
 //! The labels, menu entries, legend symbols and text that several diagrams share.
 
-pub mod client;
 pub mod label;
 pub mod menu;
 pub mod pill;

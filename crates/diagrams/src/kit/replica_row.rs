@@ -4,12 +4,12 @@
 //! A replica is a circle with its name and value. A *tag* is a boxed word above it, such as
 //! "leader". A list of texts has alternatives, of which the first that fits is drawn.
 
+use crate::kit::cluster::client_box::ClientBox;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
     ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY, newest_value,
     process_name,
 };
-use crate::kit::parts::client::ClientBox;
 use crate::kit::parts::label::{is_free, labelled_box};
 use crate::kit::parts::replica::{Look, Replica};
 use crate::kit::parts::symbols::jagged_line;

@@ -22,7 +22,6 @@ use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, Wor
 use super::{ENTRY, ViewId};
 use crate::kit::agreement::DECIDED;
 use crate::kit::parts::text as common;
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -208,7 +207,13 @@ impl Diagram for Layers {
     }
 }
 
-impl Account for Query<'_, Layers> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a> {
+    diagram: &'a Layers,
+    at: RunAt<'a, Layers>,
+}
+
+impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
         let at = self.at;
         match current_view(at) {
@@ -329,7 +334,7 @@ impl Account for Query<'_, Layers> {
     }
 }
 
-impl Objects for Query<'_, Layers> {
+impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
         let at = self.at;
         match (target_node(target), current_view(at)) {

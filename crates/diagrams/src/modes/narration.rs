@@ -11,7 +11,7 @@ use super::periods::{self, ModePeriod, mode_at};
 use super::reason::{describe_heard, heard_fact, one_way_cause};
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids, text};
 use crate::kit::parts::text::list;
-use crate::kit::{remarks, request_cues};
+use crate::kit::{crash_remarks, remarks, request_cues};
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -102,8 +102,8 @@ fn with_fault_remark(
         let remark = tr!("Random message loss has raised no false alarm so far.");
         return remarks::append(cue, is_harmless.then(|| remark.to_owned()));
     }
-    let Some(names) = remarks::crashed_by(report, at) else {
-        return remarks::append(cue, Some(remarks::before_first_crash(report)));
+    let Some(names) = crash_remarks::crashed_by(report, at) else {
+        return remarks::append(cue, Some(crash_remarks::before_first_crash(report)));
     };
     let Some((time, server)) = majority_lost_to_crashes(report, at) else {
         let remark = tr!("Earlier, {names} crashed, and no other replica lost its majority.");

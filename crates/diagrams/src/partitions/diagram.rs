@@ -15,7 +15,6 @@ use super::table::Table;
 use super::target::DetectorTarget;
 use super::{measure, preset, sketch, target, text, text_alternative};
 use crate::kit::parts::{menu, text as common};
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};
@@ -157,7 +156,13 @@ impl Diagram for Partitions {
     }
 }
 
-impl Account for Query<'_, Partitions> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a> {
+    diagram: &'a Partitions,
+    at: RunAt<'a, Partitions>,
+}
+
+impl Account for Query<'_> {
     fn verdicts(&self) -> Vec<Verdict> {
         report_input(self.at).verdicts()
     }
@@ -256,7 +261,7 @@ impl Account for Query<'_, Partitions> {
     }
 }
 
-impl Objects for Query<'_, Partitions> {
+impl Objects for Query<'_> {
     fn describe(&self, target: &Target) -> Option<String> {
         target::describe(&self.diagram.picture(self.at), target)
     }

@@ -5,7 +5,7 @@ use super::params::{Params, QuorumKind};
 use super::replies::{self, UsedQuorums};
 use crate::kit::cluster::text::{self, assignment, list};
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
-use crate::kit::{remarks, request_cues};
+use crate::kit::{crash_remarks, remarks, request_cues};
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -62,8 +62,8 @@ pub fn crash_remark(
 ) -> Option<String> {
     let has_crashes = params.values.faults.crashes > 0;
     let at = operation.ended.filter(|ended| has_crashes && operation.answered_by(*ended))?;
-    Some(match remarks::crashed_by(report, at) {
-        None => remarks::before_first_crash(report),
+    Some(match crash_remarks::crashed_by(report, at) {
+        None => crash_remarks::before_first_crash(report),
         Some(names) => tr!("Earlier, {names} crashed, but a quorum still answered."),
     })
 }

@@ -10,8 +10,6 @@ use super::menu;
 use super::monitor::{ClusterMonitor, VIEWS};
 use super::report::{CONVERGED, ClusterReport};
 use super::setback;
-use crate::kit::entry::base_entry;
-use crate::kit::query::Query;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};
@@ -33,7 +31,7 @@ use sim::{Input, Intervention, NodeNames};
 /// Returns a catalogue entry with the views, legend, gesture and properties that all diagrams of a
 /// store share. See [`Entry::of`].
 pub const fn entry<C: ClusterDiagram>(id: &'static str, number: u8) -> Entry {
-    let base = base_entry::<ClusterAdapter<C>>(id, number);
+    let base = Entry::of::<ClusterAdapter<C>>(id, number);
     let base = Entry { history: true, gesture: Gesture::Loop, claims: &[CONVERGED], ..base };
     Entry { views: VIEWS, legend: LEGEND, faults: figure::FaultSetting::OF_STORE, ..base }
 }
@@ -179,7 +177,13 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 }
 
-impl<C: ClusterDiagram> Account for Query<'_, ClusterAdapter<C>> {
+/// The diagram together with its run up to one time, which answers a figure's questions.
+struct Query<'a, C: ClusterDiagram> {
+    diagram: &'a ClusterAdapter<C>,
+    at: RunAt<'a, ClusterAdapter<C>>,
+}
+
+impl<C: ClusterDiagram> Account for Query<'_, C> {
     fn verdicts(&self) -> Vec<Verdict> {
         self.diagram.specific.verdicts(self.diagram.cluster_at(self.at))
     }
@@ -241,7 +245,7 @@ impl<C: ClusterDiagram> Account for Query<'_, ClusterAdapter<C>> {
     }
 }
 
-impl<C: ClusterDiagram> Objects for Query<'_, ClusterAdapter<C>> {
+impl<C: ClusterDiagram> Objects for Query<'_, C> {
     fn describe(&self, target: &Target) -> Option<String> {
         let at = self.at;
         let description = self.diagram.specific.describe(at.params, at.run, target);

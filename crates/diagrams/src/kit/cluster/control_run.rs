@@ -17,6 +17,7 @@ use super::param_groups::{Faults, Partition};
 use super::report::ClusterReport;
 use super::store::{Cluster, MessageKind, ObservableStore};
 use super::text;
+use crate::kit::message_interventions::message_id;
 use figure::run::Run as _;
 use machine::{Machine, NodeId, Time};
 use protocols::store::client::{OpId, WireMessage};
@@ -28,20 +29,6 @@ const REPLAY_EVENTS_MAX: u64 = 200_000;
 /// The largest number of slices that [`ControlRun::catch_up`] computes, and the events in each.
 const SLICES_MAX: u32 = 100;
 const SLICE_EVENTS: u32 = 1_000;
-
-/// Returns the id in an intervention on a single message.
-fn message_id(input: &mut Input) -> Option<&mut MsgId> {
-    use Intervention::{Delay, Deliver, Drop};
-    match &mut input.intervention {
-        Drop(id) | Delay { id, .. } | Deliver(id) => Some(id),
-        _ => None,
-    }
-}
-
-/// Removes the interventions on single messages, because a message's id differs from run to run.
-pub fn remove_message_interventions(inputs: &mut Vec<Input>) {
-    inputs.retain_mut(|input| message_id(input).is_none());
-}
 
 /// A control run with its checks.
 pub struct ControlRun<S: ObservableStore> {

@@ -12,7 +12,7 @@ use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
-use crate::kit::parts::text::{list, name};
+use crate::kit::parts::text::{ids, list, name};
 use figure::{Cause, Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -21,11 +21,6 @@ use scene::Target;
 
 /// The largest number of servers that a cause lists by name.
 const LISTED_MAX: usize = 5;
-
-/// Formats servers for a field of a fact: `A,B,D`.
-pub(crate) fn ids(servers: NodeSet) -> String {
-    servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(",")
-}
 
 /// Creates a cause that rests on an event at the time `at`.
 fn recorded(fact: Fact, at: Time, sentence: String) -> Cause {

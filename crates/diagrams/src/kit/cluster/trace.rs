@@ -1,6 +1,7 @@
 //! The complete event trace of a cluster's run. It is used only for export and is not compiled into
 //! a diagram's page.
 
+mod clients;
 mod logs;
 mod registers;
 mod wrappers;
@@ -44,7 +45,7 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
             SimEvent::Noted(node, client::Note::Client(note)) => {
                 let mut traced = convert(format!("{} {}", name(node), client_event(*note)));
                 traced.kind = TraceKind::Client;
-                traced.with_header("client ").with_details([facts::client(*note)])
+                traced.with_header("client ").with_details([clients::fact(*note)])
             }
             SimEvent::Noted(node, client::Note::Server(note)) => {
                 let Some(text) = S::trace_note(node, note) else { return };

@@ -90,3 +90,8 @@ fn nodes(names: NodeNames, set: NodeSet) -> String {
     }
     all
 }
+
+/// Formats servers for a field of a fact: `A,B,D`.
+pub fn ids(servers: NodeSet) -> String {
+    servers.iter().map(|server| server.to_string()).collect::<Vec<_>>().join(",")
+}

@@ -3,10 +3,10 @@
 
 use super::large_cluster::LargeCluster;
 use super::{ViewInput, target};
+use crate::kit::cluster::client_box::{ClientBox, latest_operation};
 use crate::kit::cluster::text;
 use crate::kit::cluster::text_alternative::situation;
 use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::client::{ClientBox, latest_operation};
 use crate::kit::parts::label::{extent, try_fit};
 use crate::kit::parts::pill::pill;
 use crate::kit::parts::text::attributes;

@@ -8,10 +8,10 @@
 
 use super::ViewInput;
 use crate::kit::cluster::analysis::ClientOperation;
+use crate::kit::cluster::client_box::operation_token;
 use crate::kit::cluster::{NEVER_WRITTEN, text};
 use crate::kit::history::{draw_linearization_point, order_line};
 use crate::kit::lanes::{HAIRLINE, playhead};
-use crate::kit::parts::client::operation_token;
 use crate::kit::parts::label::{extent, is_free, try_fit};
 use crate::kit::target::{ClusterTarget, HistoryTarget};
 use figure::RunTarget;
