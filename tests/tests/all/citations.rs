@@ -7,8 +7,7 @@ use std::path::{Path, PathBuf};
 use xtask::root;
 
 /// The folders with text for readers.
-const FOLDERS: [&str; 4] =
-    ["content", "crates/diagrams/src", "crates/geo/src", "crates/models/src"];
+const FOLDERS: &[&str] = &["content", "crates/diagrams", "crates/geo/src", "crates/models/src"];
 
 /// The extensions of the files with such text. A PO file only repeats English texts that are
 /// checked in their own files, and it may keep outdated ones.
@@ -156,7 +155,8 @@ fn every_cited_work_is_among_the_sources() {
     let (mut count, mut missing) = (0, BTreeSet::new());
     for file in FOLDERS.iter().flat_map(|folder| files(&root().join(folder))) {
         let is_text = EXTENSIONS.iter().any(|it| file.extension() == Some(it.as_ref()));
-        if !is_text || file.ends_with("reference/sources.toml") {
+        let is_test = file.starts_with(root().join("crates/diagrams/tests"));
+        if !is_text || is_test || file.ends_with("reference/sources.toml") {
             continue;
         }
         let text =

@@ -23,7 +23,7 @@ const CORE: [(&str, &str); 22] = [
     ("explore", "i18n machine"),
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
-    ("diagrams", "check explore figure geo i18n machine models params protocols scene sim"),
+    ("diagrams", DIAGRAM),
     ("translations", "i18n scene"),
     ("languages", "i18n translations"),
     ("lessons", "challenges figure i18n machine params scene svg translations"),
@@ -32,6 +32,10 @@ const CORE: [(&str, &str); 22] = [
     ("histories", "check figure i18n input machine scene svg"),
     ("lab", "check diagrams explore figure histories i18n input machine models params scene svg"),
 ];
+
+/// The workspace crates that a diagram may depend on. No other diagram is among them.
+const DIAGRAM: &str = "check diagram-kit explore figure geo i18n machine models params protocols \
+                       scene sim store-kit";
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
 const PROGRAMS: [(&str, &str); 10] = [
@@ -99,15 +103,17 @@ const MODULE_LINES_MAX: usize = 500;
 fn packages_have_only_their_allowed_dependencies() {
     let packages = packages();
     let names = packages.iter().map(|package| text(&package["name"])).collect::<Vec<_>>();
-    let rules: BTreeMap<_, _> = CORE.into_iter().chain(PROGRAMS).collect();
+    let diagrams = names.iter().filter(|name| is_diagram(name)).map(|it| (it.as_str(), DIAGRAM));
+    let rules: BTreeMap<_, _> = CORE.into_iter().chain(PROGRAMS).chain(diagrams).collect();
     assert_eq!(rules.len(), packages.len(), "each package has one rule");
     for (name, package) in names.iter().zip(&packages) {
         let allowed = rules.get(name.as_str()).unwrap_or_else(|| panic!("no rule for {name}"));
         for dependency in
             dependencies(package).iter().filter(|dependency| names.contains(dependency))
         {
+            let is_listed_diagram = name == "diagrams" && is_diagram(dependency);
             assert!(
-                allowed.split(' ').any(|it| it == dependency),
+                is_listed_diagram || allowed.split(' ').any(|it| it == dependency),
                 "{name} must not depend on {dependency}"
             );
         }
@@ -144,7 +150,8 @@ fn neither_a_diagram_nor_the_kit_imports_another_diagram() {
 #[test]
 fn top_level_modules_form_no_cycles() {
     let mut cycles = Vec::new();
-    for package in packages() {
+    // The modules of one diagram may import each other, like the parts of any top-level module.
+    for package in packages().iter().filter(|package| !is_diagram(&text(&package["name"]))) {
         let name = text(&package["name"]);
         let source = PathBuf::from(text(&package["manifest_path"])).with_file_name("src");
         let mut imports = module_imports(&source);
@@ -188,8 +195,8 @@ fn only_scene_depends_on_plotters() {
 
 #[test]
 fn the_core_uses_no_impure_api() {
-    for (name, _) in CORE {
-        for file in files(&root().join("crates").join(name).join("src"), &["rs"]) {
+    for folder in folders(|name| is_diagram(name) || CORE.iter().any(|(core, _)| *core == name)) {
+        for file in files(&folder.join("src"), &["rs"]) {
             let text = without_tests(&read(&file));
             for api in IMPURE_APIS {
                 assert!(!text.contains(api), "{} mentions {api}", file.display());
@@ -200,7 +207,8 @@ fn the_core_uses_no_impure_api() {
 
 #[test]
 fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
-    for file in files(&root().join("crates/diagrams"), &["rs"]) {
+    let folders = folders(|name| ["diagram-kit", "diagrams", "store-kit"].contains(&name));
+    for file in folders.iter().flat_map(|folder| files(folder, &["rs"])) {
         let text = read(&file).replace("figure::debug_assert_ok", "");
         assert!(!text.contains("debug_assert"), "{}", file.display());
     }
@@ -278,12 +286,23 @@ fn the_architecture_page_names_every_package_and_only_existing_paths() {
             assert!(root().join(path).exists(), "{file} names {path}, which is not there");
         }
     }
-    for package in packages() {
-        let manifest = PathBuf::from(text(&package["manifest_path"]));
-        let folder = manifest.parent().and_then(|folder| folder.strip_prefix(root()).ok());
+    for folder in folders(|name| !is_diagram(name)) {
+        let folder = folder.strip_prefix(root());
         let folder = format!("{}/", folder.expect("a folder of the workspace").display());
         assert!(quoted.contains(&folder.as_str()), "ARCHITECTURE.md does not name {folder}");
     }
+}
+
+fn is_diagram(package: &str) -> bool {
+    diagrams::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
+}
+
+/// Returns the folders of the packages whose names are selected.
+fn folders(is_selected: impl Fn(&str) -> bool) -> Vec<PathBuf> {
+    let selected = packages().into_iter().filter(|package| is_selected(&text(&package["name"])));
+    selected
+        .filter_map(|it| Some(Path::new(&text(&it["manifest_path"])).parent()?.into()))
+        .collect()
 }
 
 fn packages() -> Vec<Value> {

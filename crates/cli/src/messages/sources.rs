@@ -65,6 +65,8 @@ pub fn extract(root: &Path) -> Result<Domains> {
     let mut uses = Vec::new();
     for entry in ENTRIES {
         let path = format!("crates/diagrams/src/{}.rs", entry.id.replace('-', "_"));
+        let own_crate = format!("crates/diagrams/{}/src/lib.rs", entry.id);
+        let path = if root.join(&own_crate).is_file() { own_crate } else { path };
         let keys = entry.specs.iter().flat_map(parameter_keys);
         uses.extend(keys.map(|key| (key.to_owned(), path.clone())));
     }
@@ -127,6 +129,7 @@ fn search(root: &Path, path: &str, uses: &mut Vec<(String, String)>) -> Result<(
 
 fn domain_of(path: &str) -> &'static str {
     let own = path.strip_prefix("crates/diagrams/src/").or(path.strip_prefix("content/lessons/"));
+    let own = own.or(path.strip_prefix("crates/diagrams/"));
     let id = own.and_then(|rest| rest.split(['/', '.']).next()).unwrap_or("").replace('_', "-");
     let diagram = ENTRIES.iter().map(|entry| entry.id).find(|known| *known == id);
     let listed = PREFIXES.iter().find(|it| it.1.iter().any(|prefix| path.starts_with(prefix)));
