@@ -60,8 +60,8 @@ mod text_alternative;
 pub use play::TURNS_MAX;
 pub use replay::replay;
 
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Clock, Entry, FaultKind, FaultSetting, Gesture, View, page_text};
 use i18n::tr;
 
@@ -99,7 +99,7 @@ pub static ENTRY: Entry = Entry {
     process: game::name,
     models: &["ben-or", "wait-all", "wait-one", "always-zero", "paxos"],
     views: VIEWS,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[("decided", tr!(const "a process has decided")), ("validity", tr!(const "validity"))],
     gesture: Gesture::Pan,
     causal: &["m", "p", "turn"],

@@ -8,8 +8,9 @@ mod diagram;
 mod finding;
 mod params;
 
-use crate::kit::entry::base_entry;
-use crate::kit::{cluster, views::views};
+use crate::kit::cluster;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Entry, View, page_text};
 use i18n::tr;
 
@@ -24,7 +25,7 @@ pub static ENTRY: Entry = Entry {
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     ..base_entry!(cluster::entry::<diagram::Cap>("cap", 3))
 };

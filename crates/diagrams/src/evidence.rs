@@ -36,8 +36,8 @@ mod text;
 mod values;
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{
     Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
 };

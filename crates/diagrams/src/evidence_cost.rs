@@ -33,8 +33,8 @@ mod trade_off;
 mod transit;
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
 

@@ -15,7 +15,7 @@
 //! - `measure` defines the sliders' curves.
 //! - `finding` decides the result of the run, and puts it into words.
 //! - `report` produces verdicts, metrics, task results and timeline marks from the record that
-//!   `kit::agreement` keeps of the run.
+//!   `diagram_kit::agreement` keeps of the run.
 //! - `narration` narrates the run.
 //! - `draw` draws the triangle and the run, and `legend` lists the symbols.
 //! - `target` provides tooltips. `text` and `text_alternative` describe the run as text.
@@ -42,9 +42,9 @@ mod target;
 mod text;
 mod text_alternative;
 
-use crate::kit::agreement::{DECIDED, VALID};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::agreement::{DECIDED, VALID};
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Entry, FaultKind, FaultSetting, Gesture, View, page_text};
 use i18n::tr;
 
@@ -76,7 +76,7 @@ pub static ENTRY: Entry = Entry {
     ],
     claims: &[VALID, DECIDED],
     gesture: Gesture::Drag,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     faults: &[FaultSetting::LOSS, FaultSetting::new(FaultKind::ScheduledCrashes, "crashes", "0")],
     ..base_entry!(Entry::of::<diagram::Triangle>("flp-triangle", 1))
 };

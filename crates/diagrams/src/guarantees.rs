@@ -45,8 +45,8 @@ pub use chain::PATHS_MAX;
 pub use compose::{Composition, Graph};
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
 

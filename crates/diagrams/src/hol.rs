@@ -40,8 +40,8 @@ mod tests;
 
 pub use run::END;
 
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Chart, Curve, Entry, FaultSetting, View, page_text};
 use i18n::tr;
 

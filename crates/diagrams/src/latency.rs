@@ -43,9 +43,9 @@ mod track;
 mod transactions;
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
 use crate::kit::geography;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 

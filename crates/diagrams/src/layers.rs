@@ -55,9 +55,9 @@ mod summary;
 mod target;
 mod workbench;
 
-use crate::kit::agreement;
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::agreement;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{
     Clock, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
 };
@@ -91,7 +91,7 @@ pub static ENTRY: Entry = Entry {
     models: &["pbft", "hotstuff", "bracha", "broadcast", "flood-min", "epaxos", "crdt"],
     views: VIEWS,
     legend: &FULL_LEGEND,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     faults: &[
         FaultSetting::new(FaultKind::Loss, "drop", "0%"),
         FaultSetting::new(FaultKind::ScheduledCrashes, "down", "0"),
@@ -107,7 +107,7 @@ static FULL_LEGEND: [LegendSymbol; draw::SYMBOLS.len() + agreement::LEGEND.len()
     // Renames the symbol of a lost message, because a crash is not the only cause of loss here.
     // Neither iterators nor `==` on strings are available in a constant expression.
     let mut index = 0;
-    while !legend[index].id.eq_ignore_ascii_case(crate::kit::lanes::LOST) {
+    while !legend[index].id.eq_ignore_ascii_case(diagram_kit::lanes::LOST) {
         index += 1;
     }
     legend[index].name =

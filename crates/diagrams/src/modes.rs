@@ -35,8 +35,8 @@ mod systems;
 mod target;
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::Figure;
 use figure::curves::sampling;
 use figure::{

@@ -44,9 +44,9 @@ mod text_alternative;
 mod tree;
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
 use crate::kit::geography;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{
     Entry, FaultKind, FaultSetting, LegendSymbol, PasteBox, View, concat_legends, page_text,
 };

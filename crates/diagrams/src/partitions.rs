@@ -47,8 +47,8 @@ mod target;
 mod text;
 mod text_alternative;
 
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Chart, Curve, Entry, FaultKind, FaultSetting, PasteBox, View, page_text};
 use i18n::tr;
 
@@ -66,7 +66,7 @@ pub static ENTRY: Entry = Entry {
     controls: &["kind", "det", "to", "p50", "base", "crashes"],
     legend: legend::LEGEND,
     views: VIEWS,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     claims: &[report::COMPLETE, report::STABLE_LEADER],
     charts: CHARTS,
     summarize_sweep: Some(summary::summarize),

@@ -37,8 +37,8 @@ mod target;
 pub use system::{REPLICAS_MAX, TypedQuorums};
 
 use crate::kit::cluster::{self, LEGEND};
-use crate::kit::entry::base_entry;
-use crate::kit::views::views;
+use diagram_kit::base_entry;
+use diagram_kit::views;
 use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 
@@ -61,7 +61,7 @@ pub static ENTRY: Entry = Entry {
     models: &["register"],
     claims: &[diagram::OVERLAP],
     views: VIEWS,
-    sketcher: Some(crate::kit::sketch::SKETCHER),
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     legend: &FULL_LEGEND,
     ..base_entry!(cluster::entry::<diagram::Register>("quorums", 10))

@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 22] = [
+const CORE: [(&str, &str); 23] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
@@ -23,6 +23,7 @@ const CORE: [(&str, &str); 22] = [
     ("explore", "i18n machine"),
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
+    ("diagram-kit", "check figure i18n machine params protocols scene sim"),
     ("diagrams", DIAGRAM),
     ("translations", "i18n scene"),
     ("languages", "i18n translations"),

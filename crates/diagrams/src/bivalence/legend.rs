@@ -3,7 +3,7 @@
 use super::draw::{self, glyph};
 use super::play::Chooser;
 use super::snapshot::{BOTH_DECIDED, ConfigStatus, ZERO_DECIDED};
-use crate::kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
+use diagram_kit::parts::symbols::{MIDDLE, horizontal_line, symbol};
 use explore::valency::Valency;
 use figure::LegendSymbol;
 use i18n::tr;

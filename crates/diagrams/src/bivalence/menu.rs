@@ -8,7 +8,7 @@ use super::snapshot::{Level, Snapshot};
 use super::target::{BivalenceTarget, Deliverable};
 use i18n::tr;
 
-use crate::kit::target::FigureTarget;
+use diagram_kit::target::FigureTarget;
 use explore::valency::Valency;
 use figure::action::{Action, ActionId, MenuItem};
 use scene::Target;

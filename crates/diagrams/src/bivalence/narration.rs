@@ -9,7 +9,7 @@ use super::play::{Chooser, Threat, Turn};
 use super::report::ReportInput;
 use super::snapshot::BOTH_DECIDED;
 use super::text;
-use crate::kit::parts::text::paragraph;
+use diagram_kit::parts::text::paragraph;
 use explore::valency::Valency;
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;

@@ -3,8 +3,8 @@
 
 use super::execution::ProcessSummary;
 use super::game::name;
-use crate::kit::one_of::one_of;
-use crate::kit::parts::text::series;
+use diagram_kit::one_of;
+use diagram_kit::parts::text::series;
 use explore::{Disposition, View};
 use i18n::tr;
 use machine::NodeId;

@@ -7,7 +7,7 @@ use super::protocol::Msg;
 use super::snapshot::{Endpoints, Snapshot};
 use super::state_graph::StateGraph;
 use super::{sketch, text};
-use crate::kit::parts::text::paragraph;
+use diagram_kit::parts::text::paragraph;
 use i18n::tr;
 
 use figure::RunTarget;

@@ -6,7 +6,7 @@ use super::play::{Chooser, Run};
 use super::snapshot::{BOTH_DECIDED, decided_value};
 use super::state_graph::StateGraph;
 use super::target::BivalenceTarget;
-use crate::kit::facts;
+use diagram_kit::facts;
 use explore::valency::Valency;
 use figure::{Fact, TraceEvent, TraceKind, TraceMessage};
 use machine::{NodeId, Time};

@@ -3,7 +3,7 @@
 use super::diagram::{Cap, config_for};
 use super::params::{Mode, Params};
 use crate::kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFinding};
-use crate::kit::target::ClusterTarget;
+use diagram_kit::target::ClusterTarget;
 use figure::Tone;
 use figure::run::Run as _;
 use i18n::tr;

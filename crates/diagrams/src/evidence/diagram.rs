@@ -13,9 +13,9 @@ use crate::kit::cluster::sample::add_steady_traffic;
 use crate::kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
 };
-use crate::kit::parts::menu::{intervention_item, process_named};
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
+use diagram_kit::parts::menu::{intervention_item, process_named};
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::metric::us;

@@ -2,8 +2,8 @@
 
 use super::lifetime::state_at;
 use super::params::Params;
-use crate::kit::parts::text::attributes;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
+use diagram_kit::parts::text::attributes;
 use figure::names::node::marked;
 use figure::{TextAlternative, sentences};
 use i18n::tr;

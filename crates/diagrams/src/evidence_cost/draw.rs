@@ -10,7 +10,7 @@ use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
 use super::{ViewId, rankings, sketches};
 use crate::kit::cluster::{DrawContext, shared_view};
-use crate::kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};

@@ -8,9 +8,9 @@
 use super::diagram::cluster_config;
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
-use crate::kit::batch::{AuxiliaryRun, Batch};
 use crate::kit::cluster::param_groups::{Pace, Shape};
 use crate::kit::cluster::{Cluster, NetworkModel};
+use diagram_kit::batch::{AuxiliaryRun, Batch};
 use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
 use protocols::detector::estimate::{Method, Tuning};

@@ -4,7 +4,7 @@
 //! dropped, a protocol exists. The diagram runs that protocol as the *witness*.
 
 use super::params::{Competition, DroppedProperty, GivenUp, Params, Timing};
-use crate::kit::agreement::RoundTerm;
+use diagram_kit::agreement::RoundTerm;
 use i18n::tr;
 
 /// An assumption about the system or the protocol, or a requirement on the protocol.

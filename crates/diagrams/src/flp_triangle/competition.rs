@@ -10,7 +10,7 @@ mod narration;
 use super::params::{Competition, Params};
 use super::protocol::{Msg, Protocol, State};
 use super::run::Run;
-use crate::kit::agreement::{ObservableConsensus as _, Step};
+use diagram_kit::agreement::{ObservableConsensus as _, Step};
 use i18n::tr;
 use machine::{NodeId, NodeSet, StableHasher, Time};
 use protocols::consensus::Bit;

@@ -11,8 +11,8 @@ use super::report::ReportInput;
 use super::run::{self, Run};
 use super::target::TriangleTarget;
 use super::{ENTRY, competition, crashes, measure, target, text, text_alternative};
-use crate::kit::agreement::Narrator;
-use crate::kit::parts::{menu, text as common};
+use diagram_kit::agreement::Narrator;
+use diagram_kit::parts::{menu, text as common};
 use figure::diagram::{Diagram, RunAt, RunPlan, Sampling, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -218,7 +218,7 @@ impl Account for Query<'_> {
     fn trace(&self, each: &mut dyn FnMut(&figure::TraceEvent)) {
         let at = self.at;
         let names = Triangle::notation(at.params);
-        at.run.replay(&mut crate::kit::agreement::Tracer { narrator: narrator(at), names, each });
+        at.run.replay(&mut diagram_kit::agreement::Tracer { narrator: narrator(at), names, each });
     }
 }
 

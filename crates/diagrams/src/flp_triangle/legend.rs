@@ -1,9 +1,9 @@
 //! The legend symbols of the triangle and of the run.
 
 use super::draw::{self, glyph};
-use crate::kit::agreement;
-use crate::kit::parts::replica::Look;
-use crate::kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::agreement;
+use diagram_kit::parts::replica::Look;
+use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LegendSymbol, concat_legends};
 use i18n::tr;
 use scene::{Rect, Scene, Token};

@@ -4,7 +4,7 @@ use super::claim::Witness;
 use super::diagram::Triangle;
 use super::params::Params;
 use super::report::{AGREEMENT, ReportInput, TERMINATION, VALIDITY};
-use crate::kit::outcomes::{self, RunOutcome};
+use diagram_kit::outcomes::{self, RunOutcome};
 use figure::VerdictStatus;
 use figure::curves::sampling::CompletedRun;
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, occurred};

@@ -3,9 +3,9 @@
 
 use super::competition;
 use super::voting::Voting;
-use crate::kit::agreement::ObservableConsensus;
-use crate::kit::one_of::one_of;
-use crate::kit::parts::text::series;
+use diagram_kit::agreement::ObservableConsensus;
+use diagram_kit::one_of;
+use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, NodeSet};

@@ -5,7 +5,7 @@ use super::finding::stalled_since;
 use super::protocol::{Msg, Protocol, State};
 use super::report::ReportInput;
 use super::{competition, text};
-use crate::kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
+use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 use figure::sketch::{Fill, Look, Sketch, Value};
 use i18n::tr;
 use machine::{NodeId, Time};

@@ -4,7 +4,7 @@ use super::claim::Witness;
 use super::params::Params;
 use super::protocol::Protocol;
 use super::run::Run;
-use crate::kit::agreement::{DecisionTerm, Narrator};
+use diagram_kit::agreement::{DecisionTerm, Narrator};
 use i18n::tr;
 use machine::Time;
 use scene::number;

@@ -14,11 +14,11 @@ use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::scale;
 use super::target::FrontierTarget;
-use crate::kit::parts::label::{is_free, try_fit};
-use crate::kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::parts::label::{is_free, try_fit};
+use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use i18n::tr;
 
-use crate::kit::plot::Plot;
+use diagram_kit::plot::Plot;
 use figure::LegendSymbol;
 use scene::chart::format_short;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};

@@ -3,7 +3,7 @@
 use super::params::Params;
 use super::store::StoreKind;
 use crate::kit::geography::Sites;
-use crate::kit::parts::text::{attributes, series};
+use diagram_kit::parts::text::{attributes, series};
 use geo::Matrix;
 use i18n::{tr, translate};
 

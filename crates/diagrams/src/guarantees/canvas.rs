@@ -11,7 +11,7 @@ use super::edit::TOOLS;
 use super::lattice::Axis;
 use super::target::{Call, ChainTarget};
 use crate::kit::cluster::{Run, text::assignment, text::server};
-use crate::kit::parts::text;
+use diagram_kit::parts::text;
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio};
 use protocols::store::client::{Key, Process, Value};

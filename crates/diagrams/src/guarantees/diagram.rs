@@ -18,7 +18,7 @@ use crate::kit::cluster::{
     CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
     PropertyViolation, Run, sample,
 };
-use crate::kit::parts::text::series;
+use diagram_kit::parts::text::series;
 use figure::curves::{Measure, Sample};
 use figure::{
     Action, Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative,

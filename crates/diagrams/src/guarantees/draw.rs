@@ -14,7 +14,7 @@ use super::target::ChainTarget;
 use super::{ViewId, result, trips};
 use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
 use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
+use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::layout::Span::Share;

@@ -12,7 +12,7 @@ use super::{order, result};
 use crate::kit::cluster::explanation::explain_failure;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
-use crate::kit::parts::text::series;
+use diagram_kit::parts::text::series;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;

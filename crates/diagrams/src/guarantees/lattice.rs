@@ -3,7 +3,7 @@
 //! Six axes are totally ordered, and a larger number is a stronger guarantee. Scope is a bit set,
 //! and is ordered by inclusion.
 
-use crate::kit::parts::text::attributes;
+use diagram_kit::parts::text::attributes;
 use i18n::tr;
 use machine::{Ratio, Time};
 use scene::number;

@@ -11,7 +11,7 @@ use super::target::ChainTarget;
 use super::trips::{self, Source, Trip};
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClusterReport, Narrator};
-use crate::kit::parts::text::key;
+use diagram_kit::parts::text::key;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;

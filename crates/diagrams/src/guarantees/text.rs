@@ -3,7 +3,7 @@
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
 use crate::kit::cluster::text;
-use crate::kit::parts::text::{name, series};
+use diagram_kit::parts::text::{name, series};
 use figure::sentences;
 use i18n::tr;
 use protocols::store::services::{CallContext, Flag, KEYS, operation_id};

@@ -8,7 +8,7 @@ use super::config::{Store, cluster_config};
 use super::params::Params;
 use super::probe::{EVENTS_MAX, Event, Probe};
 use crate::kit::cluster::{self, EventKind, text};
-use crate::kit::parts::text::name;
+use diagram_kit::parts::text::name;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::any::OneOfFive::First;

@@ -5,7 +5,7 @@ use super::chain;
 use super::params::Guard;
 use super::target::GuardianTarget;
 use super::violation::Wording;
-use crate::kit::parts::symbols::arrow;
+use diagram_kit::parts::symbols::arrow;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, TextStyle, Token};

@@ -25,7 +25,7 @@ use crate::kit::cluster::{
     raft_admin,
 };
 use crate::kit::replica_row::ReplicaRow;
-use crate::kit::target::FigureTarget;
+use diagram_kit::target::FigureTarget;
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
 use figure::run::Run as _;

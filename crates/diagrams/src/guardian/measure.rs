@@ -8,7 +8,7 @@
 use super::params::{Guard, Params};
 use super::seed_search::SeedSearch;
 use super::{chain, nemesis};
-use crate::kit::outcomes::{self, RunOutcome};
+use diagram_kit::outcomes::{self, RunOutcome};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, occurred};
 use i18n::tr;
 use machine::Time;

@@ -14,13 +14,13 @@ use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{
     self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
 };
-use crate::kit::parts::label::try_fit;
-use crate::kit::parts::replica::{Look, Replica, radius};
-use crate::kit::parts::symbols::lost_at;
-use crate::kit::parts::text::{attributes, replica};
 use crate::kit::replica_row::ReplicaRow;
 use crate::kit::row_traffic::RowTraffic;
-use crate::kit::target::ClusterTarget;
+use diagram_kit::parts::label::try_fit;
+use diagram_kit::parts::replica::{Look, Replica, radius};
+use diagram_kit::parts::symbols::lost_at;
+use diagram_kit::parts::text::{attributes, replica};
+use diagram_kit::target::ClusterTarget;
 use figure::names::node::marked;
 use figure::{RunTarget, Verdict, VerdictStatus};
 use i18n::tr;

@@ -8,7 +8,7 @@ use super::ViewId;
 use super::measure::Measurements;
 use super::run::{Lane, QUIC, TCP};
 use super::target::HolTarget;
-use crate::kit::lanes;
+use diagram_kit::lanes;
 use figure::{Frame, RunTarget};
 use i18n::{tr, translate};
 use machine::Time;

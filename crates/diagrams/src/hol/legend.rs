@@ -1,7 +1,7 @@
 //! The legend symbols of head-of-line blocking.
 
 use super::draw::{MISSING, PACKET_LINE, PLAYHEAD, RETRANSMISSION, WAITING, fill_of_stream};
-use crate::kit::parts::symbols::{self, MIDDLE, symbol};
+use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use scene::{Point, Rect, Scene, Style};

@@ -7,7 +7,7 @@ use super::paired_run::PairedRun;
 use super::report::TRANSPORTS;
 use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::text;
-use crate::kit::parts::text::paragraph;
+use diagram_kit::parts::text::paragraph;
 use figure::{Cause, Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::Time;

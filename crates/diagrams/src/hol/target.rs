@@ -10,7 +10,7 @@ use super::measure::Measurements;
 use super::report::TRANSPORTS;
 use super::run::{Lane, PacketRecord, QUIC, TCP};
 use super::text::{self, list};
-use crate::kit::parts::text::paragraph;
+use diagram_kit::parts::text::paragraph;
 use figure::diagram::{TimeJump, message_jumps};
 use figure::sentences;
 use i18n::tr;

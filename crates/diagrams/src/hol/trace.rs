@@ -5,7 +5,7 @@ use super::report::{TRANSPORTS, VERDICTS};
 use super::run::{LinkConfig, PacketRecord, QUIC, TCP, setups};
 use super::target::{HolTarget, TargetConstructor, lane_target};
 use super::text::stream_numbers;
-use crate::kit::trace;
+use diagram_kit::trace;
 use figure::run::Run;
 use figure::{Fact, FactKind, RunTarget, TraceEvent, TraceKind, TraceMessage};
 use machine::{Machine, NodeId, Time};

@@ -52,13 +52,13 @@ mod sketch;
 pub mod text;
 mod text_alternative;
 
-pub use crate::kit::parts::text::ids;
 pub use adapter::{ClusterAdapter, entry};
 pub use analysis::HistoryAnalysis;
 pub use analysis::{ClientOperation, PropertyViolation, newest_value};
 pub use config::{ClusterConfig, NetworkModel, Run, process_name};
 pub use control_run::ControlRun;
 pub use diagram::{ClusterAt, ClusterDiagram, DrawContext};
+pub use diagram_kit::parts::text::ids;
 pub use draw::{draw_partition_mark, message_style, pill_style};
 pub use finding::{StoreFinding, fits_caption};
 pub use legend::LEGEND;

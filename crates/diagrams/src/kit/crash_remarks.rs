@@ -1,7 +1,7 @@
 //! The remarks about a store's random crashes, which follow the cue of a response.
 
 use crate::kit::cluster::ClusterReport;
-use crate::kit::parts::text::list;
+use diagram_kit::parts::text::list;
 use i18n::tr;
 use machine::{NodeSet, Time};
 

@@ -10,11 +10,11 @@ use crate::kit::cluster::{
     ClusterMonitor, NEVER_WRITTEN, ObservableStore, Role, Run, SHOWN_KEY, newest_value,
     process_name,
 };
-use crate::kit::parts::label::{is_free, labelled_box};
-use crate::kit::parts::replica::{Look, Replica};
-use crate::kit::parts::symbols::jagged_line;
-use crate::kit::parts::text::{attributes, replica};
-use crate::kit::target::ClusterTarget;
+use diagram_kit::parts::label::{is_free, labelled_box};
+use diagram_kit::parts::replica::{Look, Replica};
+use diagram_kit::parts::symbols::jagged_line;
+use diagram_kit::parts::text::{attributes, replica};
+use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;

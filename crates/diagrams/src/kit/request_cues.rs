@@ -2,7 +2,7 @@
 
 use crate::kit::cluster::text::assignment;
 use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
-use crate::kit::parts::text::key;
+use diagram_kit::parts::text::key;
 use figure::{Cue, CueKind};
 use i18n::tr;
 use protocols::store::client::Op;

@@ -2,10 +2,10 @@
 //! and a client's message follows a straight line. A lost message ends in a cross.
 
 use crate::kit::cluster::{ClusterMonitor, MessageKind, ObservableStore, Run, pill_style};
-use crate::kit::parts::label::is_free;
-use crate::kit::parts::pill::pill;
-use crate::kit::parts::symbols::lost_at;
 use crate::kit::replica_row::ReplicaRow;
+use diagram_kit::parts::label::is_free;
+use diagram_kit::parts::pill::pill;
+use diagram_kit::parts::symbols::lost_at;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};

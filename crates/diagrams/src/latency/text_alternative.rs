@@ -2,7 +2,7 @@
 
 use super::costs::{Cost, Costs, Strategy};
 use super::params::Params;
-use crate::kit::parts::text::attributes;
+use diagram_kit::parts::text::attributes;
 use figure::TextAlternative;
 use i18n::tr;
 use machine::Time;

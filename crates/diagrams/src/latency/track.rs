@@ -12,11 +12,11 @@ use super::target::LatencyTarget;
 use crate::kit::cluster::param_groups::Pace;
 use crate::kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
 use crate::kit::geography::{Map, Pins, Projection, ROUTE};
-use crate::kit::parts::label::{is_free, try_fit};
-use crate::kit::parts::replica::{self, Look};
+use diagram_kit::parts::label::{is_free, try_fit};
+use diagram_kit::parts::replica::{self, Look};
 use i18n::tr;
 
-use crate::kit::parts::traveller::{progress, traveller};
+use diagram_kit::parts::traveller::{progress, traveller};
 use machine::{NodeId, Time};
 use protocols::store::client::Value;
 use scene::layout::Span::{Fixed, Share};

@@ -7,9 +7,9 @@
 //! 1: objects can be checked one at a time).
 
 use super::params::Params;
-use crate::kit::batch::AuxiliaryRun;
 use crate::kit::cluster::{HistoryRecorder, NetworkModel};
 use crate::kit::geography::Sites;
+use diagram_kit::batch::AuxiliaryRun;
 use machine::{NodeId, Time};
 use protocols::latency::Latency as LatencyModel;
 use protocols::store::client::{ClientNote, OpId, Outcome, Pace, Value};

@@ -20,8 +20,8 @@ use super::setup::STEP;
 use super::target::LayersTarget;
 use super::workbench::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome};
 use super::{ENTRY, ViewId};
-use crate::kit::agreement::DECIDED;
-use crate::kit::parts::text as common;
+use diagram_kit::agreement::DECIDED;
+use diagram_kit::parts::text as common;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, TimeJump};
 use figure::fingerprint::Fingerprint;
 use figure::knowledge::{Incomparable, Knowledge};
@@ -329,7 +329,7 @@ impl Account for Query<'_> {
         let at = self.at;
         if let CurrentView::Workbench(workbench) = current_view(at) {
             let (narrator, names) = (workbench.narrator(), Layers::notation(at.params));
-            workbench.run.replay(&mut crate::kit::agreement::Tracer { narrator, names, each });
+            workbench.run.replay(&mut diagram_kit::agreement::Tracer { narrator, names, each });
         }
     }
 }

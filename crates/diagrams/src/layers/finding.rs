@@ -9,7 +9,7 @@ use super::route::{
 };
 use super::summary::{summary, title};
 use super::target::LayersTarget;
-use crate::kit::parts::text::series;
+use diagram_kit::parts::text::series;
 use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::{tr, translate};

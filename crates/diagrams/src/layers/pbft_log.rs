@@ -4,7 +4,7 @@
 use super::params::{Params, Subject};
 use super::protocol::State;
 use super::workbench::Workbench;
-use crate::kit::agreement::EventKind;
+use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Metric, Verdict, VerdictStatus};
 use i18n::tr;

@@ -2,8 +2,8 @@
 
 use super::atomic_commit::{self, ABORT, AtomicCommit, NO, YES};
 use super::quorum_vote::QuorumVote;
-use crate::kit::agreement::ObservableConsensus;
-use crate::kit::one_of::one_of;
+use diagram_kit::agreement::ObservableConsensus;
+use diagram_kit::one_of;
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::approximate::ApproximateAgreement;
 use protocols::byzantine::common_coin::CommonCoin;

@@ -8,7 +8,7 @@
 use super::focus::Settings;
 use super::map::{Assumption, Edge, MapNode, Relation, map_node};
 use super::params::assumption_key;
-use crate::kit::parts::text::series;
+use diagram_kit::parts::text::series;
 use figure::LogLine;
 use figure::run::Run;
 use i18n::{tr, translate};

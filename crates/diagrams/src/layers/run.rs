@@ -5,7 +5,7 @@ use super::params::Subject;
 use super::protocol::Protocol;
 use super::route::Route;
 use super::setup;
-use crate::kit::agreement::ConsensusRun;
+use diagram_kit::agreement::ConsensusRun;
 use figure::run;
 use machine::Time;
 use params::Warning;

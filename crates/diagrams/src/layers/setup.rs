@@ -9,7 +9,7 @@ use super::params::{
 use super::protocol::Protocol;
 use super::quorum_vote::QuorumVote;
 use super::schedule::{network, plan};
-use crate::kit::agreement::{ConsensusRun, Record, RecordWriter};
+use diagram_kit::agreement::{ConsensusRun, Record, RecordWriter};
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::approximate::{ApproximateAgreement, INPUT_MAX};
 use protocols::byzantine::common_coin::CommonCoin;

@@ -15,12 +15,12 @@ use super::atomic_commit::COORDINATOR;
 use super::params::{Params, Subject};
 use super::protocol::{Disk, Msg, Protocol, State};
 use super::setup::STEP;
-use crate::kit::agreement::{
+use diagram_kit::agreement::{
     ConsensusRun, DecisionTerm, Lanes, Narrator, ObservableConsensus as _, RoundTerm,
 };
-use crate::kit::lanes::MessageStyle;
-use crate::kit::parts::menu;
-use crate::kit::parts::text::series;
+use diagram_kit::lanes::MessageStyle;
+use diagram_kit::parts::menu;
+use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use figure::{Action, ActionId, MenuItem, RunTarget, TextAlternative};
 use i18n::tr;

@@ -14,11 +14,11 @@ use super::ViewId;
 use super::diagram::OperatingModes;
 use super::params::Params;
 use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, RECOVERY};
-use crate::kit::bars;
 use crate::kit::cluster::{
     ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view, zoom_for_window,
 };
-use crate::kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
+use diagram_kit::bars;
+use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};

@@ -263,7 +263,7 @@ impl Diagram for Systems {
 /// Heartbeats are steady traffic already. Interventions on single messages are removed, because
 /// a message's id differs from run to run.
 fn make_steady(_params: &mut Params, inputs: &mut Vec<Input>) {
-    crate::kit::message_interventions::remove(inputs);
+    diagram_kit::message_interventions::remove(inputs);
 }
 
 fn sample(plan: RunPlan<'_, Systems>) -> Sample {

@@ -10,13 +10,13 @@
 
 use super::diagram;
 use super::params::Settings;
-use crate::kit::batch::AuxiliaryRun;
 use crate::kit::cluster::param_groups::{Pace, Partition};
 use crate::kit::cluster::{
     ClientOperation, Cluster, HistoryAnalysis, ObservableStore, Record, RecordWriter,
 };
 use crate::kit::geography::Sites;
 use crate::kit::setups::{self, AnyStore, Setup};
+use diagram_kit::batch::AuxiliaryRun;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Key, Op, Outcome};

@@ -8,10 +8,10 @@ use crate::kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
 };
 use crate::kit::geography::{Sites, draw_zigzag};
-use crate::kit::parts::replica::{self, Look, Replica};
-use crate::kit::parts::text::{attributes, replica as replica_name};
 use crate::kit::setups::AnyStore;
-use crate::kit::target::ClusterTarget;
+use diagram_kit::parts::replica::{self, Look, Replica};
+use diagram_kit::parts::text::{attributes, replica as replica_name};
+use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;

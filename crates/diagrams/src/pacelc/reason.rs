@@ -7,7 +7,7 @@ use super::requests::Phase;
 use super::target::PacelcTarget;
 use super::{headline, leaf};
 use crate::kit::cluster::ClientOperation;
-use crate::kit::target::ClusterTarget;
+use diagram_kit::target::ClusterTarget;
 use figure::{Reason, sentences};
 use i18n::tr;
 use protocols::store::client::Outcome;

@@ -6,7 +6,7 @@ use super::cost::Cost;
 use super::experiment::Shares;
 use super::measurements::Measurement;
 use super::params::Params;
-use crate::kit::parts::text::attributes;
+use diagram_kit::parts::text::attributes;
 use figure::{TextAlternative, VerdictStatus};
 use i18n::tr;
 use machine::Time;

@@ -14,7 +14,7 @@ use super::run::{self, Run};
 use super::table::Table;
 use super::target::DetectorTarget;
 use super::{measure, preset, sketch, target, text, text_alternative};
-use crate::kit::parts::{menu, text as common};
+use diagram_kit::parts::{menu, text as common};
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling, TimeJump, message_jumps};
 use figure::fingerprint::{Fingerprint, ObservedEvent};
 use figure::knowledge::{Incomparable, Knowledge};

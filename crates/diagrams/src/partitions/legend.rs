@@ -2,7 +2,7 @@
 
 use super::draw::{self, ProcessMarker};
 use super::ground_truth::LinkState;
-use crate::kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use protocols::store::raft::Role;

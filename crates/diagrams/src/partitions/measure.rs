@@ -115,7 +115,7 @@ fn timeout_note(method: Method) -> &'static str {
 
 /// Adds a crash at the end of the scenario unless it has one, and leaves time to detect the crash.
 pub fn make_steady(params: &mut Params, inputs: &mut Vec<Input>) {
-    crate::kit::message_interventions::remove(inputs);
+    diagram_kit::message_interventions::remove(inputs);
     let manual = inputs.iter().rfind(|input| matches!(input.intervention, Intervention::Crash(_)));
     let has_scheduled_crash = params.crash_at > Time::ZERO;
     if manual.is_none() && !has_scheduled_crash {

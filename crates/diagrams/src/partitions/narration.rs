@@ -10,7 +10,7 @@ use super::params::HeartbeatChoice;
 use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use super::text;
-use crate::kit::parts::text::list;
+use diagram_kit::parts::text::list;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{Ratio, Time};

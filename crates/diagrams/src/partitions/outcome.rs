@@ -7,7 +7,7 @@ use super::record::{ProcessEvent, ProcessEventKind, SuspicionChange};
 use super::report::ReportInput;
 use super::target::DetectorTarget;
 use super::{measure, text};
-use crate::kit::remarks;
+use diagram_kit::remarks;
 use figure::{
     Cause, Explanation, Fact, FactKind, Headline, Outcome, OutcomeKind, Reason, RunTarget,
     ServerPair, Tone, sentences,

@@ -3,7 +3,7 @@
 use super::cluster::Cluster;
 use super::params::Params;
 use super::record::{RecordWriter, is_visible};
-use crate::kit::lanes::longest_span;
+use diagram_kit::lanes::longest_span;
 use figure::run::SimRun;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{System, Workload};

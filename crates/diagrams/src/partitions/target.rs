@@ -8,7 +8,7 @@ use super::ground_truth::{DetectionOutcome, FaultKind};
 use super::params::Params;
 use super::table::{A, B, Scenario};
 use super::text;
-use crate::kit::parts::text::{list, paragraph};
+use diagram_kit::parts::text::{list, paragraph};
 use figure::{RunTarget, ServerPair, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -93,7 +93,7 @@ pub fn related(picture: &Picture<'_>, target: &Target) -> Vec<Target> {
 }
 
 fn node_named(params: &Params, name: &str) -> Option<NodeId> {
-    crate::kit::parts::menu::process_named(params.names(), name)
+    diagram_kit::parts::menu::process_named(params.names(), name)
 }
 
 /// Returns both processes of a pair if they differ and exist in this run.

@@ -2,8 +2,8 @@
 
 use super::cluster::{Cluster, Note};
 use super::record::ProcessEventKind;
-use crate::kit::parts::text as common;
-use crate::kit::{facts, trace};
+use diagram_kit::parts::text as common;
+use diagram_kit::{facts, trace};
 use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
 use protocols::detector::estimate::Method;

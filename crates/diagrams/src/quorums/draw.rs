@@ -3,7 +3,7 @@
 use super::diagram::Register;
 use super::staleness::Staleness;
 use crate::kit::cluster::{DrawContext, shared_view};
-use crate::kit::parts::symbols::{MIDDLE, symbol};
+use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use scene::layout::Span::Share;

@@ -6,7 +6,7 @@ use super::params::QuorumKind;
 use super::replies::UsedQuorums;
 use super::target::QuorumTarget;
 use crate::kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
-use crate::kit::remarks;
+use diagram_kit::remarks;
 use figure::{
     Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus,
     sentences,

@@ -7,9 +7,9 @@
 
 use super::params::DelayProfile;
 use super::target::{FrozenSample, QuorumTarget};
-use crate::kit::parts::label::try_fit;
-use crate::kit::plot::Plot;
 use check::analysis::pbs::{QuorumSizes, Trials};
+use diagram_kit::parts::label::try_fit;
+use diagram_kit::plot::Plot;
 use i18n::tr;
 use scene::chart::{Axis, format_short};
 use scene::layout::Span::{Fixed, Share};

@@ -13,7 +13,7 @@ use crate::bivalence::play::{Chooser, Turn};
 use crate::bivalence::snapshot::ConfigStatus;
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text::{self, message_name};
-use crate::kit::parts::label::try_fit;
+use diagram_kit::parts::label::try_fit;
 use explore::valency::Valency;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};

@@ -5,7 +5,7 @@ use crate::bivalence::execution::{PendingMessage, ProcessSummary};
 use crate::bivalence::game::name;
 use crate::bivalence::target::BivalenceTarget;
 use crate::bivalence::text;
-use crate::kit::parts::label::{first_fit, labelled_box};
+use diagram_kit::parts::label::{first_fit, labelled_box};
 use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;

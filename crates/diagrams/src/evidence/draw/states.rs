@@ -7,10 +7,10 @@
 use super::{Picture, State, lifetime, text};
 use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
-use crate::kit::bars;
-use crate::kit::parts::label::labelled_box;
-use crate::kit::state_diagram::{draw_transition, glide};
 use check::analysis::evidence::EvidenceKind;
+use diagram_kit::bars;
+use diagram_kit::parts::label::labelled_box;
+use diagram_kit::state_diagram::{draw_transition, glide};
 use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::Time;

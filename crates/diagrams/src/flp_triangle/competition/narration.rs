@@ -3,8 +3,8 @@
 use super::{Chosen, chosen, label, paxos_state, steps_until, touches_middle};
 use crate::flp_triangle::protocol::{Msg, Protocol};
 use crate::flp_triangle::report::ReportInput;
-use crate::kit::agreement::Step;
-use crate::kit::parts::text::series;
+use diagram_kit::agreement::Step;
+use diagram_kit::parts::text::series;
 use figure::names::node::marked;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;

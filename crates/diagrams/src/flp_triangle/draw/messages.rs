@@ -6,11 +6,11 @@
 use super::processes::Ring;
 use super::{LATE, MESSAGE, Picture};
 use crate::flp_triangle::protocol::{Msg, Protocol};
-use crate::kit::agreement::ObservableConsensus as _;
-use crate::kit::lanes::LOST;
-use crate::kit::parts::label::first_fit;
-use crate::kit::parts::traveller::progress;
-use crate::kit::parts::{pill::pill, symbols};
+use diagram_kit::agreement::ObservableConsensus as _;
+use diagram_kit::lanes::LOST;
+use diagram_kit::parts::label::first_fit;
+use diagram_kit::parts::traveller::progress;
+use diagram_kit::parts::{pill::pill, symbols};
 use figure::RunTarget;
 use i18n::tr;
 use machine::NodeId;

@@ -3,7 +3,7 @@
 use super::{Picture, messages};
 use crate::flp_triangle::protocol::State;
 use crate::flp_triangle::text;
-use crate::kit::parts::replica::{self, Look, Replica};
+use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;

@@ -4,12 +4,12 @@
 use super::{LATE, MESSAGE, Picture};
 use crate::flp_triangle::protocol::Msg;
 use crate::flp_triangle::text;
-use crate::kit::agreement::EventKind;
-use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::pill::pill;
-use crate::kit::parts::replica::{self, Look, Replica};
-use crate::kit::parts::traveller::progress;
-use crate::kit::target::AgreementTarget;
+use diagram_kit::agreement::EventKind;
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::parts::pill::pill;
+use diagram_kit::parts::replica::{self, Look, Replica};
+use diagram_kit::parts::traveller::progress;
+use diagram_kit::target::AgreementTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;

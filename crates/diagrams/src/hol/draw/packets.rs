@@ -6,8 +6,8 @@ use super::{BOX_PITCH_MIN, PATTERNED_PACKETS_MAX, sample_for_hits, stream_style}
 use crate::hol::run::PacketRecord;
 use crate::hol::target::{HolTarget, lane_target};
 use crate::hol::text;
-use crate::kit::parts::pill::pill;
-use crate::kit::parts::symbols;
+use diagram_kit::parts::pill::pill;
+use diagram_kit::parts::symbols;
 use i18n::tr;
 use scene::{Hit, Point, Rect, Scene, Style, Token};
 

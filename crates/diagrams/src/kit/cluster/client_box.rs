@@ -1,9 +1,9 @@
 //! The box of a store's client, with its name and its latest operation.
 
 use crate::kit::cluster::{ClientOperation, SHOWN_KEY, newest_value, text};
-use crate::kit::parts::label::labelled_box;
-use crate::kit::parts::replica::fills_page;
-use crate::kit::parts::text::attributes;
+use diagram_kit::parts::label::labelled_box;
+use diagram_kit::parts::replica::fills_page;
+use diagram_kit::parts::text::attributes;
 use figure::names::node::marked;
 use i18n::tr;
 use machine::{NodeId, Time};

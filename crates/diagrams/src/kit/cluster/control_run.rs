@@ -17,7 +17,7 @@ use super::param_groups::{Faults, Partition};
 use super::report::ClusterReport;
 use super::store::{Cluster, MessageKind, ObservableStore};
 use super::text;
-use crate::kit::message_interventions::message_id;
+use diagram_kit::message_interventions::message_id;
 use figure::run::Run as _;
 use machine::{Machine, NodeId, Time};
 use protocols::store::client::{OpId, WireMessage};

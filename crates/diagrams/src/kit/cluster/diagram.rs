@@ -10,7 +10,7 @@ use super::narration::Narrator;
 use super::report::ClusterReport;
 use super::sample;
 use super::store::ObservableStore;
-use crate::kit::parts::text;
+use diagram_kit::parts::text;
 use figure::curves::{Measure, Sample};
 #[cfg(doc)]
 use figure::diagram::{Diagram, Sampling};

@@ -19,8 +19,8 @@ use super::record::Record;
 use super::shared_view;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{MessageKind, Role};
-use crate::kit::lanes::MessageStyle;
-use crate::kit::parts::symbols::jagged_line;
+use diagram_kit::lanes::MessageStyle;
+use diagram_kit::parts::symbols::jagged_line;
 use figure::{Frame, RunTarget};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -124,7 +124,7 @@ impl ViewInput<'_> {
 
     /// Returns the period that the reader has chosen by zooming.
     fn span(&self) -> (Time, Time) {
-        crate::kit::lanes::span(self.snapshot.at, self.window)
+        diagram_kit::lanes::span(self.snapshot.at, self.window)
     }
 }
 

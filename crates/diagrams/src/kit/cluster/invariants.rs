@@ -3,7 +3,7 @@
 use super::record::EventKind;
 use super::report::{ClusterReport, NO_WRITE};
 use super::store::InvariantInfo;
-use crate::kit::parts::text::{attributes, name};
+use diagram_kit::parts::text::{attributes, name};
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::NodeId;

@@ -3,8 +3,8 @@
 use super::draw::{self, message_style};
 use super::store::MessageKind;
 use crate::kit::history;
-use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::symbols::{self, MIDDLE, symbol};
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::parts::symbols::{self, MIDDLE, symbol};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token};

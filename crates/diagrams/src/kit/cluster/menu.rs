@@ -2,8 +2,8 @@
 
 use super::config::{self, Run};
 use super::store::ObservableStore;
-use crate::kit::parts::{menu, text};
-use crate::kit::target::FigureTarget;
+use diagram_kit::parts::{menu, text};
+use diagram_kit::target::FigureTarget;
 use figure::RunTarget;
 use figure::action::{Action, ActionId, MenuItem};
 use i18n::tr;

@@ -66,7 +66,7 @@ impl ClusterMonitor {
             return Ok(());
         }
         let name = code.strip_prefix("pick:").unwrap_or_default();
-        match crate::kit::parts::menu::process_named(names(run), name) {
+        match diagram_kit::parts::menu::process_named(names(run), name) {
             Some(node) if self.selected.contains(node) => self.selected.remove(node),
             Some(node) => _ = self.selected.insert(node),
             None => return Err(tr!("There is no {code}.")),

@@ -2,7 +2,7 @@
 
 use super::config::{self, Run};
 use super::store::{ObservableStore, server};
-use crate::kit::parts::{menu, text};
+use diagram_kit::parts::{menu, text};
 use figure::RunTarget;
 use figure::action::{Action, MenuItem};
 use i18n::tr;

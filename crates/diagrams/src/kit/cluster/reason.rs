@@ -12,7 +12,7 @@ use super::analysis::{ClientOperation, connectivity_at};
 use super::record::EventKind;
 use super::report::ClusterReport;
 use super::{NEVER_WRITTEN, text};
-use crate::kit::parts::text::{ids, list, name};
+use diagram_kit::parts::text::{ids, list, name};
 use figure::{Cause, Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};

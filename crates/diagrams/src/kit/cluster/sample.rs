@@ -125,7 +125,7 @@ pub fn add_steady_traffic(params: &mut impl Parameters, inputs: &mut Vec<Input>)
         let set = params.set_text("pace", "rate").and(params.set_text("rate", STEADY_RATE));
         figure::debug_assert_ok(&set);
     }
-    crate::kit::message_interventions::remove(inputs);
+    diagram_kit::message_interventions::remove(inputs);
 }
 
 /// Simulates a run and returns its clients' history, or `None` if the run exceeds `events` events.

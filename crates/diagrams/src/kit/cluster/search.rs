@@ -2,7 +2,7 @@
 
 use super::store::{Cluster, ObservableStore};
 use super::trial::{HistoryRecorder, Trial};
-use crate::kit::batch::{AuxiliaryRun, Batch};
+use diagram_kit::batch::{AuxiliaryRun, Batch};
 
 /// A batch of runs, with the keys of the finished runs and of those that were not linearizable.
 pub struct ViolationSearch<K, S: ObservableStore> {

@@ -9,7 +9,7 @@ use super::explanation::explain_failure;
 use super::finding::StoreFinding;
 use super::narration::Narrator;
 use super::report::ClusterReport;
-use crate::kit::target::ClusterTarget;
+use diagram_kit::target::ClusterTarget;
 use figure::{
     Cue, CueKind, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus,
 };

@@ -9,7 +9,7 @@ use super::analysis::ClientOperation;
 use super::diagram::{ClusterAt, ClusterDiagram};
 use super::store::Cluster;
 use super::text;
-use crate::kit::sketch::Replay;
+use diagram_kit::sketch::Replay;
 use figure::knowledge::{Incomparable, Input, InputKind, Knowledge, Typed};
 use figure::sketch::{Sketch, Status};
 use i18n::tr;

@@ -15,7 +15,7 @@ use protocols::store::client::{Key, Op, OpId, Outcome, Value, WireMessage};
 use scene::number;
 use sim::{LossReason, NodeNames};
 
-pub use crate::kit::parts::text::{key, list, register, value, value_or};
+pub use diagram_kit::parts::text::{key, list, register, value, value_or};
 pub use events::{describe_connectivity, describe_event, groups, set};
 
 /// Returns the name of the server with this id, as a message takes it.

@@ -5,7 +5,7 @@ use super::record::Record;
 use super::snapshot::{ProcessStatus, ProcessView, Snapshot};
 use super::store::{Role, SHOWN_KEY};
 use super::text;
-use crate::kit::parts::text::attributes;
+use diagram_kit::parts::text::attributes;
 use figure::names::node::marked;
 use figure::{TextAlternative, sentences};
 use i18n::tr;

@@ -7,8 +7,8 @@ mod registers;
 mod wrappers;
 
 use super::store::{Cluster, Msg, NEVER_WRITTEN, ObservableStore};
-use crate::kit::parts::text::{key, register, value, value_or};
-use crate::kit::{facts, trace};
+use diagram_kit::parts::text::{key, register, value, value_or};
+use diagram_kit::{facts, trace};
 use figure::{TraceEvent, TraceKind};
 use machine::{NodeId, Time};
 use protocols::store::client::{self, ClientNote, Op, Outcome, Server, WireMessage};

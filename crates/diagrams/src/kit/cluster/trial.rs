@@ -3,9 +3,9 @@
 
 use super::stale_reads::{aborted_writes, stale_reads};
 use super::store::{Cluster, ObservableStore};
-use crate::kit::batch::AuxiliaryRun;
 use check::history::staleness::ReadStaleness;
 use check::{History, LinearizabilityChecker, Op as HistoryOp, OpStatus, Register, RegisterOp};
+use diagram_kit::batch::AuxiliaryRun;
 use machine::Progress;
 use machine::Time;
 use protocols::store::client::{ClientNote, Note, Op, OpId, Outcome};

@@ -7,9 +7,9 @@ use super::Sites;
 use crate::kit::cluster::{
     ClusterMonitor, ObservableStore, Role, Run, draw_partition_mark, process_name,
 };
-use crate::kit::parts::pill::pill;
-use crate::kit::plot::Plot;
-use crate::kit::target::ClusterTarget;
+use diagram_kit::parts::pill::pill;
+use diagram_kit::plot::Plot;
+use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use figure::names::node;
 use i18n::tr;

@@ -6,7 +6,7 @@
 use super::ClientPlacement;
 use super::conditions::UNSCALED;
 use crate::kit::cluster::NetworkModel;
-use crate::kit::target::MapTarget;
+use diagram_kit::target::MapTarget;
 use figure::{Action, MenuItem, RunTarget};
 use geo::{Matrix, Medium};
 use i18n::{tr, translate};

@@ -9,9 +9,9 @@ mod cues;
 mod phases;
 
 use super::{Workbench, list, steps};
-use crate::kit::agreement::{DECIDED, EventKind, VALID};
-use crate::kit::sequence::Band;
 use crate::layers::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
+use diagram_kit::agreement::{DECIDED, EventKind, VALID};
+use diagram_kit::sequence::Band;
 use figure::names::node::marked;
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};

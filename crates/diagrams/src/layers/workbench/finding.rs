@@ -3,9 +3,9 @@
 use super::commit::{Period, obstacle_cause};
 use super::vote::Deadlock;
 use super::{Workbench, list};
-use crate::kit::agreement::{DECIDED, Record};
 use crate::layers::params::{ByzantineBehaviour, HotStuffMode, Subject};
 use crate::layers::setup::STEP;
+use diagram_kit::agreement::{DECIDED, Record};
 use figure::run::Run as _;
 use figure::{
     Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,

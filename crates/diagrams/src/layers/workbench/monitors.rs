@@ -5,12 +5,12 @@
 //! opportunity to violate the property.
 
 use super::{Workbench, list};
-use crate::kit::agreement::{DECIDED, VALID};
 use crate::layers::params::Subject;
 use crate::layers::protocol::{Protocol, State};
 use crate::layers::setup::{approximate_inputs, byzantine};
 use crate::layers::states;
 use check::analysis::convergence::find_divergence;
+use diagram_kit::agreement::{DECIDED, VALID};
 use figure::names::node::marked;
 use figure::{Claim, Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};

@@ -6,11 +6,11 @@
 use super::draw_mode_bar;
 use crate::kit::cluster::text;
 use crate::kit::cluster::{DrawContext, server};
-use crate::kit::parts::label::{first_fit, try_fit};
-use crate::kit::parts::symbols::check_or_cross;
 use crate::modes::diagram::{OperatingModes, duration_text};
 use crate::modes::periods;
 use crate::modes::target::ModesTarget;
+use diagram_kit::parts::label::{first_fit, try_fit};
+use diagram_kit::parts::symbols::check_or_cross;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};

@@ -6,19 +6,19 @@
 //! is a state of the whole system, so its box lights up while the replicas stay in degraded mode.
 
 use super::{COLOURS, Picture, draw_mode_bar};
-use crate::kit::bars;
 use crate::kit::cluster::text::{self, assignment};
 use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
-use crate::kit::parts::label::is_free;
-use crate::kit::parts::replica::{Look, Replica, radius};
-use crate::kit::parts::text::{attributes, replica};
-use crate::kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
-use crate::kit::target::ClusterTarget;
 use crate::modes::diagram::duration_text;
 use crate::modes::fault::Fault;
 use crate::modes::params::Policy;
 use crate::modes::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
 use crate::modes::target::ModesTarget;
+use diagram_kit::bars;
+use diagram_kit::parts::label::is_free;
+use diagram_kit::parts::replica::{Look, Replica, radius};
+use diagram_kit::parts::text::{attributes, replica};
+use diagram_kit::state_diagram::{draw_arrow, draw_transition, glide, label_state};
+use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};

@@ -7,11 +7,11 @@
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Sample, Total, per_second};
-use crate::kit::bars::{self, AXIS_HEIGHT};
-use crate::kit::parts::label::{labelled_box, try_fit};
-use crate::kit::parts::replica::Look;
-use crate::kit::state_diagram::draw_arrow;
 use crate::modes::target::ModesTarget;
+use diagram_kit::bars::{self, AXIS_HEIGHT};
+use diagram_kit::parts::label::{labelled_box, try_fit};
+use diagram_kit::parts::replica::Look;
+use diagram_kit::state_diagram::draw_arrow;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::{tr, translate};

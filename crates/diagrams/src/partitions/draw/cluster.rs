@@ -1,12 +1,12 @@
 //! Draws the cluster: processes on a ring, both directions of every link, and messages in flight.
 
 use super::Picture;
-use crate::kit::parts::label::first_fit;
-use crate::kit::parts::replica::Look;
-use crate::kit::parts::text::list;
 use crate::partitions::cluster::Msg;
 use crate::partitions::ground_truth::LinkState;
 use crate::partitions::text;
+use diagram_kit::parts::label::first_fit;
+use diagram_kit::parts::replica::Look;
+use diagram_kit::parts::text::list;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::NodeId;
@@ -260,7 +260,7 @@ pub fn badge(scene: &mut Scene, at: Point, count: usize) {
 /// Draws one direction of a link.
 pub fn link(scene: &mut Scene, (from, to): (Point, Point), state: LinkState) {
     let (token, style) = match state {
-        LinkState::Good => (Token::Line, crate::kit::lanes::HAIRLINE),
+        LinkState::Good => (Token::Line, diagram_kit::lanes::HAIRLINE),
         LinkState::Poor => (Token::Yellow, Style::stroke(Token::Muted, 1.25).dashed()),
         LinkState::FlappingUp => (Token::Orange, Style::stroke(Token::Orange, 1.25).dashed()),
         LinkState::Dead => (Token::Red, Style::stroke(Token::Red, 1.5).dotted()),

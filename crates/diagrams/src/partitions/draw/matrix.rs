@@ -1,13 +1,13 @@
 //! Draws the table of suspicions: the true state of each node, and a row for each node's beliefs.
 
 use super::{CRASHED, Picture, WRONG};
-use crate::kit::parts::replica;
-use crate::kit::parts::text::list;
 use crate::partitions::cause::{Diagnosis, Origin};
 use crate::partitions::ground_truth::DetectionOutcome;
 use crate::partitions::heartbeats::Loss;
 use crate::partitions::target::DetectorTarget;
 use crate::partitions::text;
+use diagram_kit::parts::replica;
+use diagram_kit::parts::text::list;
 use figure::ServerPair;
 use i18n::tr;
 use machine::{NodeId, NodeSet};

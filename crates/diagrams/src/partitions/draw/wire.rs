@@ -2,15 +2,15 @@
 //! the other nodes of the cluster.
 
 use super::Picture;
-use crate::kit::parts::replica::{self, Look, Replica};
-use crate::kit::parts::text::list;
-use crate::kit::parts::traveller::progress;
 use crate::partitions::cluster::Msg;
 use crate::partitions::ground_truth::LinkState;
 use crate::partitions::params::HeartbeatChoice;
 use crate::partitions::report::ReportInput;
 use crate::partitions::target::DetectorTarget;
 use crate::partitions::text;
+use diagram_kit::parts::replica::{self, Look, Replica};
+use diagram_kit::parts::text::list;
+use diagram_kit::parts::traveller::progress;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};

@@ -2,8 +2,8 @@
 
 use crate::kit::cluster::store::{EntryContent, LogView};
 use crate::kit::cluster::text;
-use crate::kit::parts::symbols::MIDDLE;
-use crate::kit::parts::text::name;
+use diagram_kit::parts::symbols::MIDDLE;
+use diagram_kit::parts::text::name;
 use i18n::tr;
 use scene::{Rect, Scene, Style, Token};
 use sim::NodeNames;

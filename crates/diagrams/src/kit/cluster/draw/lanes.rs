@@ -1,4 +1,4 @@
-//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `kit::sequence`
+//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `diagram_kit::sequence`
 //! draws.
 //!
 //! Each process has a horizontal *lane*. A *band* is a labelled period on a lane: a server's role,
@@ -8,11 +8,11 @@ use super::strip::bar_symbol;
 use super::{ViewInput, message_style};
 use crate::kit::cluster::record::EventKind;
 use crate::kit::cluster::text;
-use crate::kit::lanes::{self, SpaceTime};
-use crate::kit::parts::label::try_fit;
-use crate::kit::parts::text::{name, replica};
-use crate::kit::sequence::{Band, Message, Sequence, TEXT};
-use crate::kit::target::ClusterTarget;
+use diagram_kit::lanes::{self, SpaceTime};
+use diagram_kit::parts::label::try_fit;
+use diagram_kit::parts::text::{name, replica};
+use diagram_kit::sequence::{Band, Message, Sequence, TEXT};
+use diagram_kit::target::ClusterTarget;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};

@@ -6,10 +6,10 @@
 
 use super::zones::ZoneLayout;
 use super::{Layout, ViewInput};
-use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::label::{first_fit, is_free, try_fit};
-use crate::kit::parts::{replica, symbols, text};
-use crate::kit::target::ClusterTarget;
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::parts::label::{first_fit, is_free, try_fit};
+use diagram_kit::parts::{replica, symbols, text};
+use diagram_kit::target::ClusterTarget;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, NodeSet};

@@ -6,7 +6,7 @@ use crate::kit::cluster::config::{Run, names};
 use crate::kit::cluster::record::{EventKind, Record, RecordedEvent};
 use crate::kit::cluster::store::ObservableStore;
 use crate::kit::cluster::text;
-use crate::kit::parts::text::name;
+use diagram_kit::parts::text::name;
 use figure::LogLine;
 use i18n::tr;
 use machine::Time;

@@ -5,7 +5,7 @@ use crate::kit::cluster::analysis::newest_value;
 use crate::kit::cluster::config::{self, Run, names};
 use crate::kit::cluster::draw::{ViewInput, draw_server};
 use crate::kit::cluster::store::ObservableStore;
-use crate::kit::lanes::longest_span;
+use diagram_kit::lanes::longest_span;
 use figure::run::Run as _;
 use figure::{Frame, View};
 use i18n::tr;

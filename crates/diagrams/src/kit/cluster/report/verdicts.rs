@@ -7,7 +7,7 @@ use super::{CONVERGED, ClusterReport, NO_WRITE};
 use crate::kit::cluster::analysis::{ClientOperation, connectivity_at};
 use crate::kit::cluster::record::{EventKind, RecordedEvent};
 use crate::kit::cluster::text;
-use crate::kit::parts::text::name;
+use diagram_kit::parts::text::name;
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::Time;

@@ -3,8 +3,8 @@
 use super::stores::{Payload, SketchedStore};
 use crate::kit::cluster::store::{self, Cluster, Msg, NEVER_WRITTEN, Role, SHOWN_KEY, World};
 use crate::kit::cluster::{ClientOperation, ClusterReport, newest_value, text};
-use crate::kit::parts::text::name;
-use crate::kit::sketch::Labels;
+use diagram_kit::parts::text::name;
+use diagram_kit::sketch::Labels;
 use figure::sketch::{self, Fill, Look, Status};
 use i18n::tr;
 use machine::{NodeId, Time};

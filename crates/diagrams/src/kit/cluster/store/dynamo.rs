@@ -416,7 +416,7 @@ impl ObservableStore for Dynamo {
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
         let Note::Suspected { server } = note else { return None };
-        Some(crate::kit::facts::suspicion(true, server))
+        Some(diagram_kit::facts::suspicion(true, server))
     }
 
     fn has_key_owners(&self) -> bool {

@@ -184,7 +184,7 @@ impl ObservableStore for IsrLog {
 
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
-        crate::kit::facts::isr(note)
+        diagram_kit::facts::isr(note)
     }
 
     fn message_kind(message: &Message) -> MessageKind {

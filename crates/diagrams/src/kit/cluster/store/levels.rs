@@ -103,7 +103,7 @@ impl ObservableStore for Levels {
 
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
-        crate::kit::facts::raft(note)
+        diagram_kit::facts::raft(note)
     }
 
     fn message_kind(message: &PeerMessage) -> MessageKind {

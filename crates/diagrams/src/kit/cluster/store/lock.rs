@@ -172,7 +172,7 @@ impl ObservableStore for Lock {
 
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
-        crate::kit::facts::lock(note)
+        diagram_kit::facts::lock(note)
     }
 
     /// Chooses the kind by its symbol: lock traffic looks like heartbeats and votes, and storage

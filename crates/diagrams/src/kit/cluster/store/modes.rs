@@ -8,8 +8,8 @@ use super::{
     ServerData, ServerView, Servers, Write,
 };
 use crate::kit::cluster::text;
-use crate::kit::parts::text::series;
 use check::analysis::evidence::Event;
+use diagram_kit::parts::text::series;
 use figure::sentences;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -126,9 +126,9 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
     fn fact(note: &Self::Note) -> Option<figure::Fact> {
         match note {
             modes::Note::Store(note) => S::fact(note),
-            modes::Note::Entered(mode, _) => Some(crate::kit::facts::mode(*mode)),
+            modes::Note::Entered(mode, _) => Some(diagram_kit::facts::mode(*mode)),
             modes::Note::CallerEntered(service, mode) => {
-                Some(crate::kit::facts::breaker(*service, *mode))
+                Some(diagram_kit::facts::breaker(*service, *mode))
             }
             modes::Note::Gated(_) => None,
         }

@@ -89,7 +89,7 @@ impl ObservableStore for ConsensusServer<ByzantineSystem<Pbft>> {
 
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
-        crate::kit::facts::consensus(*note)
+        diagram_kit::facts::consensus(*note)
     }
 
     fn message_kind(message: &Message) -> MessageKind {

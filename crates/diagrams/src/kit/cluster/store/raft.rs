@@ -8,8 +8,8 @@ use super::{
 };
 use crate::kit::cluster::raft_admin::change_label;
 use crate::kit::cluster::text::{self, register};
-use crate::kit::parts::text::series;
 use check::analysis::evidence::Event;
+use diagram_kit::parts::text::series;
 use figure::{CueKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -338,7 +338,7 @@ impl ObservableStore for Raft {
 
     #[cfg(feature = "files")]
     fn fact(note: &Note) -> Option<figure::Fact> {
-        crate::kit::facts::raft(note)
+        diagram_kit::facts::raft(note)
     }
 
     fn operation(message: &Message) -> Option<OpId> {

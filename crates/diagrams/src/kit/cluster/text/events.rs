@@ -3,7 +3,7 @@
 use super::{key, list, server};
 use crate::kit::cluster::raft_admin;
 use crate::kit::cluster::record::{Connectivity, EventKind, OneWay};
-use crate::kit::parts::text::name;
+use diagram_kit::parts::text::name;
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::modes::Mode;

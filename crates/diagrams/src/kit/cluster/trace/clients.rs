@@ -1,7 +1,7 @@
 //! Converts the clients' notes to [facts](Fact).
 
 use crate::kit::cluster::NEVER_WRITTEN;
-use crate::kit::parts::text::key;
+use diagram_kit::parts::text::key;
 use figure::{Fact, FactKind};
 use protocols::store::client::{ClientNote, Op, Outcome};
 

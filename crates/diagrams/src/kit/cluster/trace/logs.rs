@@ -3,7 +3,7 @@
 //! Programs read traces, so the wording is fixed and always English.
 
 use super::{Traced, outcome, request};
-use crate::kit::parts::text::{key, register};
+use diagram_kit::parts::text::{key, register};
 use machine::NodeId;
 use protocols::byzantine::ByzantineSystem;
 use protocols::byzantine::pbft::Pbft;

@@ -3,7 +3,7 @@
 //! Programs read traces, so the wording is fixed and always English.
 
 use super::{Traced, outcome, request};
-use crate::kit::parts::text::{self, register};
+use diagram_kit::parts::text::{self, register};
 use machine::NodeId;
 use protocols::store::client::{Key, Outcome};
 use protocols::store::dynamo::{self, Dynamo, Versions};

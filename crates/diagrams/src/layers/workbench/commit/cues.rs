@@ -3,10 +3,10 @@
 use super::causes::obstacle_cause;
 use super::nodes_of;
 use super::phases::{Phase, periods};
-use crate::kit::agreement::EventKind;
 use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::layers::setup::STEP;
 use crate::layers::workbench::{Workbench, list};
+use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Cue, CueKind};
 use i18n::tr;

@@ -1,6 +1,6 @@
 //! The legend symbols that several diagrams share.
 
-use crate::kit::lanes;
+use crate::lanes;
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol, page_text};
 use i18n::tr;
 use scene::{Point, Rect, Scene, Shape, Style, Token};

@@ -1,7 +1,7 @@
 //! Draws the observers' inboxes in both runs of a pair, and the sign between them.
 
 use super::LABEL;
-use crate::kit::target::SketchTarget;
+use crate::target::SketchTarget;
 use figure::knowledge::{Input, Observation};
 use figure::sketch::Sheet;
 use i18n::tr;

@@ -9,6 +9,7 @@
 ///     Cluster => cluster::VIEWS[0],
 /// }
 /// ```
+#[macro_export]
 macro_rules! views {
     ($($name:ident => $view:expr),+ $(,)?) => {
         const VIEWS: &[figure::View] = &[$($view),+];
@@ -27,5 +28,3 @@ macro_rules! views {
         }
     };
 }
-
-pub(crate) use views;

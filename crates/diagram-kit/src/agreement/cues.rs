@@ -1,7 +1,7 @@
 //! The cues that narrate any consensus run: its rounds, faults and decisions.
 
 use super::{EventKind, FirstMessage, Narrator, ObservableConsensus};
-use crate::kit::parts::text::list;
+use crate::parts::text::list;
 use figure::names::node::marked;
 use figure::sentences;
 use figure::{Cue, CueKind};

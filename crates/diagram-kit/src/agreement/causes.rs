@@ -1,7 +1,7 @@
 //! The recorded faults of a consensus run, as causes that a narration can state.
 
 use super::{EventKind, Record};
-use crate::kit::parts::text::series;
+use crate::parts::text::series;
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;

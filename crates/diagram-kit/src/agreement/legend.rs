@@ -2,8 +2,8 @@
 
 use super::glyph;
 use super::lanes::{GST, UNBOUNDED};
-use crate::kit::lanes::HAIRLINE;
-use crate::kit::parts::symbols::{self, MIDDLE, horizontal_line, symbol, vertical_line};
+use crate::lanes::HAIRLINE;
+use crate::parts::symbols::{self, MIDDLE, horizontal_line, symbol, vertical_line};
 use figure::{LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::{Rect, Scene, Shape, Style, Token};

@@ -7,6 +7,7 @@
 /// The call `one_of!(First(A), Second(B))` gives each enum the variants `First` and `Second`. Each
 /// method unwraps its arguments, calls the chosen machine, and wraps the results. All processes
 /// run the same protocol, so the wildcard arms in `step` and `crash` are never reached.
+#[macro_export]
 macro_rules! one_of {
     ($($variant:ident($machine:ty)),+) => {
         /// The chosen protocol. All processes run the same one.
@@ -128,4 +129,3 @@ macro_rules! one_of {
         }
     };
 }
-pub(crate) use one_of;

@@ -2,8 +2,8 @@
 //! a diagram's page.
 
 use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm};
-use crate::kit::parts::text as common;
-use crate::kit::{facts, trace};
+use crate::parts::text as common;
+use crate::{facts, trace};
 use figure::TraceEvent;
 use machine::{NodeId, Time};
 use protocols::consensus::Note;

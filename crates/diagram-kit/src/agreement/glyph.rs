@@ -1,6 +1,6 @@
 //! The symbols for values, decisions and rounds, used in the views and in their legends.
 
-use crate::kit::parts::replica::Look;
+use crate::parts::replica::Look;
 use protocols::consensus::Bit;
 use scene::{Point, Scene, Shape, Style, TextStyle, Token};
 

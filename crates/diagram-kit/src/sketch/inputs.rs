@@ -12,6 +12,9 @@ const INPUTS_MAX: usize = 200_000;
 
 impl<M: Machine + 'static> Replay<'_, M> {
     /// Records the inputs of the node with the id `name`, which runs `program`.
+    ///
+    /// # Errors
+    /// Fails if the run has no such node.
     pub fn knowledge(
         &self,
         name: &str,

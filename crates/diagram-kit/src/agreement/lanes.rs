@@ -6,10 +6,10 @@
 
 use super::record::{EventKind, RecordedEvent};
 use super::{Narrator, ObservableConsensus, glyph};
-use crate::kit::lanes::{self, MessageStyle, SpaceTime};
-use crate::kit::parts::label::{first_fit, is_free, try_fit};
-use crate::kit::sequence::{Band, Message, Sequence, TEXT};
-use crate::kit::target::AgreementTarget;
+use crate::lanes::{self, MessageStyle, SpaceTime};
+use crate::parts::label::{first_fit, is_free, try_fit};
+use crate::sequence::{Band, Message, Sequence, TEXT};
+use crate::target::AgreementTarget;
 use figure::RunTarget;
 use figure::names::node::marked;
 use i18n::tr;

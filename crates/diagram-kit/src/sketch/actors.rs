@@ -1,8 +1,8 @@
 //! Draws a sketch's nodes and clients, with their names and remarks.
 
 use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
-use crate::kit::parts::replica;
-use crate::kit::target::SketchTarget;
+use crate::parts::replica;
+use crate::target::SketchTarget;
 use figure::sketch::{Fill, Look, Status, Value};
 use machine::Time;
 use scene::metrics::{text_width, wrap};

@@ -1,7 +1,7 @@
 //! Draws a sketch's links, and the zigzag *barriers* that cut them.
 
 use super::layout::Layout;
-use crate::kit::target::ClusterTarget;
+use crate::target::ClusterTarget;
 use figure::sketch::Message;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;

@@ -5,6 +5,7 @@
 /// In the unit tests of the calling crate, the entry cannot open a figure. The compiler generates the
 /// code that a static refers to even if no test uses it, so it would otherwise compile the diagram
 /// again.
+#[macro_export]
 macro_rules! base_entry {
     ($entry:expr) => {
         if cfg!(test) {
@@ -15,5 +16,3 @@ macro_rules! base_entry {
         }
     };
 }
-
-pub(crate) use base_entry;

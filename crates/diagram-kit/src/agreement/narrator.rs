@@ -3,7 +3,7 @@
 
 use super::record::{EventKind, RecordedEvent};
 use super::{ConsensusRun, DecisionTerm, ObservableConsensus, Record, RoundTerm};
-use crate::kit::target::AgreementTarget;
+use crate::target::AgreementTarget;
 use figure::diagram::{self, message_jumps};
 use figure::names::node::marked;
 use figure::{LogLine, RunTarget, sentences};

@@ -3,7 +3,7 @@
 //! A node shows its proposal or its current vote hollow, and its decision solid.
 
 use super::{DecisionTerm, Narrator, ObservableConsensus};
-use crate::kit::sketch::{Labels, Replay};
+use crate::sketch::{Labels, Replay};
 use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};
 use figure::names::node::marked;
 use figure::sketch::{Ending, Fill, Look, Sketch, Status, Value};
@@ -96,6 +96,9 @@ impl<'a, P: SketchedConsensus> Narrator<'a, P> {
     }
 
     /// Returns all that the node with the id `name` knows at a time.
+    ///
+    /// # Errors
+    /// Fails if the run has no such node.
     pub fn knowledge(self, name: &str, until: Time) -> Result<Knowledge, Incomparable> {
         let style = SketchStyle { timely: Time::MAX, decisions_max: 1, refine: &|_, _| () };
         let setup = self.run.setup();

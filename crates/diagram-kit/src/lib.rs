@@ -1,0 +1,40 @@
+//! The building blocks that any diagram can use. The crate `store_kit` adds those for stores.
+//!
+//! - [`base_entry!`] and [`views!`] declare a diagram's entry and its views.
+//! - [`agreement`] records, describes and draws a run of a consensus protocol, and [`one_of!`]
+//!   combines several such protocols into one state machine.
+//! - [`sketch`] records and draws the view of that name.
+//! - [`lanes`] lays out lanes over a time axis, on which [`sequence`] draws messages.
+//! - [`parts`] has the look of a replica, and common legend symbols, menu entries and text.
+//! - [`bars`] draws periods of time as bars, and [`state_diagram`] draws states with moving tokens.
+//! - [`plot`] draws the axes and direct labels of a large chart.
+//! - [`target`] names the objects that a reader can point at in the shared views.
+//! - [`batch`] simulates auxiliary runs, which are measured but not displayed. [`item_results`]
+//!   encodes their results for transfer between workers.
+//! - [`outcomes`] classifies sampled runs, and [`message_interventions`] finds the inputs that do
+//!   not carry over to another run.
+//! - [`remarks`] adds the effect of random faults to the sentence about a response.
+//! - `trace` converts simulator events to the events of an exported trace.
+//! - `facts` converts the protocols' notes to the facts that authors can expect.
+
+pub mod agreement;
+pub mod bars;
+pub mod batch;
+mod entry;
+#[cfg(feature = "files")]
+pub mod facts;
+pub mod item_results;
+pub mod lanes;
+pub mod message_interventions;
+mod one_of;
+pub mod outcomes;
+pub mod parts;
+pub mod plot;
+pub mod remarks;
+pub mod sequence;
+pub mod sketch;
+pub mod state_diagram;
+pub mod target;
+#[cfg(feature = "files")]
+pub mod trace;
+mod views;
