@@ -1,6 +1,6 @@
 //! Diagram 3, CAP: a store that stays either consistent or available during a network partition.
 //!
-//! The shared module `crate::kit::cluster` simulates, records, checks and draws the run. This
+//! The shared module `store_kit::cluster` simulates, records, checks and draws the run. This
 //! diagram chooses the store (Raft or Dynamo) and configures it.
 
 mod compare;
@@ -8,11 +8,11 @@ mod diagram;
 mod finding;
 mod params;
 
-use crate::kit::cluster;
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, View, page_text};
 use i18n::tr;
+use store_kit::cluster;
 
 /// The diagram's entry in the catalogue.
 pub static ENTRY: Entry = Entry {

@@ -35,13 +35,13 @@ mod target;
 mod text;
 mod values;
 
-use crate::kit::cluster::{self, LEGEND};
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{
     Chart, Curve, Entry, FaultKind, FaultSetting, LegendSymbol, View, concat_legends, page_text,
 };
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

@@ -32,11 +32,11 @@ mod target;
 mod trade_off;
 mod transit;
 
-use crate::kit::cluster::{self, LEGEND};
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

@@ -39,12 +39,12 @@ mod scale;
 mod target;
 mod text_alternative;
 
-use crate::kit::cluster::{self, LEGEND};
-use crate::kit::geography;
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
+use store_kit::geography;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

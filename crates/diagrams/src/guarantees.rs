@@ -44,11 +44,11 @@ pub use self::params::Params;
 pub use chain::PATHS_MAX;
 pub use compose::{Composition, Graph};
 
-use crate::kit::cluster::{self, LEGEND};
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

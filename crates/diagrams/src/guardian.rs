@@ -45,11 +45,11 @@ mod violation;
 pub use evidence::EVIDENCE_EVENTS_MAX;
 pub use probe::EVENTS_MAX;
 
-use crate::kit::cluster::{self, LEGEND};
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, LegendSymbol, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

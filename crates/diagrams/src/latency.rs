@@ -2,7 +2,7 @@
 //! when the replicas are in real cloud regions.
 //!
 //! The main run is a store at the selected level (`protocols::store::levels`, or `lazy` for local
-//! writes), on a network built from measured round-trip times (`crate::kit::geography`). Auxiliary
+//! writes), on a network built from measured round-trip times (`store_kit::geography`). Auxiliary
 //! runs measure every level, and each result appears next to its closed-form prediction.
 //!
 //! - This file holds the diagram's entry.
@@ -42,12 +42,12 @@ mod text_alternative;
 mod track;
 mod transactions;
 
-use crate::kit::cluster::{self, LEGEND};
-use crate::kit::geography;
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
+use store_kit::geography;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

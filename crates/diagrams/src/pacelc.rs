@@ -1,7 +1,7 @@
 //! Diagram 4, PACELC: during a partition a store chooses between availability and consistency, and
 //! otherwise between latency and consistency.
 //!
-//! Store configurations (`crate::kit::setups`) run real protocols under the same workload and the
+//! Store configurations (`store_kit::setups`) run real protocols under the same workload and the
 //! same partition. The checked history of each decides its class.
 //!
 //! - This file holds the diagram's entry.
@@ -43,14 +43,14 @@ mod target;
 mod text_alternative;
 mod tree;
 
-use crate::kit::cluster::{self, LEGEND};
-use crate::kit::geography;
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{
     Entry, FaultKind, FaultSetting, LegendSymbol, PasteBox, View, concat_legends, page_text,
 };
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
+use store_kit::geography;
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

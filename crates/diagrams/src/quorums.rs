@@ -36,11 +36,11 @@ mod target;
 
 pub use system::{REPLICAS_MAX, TypedQuorums};
 
-use crate::kit::cluster::{self, LEGEND};
 use diagram_kit::base_entry;
 use diagram_kit::views;
 use figure::{Chart, Curve, Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
+use store_kit::cluster::{self, LEGEND};
 
 /// The diagram's entry.
 pub static ENTRY: Entry = Entry {

@@ -7,8 +7,14 @@ use std::path::{Path, PathBuf};
 use xtask::root;
 
 /// The folders with text for readers.
-const FOLDERS: &[&str] =
-    &["content", "crates/diagrams", "crates/diagram-kit", "crates/geo/src", "crates/models/src"];
+const FOLDERS: &[&str] = &[
+    "content",
+    "crates/diagrams",
+    "crates/diagram-kit",
+    "crates/store-kit",
+    "crates/geo/src",
+    "crates/models/src",
+];
 
 /// The extensions of the files with such text. A PO file only repeats English texts that are
 /// checked in their own files, and it may keep outdated ones.

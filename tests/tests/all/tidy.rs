@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 23] = [
+const CORE: [(&str, &str); 24] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
@@ -24,6 +24,7 @@ const CORE: [(&str, &str); 23] = [
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
     ("diagram-kit", "check figure i18n machine params protocols scene sim"),
+    ("store-kit", "check diagram-kit figure geo i18n machine params protocols scene sim"),
     ("diagrams", DIAGRAM),
     ("translations", "i18n scene"),
     ("languages", "i18n translations"),
@@ -141,7 +142,6 @@ fn the_diagrams_and_the_webassembly_modules_do_not_depend_on_content() {
 fn neither_a_diagram_nor_the_kit_imports_another_diagram() {
     let diagrams: Vec<_> = diagrams::ENTRIES.iter().map(|it| it.id.replace('-', "_")).collect();
     let imports = module_imports(&root().join("crates/diagrams/src"));
-    assert!(diagrams.iter().any(|diagram| imports[diagram].contains("kit")));
     for (module, imported) in &imports {
         let dependency = imported.iter().find(|other| diagrams.contains(other));
         assert_eq!(dependency, None, "{module} must not depend on a diagram");

@@ -2,13 +2,13 @@
 
 use super::diagram::{Cap, config_for};
 use super::params::{Mode, Params};
-use crate::kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFinding};
 use diagram_kit::target::ClusterTarget;
 use figure::Tone;
 use figure::run::Run as _;
 use i18n::tr;
 use protocols::store::any::Store;
 use scene::{Rect, Scene, TextStyle, Token};
+use store_kit::cluster::{ClusterMonitor, ControlRun, DrawContext, Run, StoreFinding};
 
 /// The largest number of events in the second run, which is computed at once.
 const EVENTS_MAX: u64 = 100_000;

@@ -5,11 +5,6 @@ use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
 use super::params::{Conflict, Homes, Mode, Params, Size};
 use super::{ENTRY, ViewId};
-use crate::kit::cluster::param_groups::Partition;
-use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
-    shared_view,
-};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::Sketch;
 use figure::{Entry, Frame, MenuItem, Outcome};
@@ -21,6 +16,11 @@ use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
 use sim::{Intervention, NodeNames};
+use store_kit::cluster::param_groups::Partition;
+use store_kit::cluster::{
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
+    shared_view,
+};
 
 /// The CAP diagram.
 #[derive(Default)]

@@ -2,12 +2,12 @@
 
 use super::diagram::Cap;
 use super::params::Mode;
-use crate::kit::cluster::{Circumstance, ClientOperation, ClusterAt, StoreFinding};
 use figure::{Explanation, FactKind, Headline, Outcome, OutcomeKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
 use protocols::store::reason::Obstacle;
+use store_kit::cluster::{Circumstance, ClientOperation, ClusterAt, StoreFinding};
 
 /// The finding of a run, with the context that puts it into words.
 pub struct CapOutcome<'a> {

@@ -3,7 +3,7 @@
 use machine::Time;
 use params::{choice, ms, params, secs};
 
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// The property that the store keeps during a partition. [Gilbert 2002, theorem 1]

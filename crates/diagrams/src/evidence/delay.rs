@@ -2,7 +2,6 @@
 
 use super::cause;
 use super::diagram::Evidence;
-use crate::kit::cluster::ClusterAt;
 use check::analysis::evidence::{ActionRecord, Ledger};
 use figure::Cause;
 use figure::names::node::marked;
@@ -12,6 +11,7 @@ use protocols::store::any::Either;
 use protocols::store::client::WireMessage;
 use protocols::store::lock::PeerMessage;
 use scene::number::duration;
+use store_kit::cluster::ClusterAt;
 
 /// The way of a late write to the storage.
 pub struct Delay {

@@ -9,10 +9,6 @@ use super::outcome::LeaseOutcome;
 use super::params::{HolderClock, Params, Validator};
 use super::target::EvidenceTarget;
 use super::{ENTRY, measure, narration, pause, text};
-use crate::kit::cluster::sample::add_steady_traffic;
-use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
-};
 use check::analysis::evidence::{ActionKind, Ledger};
 use check::analysis::statistics::percentile;
 use diagram_kit::parts::menu::{intervention_item, process_named};
@@ -33,6 +29,10 @@ use protocols::store::levels::{Level, Levels};
 use protocols::store::lock::Lock;
 use scene::{Scene, Target};
 use sim::{Clock, Input, Intervention};
+use store_kit::cluster::sample::add_steady_traffic;
+use store_kit::cluster::{
+    ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+};
 
 /// The claim that no action took effect on an expired lease.
 pub const IN_TIME: Claim = ("in-time", tr!(const "no action on expired evidence"));

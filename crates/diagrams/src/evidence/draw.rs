@@ -13,7 +13,6 @@ use super::diagram::Evidence;
 use super::params::Validator;
 use super::target::EvidenceTarget;
 use super::{ViewId, lifetime, text};
-use crate::kit::cluster::{DrawContext, Outage, shared_view, zoom_for_window};
 use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger, State};
 use diagram_kit::bars;
 use diagram_kit::lanes::{self, SpaceTime};
@@ -26,6 +25,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use scene::layout::Lanes;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use store_kit::cluster::{DrawContext, Outage, shared_view, zoom_for_window};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const LEGEND: &[LegendSymbol] = &[

@@ -5,9 +5,9 @@
 use super::hindrance::Hindrance;
 use super::params::Params;
 use super::pause::{REPLICA, START};
-use crate::kit::cluster::ClusterReport;
 use check::analysis::evidence::{Evidence, EvidenceKind, Ledger};
 use machine::{NodeId, Time};
+use store_kit::cluster::ClusterReport;
 
 /// The time after an event in which its bar grows wide enough for a label, with a lease of 1 s.
 const GROWTH: Time = Time::ms(580);

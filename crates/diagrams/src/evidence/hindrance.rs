@@ -6,11 +6,11 @@ use super::diagram::lock;
 use super::finding::lease_in_use;
 use super::params::Params;
 use super::pause::{REPLICA, START};
-use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, Record};
 use check::analysis::evidence::Ledger;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use std::collections::BTreeSet;
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Record};
 
 /// The reason why no late action could occur. Each `usize` is the index of a futile request.
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,8 +2,6 @@
 
 use super::diagram::Evidence;
 use super::params::{HolderClock, Params, Validator};
-use crate::kit::cluster::ClusterDiagram as _;
-use crate::kit::cluster::sample::STEADY_TRAFFIC;
 use check::analysis::evidence::Ledger;
 use diagram_kit::outcomes::{self, RunOutcome};
 use figure::curves::{Measure, Plot, Remark, Sample, Series, Unit, percent};
@@ -12,6 +10,8 @@ use i18n::tr;
 use machine::{Ratio, Time};
 use scene::Token;
 use sim::Input;
+use store_kit::cluster::ClusterDiagram as _;
+use store_kit::cluster::sample::STEADY_TRAFFIC;
 
 /// The reason why runs with fencing can still have a late action.
 const BEFORE_NEW_TOKEN: &str =

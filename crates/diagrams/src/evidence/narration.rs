@@ -8,8 +8,6 @@ use super::diagram::Store;
 use super::finding::lease_in_use;
 use super::params::{Params, Validator};
 use super::{cause, values};
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
-use crate::kit::request_cues;
 use check::analysis::evidence::{ActionKind, ActionRecord, Evidence, EvidenceKind, Ledger, State};
 use figure::names::node::marked;
 use figure::{Cue, CueKind, FactKind};
@@ -18,6 +16,8 @@ use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use protocols::store::reason::{self, Obstacle};
 use scene::number::duration;
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, Run};
+use store_kit::request_cues;
 
 /// Returns the sentences that narrate a run.
 pub fn narrate(params: &Params, run: &Run<Store>, report: &ClusterReport<'_>) -> Vec<Cue> {

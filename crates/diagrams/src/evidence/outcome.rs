@@ -7,14 +7,14 @@ use super::hindrance::Hindrance;
 use super::params::Validator;
 use super::target::EvidenceTarget;
 use super::{cause, narration, pause};
-use crate::kit::cluster::ClusterAt;
-use crate::kit::cluster::explanation::{cure, raise_duration};
 use check::analysis::evidence::{ActionKind, EvidenceKind, Ledger};
 use figure::names::node::marked;
 use figure::{Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
+use store_kit::cluster::ClusterAt;
+use store_kit::cluster::explanation::{cure, raise_duration};
 
 /// The number of round trips for which a lease must last to be useful: one to obtain it, one to
 /// load the data, and two for requests and a renewal.

@@ -1,10 +1,10 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::NetworkModel;
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use params::{Warning, choice, ms, params, percent, secs};
+use store_kit::cluster::NetworkModel;
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// The party that checks whether evidence is still valid when it is used.

@@ -1,9 +1,9 @@
 //! Adds the scheduled pause of replica A to the run.
 
 use super::diagram::Store;
-use crate::kit::cluster::{ClusterConfig, Run};
 use machine::{NodeId, Time};
 use sim::{Input, Intervention, PlannedIntervention};
+use store_kit::cluster::{ClusterConfig, Run};
 
 /// The time at which the scheduled pause begins.
 pub const START: Time = Time::ms(800);

@@ -1,10 +1,10 @@
 //! The values that the holders read and write, and their colours in the caption.
 
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClientOperation, ClusterReport};
 use check::analysis::evidence::{ActionKind, ActionRecord, EvidenceKind, Ledger};
 use figure::{ColoredValue, ValueRole};
 use protocols::store::client::{Op, Outcome};
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClientOperation, ClusterReport};
 
 /// The number of recent writes whose values the caption may colour.
 const RECENT_WRITES: usize = 8;

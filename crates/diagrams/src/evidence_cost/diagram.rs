@@ -10,7 +10,6 @@ use super::params::{EvidenceKind, Params};
 use super::target::CostTarget;
 use super::trade_off::DragHandle;
 use super::{ENTRY, measure, reason};
-use crate::kit::cluster::{ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator};
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::metric::us;
@@ -22,6 +21,7 @@ use machine::{NodeId, Ratio, Time};
 use protocols::store::lock::Lock;
 use scene::{Point, Scene, Target, number};
 use sim::Input;
+use store_kit::cluster::{ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator};
 
 /// The diagram of the cost of evidence.
 #[derive(Default)]

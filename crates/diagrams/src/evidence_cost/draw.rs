@@ -9,12 +9,12 @@ use super::params::EvidenceKind;
 use super::target::CostTarget;
 use super::trade_off::{self, DragHandle, draw_cheapest, draw_selected};
 use super::{ViewId, rankings, sketches};
-use crate::kit::cluster::{DrawContext, shared_view};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::{Frame, LegendSymbol};
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};
 use scene::{Point, Rect, Scene, Shape, Style, Token};
+use store_kit::cluster::{DrawContext, shared_view};
 
 /// The legend symbols that this diagram adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[

@@ -1,9 +1,9 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::NetworkModel;
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::{NodeId, Time};
 use params::{choice, ms, params, secs};
+use store_kit::cluster::NetworkModel;
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// A kind of evidence that a node is alive.

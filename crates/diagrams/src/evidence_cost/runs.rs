@@ -8,8 +8,6 @@
 use super::diagram::cluster_config;
 use super::params::{EvidenceKind, Params};
 use super::suspicions::PROXIES;
-use crate::kit::cluster::param_groups::{Pace, Shape};
-use crate::kit::cluster::{Cluster, NetworkModel};
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use machine::{Machine, Ratio, Time};
 use protocols::detector::attestation::{Attestation, SUBJECT};
@@ -19,6 +17,8 @@ use protocols::detector::swim::Swim;
 use protocols::store::client::{Note, WireMessage};
 use protocols::store::lock::{self, Lock};
 use sim::{Input, Intervention, Observer, Setup, SimEvent};
+use store_kit::cluster::param_groups::{Pace, Shape};
+use store_kit::cluster::{Cluster, NetworkModel};
 
 /// An auxiliary run. Its key is the kind of evidence and the lifetime.
 type Run<M> = AuxiliaryRun<(EvidenceKind, Time), M, Meter>;

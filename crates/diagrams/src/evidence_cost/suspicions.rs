@@ -10,13 +10,13 @@ use super::diagram::cluster_config;
 use super::params::{EvidenceKind, Params};
 use super::runs;
 use super::transit::Transit;
-use crate::kit::cluster::NetworkModel as _;
-use crate::kit::cluster::param_groups::Network;
 use figure::metric::us;
 use machine::{NodeId, Ratio};
 use protocols::detector::monitor::TICKS;
 use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
+use store_kit::cluster::NetworkModel as _;
+use store_kit::cluster::param_groups::Network;
 
 /// The number of nodes that SWIM asks to probe an unresponsive node.
 pub const PROXIES: u8 = 3;

@@ -15,11 +15,6 @@ use super::store::AnyStore;
 use super::target::FrontierTarget;
 use super::text_alternative;
 use super::{ENTRY, ViewId};
-use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, Run, shared_view,
-};
-use crate::kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
-use crate::kit::setups;
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
@@ -32,6 +27,11 @@ use machine::Time;
 use params::Warning;
 use scene::{Scene, Style, Target, Token};
 use sim::Input;
+use store_kit::cluster::{
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, Run, shared_view,
+};
+use store_kit::geography::{ChartPosition, ClientPlacement, Map, draw_map, draw_views};
+use store_kit::setups;
 
 /// The verdict that no other design beats the user's.
 pub const ON_FRONTIER: Claim = ("frontier", tr!(const "on the frontier"));

@@ -10,12 +10,12 @@ use super::measurement::{Coverage, Measurement};
 use super::narration;
 use super::params::{Axis, Params};
 use super::trials::Period;
-use crate::kit::cluster::{ClusterAt, ClusterReport};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::chart::format_short;
 use std::cell::Ref;
+use store_kit::cluster::{ClusterAt, ClusterReport};
 
 /// The time at which the playhead rests. The chart is the same at all times, and by this one the
 /// map has a request to show.

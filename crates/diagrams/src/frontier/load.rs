@@ -1,9 +1,9 @@
 //! Measures the load on the busiest replica, in messages per request.
 
-use crate::kit::cluster::{Cluster, ObservableStore};
 use machine::{NodeId, Time};
 use protocols::store::client::WireMessage;
 use sim::{MsgId, Observer, SimEvent};
+use store_kit::cluster::{Cluster, ObservableStore};
 
 /// An observer that counts the messages each replica sends and receives on behalf of clients.
 ///

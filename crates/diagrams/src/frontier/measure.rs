@@ -5,10 +5,10 @@
 use super::measurement::Coverage;
 use super::params::{Axis, LOAD_UNIT, Params, Settings};
 use super::{plans, trials};
-use crate::kit::cluster::param_groups::Pace;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use i18n::tr;
 use scene::Token;
+use store_kit::cluster::param_groups::Pace;
 
 /// Returns the two axes. An axis that faults can only worsen comes first.
 fn ordered_axes(settings: &Settings) -> [Axis; 2] {

@@ -6,13 +6,13 @@ use super::measurement::Measurement;
 use super::params::{Axis, Params};
 use super::store::StoreKind;
 use super::target::FrontierTarget;
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
-use crate::kit::geography::Sites;
 use figure::{Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
 use scene::number::duration;
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator};
+use store_kit::geography::Sites;
 
 /// Returns the cues for the faults, and for the slowest read and the slowest write.
 pub fn narrate(sites: &Sites, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {

@@ -1,11 +1,11 @@
 //! The diagram's parameters.
 
 use super::store::StoreKind;
-use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Conditions, Regions, Spread};
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use params::{WithTexts, choice, params, percent, rate, secs};
+use store_kit::cluster::param_groups::{Clients, Faults};
+use store_kit::geography::{Conditions, Regions, Spread};
 
 choice! {
     /// A measure by which designs are compared. Lower values are better.

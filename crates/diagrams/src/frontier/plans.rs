@@ -2,10 +2,10 @@
 
 use super::params::Params;
 use super::store::StoreKind;
-use crate::kit::geography::Sites;
 use diagram_kit::parts::text::{attributes, series};
 use geo::Matrix;
 use i18n::{tr, translate};
+use store_kit::geography::Sites;
 
 /// The definition of one design: a store configuration and the placement of its replicas.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 //! only if an important design needs it.
 
 use super::params::{Axis, Params};
-use crate::kit::geography::UNSCALED;
+use store_kit::geography::UNSCALED;
 
 /// The end of an axis of configured percentages, which leaves room beyond 100 %.
 const PERCENT_END: f64 = 112.0;

@@ -1,7 +1,5 @@
 //! The store configurations that a design can use, and the protocol that implements each.
 
-use crate::kit::geography::Sites;
-use crate::kit::setups::{dynamo, levels};
 use machine::{NodeId, NodeSet, Time};
 use params::choice;
 use protocols::quorum::QuorumSystem;
@@ -10,6 +8,8 @@ use protocols::store::dynamo::Dynamo;
 use protocols::store::epaxos::EPaxos;
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
+use store_kit::geography::Sites;
+use store_kit::setups::{dynamo, levels};
 
 choice! {
     /// The configuration of a store.

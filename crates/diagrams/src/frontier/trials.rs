@@ -9,16 +9,16 @@ use super::measurement::{AXES, Coverage, Measurement};
 use super::params::{Axis, Params};
 use super::plans::Plan;
 use super::store::{self, AnyStore, ReplicaRequirements};
-use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
-use crate::kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
-use crate::kit::geography::UNSCALED;
-use crate::kit::setups;
 use check::analysis::statistics::{mean, student_t_quantile};
 use check::{Budget, Op, OpStatus, Register, RegisterOp};
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use figure::curves::percent;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use sim::{Input, Intervention, Observer, SimEvent, World};
+use store_kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
+use store_kit::cluster::{Cluster, ClusterConfig, HistoryRecorder, Trial};
+use store_kit::geography::UNSCALED;
+use store_kit::setups;
 
 /// The value of one run on one axis, which may be complete, only a lower bound, or missing.
 pub type Reading = (f64, Coverage);

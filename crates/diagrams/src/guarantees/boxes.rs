@@ -7,7 +7,6 @@ use super::lanes::{Lanes, Layout, TRACK_HEIGHT};
 use super::stages::Stage;
 use super::target::ChainTarget;
 use super::trips::Trip;
-use crate::kit::cluster::{ClientOperation, text as cluster_text};
 use diagram_kit::parts::replica::Look;
 use diagram_kit::parts::traveller::{progress, traveller};
 use figure::RunTarget;
@@ -16,6 +15,7 @@ use machine::NodeId;
 use protocols::store::client::{Key, Op, Outcome, Value};
 use protocols::store::services::SERVICES_MAX;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::{ClientOperation, text as cluster_text};
 
 /// The vertical gap between the boxes of parallel services.
 const BOX_GAP: f32 = 4.0;

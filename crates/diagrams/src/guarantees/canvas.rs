@@ -10,13 +10,13 @@ use super::compose::{Composition, Graph};
 use super::edit::TOOLS;
 use super::lattice::Axis;
 use super::target::{Call, ChainTarget};
-use crate::kit::cluster::{Run, text::assignment, text::server};
 use diagram_kit::parts::text;
 use i18n::{tr, translate};
 use machine::{NodeId, Ratio};
 use protocols::store::client::{Key, Process, Value};
 use protocols::store::services::{CallContext, Flag, Role, SERVICES_MAX, Services, State};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::{Run, text::assignment, text::server};
 
 pub const CARD: Style = Style::stroke(Token::Blue, 1.5).filled(Token::Surface);
 pub const TOOL: Style = Style::stroke(Token::Gray, 1.0).dashed();

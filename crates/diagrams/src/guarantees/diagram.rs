@@ -14,10 +14,6 @@ use super::params::{Params, chain};
 use super::target::{Call, ChainTarget};
 use super::violations::{Findings, Violations};
 use super::{ENTRY, draw, narration, trips};
-use crate::kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
-    PropertyViolation, Run, sample,
-};
 use diagram_kit::parts::text::series;
 use figure::curves::{Measure, Sample};
 use figure::{
@@ -32,6 +28,10 @@ use protocols::store::services::{Flag, Role, Services};
 use scene::{Point, Rect, Scene, Target};
 use sim::Input;
 use std::cell::OnceCell;
+use store_kit::cluster::{
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Narrator,
+    PropertyViolation, Run, sample,
+};
 
 /// The claim that the run kept the meet of the services' vectors.
 pub const UPPER_BOUND: Claim = ("ceiling", tr!(const "weakest service's guarantees kept"));
@@ -165,7 +165,7 @@ impl ClusterDiagram for Guarantees {
     fn config(params: &Params) -> ClusterConfig<'_, Services> {
         let (server, settings) = (Graph::of(params).services, &params.values);
         ClusterConfig {
-            begin: server.stores[0].raft.heartbeat * crate::kit::setups::WARM_UP_HEARTBEATS,
+            begin: server.stores[0].raft.heartbeat * store_kit::setups::WARM_UP_HEARTBEATS,
             has_initial_write: false,
             server,
             servers: settings.replicas,

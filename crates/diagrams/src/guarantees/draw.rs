@@ -12,13 +12,13 @@ use super::lanes::Lanes;
 use super::lattice::Axis;
 use super::target::ChainTarget;
 use super::{ViewId, result, trips};
-use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
-use crate::kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
 use i18n::tr;
 use scene::layout::Span::Share;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use store_kit::cluster::shared_view::{CLUSTER, HISTORY, MESSAGES};
+use store_kit::cluster::{ClusterDiagram, ClusterReport, DrawContext, Narrator};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[

@@ -9,14 +9,14 @@ use super::narration::TripNarrator;
 use super::target::ChainTarget;
 use super::trips::{self, Trip};
 use super::{order, result};
-use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
 use diagram_kit::parts::text::series;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number;
+use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClusterAt, ClusterReport, PropertyViolation};
 
 /// The staleness of a read, and its index among the requests.
 type StaleRead = (Time, usize);

@@ -13,13 +13,13 @@ use super::result::{self, Measurement};
 use super::stages::{Stage, not_offered, stages};
 use super::target::ChainTarget;
 use super::trips::Trip;
-use crate::kit::cluster::ClusterReport;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 use sim::NodeNames;
+use store_kit::cluster::ClusterReport;
 
 /// The guarantees from top to bottom, starting with those that a stale read violates.
 const AXES: [Axis; 7] = {

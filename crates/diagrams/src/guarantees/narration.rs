@@ -9,8 +9,6 @@ use super::lattice::Axis;
 use super::params::Params;
 use super::target::ChainTarget;
 use super::trips::{self, Source, Trip};
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClusterReport, Narrator};
 use diagram_kit::parts::text::key;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason, sentences};
 use i18n::tr;
@@ -18,6 +16,8 @@ use machine::Time;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::services::{Flag, Role};
 use scene::number::duration;
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClusterReport, Narrator};
 
 /// Returns the cues of a run.
 pub fn narrate(

@@ -6,11 +6,11 @@
 use super::compose::TRANSACTION_OPS;
 use super::lattice::Axis;
 use super::target::ChainTarget;
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClusterReport, PropertyViolation};
 use figure::{Fact, FactKind, Reason, RunTarget, sentences};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome};
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClusterReport, PropertyViolation};
 
 /// The largest number of pairs of requests that an answer describes.
 const PAIRS_MAX: usize = 3;

@@ -1,9 +1,9 @@
 //! The diagram's parameters.
 
 use super::chain::{Chain, ServiceKind, ServiceSpec};
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{WithTexts, choice, ms, params, percent, secs};
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// The consistency level of a store.

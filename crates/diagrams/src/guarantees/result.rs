@@ -7,10 +7,10 @@
 use super::compose::Composition;
 use super::diagram::{Guarantees, request_counts};
 use super::lattice::{Axis, LINEARIZABLE, within};
-use crate::kit::cluster::ClusterReport;
 use i18n::tr;
 use machine::Time;
 use scene::number;
+use store_kit::cluster::ClusterReport;
 
 /// The clients' observations about one guarantee, up to the playhead.
 pub struct Measurement {

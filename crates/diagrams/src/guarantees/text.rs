@@ -2,12 +2,12 @@
 
 use super::chain::ServiceKind;
 use super::compose::{Composition, Graph};
-use crate::kit::cluster::text;
 use diagram_kit::parts::text::{name, series};
 use figure::sentences;
 use i18n::tr;
 use protocols::store::services::{CallContext, Flag, KEYS, operation_id};
 use sim::NodeNames;
+use store_kit::cluster::text;
 
 impl Graph {
     /// Describes a service's own guarantees, and how it combines those of its callees.

@@ -6,15 +6,15 @@
 use super::compose::Graph;
 use super::diagram::Guarantees;
 use super::params::Params;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{
-    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, ObservableStore, text,
-};
 use machine::Time;
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{self, Obstacle};
 use protocols::store::services::{Note, Services};
 use scene::Token;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{
+    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, ObservableStore, text,
+};
 
 /// The origin of a reply.
 #[derive(Clone, Copy, PartialEq, Eq)]

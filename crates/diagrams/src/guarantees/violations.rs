@@ -2,11 +2,11 @@
 
 use super::compose::{Composition, TRANSACTION_OPS};
 use super::lattice::{Axis, CAUSAL, FRESH, LINEARIZABLE, Vector};
-use crate::kit::cluster::{ClusterReport, PropertyViolation};
 use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
 use i18n::tr;
 use machine::{Ratio, Time};
 use scene::number;
+use store_kit::cluster::{ClusterReport, PropertyViolation};
 
 /// The factor by which the alternative hypothesis multiplies the odds of a failed request.
 const ODDS_FACTOR: f64 = 5.0;

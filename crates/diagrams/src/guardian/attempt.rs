@@ -5,7 +5,6 @@ use super::chain::{self, Unit};
 use super::evidence::{Act, Attempt, Wait, Worth};
 use super::params::Guard;
 use super::target::GuardianTarget;
-use crate::kit::cluster::text::assignment;
 use figure::names::node::marked;
 use i18n::{tr, translate};
 use machine::Time;
@@ -15,6 +14,7 @@ use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::text::assignment;
 
 const TEXT: TextStyle = TextStyle::new(13.0);
 const DASHED: Style = Style::stroke(Token::Gray, 1.25).dashed().filled(Token::Surface);

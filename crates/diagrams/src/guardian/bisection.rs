@@ -7,7 +7,6 @@
 use super::config::{Store, cluster_config};
 use super::params::Params;
 use super::probe::{EVENTS_MAX, Event, Probe};
-use crate::kit::cluster::{self, EventKind, text};
 use diagram_kit::parts::text::name;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -15,6 +14,7 @@ use protocols::store::any::OneOfFive::First;
 use protocols::store::client::Note;
 use protocols::store::raft::{self, AdminNote};
 use sim::{InFlightMessage, Input, NodeNames, SimEvent};
+use store_kit::cluster::{self, EventKind, text};
 
 /// The state of a bisection.
 #[derive(Default)]

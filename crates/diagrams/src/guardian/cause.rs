@@ -9,8 +9,6 @@ use super::finding::invariant_verdict;
 use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::violation;
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind, VerdictStatus};
 use i18n::tr;
@@ -18,6 +16,8 @@ use machine::{NodeSet, Time};
 use protocols::byzantine::max_faulty;
 use protocols::store::client::{Op, OpId, Outcome};
 use protocols::store::reason::Reason;
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 
 /// The recorded cause of a violation.
 pub struct ViolationCause {

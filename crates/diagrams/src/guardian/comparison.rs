@@ -16,17 +16,17 @@ use super::params::{Guard, Params};
 use super::replicas::ClusterView;
 use super::target::GuardianTarget;
 use super::violation;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{
-    ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
-};
-use crate::kit::replica_row::ReplicaRow;
 use figure::run::Run as _;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use protocols::store::client::{Op, Outcome, Value};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{
+    ClusterMonitor, ClusterReport, DrawContext, Run, SHOWN_KEY, newest_value,
+};
+use store_kit::replica_row::ReplicaRow;
 
 /// The picture height from which the panels have larger text and margins.
 const ROOMY_HEIGHT: f32 = 400.0;

@@ -1,8 +1,6 @@
 //! Builds the store of each mechanism, with that mechanism enabled or disabled.
 
 use super::params::{Guard, Params};
-use crate::kit::cluster::param_groups::{Clients, Pace};
-use crate::kit::cluster::{ClusterConfig, NetworkModel};
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::byzantine::pbft::Pbft;
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem};
@@ -14,6 +12,8 @@ use protocols::store::lock::Lock;
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
 use sim::Clock;
+use store_kit::cluster::param_groups::{Clients, Pace};
+use store_kit::cluster::{ClusterConfig, NetworkModel};
 
 /// A store that runs any of the five protocols that the mechanisms belong to.
 pub type Store =
@@ -38,7 +38,7 @@ static NO_CLIENTS: Clients = Clients {
     pace: Pace::Rate,
     timeout: Time::s(1),
     tries: 1,
-    values: crate::kit::cluster::param_groups::Values::PerClient,
+    values: store_kit::cluster::param_groups::Values::PerClient,
 };
 
 /// Returns the configuration of the run.

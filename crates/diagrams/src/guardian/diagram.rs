@@ -19,12 +19,6 @@ use super::params::{Guard, Params};
 use super::seed_search::{self, SeedSearch};
 use super::target::GuardianTarget;
 use super::{ENTRY, ViewId};
-use crate::kit::cluster::param_groups::{Pace, Partition};
-use crate::kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
-    raft_admin,
-};
-use crate::kit::replica_row::ReplicaRow;
 use diagram_kit::target::FigureTarget;
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
@@ -40,6 +34,12 @@ use protocols::store::any::OneOfFive::First;
 use scene::{Point, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
+use store_kit::cluster::param_groups::{Pace, Partition};
+use store_kit::cluster::{
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    raft_admin,
+};
+use store_kit::replica_row::ReplicaRow;
 
 /// The number of seeds in the longer search that the menu offers.
 const MANY_SEEDS: u64 = 2_000;

@@ -9,14 +9,14 @@ use super::params::Guard;
 use super::target::GuardianTarget;
 use super::violation::subject;
 use super::{ViewId, cards};
-use crate::kit::cluster::DrawContext;
-use crate::kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LegendSymbol, Verdict};
 use i18n::tr;
 use machine::Time;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, number};
+use store_kit::cluster::DrawContext;
+use store_kit::cluster::shared_view::{CLUSTER, HISTORY, LOGS, MESSAGES};
 
 /// The legend symbols that only this diagram uses.
 pub const SYMBOLS: &[LegendSymbol] = &[

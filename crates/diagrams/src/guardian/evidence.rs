@@ -14,7 +14,6 @@ pub use remark::Remark;
 
 use super::config::{Store, byzantine, cluster_config};
 use super::params::{Guard, Params};
-use crate::kit::cluster::{self, Cluster};
 use figure::names::node::marked;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{
@@ -22,6 +21,7 @@ use protocols::store::client::{
 };
 use protocols::store::raft::AdminRequest;
 use sim::{Input, Observer, SimEvent, World};
+use store_kit::cluster::{self, Cluster};
 
 /// The largest number of events that are replayed, within one frame.
 pub const EVIDENCE_EVENTS_MAX: u64 = 100_000;

@@ -6,10 +6,6 @@ use super::pair::Pair;
 use super::params::{Guard, Params};
 use super::target::GuardianTarget;
 use super::{cause, chain, violation};
-use crate::kit::cluster::client_box::latest_operation;
-use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFinding};
 use figure::run::Run as _;
 use figure::{
     Cause, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, Verdict, VerdictStatus,
@@ -21,6 +17,10 @@ use protocols::store::client::Op;
 use protocols::store::raft::invariants::{ELECTION_SAFETY, LEADER_COMPLETENESS};
 use scene::number;
 use std::cell::{RefCell, RefMut};
+use store_kit::cluster::client_box::latest_operation;
+use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClientOperation, ClusterAt, ClusterReport, StoreFinding};
 
 /// Returns the verdict that shows whether the mechanism was needed. A store that does not promise
 /// linearizability has one invariant for this. Any other store is judged by linearizability, unless

@@ -9,15 +9,15 @@ use super::config::Store;
 use super::finding::invariant_verdict;
 use super::params::Guard;
 use super::violation;
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
-use crate::kit::request_cues;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, VerdictStatus};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::Reason::NeedsVotes;
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, Narrator, Run};
+use store_kit::request_cues;
 
 /// One of the two runs.
 pub struct NarratedRun<'a> {

@@ -5,11 +5,11 @@ use super::config::{Store, cluster_config};
 use super::evidence::Attempts;
 use super::params::Params;
 use super::target::GuardianTarget;
-use crate::kit::cluster::ControlRun;
 use figure::run::Run as _;
 use scene::Hit;
 use sim::Input;
 use std::cell::{OnceCell, RefCell, RefMut};
+use store_kit::cluster::ControlRun;
 
 /// Marks hit regions as belonging to the control run, which has tooltips but no menus. Its verdict,
 /// its radio button and the links of the chain keep their own targets.

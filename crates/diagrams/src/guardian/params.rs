@@ -1,9 +1,9 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::Time;
 use params::{choice, ms, params, secs};
 use protocols::store::lazy::invariants::{CAUSAL_ORDER, LASTING_DELETIONS, TIMESTAMP_ORDER};
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// A mechanism that protects an invariant.

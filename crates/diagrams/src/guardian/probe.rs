@@ -2,9 +2,9 @@
 
 use super::config::{Store, cluster_config};
 use super::params::Params;
-use crate::kit::cluster::{self, Cluster, HistoryRecorder, ObservableStore};
 use machine::{NodeId, Time};
 use sim::{Input, Observer, Setup, SimEvent, World};
+use store_kit::cluster::{self, Cluster, HistoryRecorder, ObservableStore};
 
 /// A simulator event in a [`Probe`].
 pub type Event<'a> = SimEvent<'a, Cluster<Store>>;

@@ -8,14 +8,6 @@ use super::config::byzantine;
 use super::evidence::Act;
 use super::params::Guard;
 use super::violation;
-use crate::kit::cluster::client_box::latest_operation;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::text::{self, assignment};
-use crate::kit::cluster::{
-    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
-};
-use crate::kit::replica_row::ReplicaRow;
-use crate::kit::row_traffic::RowTraffic;
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::replica::{Look, Replica, radius};
 use diagram_kit::parts::symbols::lost_at;
@@ -31,6 +23,14 @@ use protocols::store::register::FORGED;
 use scene::layout::Span::{Fixed, Share};
 use scene::number::duration;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::client_box::latest_operation;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::text::{self, assignment};
+use store_kit::cluster::{
+    self, ClientOperation, ClusterReport, NEVER_WRITTEN, Role, SHOWN_KEY, process_name,
+};
+use store_kit::replica_row::ReplicaRow;
+use store_kit::row_traffic::RowTraffic;
 
 const TEXT: TextStyle = TextStyle::new(13.0).middle();
 const TAG_HEIGHT: f32 = 15.0;

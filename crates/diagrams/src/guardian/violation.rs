@@ -6,7 +6,6 @@
 use super::chain;
 use super::finding::invariant_verdict;
 use super::params::Guard;
-use crate::kit::cluster::{ClusterReport, EventKind};
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -15,6 +14,7 @@ use protocols::store::raft::invariants::{
     ELECTION_SAFETY, LEADER_APPEND_ONLY, LEADER_COMPLETENESS, LOG_MATCHING, STATE_MACHINE_SAFETY,
 };
 use protocols::store::register::invariants::NOTHING_FORGED;
+use store_kit::cluster::{ClusterReport, EventKind};
 
 /// A threat or an invariant as a short label and as a sentence. Both are the keys of messages.
 pub type Wording = [&'static str; 2];

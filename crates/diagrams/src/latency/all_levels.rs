@@ -7,7 +7,6 @@ use super::bars::{Bar, FOOTER_HEIGHT, Scale, Source};
 use super::costs::{Costs, Strategy};
 use super::names;
 use super::params::{AckPolicy, ConsistencyLevel as L, Params};
-use crate::kit::geography::{ROUTE, Sites};
 use Strategy::{Read, Transaction, Write, WriteEPaxos, WriteLocal, WriteRegister};
 use diagram_kit::parts::label::try_fit;
 use i18n::{tr, translate};
@@ -15,6 +14,7 @@ use machine::NodeId;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Point, Rect, Scene, Style, TextStyle, Token, number};
+use store_kit::geography::{ROUTE, Sites};
 
 /// The title of a route, a summary of its strategies for narrow pictures, and those strategies.
 const ROUTES: [(&str, &str, &[Strategy]); 7] = [

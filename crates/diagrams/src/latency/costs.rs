@@ -10,10 +10,6 @@ use super::curve::ROWS;
 use super::diagram::{self, Store};
 use super::params::{AckPolicy, ConsistencyLevel, Params, Settings, WritePath};
 use super::transactions::{self, PairHistory};
-use crate::kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
-use crate::kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
-use crate::kit::geography::Sites;
-use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use check::history::session::{Guarantee, OrderConstraint, SessionChecker, Verdict};
 use check::{Budget, Op, OpStatus, Register, RegisterOp, Witness};
@@ -27,6 +23,10 @@ use machine::{Ratio, Time};
 use params::Parameters;
 use protocols::store::client::System;
 use protocols::store::txn::Transactions;
+use store_kit::cluster::param_groups::{Clients, Faults, Pace, Partition};
+use store_kit::cluster::{ClusterConfig, HistoryRecorder, Trial};
+use store_kit::geography::Sites;
+use store_kit::setups;
 
 /// A way of reading or writing whose latency is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

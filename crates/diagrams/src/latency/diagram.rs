@@ -14,15 +14,6 @@ use super::race::Races;
 use super::target::LatencyTarget;
 use super::track::Track;
 use super::{ENTRY, ViewId, all_levels, guarantee, narration, replay, text_alternative};
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{
-    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
-    newest_value, sample, shared_view,
-};
-use crate::kit::geography::{
-    ChartPosition, ClientPlacement, Map, Sites, Spread, draw_map, draw_views,
-};
-use crate::kit::setups;
 use check::analysis::statistics::percentile;
 use figure::curves::{Measure, Sample};
 use figure::diagram::Preserved;
@@ -44,6 +35,15 @@ use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::register::Abd;
 use scene::{Point, Scene, Style, Target, Token};
 use sim::Input;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{
+    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    newest_value, sample, shared_view,
+};
+use store_kit::geography::{
+    ChartPosition, ClientPlacement, Map, Sites, Spread, draw_map, draw_views,
+};
+use store_kit::setups;
 
 /// The latency diagram.
 #[derive(Default)]

@@ -8,12 +8,12 @@ use super::params::ConsistencyLevel;
 use super::race::Races;
 use super::target::LatencyTarget;
 use super::{guarantee, reason};
-use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::{ClientOperation, ClusterAt, EventKind, fits_caption};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
+use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::{ClientOperation, ClusterAt, EventKind, fits_caption};
 
 /// The least number of reads whose median the result reports if faults make reads differ.
 const MEDIAN_READS_MIN: usize = 3;

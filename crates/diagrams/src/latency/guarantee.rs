@@ -2,10 +2,10 @@
 
 use super::costs;
 use super::params::Settings;
-use crate::kit::cluster::ClusterReport;
 use figure::{Verdict, VerdictStatus};
 use i18n::tr;
 use protocols::store::client::Op;
+use store_kit::cluster::ClusterReport;
 
 /// Returns the verdict on the level's session guarantee, if the level has one.
 pub fn verdict(settings: &Settings, report: &ClusterReport<'_>) -> Option<Verdict> {

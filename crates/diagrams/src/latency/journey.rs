@@ -4,13 +4,13 @@
 //! handler sent it. Following the causes back from the response gives the read's *journey*.
 
 use super::diagram::Store;
-use crate::kit::cluster::{Cluster, HistoryRecorder, MessageKind, ObservableStore, Run, text};
 use check::{OpStatus, RegisterOp};
 use machine::{Machine, NodeId, Time};
 use protocols::store::any::OneOfFour::{First, Second};
 use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, Value, WireMessage};
 use protocols::store::{levels, raft, register};
 use sim::{Observer, SimEvent, World};
+use store_kit::cluster::{Cluster, HistoryRecorder, MessageKind, ObservableStore, Run, text};
 
 /// The largest number of events that are traced. Later reads have no journey.
 pub const EVENTS_MAX: u64 = 40_000;

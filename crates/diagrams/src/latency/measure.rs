@@ -5,9 +5,6 @@
 
 use super::journey::Trace;
 use super::params::Params;
-use crate::kit::cluster::sample::{request_measure, request_shares};
-use crate::kit::cluster::{ClusterReport, HistoryRecorder};
-use crate::kit::geography::Sites;
 use check::analysis::statistics::percentile;
 use check::{OpStatus, RegisterOp};
 use figure::curves::{Measure, Plot, Sample, Series, Unit, percent};
@@ -15,6 +12,9 @@ use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::store::client::Op;
 use scene::Token;
+use store_kit::cluster::sample::{request_measure, request_shares};
+use store_kit::cluster::{ClusterReport, HistoryRecorder};
+use store_kit::geography::Sites;
 
 /// The median of the reader's finished reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -8,14 +8,14 @@ use super::journey::Hop;
 use super::params::{AckPolicy, ConsistencyLevel, Params};
 use super::race::{Race, RacingRead};
 use super::reason::fact;
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClientOperation, ClusterReport, MessageKind, Narrator, Run, ids};
-use crate::kit::geography::Sites;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::Op;
 use scene::number::duration;
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClientOperation, ClusterReport, MessageKind, Narrator, Run, ids};
+use store_kit::geography::Sites;
 
 /// Returns the cues of a run.
 pub fn narrate(

@@ -1,11 +1,11 @@
 //! The diagram's parameters.
 
-use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Conditions, Regions, Spread};
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::{WithTexts, choice, ms, params, percent, rate, secs};
 use protocols::store::lazy;
+use store_kit::cluster::param_groups::{Clients, Faults};
+use store_kit::geography::{Conditions, Regions, Spread};
 
 choice! {
     /// The guarantee of a read.

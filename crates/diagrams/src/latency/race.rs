@@ -8,15 +8,15 @@ use super::curve::ROWS;
 use super::diagram::{Latency, Store};
 use super::journey::{EVENTS_MAX, Journey, Trace};
 use super::params::{ConsistencyLevel, Params, WritePath};
-use crate::kit::cluster::param_groups::{Pace, Partition};
-use crate::kit::cluster::text::assignment;
-use crate::kit::cluster::{ClusterDiagram, ControlRun, Run};
 use figure::run::Run as _;
 use i18n::tr;
 use machine::Time;
 use sim::{Input, Intervention};
 use std::cell::RefCell;
 use std::rc::Rc;
+use store_kit::cluster::param_groups::{Pace, Partition};
+use store_kit::cluster::text::assignment;
+use store_kit::cluster::{ClusterDiagram, ControlRun, Run};
 
 /// The largest number of races that steady traffic contributes.
 const STEADY_RACES_MAX: usize = 6;

@@ -3,11 +3,11 @@
 use super::journey::{Hop, Journey};
 use super::params::{ConsistencyLevel as L, Params, Settings};
 use super::target::LatencyTarget;
-use crate::kit::cluster::ClusterReport;
 use figure::{Cause, Fact, FactKind, Reason, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::number::duration;
+use store_kit::cluster::ClusterReport;
 
 /// The largest number of messages that the answer lists.
 const HOPS_MAX: usize = 10;

@@ -5,12 +5,12 @@
 
 use super::diagram::{Latency, Store};
 use super::params::Params;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClusterDiagram, Run};
 use figure::run::Run as _;
 use figure::{Action, ActionId, MenuItem};
 use machine::Time;
 use sim::{Input, Intervention};
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClusterDiagram, Run};
 
 /// The time between the change of the network and the read.
 const LEAD: Time = Time::ms(1);

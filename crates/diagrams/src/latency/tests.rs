@@ -5,7 +5,6 @@ use super::costs::{self, Cost, Costs, Strategy};
 use super::diagram::Latency;
 use super::params::{ConsistencyLevel, Params};
 use super::transactions::{self, PairHistory};
-use crate::kit::cluster::{ClusterDiagram, sample};
 use check::history::transactions::{IsolationChecker, IsolationLevel, Step};
 use check::{History, OpStatus, RegisterOp};
 use figure::VerdictStatus;
@@ -16,6 +15,7 @@ use protocols::store::client::{Op, OpId};
 use protocols::store::txn::{Note, Ops, Outcome, Reads, Transactions};
 use sim::{Observer, SimEvent, World};
 use std::collections::BTreeMap;
+use store_kit::cluster::{ClusterDiagram, sample};
 
 fn params(query: &str) -> Params {
     let (mut params, mut warnings) =

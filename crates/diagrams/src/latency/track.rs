@@ -9,12 +9,12 @@ use super::journey::Hop;
 use super::params::{ConsistencyLevel, Params};
 use super::race::{self, Race, RacingRead};
 use super::target::LatencyTarget;
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
-use crate::kit::geography::{Map, Pins, Projection, ROUTE};
 use diagram_kit::parts::label::{is_free, try_fit};
 use diagram_kit::parts::replica::{self, Look};
 use i18n::tr;
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClusterMonitor, MessageKind, Run, SHOWN_KEY};
+use store_kit::geography::{Map, Pins, Projection, ROUTE};
 
 use diagram_kit::parts::traveller::{progress, traveller};
 use machine::{NodeId, Time};

@@ -7,8 +7,6 @@
 //! 1: objects can be checked one at a time).
 
 use super::params::Params;
-use crate::kit::cluster::{HistoryRecorder, NetworkModel};
-use crate::kit::geography::Sites;
 use diagram_kit::batch::AuxiliaryRun;
 use machine::{NodeId, Time};
 use protocols::latency::Latency as LatencyModel;
@@ -16,6 +14,8 @@ use protocols::store::client::{ClientNote, OpId, Outcome, Pace, Value};
 use protocols::store::txn::latency::{self, ShardLatency};
 use protocols::store::txn::{self, Note, Reads, Transactions, Workload};
 use sim::{Clock, Input, Intervention, Network, Observer, Setup, SimEvent};
+use store_kit::cluster::{HistoryRecorder, NetworkModel};
+use store_kit::geography::Sites;
 
 /// An observer that records the clients' transactions as a history of register operations.
 #[derive(Default)]
@@ -57,7 +57,7 @@ pub fn trial<K>(
         ..Workload::new()
     };
     let nodes = machine.processes();
-    let begin = crate::kit::setups::client_start_time(sites);
+    let begin = store_kit::setups::client_start_time(sites);
     let mut setup = Setup::new(machine, nodes, params.values.seed, network(params));
     setup.clocks =
         vec![Clock { uncertainty: params.values.uncertainty, ..Clock::default() }; nodes];

@@ -10,9 +10,6 @@ use super::outcome::ReplicasOutcome;
 use super::params::{Breaker, Params, Policy};
 use super::periods::{self, MODE_IDS, ModePeriod, NORMAL, ResponseCounts};
 use super::{ENTRY, draw, narration};
-use crate::kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, SHOWN_KEY,
-};
 use figure::{Claim, Cue, Entry, Frame, Metric, Outcome, Verdict, VerdictStatus};
 use i18n::{tr, translate};
 use machine::{NodeId, NodeSet, Ratio, Time};
@@ -22,6 +19,9 @@ use protocols::store::modes::breaker::{self, CallOutcome, CallerConfig};
 use protocols::store::modes::{Mode, Modes};
 use protocols::store::raft::Raft;
 use scene::{Scene, number};
+use store_kit::cluster::{
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, SHOWN_KEY,
+};
 
 /// The claim that every mode kept its promise.
 pub const PROMISES_KEPT: Claim = ("contract", tr!(const "every mode kept its promise"));

@@ -14,9 +14,6 @@ use super::ViewId;
 use super::diagram::OperatingModes;
 use super::params::Params;
 use super::periods::{self, BreakerPeriod, DEGRADED, FLOOR, ModePeriod, NORMAL, RECOVERY};
-use crate::kit::cluster::{
-    ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view, zoom_for_window,
-};
 use diagram_kit::bars;
 use diagram_kit::parts::symbols::{MIDDLE, check_or_cross, symbol};
 use figure::{Frame, LEGEND_SAMPLE_SIZE, LegendSymbol};
@@ -25,6 +22,9 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Point, Rect, Scene, Style, Token, number};
+use store_kit::cluster::{
+    ClusterDiagram, ClusterMonitor, ClusterReport, DrawContext, Run, shared_view, zoom_for_window,
+};
 
 /// The legend symbols that this diagram adds to those of a cluster.
 pub const SYMBOLS: &[LegendSymbol] = &[

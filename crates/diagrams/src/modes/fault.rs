@@ -4,8 +4,8 @@
 //! matters. A peer is *audible* while it runs and its messages to the replica are not blocked.
 
 use super::periods::{self, ModePeriod};
-use crate::kit::cluster::ClusterReport;
 use machine::{NodeId, NodeSet, Time};
+use store_kit::cluster::ClusterReport;
 
 /// The fault that keeps a replica from exchanging messages with a majority.
 #[derive(Clone, Copy, PartialEq, Eq)]

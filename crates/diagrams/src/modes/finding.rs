@@ -5,9 +5,9 @@ use super::diagram::promise_verdict;
 use super::fault;
 use super::params::{Params, Policy};
 use super::periods::{self, Floor, ModePeriod};
-use crate::kit::cluster::ClusterReport;
 use figure::VerdictStatus;
 use protocols::store::modes::Mode;
+use store_kit::cluster::ClusterReport;
 
 /// The main event of a run so far. An earlier variant takes precedence.
 #[derive(Clone, Copy)]

@@ -5,9 +5,9 @@ use super::fault::{self, Fault};
 use super::finding::{Alarms, Finding};
 use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
-use crate::kit::cluster::ClusterReport;
 use figure::{Headline, Tone, sentences};
 use i18n::tr;
+use store_kit::cluster::ClusterReport;
 
 /// Returns the main result at the time of the report.
 pub fn headline(finding: Finding, params: &Params, report: &ClusterReport<'_>) -> Headline {

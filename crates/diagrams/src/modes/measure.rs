@@ -6,13 +6,13 @@ use super::diagram::duration_text;
 use super::fault::{self, Fault};
 use super::params::{Params, Policy, System};
 use super::periods::{self, ModePeriod};
-use crate::kit::cluster::ClusterReport;
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::{Cure, Explanation, sentences};
 use i18n::tr;
 use machine::{Ratio, Time};
 use protocols::store::modes::Mode;
 use scene::Token;
+use store_kit::cluster::ClusterReport;
 
 /// Returns the measure of the chosen system.
 pub fn measure(params: &Params) -> Measure {

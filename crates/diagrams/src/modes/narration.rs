@@ -9,14 +9,14 @@ use super::fault::{self, Fault};
 use super::params::Params;
 use super::periods::{self, ModePeriod, mode_at};
 use super::reason::{describe_heard, heard_fact, one_way_cause};
-use crate::kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids, text};
-use crate::kit::{crash_remarks, request_cues};
 use diagram_kit::parts::text::list;
 use diagram_kit::remarks;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::modes::Mode;
+use store_kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids, text};
+use store_kit::{crash_remarks, request_cues};
 
 /// The largest number of changes of mode that are narrated.
 const CHANGES_MAX: usize = 60;

@@ -5,11 +5,11 @@ use super::finding::Finding;
 use super::params::Policy;
 use super::periods::{self, ModePeriod};
 use super::{headline, measure, reason};
-use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::{ClusterAt, ClusterReport};
 use figure::run::Run as _;
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
+use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::{ClusterAt, ClusterReport};
 
 /// The longest time by which the moment follows its event, which must stay in the timeline.
 const LINGER_MAX: Time = Time::ms(1_500);

@@ -1,9 +1,9 @@
 //! The diagram's parameters.
 
 use super::overload::params::Load;
-use crate::kit::cluster::param_groups::{Clients, Faults, Network, Shape};
 use machine::{Ratio, Time};
 use params::{choice, ms, params, percent, secs};
+use store_kit::cluster::param_groups::{Clients, Faults, Network, Shape};
 
 choice! {
     /// The simulated system.

@@ -6,11 +6,11 @@
 //! majority and the replicas have degraded.
 
 use super::params::Params;
-use crate::kit::cluster::ClusterReport;
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Outcome;
 use protocols::store::modes::Mode;
+use store_kit::cluster::ClusterReport;
 
 /// A period in which a replica's mode and its ability to reach a majority stay the same.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

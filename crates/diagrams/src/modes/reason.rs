@@ -9,11 +9,11 @@ use super::finding::Finding;
 use super::params::{Params, Policy};
 use super::periods::{self, ModePeriod};
 use super::target::ModesTarget;
-use crate::kit::cluster::{ClusterReport, ids};
 use figure::{Cause, Fact, FactKind, Reason, Server, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::modes::Mode;
+use store_kit::cluster::{ClusterReport, ids};
 
 /// Returns the fact that `server` had heard these replicas when it changed its mode.
 pub fn heard_fact(server: NodeId, heard: NodeSet, at: Time) -> Fact {

@@ -12,7 +12,6 @@ use super::overload::{draw, report};
 use super::params::{Params, System};
 use super::periods::{self, ModePeriod};
 use super::{ENTRY, measure};
-use crate::kit::cluster::{ClusterAdapter, ClusterMonitor};
 use figure::curves::Sample;
 use figure::diagram::{Diagram, Preserved, RunAt, RunPlan, Sampling};
 use figure::run::Run;
@@ -22,6 +21,7 @@ use machine::Time;
 use params::Warning;
 use scene::Scene;
 use sim::{Input, NodeNames};
+use store_kit::cluster::{ClusterAdapter, ClusterMonitor};
 
 type Replicas = ClusterAdapter<OperatingModes>;
 

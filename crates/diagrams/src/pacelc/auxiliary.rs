@@ -15,13 +15,13 @@ use super::experiment::{Experiment, Observation, RUNS, TestRun};
 use super::measurements::Measurement;
 use super::params::{Params, Settings};
 use super::requests::{Phases, Request};
-use crate::kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
-use crate::kit::setups::{AnyStore, Setup};
 use diagram_kit::batch::{AuxiliaryRun, Batch};
 use diagram_kit::item_results::{ItemResult, take_round_robin};
 use figure::work_items::WorkItems;
 use machine::NodeSet;
 use params::Parameters;
+use store_kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
+use store_kit::setups::{AnyStore, Setup};
 
 /// The largest number of events in a repetition of the main run.
 const EVENTS_MAX: u64 = 200_000;

@@ -6,13 +6,13 @@
 use super::diagram::discards_writes;
 use super::followed::is_read;
 use super::params::Params;
-use crate::kit::cluster::{ClientOperation, ClusterReport, ids, text};
-use crate::kit::setups::Setup;
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::reason::Source;
+use store_kit::cluster::{ClientOperation, ClusterReport, ids, text};
+use store_kit::setups::Setup;
 
 /// The replicas that a read needed for its value.
 #[derive(Clone, Copy, PartialEq, Eq)]

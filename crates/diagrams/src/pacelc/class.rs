@@ -1,8 +1,8 @@
 //! The four PACELC classes (Abadi 2012), and the class that each store is designed for.
 
-use crate::kit::setups::Setup;
 use i18n::{tr, translate};
 use params::choice;
+use store_kit::setups::Setup;
 
 choice! {
     /// The property that a store keeps during a partition.

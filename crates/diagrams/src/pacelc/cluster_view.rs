@@ -2,9 +2,6 @@
 
 use super::diagram::Pacelc;
 use super::target::PacelcTarget;
-use crate::kit::cluster::shared_view;
-use crate::kit::cluster::{DrawContext, Run};
-use crate::kit::setups::AnyStore;
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
@@ -14,6 +11,9 @@ use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Process, ProcessDisk};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::ProcessState;
+use store_kit::cluster::shared_view;
+use store_kit::cluster::{DrawContext, Run};
+use store_kit::setups::AnyStore;
 
 /// The legend symbols that this view adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] =

@@ -15,11 +15,6 @@ use super::requests::Phases;
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{ENTRY, ViewId, cluster_view, followed, leaf, narration, table, text_alternative};
-use crate::kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore, Run, sample,
-};
-use crate::kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
-use crate::kit::setups::{self, AnyStore, Setup};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
 use figure::work_items::WorkItems;
@@ -31,6 +26,11 @@ use machine::Ratio;
 use params::Warning;
 use scene::{Scene, Target};
 use sim::Input;
+use store_kit::cluster::{
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore, Run, sample,
+};
+use store_kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
+use store_kit::setups::{self, AnyStore, Setup};
 
 /// The table's share of the height when all views are shown together.
 const TABLE_SHARE: f32 = 0.63;

@@ -10,17 +10,17 @@
 
 use super::diagram;
 use super::params::Settings;
-use crate::kit::cluster::param_groups::{Pace, Partition};
-use crate::kit::cluster::{
-    ClientOperation, Cluster, HistoryAnalysis, ObservableStore, Record, RecordWriter,
-};
-use crate::kit::geography::Sites;
-use crate::kit::setups::{self, AnyStore, Setup};
 use diagram_kit::batch::AuxiliaryRun;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::any::OneOfFour::Fourth;
 use protocols::store::client::{Key, Op, Outcome};
 use sim::{Input, Intervention};
+use store_kit::cluster::param_groups::{Pace, Partition};
+use store_kit::cluster::{
+    ClientOperation, Cluster, HistoryAnalysis, ObservableStore, Record, RecordWriter,
+};
+use store_kit::geography::Sites;
+use store_kit::setups::{self, AnyStore, Setup};
 
 /// A test run. Its key is true if the partition comes in two stages.
 pub type TestRun = AuxiliaryRun<bool, Cluster<AnyStore>, RecordWriter<AnyStore>>;

@@ -7,13 +7,13 @@ use super::followed::{has_failed, typical_read};
 use super::params::Params;
 use super::requests::{Phase, Phases, Tally};
 use super::{headline, reason};
-use crate::kit::cluster::explanation::explain_failure;
-use crate::kit::cluster::{Circumstance, ClientOperation, ClusterAt, ClusterReport};
 use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason};
 use machine::Time;
 use protocols::store::reason::Obstacle;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
+use store_kit::cluster::explanation::explain_failure;
+use store_kit::cluster::{Circumstance, ClientOperation, ClusterAt, ClusterReport};
 
 /// The number of requests that are searched for a cause, which bounds the work in a long run.
 const CANDIDATES_MAX: usize = 20;

@@ -3,12 +3,12 @@
 //! A *phase* is a stretch of the run in which the network is healthy, partitioned or recovering.
 
 use super::requests::{Phase, Phases};
-use crate::kit::client_median::client_median;
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator};
 use i18n::tr;
 use machine::Time;
 use protocols::store::client::{Op, Outcome};
 use scene::{Token, number};
+use store_kit::client_median::client_median;
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator};
 
 /// The largest number of phases from whose steady traffic requests are picked.
 const PHASES_MAX: usize = 5;

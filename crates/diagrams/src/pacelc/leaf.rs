@@ -8,13 +8,13 @@ use super::class::{self, DuringPartition, Otherwise, PA_EC, PA_EL, PC_EL, Pacelc
 use super::meter::Quantity;
 use super::requests::Tally;
 use super::target::PacelcTarget;
-use crate::kit::setups::Setup;
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
+use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
 pub struct Leaf {

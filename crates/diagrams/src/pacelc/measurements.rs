@@ -11,13 +11,13 @@ use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use super::cost::Cost;
 use super::experiment::{ClientResult, Consistency, Observation, RUNS, Shares};
 use super::params::Settings;
-use crate::kit::cluster::ClusterReport;
-use crate::kit::setups::Setup;
 use check::analysis::statistics::percentile;
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
 use std::collections::BinaryHeap;
+use store_kit::cluster::ClusterReport;
+use store_kit::setups::Setup;
 
 /// One choice of a class with the evidence for it, or the reason why the runs did not test it. Both
 /// texts are keys of messages.

@@ -7,12 +7,12 @@ use super::causes::{Causes, ReadPath};
 use super::followed::{self, has_failed, is_read, latency};
 use super::params::Params;
 use super::requests::{Phase, Phases};
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, ids};
-use crate::kit::setups::Setup;
 use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, ids};
+use store_kit::setups::Setup;
 
 /// Returns the cues of a run.
 pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {

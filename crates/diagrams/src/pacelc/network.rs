@@ -4,11 +4,6 @@
 //! red zigzag separates them if their link is blocked.
 
 use super::tree::draw_decision;
-use crate::kit::cluster::{
-    ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
-};
-use crate::kit::geography::{Sites, draw_zigzag};
-use crate::kit::setups::AnyStore;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use diagram_kit::parts::text::{attributes, replica as replica_name};
 use diagram_kit::target::ClusterTarget;
@@ -18,6 +13,11 @@ use machine::NodeId;
 use protocols::store::client::{Op, Value};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Anchor, Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::{
+    ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
+};
+use store_kit::geography::{Sites, draw_zigzag};
+use store_kit::setups::AnyStore;
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;

@@ -4,13 +4,13 @@
 //! class, so [`Coupled`] keeps the three parameters in agreement.
 
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
-use crate::kit::cluster::param_groups::{Clients, Faults};
-use crate::kit::geography::{Conditions, Regions, Sites, Spread};
-use crate::kit::setups::{Acks, AnyStore, InSync, Setup};
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::{Parameters, Spec, Warning, WithTexts, ms, params, percent, rate, secs};
 use std::ops::{Deref, DerefMut};
+use store_kit::cluster::param_groups::{Clients, Faults};
+use store_kit::geography::{Conditions, Regions, Sites, Spread};
+use store_kit::setups::{Acks, AnyStore, InSync, Setup};
 
 params! {
     /// The store, its network, its workload and the prices of its faults.

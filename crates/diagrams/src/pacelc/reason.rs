@@ -6,11 +6,11 @@ use super::followed::{is_read, latency};
 use super::requests::Phase;
 use super::target::PacelcTarget;
 use super::{headline, leaf};
-use crate::kit::cluster::ClientOperation;
 use diagram_kit::target::ClusterTarget;
 use figure::{Reason, sentences};
 use i18n::tr;
 use protocols::store::client::Outcome;
+use store_kit::cluster::ClientOperation;
 
 /// Returns the reason for a finding, and highlights the leaf that shows it.
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {

@@ -3,14 +3,14 @@
 //! The tree has one branch for requests that start during a partition, and one for requests that
 //! start on a healthy network. Each leaf shows a [`Tally`] of its branch.
 
-use crate::kit::client_median::client_median;
-use crate::kit::cluster::param_groups::{Clients, Pace};
-use crate::kit::cluster::{Circumstance, ClientOperation, Record};
 use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::Op;
 use scene::number;
 use sim::LossReason;
+use store_kit::client_median::client_median;
+use store_kit::cluster::param_groups::{Clients, Pace};
+use store_kit::cluster::{Circumstance, ClientOperation, Record};
 
 /// The state of the network when a request starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,12 +7,12 @@ use super::measurements::Measurement;
 use super::params::Settings;
 use super::target::PacelcTarget;
 use super::text_alternative::percent;
-use crate::kit::setups::Setup;
 use diagram_kit::parts::replica::fills_page;
 use i18n::{tr, translate};
 use scene::layout::Span::Share;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
+use store_kit::setups::Setup;
 
 /// The wordings of each column's heading, and the colour of its bars.
 const COLUMNS: [([&str; 2], Token); 4] = [

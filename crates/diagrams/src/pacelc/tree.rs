@@ -12,7 +12,6 @@ use super::network::Network;
 use super::params::Settings;
 use super::requests::{Phase, Phases, Request, Tally};
 use super::target::PacelcTarget;
-use crate::kit::cluster::ClientOperation;
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use diagram_kit::parts::traveller::progress;
 use diagram_kit::target::ClusterTarget;
@@ -21,6 +20,7 @@ use i18n::tr;
 use machine::Time;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use store_kit::cluster::ClientOperation;
 
 /// The legend symbols of the tree.
 pub const SYMBOLS: &[LegendSymbol] = &[

@@ -2,9 +2,9 @@
 //!
 //! They show where the value went or came from, and leave out the replica that relayed it.
 
-use crate::kit::replica_row::ReplicaRow;
 use machine::NodeSet;
 use scene::{Point, Rect, Scene, Style, Token};
+use store_kit::replica_row::ReplicaRow;
 
 /// The smallest horizontal distance from a client's box at which an arrow uses the box's side.
 const SIDE_DISTANCE_MIN: f32 = 24.0;

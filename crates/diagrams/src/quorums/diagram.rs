@@ -9,12 +9,6 @@ use super::params::{Params, QuorumKind, Settings, WriteBack};
 use super::staleness::Staleness;
 use super::system::{self, QuorumAnalysis};
 use super::{ENTRY, ViewId, draw, narration, overlap};
-use crate::kit::cluster::text::server;
-use crate::kit::cluster::{
-    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
-    shared_view,
-};
-use crate::kit::replica_row::ReplicaRow;
 use check::analysis::statistics::percentile;
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
@@ -29,6 +23,12 @@ use protocols::store::client::Op;
 use protocols::store::register::{self, Abd};
 use scene::{Point, Scene, Style, Target, Token};
 use sim::Intervention;
+use store_kit::cluster::text::server;
+use store_kit::cluster::{
+    ClientOperation, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext,
+    shared_view,
+};
+use store_kit::replica_row::ReplicaRow;
 
 /// The verdict that no read can miss a completed write.
 pub const OVERLAP: Claim = ("meet", tr!(const "read and write quorums overlap"));

@@ -2,12 +2,12 @@
 
 use super::diagram::Register;
 use super::staleness::Staleness;
-use crate::kit::cluster::{DrawContext, shared_view};
 use diagram_kit::parts::symbols::{MIDDLE, symbol};
 use figure::LegendSymbol;
 use i18n::tr;
 use scene::layout::Span::Share;
 use scene::{Point, Rect, Scene, Style, Token};
+use store_kit::cluster::{DrawContext, shared_view};
 
 /// The outline of a read quorum.
 pub const READ: Style = Style::stroke(Token::Cyan, 2.0).dashed();

@@ -5,7 +5,6 @@ use super::narration::{crash_remark, read_result};
 use super::params::QuorumKind;
 use super::replies::UsedQuorums;
 use super::target::QuorumTarget;
-use crate::kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
 use diagram_kit::remarks;
 use figure::{
     Cause, Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus,
@@ -16,6 +15,7 @@ use machine::Time;
 use protocols::store::client::Op;
 use protocols::store::register::invariants::NOTHING_FORGED;
 use scene::number;
+use store_kit::cluster::{ClientOperation, ClusterAt, StoreFinding};
 
 /// The result of a run up to some time.
 #[derive(Clone, Copy)]

@@ -4,13 +4,13 @@
 
 use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
-use crate::kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
 use figure::{Action, ActionId, MenuItem, Metric};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use params::Parameters;
 use protocols::store::client::{Op, Outcome, Value};
 use protocols::store::register::Abd;
+use store_kit::cluster::{ClientOperation, ClusterReport, ViolationSearch};
 
 /// Settings that make inversions likely: many concurrent operations, reordered messages, and no
 /// write-back.

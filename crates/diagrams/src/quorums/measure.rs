@@ -7,12 +7,12 @@
 //! succeeds when it is retried.
 
 use super::params::{Params, QuorumKind, ReplicaPlacement, Settings, WriteBack};
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::sample;
 use figure::curves::Measure;
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use sim::{Input, Intervention};
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::sample;
 
 /// The number of trials in a run.
 const TRIALS: u64 = 3;

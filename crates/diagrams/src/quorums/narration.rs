@@ -3,15 +3,15 @@
 use super::diagram::cluster_config;
 use super::params::{Params, QuorumKind};
 use super::replies::{self, UsedQuorums};
-use crate::kit::cluster::text::{self, assignment, list};
-use crate::kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
-use crate::kit::{crash_remarks, request_cues};
 use diagram_kit::remarks;
 use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::register::Abd;
+use store_kit::cluster::text::{self, assignment, list};
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, Run, ids};
+use store_kit::{crash_remarks, request_cues};
 
 /// Returns the sentences that narrate a run.
 pub fn narrate(params: &Params, run: &Run<Abd>, report: &ClusterReport<'_>) -> Vec<Cue> {

@@ -8,10 +8,6 @@ use super::params::{Params, QuorumKind};
 use super::region::{READ_MARGIN, Region, neighbours, widest_between};
 use super::selection::{self, ShownQuorum};
 use super::target::QuorumTarget;
-use crate::kit::cluster::client_box::latest_operation;
-use crate::kit::cluster::{DrawContext, newest_value, text};
-use crate::kit::replica_row::{ReplicaRow, draw_client, failed_link_labels};
-use crate::kit::row_traffic::RowTraffic;
 use diagram_kit::parts::label::{extent, is_free, try_fit};
 use diagram_kit::parts::replica;
 use figure::run::Run as _;
@@ -22,6 +18,10 @@ use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, TextStyle, Token};
 use sim::Intervention;
 use std::cmp::Ordering;
+use store_kit::cluster::client_box::latest_operation;
+use store_kit::cluster::{DrawContext, newest_value, text};
+use store_kit::replica_row::{ReplicaRow, draw_client, failed_link_labels};
+use store_kit::row_traffic::RowTraffic;
 
 /// The largest widths of a replica's column and of a client's box.
 const COLUMN_WIDTH_MAX: f32 = 160.0;

@@ -1,10 +1,10 @@
 //! The diagram's parameters.
 
 use super::system::CustomQuorums;
-use crate::kit::cluster::NetworkModel;
-use crate::kit::cluster::param_groups::{Clients, Faults, Network};
 use machine::{NodeId, Ratio, Time};
 use params::{WithTexts, choice, params, percent, secs};
+use store_kit::cluster::NetworkModel;
+use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
     /// The rule that defines the quorums.

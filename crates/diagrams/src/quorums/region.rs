@@ -7,9 +7,9 @@
 use super::draw::{READ, WRITE};
 use super::selection::ShownQuorum;
 use super::target::QuorumTarget;
-use crate::kit::replica_row::ReplicaRow;
 use machine::NodeSet;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+use store_kit::replica_row::ReplicaRow;
 
 /// The side margins of a region, as shares of a replica's column. They leave room for the line of
 /// a partition, and differ so that the two outlines do not coincide.

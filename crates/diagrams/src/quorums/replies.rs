@@ -1,10 +1,10 @@
 //! The quorums that requests really used, as their coordinators have recorded them.
 
-use crate::kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 use figure::{Fact, FactKind};
 use machine::{NodeSet, Time};
 use protocols::store::client::{Op, Outcome};
 use protocols::store::reason::{Reason, Source};
+use store_kit::cluster::{ClientOperation, ClusterReport, EventKind, ids};
 
 /// Returns the time at which a successful request had its quorum, and the members. A read has no
 /// recorded quorum if a Byzantine replica has answered it, or if it has outvoted a newer reply.

@@ -4,11 +4,11 @@ use super::diagram::Register;
 use super::overlap::is_scripted;
 use super::params::QuorumKind;
 use super::replies;
-use crate::kit::cluster::{ClientOperation, DrawContext};
 use machine::NodeSet;
 use protocols::quorum::QuorumPair;
 use protocols::store::client::{Op, WireMessage};
 use protocols::store::register::PeerMessage;
+use store_kit::cluster::{ClientOperation, DrawContext};
 
 /// A quorum in a picture.
 #[derive(Clone, Copy)]

@@ -5,7 +5,6 @@
 //! means A and B, or C. [`normalize`] builds the system and stores its analysis in the parameters.
 
 use super::params::{DrawnQuorum, Params, QuorumKind, ReplicaPlacement, Settings};
-use crate::kit::geography::Sites;
 use check::analysis::quorum::{Availability, Capacity, optimal_strategy};
 use figure::sentences;
 use geo::Topology;
@@ -13,6 +12,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet};
 use params::{TextParams, TextSpec, Warning};
 use protocols::quorum::{DEPTH_MAX, ExpressionError, Problem, QuorumPair, QuorumSystem, VOTES_MAX};
+use store_kit::geography::Sites;
 
 /// The largest number of replicas that a link may set.
 pub const REPLICAS_MAX: u8 = 12;

@@ -12,8 +12,6 @@ mod notes;
 use super::Picture;
 use crate::evidence::pause;
 use crate::evidence::target::EvidenceTarget;
-use crate::kit::cluster::Outage;
-use crate::kit::cluster::param_groups::Pace;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::replica::{Look, Replica, radius};
@@ -28,6 +26,8 @@ use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
 use sim::{Input, Intervention};
+use store_kit::cluster::Outage;
+use store_kit::cluster::param_groups::Pace;
 
 /// The largest number of replicas that have a lane.
 const REPLICAS_MAX: usize = 3;

@@ -4,7 +4,6 @@
 use super::{LeaseLanes, Picture, State, draw_bar, text};
 use crate::evidence::diagram::Store;
 use crate::evidence::target::EvidenceTarget;
-use crate::kit::cluster::{MessageKind, ObservableStore};
 use check::analysis::evidence::Evidence;
 use figure::Server;
 use figure::names::node::marked;
@@ -12,6 +11,7 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::client::WireMessage;
 use scene::{Hit, Rect, Scene};
+use store_kit::cluster::{MessageKind, ObservableStore};
 
 /// A period in which a follower trusts a leader because it receives the leader's heartbeats.
 struct TrustPeriod {

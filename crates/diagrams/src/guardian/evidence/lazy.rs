@@ -2,14 +2,14 @@
 
 use super::{Act, Attempts, Collector, Event, Piece, Remark, Wait, Worth};
 use crate::guardian::params::{Guard, Params};
-use crate::kit::cluster::NEVER_WRITTEN;
-use crate::kit::cluster::text::assignment;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::any::OneOfFive::Fourth;
 use protocols::store::client::Op;
 use protocols::store::lazy::{Entry, Stamp, State};
 use sim::Clock;
+use store_kit::cluster::NEVER_WRITTEN;
+use store_kit::cluster::text::assignment;
 
 /// Collects the wait of each write, given the replicas' clocks.
 pub struct Waits(pub Vec<Clock>);

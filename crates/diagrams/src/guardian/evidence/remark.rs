@@ -1,11 +1,11 @@
 //! The remarks on a piece of evidence, or on its absence.
 
-use crate::kit::cluster::text::{self, assignment};
 use figure::names::node::marked;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::client::{Key, Value};
 use protocols::store::lock::Epoch;
+use store_kit::cluster::text::{self, assignment};
 
 /// A remark on the evidence of an attempt.
 #[derive(Clone, Copy, PartialEq, Eq)]

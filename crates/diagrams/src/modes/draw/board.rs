@@ -4,8 +4,6 @@
 //! its mode.
 
 use super::draw_mode_bar;
-use crate::kit::cluster::text;
-use crate::kit::cluster::{DrawContext, server};
 use crate::modes::diagram::{OperatingModes, duration_text};
 use crate::modes::periods;
 use crate::modes::target::ModesTarget;
@@ -16,6 +14,8 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use protocols::store::{client, modes};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::text;
+use store_kit::cluster::{DrawContext, server};
 
 /// The width of the columns of quorum and mode together.
 const STATUS_WIDTH: f32 = 160.0;

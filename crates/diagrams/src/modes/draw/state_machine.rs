@@ -6,8 +6,6 @@
 //! is a state of the whole system, so its box lights up while the replicas stay in degraded mode.
 
 use super::{COLOURS, Picture, draw_mode_bar};
-use crate::kit::cluster::text::{self, assignment};
-use crate::kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
 use crate::modes::diagram::duration_text;
 use crate::modes::fault::Fault;
 use crate::modes::params::Policy;
@@ -26,6 +24,8 @@ use protocols::store::modes::Mode;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
+use store_kit::cluster::text::{self, assignment};
+use store_kit::cluster::{NEVER_WRITTEN, SHOWN_KEY, newest_value};
 
 /// The height of a row for an arrow that passes above the boxes.
 const DETOUR_HEIGHT: f32 = 36.0;

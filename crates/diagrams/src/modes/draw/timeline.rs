@@ -4,8 +4,6 @@
 //! all replicas. The connectivity is the run's schedule, so its future faults are shown too, dashed.
 
 use super::{COLOURS, Picture, draw_mode_bar};
-use crate::kit::cluster::process_name;
-use crate::kit::cluster::text::operation_labels;
 use crate::modes::diagram::{duration_text, promise};
 use crate::modes::fault::{self, Fault};
 use crate::modes::finding::Finding;
@@ -21,6 +19,8 @@ use protocols::store::modes::Mode;
 use scene::layout::Lanes;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
+use store_kit::cluster::process_name;
+use store_kit::cluster::text::operation_labels;
 
 /// The largest height of a row, and the gap between two rows.
 const ROW_HEIGHT_MAX: f32 = 41.0;

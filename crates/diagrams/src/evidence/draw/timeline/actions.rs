@@ -10,8 +10,6 @@ use crate::evidence::params::Validator;
 use crate::evidence::target::EvidenceTarget;
 use crate::evidence::text;
 use crate::evidence::values::{operation_of, value};
-use crate::kit::cluster::param_groups::Pace;
-use crate::kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
 use check::analysis::evidence::{ActionKind, ActionRecord};
 use diagram_kit::bars;
 use diagram_kit::parts::replica::Look;
@@ -25,6 +23,8 @@ use protocols::store::any::Either;
 use protocols::store::client::{Op, OpId, Outcome, WireMessage};
 use protocols::store::lock::PeerMessage;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, Token, number};
+use store_kit::cluster::param_groups::Pace;
+use store_kit::cluster::{ClientOperation, ClusterReport, Outage, newest_value};
 
 /// The largest number of writes that get an arrow. With more in view, only the last one does.
 const ARROWS_MAX: usize = 4;

@@ -1,0 +1,123 @@
+//! The clients in the picture of a cluster. In a script, the link to a client's replica also shows
+//! the result of its latest request: an arrow in the direction of the value, or a cross.
+
+use super::large_cluster::LargeCluster;
+use super::{ViewInput, target};
+use crate::cluster::client_box::{ClientBox, latest_operation};
+use crate::cluster::text;
+use crate::cluster::text_alternative::situation;
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::parts::label::{extent, try_fit};
+use diagram_kit::parts::pill::pill;
+use diagram_kit::parts::text::attributes;
+use diagram_kit::target::ClusterTarget;
+use i18n::tr;
+use machine::NodeId;
+use protocols::store::client::{Op, Outcome};
+use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
+
+impl LargeCluster<'_> {
+    /// Draws a client with its latest operation, and its link to its home replica. Returns the
+    /// area of the cross on that link, if the operation has failed.
+    pub fn draw_client(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
+        let ViewInput { snapshot, analysis, names, record, .. } = self.input;
+        let rect = self.layout.clients[id.index() - snapshot.servers];
+        let client = ClientBox::new(analysis.operations(), id, snapshot.at);
+        let home = self.node(id).home;
+        let latest = latest_operation(analysis.operations(), id, snapshot.at);
+        let outcome =
+            latest.filter(|_| self.input.is_scripted).and_then(|it| it.ended_by(snapshot.at));
+        let at_client = rect.nearest(self.position(home));
+        let at_replica = self.position(home).toward(at_client, self.layout.radius);
+        let line = Style::stroke(client.token, if client.token == Token::Red { 2.5 } else { 1.5 });
+        let (middle, mut failure) = (at_client.lerp(at_replica, 0.5), None);
+        match outcome {
+            Some(Outcome::Written) => arrow(scene, at_client, at_replica, line),
+            Some(Outcome::Read(..)) => arrow(scene, at_replica, at_client, line),
+            Some(Outcome::Refused | Outcome::Unknown) => {
+                let size = (at_client.distance(at_replica) / 4.0).min(7.0);
+                failure = Some(Rect::around(middle, size, size));
+                for end in [at_client, at_replica] {
+                    scene.line(end, middle.toward(end, 1.5 * size), HAIRLINE);
+                }
+                scene.mark(middle, Shape::Cross, size, Style::stroke(Token::Red, 3.0));
+            }
+            None if client.token == Token::Red => scene.line(at_client, at_replica, line),
+            None => scene.line(at_client, at_replica, HAIRLINE),
+        }
+        let name = text::client(*names, id);
+        client.draw(scene, rect, [&name, &names.name(id)]);
+        let activity = &client.activity[0];
+        let label =
+            attributes(&[&client.label(&name, home), &situation(snapshot, analysis, record, id)]);
+        scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
+        if let Some(cross) = failure {
+            let symbol = if outcome == Some(Outcome::Refused) { "refused" } else { "unknown" };
+            scene.add_hit(Hit::pointer_only(target(*names, id), activity, cross).symbol(symbol));
+        }
+        failure
+    }
+
+    /// Notes the value that a script's stale read should have returned, if there is only one such
+    /// value and the note has room.
+    pub fn draw_expected_value(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
+        let (operations, now) = (self.input.analysis.operations(), self.input.snapshot.at);
+        let read = latest_operation(operations, id, now).filter(|it| {
+            self.input.is_scripted
+                && it.answered_by(now)
+                && it.stale.as_ref().is_some_and(|it| it.versions == 1)
+        })?;
+        let (write, text) = operations.iter().rev().find_map(|it| match it.op {
+            Op::Write(key, value) if read.op == Op::Read(key) && !read.answered_by(it.invoked) => {
+                Some((it, tr!("expected {assignment}", assignment = text::assignment(key, value))))
+            }
+            _ => None,
+        })?;
+        let client = self.layout.clients[id.index() - self.input.snapshot.servers];
+        let style = TextStyle::new(13.0).middle().token(Token::Blue);
+        let at = Point::new(client.center().x, client.y - 12.0);
+        // The link of a client that is below its replica would cross the note.
+        let is_beside = self.position(self.node(id).home).y >= client.y;
+        let has_room = is_beside && self.has_room(scene, extent(at, &text, style), None);
+        (has_room && write.answered_by(read.invoked))
+            .then(|| try_fit(scene, self.area, at, &[&text], style))?
+    }
+
+    /// Marks a client with the number of its acknowledged writes that no replica stores any more.
+    pub fn draw_lost_writes(&self, scene: &mut Scene, id: NodeId) {
+        let ViewInput { snapshot, record, .. } = self.input;
+        let lost = record.lost_writes.iter().take_while(|(at, ..)| *at <= snapshot.at);
+        let count = lost.filter(|(_, write, _)| write.client == id).count();
+        if count == 0 {
+            return;
+        }
+        let texts = [
+            tr!("{count} acknowledged write lost" | "{count} acknowledged writes lost" % count),
+            tr!("{count} write lost" | "{count} writes lost" % count),
+        ];
+        let client = self.layout.clients[id.index() - snapshot.servers];
+        let mut candidates = texts
+            .iter()
+            .flat_map(|text| [client.bottom() + 14.0, client.y - 14.0].map(|y| (text, y)));
+        let drawn = candidates.find_map(|(text, y)| {
+            let half_width =
+                metrics::text_width(text, TextStyle::new(13.0).bold().font) / 2.0 + 9.0;
+            let x = client.center().x.min(self.area.right() - half_width);
+            let at = Point::new(x.max(self.area.x + half_width), y);
+            let has_room = self.has_room(scene, Rect::around(at, half_width, 11.0), None);
+            has_room.then(|| pill(scene, at, text, Token::Red, true)).flatten()
+        });
+        match drawn {
+            Some(rect) => {
+                let hit = Hit::pointer_only(ClusterTarget::LostWrites, &texts[0], rect);
+                scene.add_hit(hit.symbol("lost-writes"));
+            }
+            None => scene.report_dropped(&[&texts[0]]),
+        }
+    }
+}
+
+fn arrow(scene: &mut Scene, from: Point, tip: Point, line: Style) {
+    scene.line(from, tip.toward(from, 6.0), line);
+    scene.arrow_head(from, tip, 6.0, Style::fill(line.stroke.unwrap_or(Token::Ink)));
+}

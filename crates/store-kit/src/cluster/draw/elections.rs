@@ -1,0 +1,37 @@
+//! Chooses the elections that the picture of a cluster shows. A minority repeats a hopeless election
+//! for as long as its partition lasts, and those repetitions would hide the requests.
+
+use super::ViewInput;
+use crate::cluster::analysis::connectivity_at;
+use crate::cluster::record::EventKind;
+use crate::cluster::snapshot::{ProcessStatus, Snapshot};
+use crate::cluster::store::Role;
+use machine::{NodeId, NodeSet};
+
+/// Returns true if a replica can exchange messages with a majority of the voters.
+pub fn can_win(snapshot: &Snapshot, id: NodeId) -> bool {
+    let (voters, links) = (snapshot.voters(), &snapshot.blocked_links);
+    let is_reachable = |voter: &NodeId| {
+        snapshot.nodes[voter.index()].status == ProcessStatus::Running
+            && !links.is_blocked(id, *voter)
+            && !links.is_blocked(*voter, id)
+    };
+    2 * voters.iter().filter(is_reachable).count() > voters.len()
+}
+
+/// Returns the candidates that can win, and the one that has just started the first election since
+/// the network changed. The narration speaks of the same elections.
+pub fn candidates(input: &ViewInput<'_>) -> NodeSet {
+    let (snapshot, events) = (input.snapshot, &input.record.events);
+    let is_first = |id: NodeId| {
+        let changed = connectivity_at(input.record, snapshot.at).at;
+        let mut since = events[events.partition_point(|event| event.at < changed)..].iter();
+        let first = since.find(|event| matches!(event.kind, EventKind::StartedElection(_)));
+        first.is_some_and(|it| it.node == id && snapshot.at < it.at + input.message_window / 5)
+    };
+    let is_shown = |id: &NodeId| {
+        snapshot.nodes[id.index()].server.role == Role::Candidate
+            && (can_win(snapshot, *id) || is_first(*id))
+    };
+    snapshot.all_servers().iter().filter(is_shown).collect()
+}

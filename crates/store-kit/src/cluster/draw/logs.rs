@@ -1,0 +1,390 @@
+//! The view "Logs": a table with a row for each replica. Its columns are the entries of the logs
+//! or, if the store has no logs, the writes whose values a replica may store.
+//!
+//! A row has the replica's name and role, then its cells, then a remark such as its commit index.
+//! A legend below the table explains the cells. A list of texts has alternatives, longest first.
+
+use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
+use super::{ViewInput, server, state_symbol, target};
+use crate::cluster::record::EventKind;
+use crate::cluster::snapshot::{ProcessStatus, ProcessView};
+use crate::cluster::store::{LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::cluster::text;
+use crate::cluster::text_alternative::role_name;
+use diagram_kit::lanes::HAIRLINE;
+use diagram_kit::parts::label::first_fit;
+use diagram_kit::parts::replica::{Look, Replica};
+use diagram_kit::parts::text::attributes;
+use diagram_kit::target::ClusterTarget;
+use figure::sentences;
+use i18n::{tr, translate};
+use machine::NodeId;
+use protocols::store::client::{Op, Outcome, Value};
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics, number};
+
+const SMALL: TextStyle = TextStyle::new(13.0);
+
+/// The heights of the column headers and of the legend, and the range of a row's height.
+const HEADER_HEIGHT: f32 = 38.0;
+const LEGEND_HEIGHT: f32 = 26.0;
+const ROW_MIN: f32 = 22.0;
+const ROW_MAX: f32 = 84.0;
+
+/// The width of the cells' area below which nothing is drawn.
+const GRID_WIDTH_MIN: f32 = 40.0;
+const COLUMNS_MIN: usize = 3;
+const CELL_MARGIN: f32 = 3.0;
+const CELL_HEIGHT_MAX: f32 = 44.0;
+
+/// The distances from the cells to the remarks, and to the middle of the legend.
+const REMARK_GAP: f32 = 12.0;
+const LEGEND_OFFSET: f32 = 16.0;
+
+/// The distance between two lines of text, and the height of a box that can hold both.
+const LINE_HEIGHT: f32 = 16.0;
+const TWO_LINES_HEIGHT: f32 = 33.0;
+
+struct Table<'a> {
+    input: &'a ViewInput<'a>,
+    area: Rect,
+    /// The area of the cells. The names are to its left, and the remarks to its right.
+    grid: Rect,
+    /// The replicas that have a row.
+    rows: Vec<NodeId>,
+    row_height: f32,
+    columns: usize,
+}
+
+/// Draws the view into `area`.
+pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
+    let snapshot = input.snapshot;
+    let (names_width, remarks_width) = if area.is_narrow() { (98.0, 0.0) } else { (160.0, 170.0) };
+    let (width, height) =
+        (area.w - names_width - remarks_width, area.h - HEADER_HEIGHT - LEGEND_HEIGHT);
+    if width < GRID_WIDTH_MIN || height < ROW_MIN {
+        return;
+    }
+    let is_replica = |id: &NodeId| {
+        let node = &snapshot.nodes[id.index()];
+        node.log.is_some() || node.server.special_role.is_empty()
+    };
+    let mut rows: Vec<NodeId> = snapshot.all_servers().iter().filter(is_replica).collect();
+    let total = rows.len();
+    rows.truncate((height / ROW_MIN) as usize);
+    let row_height = (height / rows.len().max(1) as f32).min(ROW_MAX);
+    let grid = Rect::new(
+        area.x + names_width,
+        area.y + HEADER_HEIGHT,
+        width,
+        row_height * rows.len() as f32,
+    );
+    // Short runs get wide columns. The count depends on the whole run, so it never changes.
+    let writes = input.analysis.operations().iter().filter(|it| matches!(it.op, Op::Write(..)));
+    let column_width_min = if snapshot.has_logs { 58.0 } else { 78.0 };
+    let columns_max = ((width / column_width_min) as usize).clamp(1, LogView::ENTRIES_MAX as usize);
+    let elections =
+        input.record.events.iter().filter(|it| matches!(it.kind, EventKind::BecameLeader(_)));
+    // Each write adds an entry, and so does each new leader. A log also gets one spare column.
+    let entries = writes.take(columns_max).count() + elections.take(columns_max).count();
+    let spare_columns = usize::from(snapshot.has_logs);
+    let columns = (entries.max(COLUMNS_MIN) + spare_columns).min(columns_max);
+    let table = Table { input, area, grid, rows, row_height, columns };
+    (0..table.rows.len()).for_each(|row| table.draw_name(scene, row));
+    let legend =
+        if snapshot.has_logs { table.draw_logs(scene) } else { table.draw_versions(scene) };
+    if table.rows.len() < total {
+        let text = tr!("{count} more replica is not shown."
+            | "{count} more replicas are not shown." % total - table.rows.len());
+        let at = Point::new(area.x, grid.bottom() + LEGEND_OFFSET);
+        first_fit(scene, area, at, &[&text], SMALL.muted());
+    } else {
+        table.draw_legend(scene, legend);
+    }
+}
+
+/// The kinds of cell in a table: the message key of the meaning, the colour, and true for a filled
+/// cell.
+type Legend = &'static [(&'static str, Token, bool)];
+
+impl Table<'_> {
+    fn node(&self, row: usize) -> &ProcessView {
+        &self.input.snapshot.nodes[self.rows[row].index()]
+    }
+
+    fn row(&self, row: usize) -> Rect {
+        Rect { y: self.grid.y + self.row_height * row as f32, h: self.row_height, ..self.area }
+    }
+
+    fn cell(&self, row: usize, column: usize) -> Rect {
+        let width = self.grid.w / self.columns as f32;
+        let x = self.grid.x + width * (column as f32 + 0.5);
+        let half_height = (self.row_height / 2.0 - CELL_MARGIN).min(CELL_HEIGHT_MAX / 2.0);
+        let center = Point::new(x, self.row(row).center().y);
+        Rect::around(center, width / 2.0 - CELL_MARGIN, half_height)
+    }
+
+    /// Writes two lines around `at`, or only the first if `rect` is low. Each line lists its
+    /// wordings, longest first.
+    fn draw_lines(scene: &mut Scene, rect: Rect, at: Point, lines: [(&[&str], TextStyle); 2]) {
+        let [(first, first_style), (second, second_style)] = lines;
+        let has_second = rect.h >= TWO_LINES_HEIGHT && second.iter().any(|text| !text.is_empty());
+        let shift = if has_second { LINE_HEIGHT / 2.0 } else { 0.0 };
+        first_fit(scene, rect, at.offset(0.0, -shift), first, first_style);
+        if has_second {
+            first_fit(scene, rect, at.offset(0.0, shift), second, second_style);
+        }
+    }
+
+    /// Draws a row's replica with its role and term, and the rule above the row.
+    fn draw_name(&self, scene: &mut Scene, row: usize) {
+        let (id, node, rect) = (self.rows[row], self.node(row), self.row(row));
+        scene.line(
+            Point::new(rect.x, rect.y),
+            Point::new(rect.right(), rect.y),
+            HAIRLINE.alpha(60),
+        );
+        let radius_max = if self.area.is_narrow() { 12.0 } else { 17.0 };
+        let radius = (self.row_height / 2.0 - 2.0).min(radius_max);
+        let at = Point::new(rect.x + radius + 2.0, rect.center().y);
+        let (name, look) = (&self.input.names.name(id), server::look(self.input, node));
+        Replica { name, details: &[], look }.draw(scene, at, radius);
+        let role = match (node.status, node.server.role) {
+            (ProcessStatus::Running, Role::Peer | Role::Follower) => match node.server.special_role
+            {
+                "" if node.log.is_some() => tr!("follower"),
+                "" => tr!("replica"),
+                special_role => special_role,
+            },
+            _ => role_name(true, node),
+        };
+        let term = node.log.as_ref().map(|log| term_label(log, log.term));
+        let sides = self.input.sides;
+        // The first side is the largest.
+        let is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
+        let (long, short) = match (term, is_cut_off) {
+            (Some(term), true) => (attributes(&[&term, tr!("cut off")]), term),
+            (None, true) => (String::new(), tr!("cut off").to_owned()),
+            (term, false) => (String::new(), term.unwrap_or_default()),
+        };
+        let style = SMALL.token(if is_cut_off { Token::Red } else { Token::Muted });
+        let bounds = Rect { w: self.grid.x - rect.x, ..rect };
+        let lines: [(&[&str], TextStyle); 2] = [(&[role], SMALL), (&[&long, &short], style)];
+        Self::draw_lines(scene, bounds, at.offset(radius + 7.0, 0.0), lines);
+        let hit = Hit::new(target(self.input.names, id), server::label(self.input, id), bounds);
+        scene.add_hit(hit.symbol(state_symbol(node)));
+    }
+
+    /// Writes the header of a column.
+    fn draw_header(&self, scene: &mut Scene, column: usize, lines: [(&[&str], TextStyle); 2]) {
+        let rect =
+            Rect { y: self.area.y, h: HEADER_HEIGHT, ..self.cell(0, column) }.inset(-2.0, 0.0);
+        Self::draw_lines(scene, rect, rect.center(), lines);
+    }
+
+    /// Writes a remark to the right of a row's cells.
+    fn draw_remark(&self, scene: &mut Scene, row: usize, lines: [(&[&str], TextStyle); 2]) {
+        let rect = self.row(row);
+        Self::draw_lines(
+            scene,
+            rect,
+            Point::new(self.grid.right() + REMARK_GAP, rect.center().y),
+            lines,
+        );
+    }
+
+    /// Writes a text in place of a row's cells.
+    fn draw_placeholder(&self, scene: &mut Scene, row: usize, texts: &[&str]) {
+        let at = Point::new(self.grid.x + 6.0, self.row(row).center().y);
+        let down = [tr!("replica" => "down")];
+        let texts = if self.node(row).status == ProcessStatus::Crashed { &down } else { texts };
+        first_fit(scene, self.grid, at, texts, SMALL.muted());
+    }
+
+    fn draw_legend(&self, scene: &mut Scene, legend: Legend) {
+        let (indent, text_offset, item_spacing) = (10.0, 14.0, 36.0);
+        let mut at = Point::new(self.area.x + indent, self.grid.bottom() + LEGEND_OFFSET);
+        for &(meaning, token, filled) in legend {
+            let (meaning, text_at) = (translate(meaning), at.offset(text_offset, 0.0));
+            if first_fit(scene, self.area, text_at, &[meaning], SMALL.muted()).is_some() {
+                draw_entry_box(scene, Rect::around(at, 9.0, 6.0), token, filled);
+            }
+            at.x += metrics::text_width(meaning, SMALL.font) + item_spacing;
+        }
+    }
+
+    /// Draws a column for each of the last indices of the longest log.
+    fn draw_logs(&self, scene: &mut Scene) -> Legend {
+        let nodes = &self.input.snapshot.nodes;
+        let last = nodes.iter().filter_map(|node| Some(node.log.as_ref()?.last)).max().unwrap_or(0);
+        let first = last.saturating_sub(self.columns as u32) + 1;
+        for (column, index) in (first..).take(self.columns).enumerate() {
+            let texts = [&*tr!("entry {index}"), &*index.to_string()];
+            self.draw_header(scene, column, [(&texts, SMALL.muted().middle()), (&[], SMALL)]);
+        }
+        let leaders = nodes.iter().filter(|node| node.server.role == Role::Leader);
+        let leader = leaders.filter_map(|node| node.log.as_ref()).max_by_key(|log| log.term);
+        let mut has_conflict = false;
+        for row in 0..self.rows.len() {
+            match &self.node(row).log {
+                Some(log) => has_conflict |= self.draw_log(scene, (row, first), log, leader),
+                None => self.draw_placeholder(scene, row, &[]),
+            }
+        }
+        let legend: Legend = &[
+            (tr!(const "committed"), Token::Blue, true),
+            (tr!(const "uncommitted"), Token::Blue, false),
+            (tr!(const "to be truncated"), Token::Red, false),
+        ];
+        if has_conflict { legend } else { &legend[..2] }
+    }
+
+    /// Draws a log from the index `first`. An entry is red if it conflicts with the log of the
+    /// newest `leader`, which will therefore remove it. Returns true if there is such an entry.
+    fn draw_log(
+        &self,
+        scene: &mut Scene,
+        (row, first): (usize, u32),
+        log: &LogView,
+        leader: Option<&LogView>,
+    ) -> bool {
+        let mut has_conflict = false;
+        if log.last < first {
+            let text = tr!("ends at entry {index}", index = log.last);
+            self.draw_placeholder(
+                scene,
+                row,
+                &[if log.last == 0 { tr!("log" => "empty") } else { &text }],
+            );
+        }
+        for entry in log.entries.iter().filter(|entry| entry.index >= first) {
+            let conflicts = leader.is_some_and(|leader| {
+                let leader_entry = leader.entries.iter().find(|it| it.index == entry.index);
+                // Past the end of the leader's log, an entry of an older term will be overwritten.
+                let is_surplus = entry.index > leader.last && entry.term < leader.term;
+                // A replica in a later term does not follow this leader.
+                log.term <= leader.term
+                    && leader_entry.map_or(is_surplus, |it| it.term != entry.term)
+            });
+            let rect = self.cell(row, (entry.index - first) as usize);
+            has_conflict |= conflicts;
+            let token = if conflicts { Token::Red } else { Token::Blue };
+            draw_entry_box(scene, rect, token, entry.index <= log.commit);
+            let [long, short] = entry_labels(self.input.names, entry.content);
+            let term = term_label(log, entry.term);
+            let lines: [(&[&str], TextStyle); 2] =
+                [(&[&long, &short], SMALL.bold().middle()), (&[&term], SMALL.middle())];
+            Self::draw_lines(scene, rect, rect.center(), lines);
+            let title =
+                tr!("Entry {index}, {term}: {content}.", index = entry.index, content = long);
+            let label = sentences(&title, &describe_log(log));
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
+            if entry.index == log.commit {
+                // A bar after the entry marks the commit index.
+                let top = Point::new(rect.right() + 3.0, rect.y - 2.0);
+                scene.line(top, top.offset(0.0, rect.h + 4.0), Style::stroke(Token::Ink, 2.5));
+            }
+        }
+        let commit = match log.commit {
+            0 => tr!("nothing committed").to_owned(),
+            index => tr!("committed up to entry {index}"),
+        };
+        let truncated = self.latest_truncation(self.rows[row]).unwrap_or_default();
+        self.draw_remark(
+            scene,
+            row,
+            [(&[&commit], SMALL), (&[&truncated], SMALL.token(Token::Red))],
+        );
+        has_conflict
+    }
+
+    /// Describes the last time that a replica removed entries from its log.
+    fn latest_truncation(&self, id: NodeId) -> Option<String> {
+        let events = &self.input.record.events;
+        let past = &events[..events.partition_point(|event| event.at <= self.input.snapshot.at)];
+        let event = past
+            .iter()
+            .rfind(|event| event.node == id && matches!(event.kind, EventKind::Truncated(_)))?;
+        Some(tr!("truncated at {time} s", time = number::seconds(event.at.as_us(), 2)))
+    }
+
+    /// Draws a column for each of the latest writes, with a cell for each replica that stores it.
+    fn draw_versions(&self, scene: &mut Scene) -> Legend {
+        let (all, now) = (self.input.analysis.operations(), self.input.snapshot.at);
+        let begun = all[..all.partition_point(|op| op.invoked <= now)].iter().rev();
+        let writes = begun.filter_map(|it| match it.op {
+            Op::Write(SHOWN_KEY, value) => Some((value, it.ended_by(now))),
+            _ => None,
+        });
+        let mut writes: Vec<(Value, Option<Outcome>)> = writes.take(self.columns).collect();
+        writes.reverse();
+        for (column, (value, outcome)) in writes.iter().enumerate() {
+            let state = match outcome {
+                None => tr!("in progress"),
+                Some(Outcome::Written) => tr!("finished"),
+                Some(Outcome::Refused) => tr!("refused"),
+                Some(_) => tr!("timed out"),
+            };
+            let short = text::assignment(SHOWN_KEY, *value);
+            let long = tr!("write {assignment}", assignment = short);
+            let lines: [(&[&str], TextStyle); 2] =
+                [(&[&long, &short], SMALL.bold().middle()), (&[state], SMALL.muted().middle())];
+            self.draw_header(scene, column, lines);
+        }
+        let values: Vec<Value> = writes.iter().map(|(value, _)| *value).collect();
+        (0..self.rows.len()).for_each(|row| self.draw_stored(scene, row, &values));
+        &[]
+    }
+
+    /// Draws the values that a replica stores, in the columns of their writes.
+    fn draw_stored(&self, scene: &mut Scene, row: usize, values: &[Value]) {
+        let (node, now) = (self.node(row), self.input.snapshot.at);
+        let server = &node.server;
+        let is_stored = |value: &Value| {
+            (server.has_value && *value == server.value) || node.siblings.contains(value)
+        };
+        let is_stale = server.has_value && self.input.analysis.is_stale(server.value, now);
+        for (column, value) in values.iter().enumerate().filter(|(_, value)| is_stored(value)) {
+            let (rect, text) = (self.cell(row, column), text::assignment(SHOWN_KEY, *value));
+            let (body, ink) = Look::of(false, Some(*value) == self.input.newest).styles();
+            scene.rect(rect, 3.0, body);
+            let style = SMALL.middle().token(ink);
+            let note = if server.siblings > 1 {
+                tr!("concurrent")
+            } else if is_stale {
+                tr!("stale")
+            } else {
+                ""
+            };
+            let lines: [(&[&str], TextStyle); 2] = [(&[&text], style.bold()), (&[note], style)];
+            Self::draw_lines(scene, rect, rect.center(), lines);
+            let hit = Hit::pointer_only(
+                ClusterTarget::Value,
+                tr!("{assignment}: stored", assignment = text),
+                rect,
+            );
+            scene.add_hit(hit.symbol("version"));
+        }
+        if !values.iter().any(is_stored) {
+            let older = tr!(
+                "older value: {assignment}",
+                assignment = text::assignment(SHOWN_KEY, server.value)
+            );
+            let text = if server.value == NEVER_WRITTEN {
+                text::value_or(NEVER_WRITTEN, tr!("no value"))
+            } else {
+                older
+            };
+            self.draw_placeholder(scene, row, &[&text]);
+        }
+        let at = Point::new(self.grid.right() + REMARK_GAP, self.row(row).center().y);
+        let texts = [&*tr!("version {version}", version = server.version), &server.version];
+        let texts = if server.version_needs_label { &texts[..] } else { &texts[1..] };
+        if let Some(bounds) = first_fit(scene, self.area, at, texts, SMALL.muted()) {
+            let label =
+                tr!("{name}: {meaning}", name = server.version, meaning = server.version_help);
+            scene.add_hit(
+                Hit::pointer_only(ClusterTarget::Version, label, bounds).symbol("version"),
+            );
+        }
+    }
+}

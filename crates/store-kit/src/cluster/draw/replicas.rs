@@ -1,0 +1,338 @@
+//! The replicas in the picture of a cluster, with their roles. Terms, votes and election timers
+//! appear only during an election, and logs only in a run in which they diverge.
+//!
+//! A replica is a circle with its name and value. A *tag* is a boxed word on its rim, such as
+//! "leader", and a *note* is two lines of text beside it. Each annotation tries several positions,
+//! and is left out if none is free.
+
+use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
+use super::large_cluster::LargeCluster;
+use super::zones::LOG_HEIGHT;
+use super::{countdown, elections, server, state_symbol, target};
+use crate::cluster::snapshot::{ProcessStatus, ProcessView};
+use crate::cluster::store::{EntryContent, Role};
+use crate::cluster::text;
+use diagram_kit::parts::label::{labelled_box, try_fit};
+use diagram_kit::parts::text::attributes;
+use diagram_kit::target::ClusterTarget;
+use i18n::tr;
+use machine::NodeId;
+use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, metrics};
+
+const SMALL: TextStyle = TextStyle::new(13.0);
+
+/// The widths of an entry and of the caption "log" before the entries.
+const ENTRY_WIDTH: f32 = 50.0;
+const CAPTION_WIDTH: f32 = 24.0;
+
+/// The share of the longest election timeout below which a timer is about to expire.
+const EXPIRING: f32 = 0.25;
+
+/// The vertical directions from a replica, as factors of an offset.
+const ABOVE: f32 = -1.0;
+const BELOW: f32 = 1.0;
+
+/// The smallest radius of a replica that has tags and notes, and the same in a compact layout.
+const ANNOTATED_MIN: f32 = 13.0;
+const COMPACT_ANNOTATED_MIN: f32 = 19.0;
+
+/// The smallest radius at which a replica's tag shows its term.
+const TERM_RADIUS_MIN: f32 = 22.0;
+
+/// The distances from a replica's rim to its timer and its note.
+const TIMER_GAP: f32 = 5.0;
+const NOTE_GAP: f32 = 10.0;
+
+const ENTRY_HEIGHT: f32 = 21.0;
+const NOTE_LINE_HEIGHT: f32 = 16.0;
+const TAG_HEIGHT: f32 = 17.0;
+const TAG_PADDING: f32 = 6.0;
+
+/// The smallest vertical distance between the centres of a replica and its tag.
+const TAG_OFFSET_MIN: f32 = 25.0;
+
+/// The number of steps at which a link is sampled to see if it crosses a note.
+const LINK_SAMPLES: u8 = 12;
+
+impl LargeCluster<'_> {
+    /// Draws all replicas. Their annotations follow in order of importance, while there is room.
+    pub fn draw_replicas(&self, scene: &mut Scene) {
+        let all = self.input.snapshot.all_servers();
+        let circle = |id| (self.position(id), self.layout.radius);
+        all.iter().for_each(|id| server::draw_body(self.input, scene, circle(id), id));
+        let radius_min = if self.layout.is_compact { COMPACT_ANNOTATED_MIN } else { ANNOTATED_MIN };
+        if self.layout.radius < radius_min {
+            // A script is about its requests, so its small replicas do without their roles.
+            let is_marked = |id: &NodeId| {
+                !self.input.is_scripted || self.node(*id).status != ProcessStatus::Running
+            };
+            for id in all.iter().filter(is_marked) {
+                server::draw_state_mark(scene, circle(id), self.node(id));
+            }
+            return;
+        }
+        let running = || all.iter().filter(|id| self.node(*id).status == ProcessStatus::Running);
+        // Only the timer that expires first starts an election.
+        let timers = running().filter_map(|id| Some((id, self.relevant_timer(id)?)));
+        let timer = timers.min_by_key(|(_, remaining)| (remaining * 1e3) as u32);
+        if let Some((id, remaining)) = timer {
+            self.draw_timer(scene, id, remaining);
+        }
+        all.iter().for_each(|id| self.draw_role(scene, id));
+        for id in all.iter() {
+            let shows_log = self.layout.has_logs && self.draw_log(scene, id);
+            if !shows_log {
+                self.draw_uncommitted(scene, id);
+            }
+        }
+        running().for_each(|id| self.draw_quorum(scene, id));
+        if let Some((id, _)) = timer {
+            self.draw_note(scene, id, tr!("election\ntimer"), Token::Orange);
+        }
+    }
+
+    /// Returns the state of a process.
+    pub fn node(&self, id: NodeId) -> &ProcessView {
+        &self.input.snapshot.nodes[id.index()]
+    }
+
+    fn group_area(&self, id: NodeId) -> Rect {
+        let group = self.layout.groups.iter().find(|(_, members)| members.contains(id));
+        group.map_or(self.area, |(rect, _)| *rect)
+    }
+
+    /// Returns the direction from a replica to its log, which faces away from the picture's middle.
+    fn log_direction(&self, id: NodeId) -> f32 {
+        let tolerance = 12.0;
+        if self.layout.has_logs && self.position(id).y < self.area.center().y - tolerance {
+            ABOVE
+        } else {
+            BELOW
+        }
+    }
+
+    /// Returns the rest of the election timer of a follower that could win an election, if the
+    /// timer is about to expire or no leader can reset it.
+    fn relevant_timer(&self, id: NodeId) -> Option<f32> {
+        let snapshot = self.input.snapshot;
+        let can_reset = |other: NodeId| {
+            let node = self.node(other);
+            (node.status, node.server.role) == (ProcessStatus::Running, Role::Leader)
+                && !snapshot.blocked_links.is_blocked(other, id)
+        };
+        let is_relevant = |remaining: &f32| {
+            self.node(id).server.role == Role::Follower
+                && (*remaining < EXPIRING || !snapshot.all_servers().iter().any(can_reset))
+                && elections::can_win(snapshot, id)
+        };
+        self.node(id).election_timer.filter(is_relevant)
+    }
+
+    fn draw_timer(&self, scene: &mut Scene, id: NodeId, remaining: f32) {
+        let (at, reach) = (self.position(id), self.layout.radius + TIMER_GAP);
+        countdown(scene, at, reach, remaining);
+        let label =
+            tr!("Election timer: the replica starts an election unless a leader resets it.");
+        let top = Rect::around(at.offset(0.0, -reach), 4.0, 3.0);
+        scene.add_hit(Hit::pointer_only(ClusterTarget::Timer, label, top).symbol("timer"));
+    }
+
+    /// Tags a replica that is down or has a special role.
+    fn draw_role(&self, scene: &mut Scene, id: NodeId) {
+        let node = self.node(id);
+        let opposite_log = -self.log_direction(id);
+        let server = &node.server;
+        let (word, token) = match (node.status, server.role) {
+            (ProcessStatus::Crashed, _) => (tr!("crashed"), Token::Muted),
+            (ProcessStatus::Paused, _) => (tr!("paused"), Token::Muted),
+            _ if !server.special_role.is_empty() => (server.special_role, Token::Ink),
+            // In a store without logs, the leader is the holder of the lock.
+            (_, Role::Leader) if node.log.is_none() => (tr!("holder"), Token::Ink),
+            // A low picture of a script is about the two sides of its partition.
+            (_, Role::Leader)
+                if self.layout.is_compact
+                    && self.input.is_scripted
+                    && self.layout.groups.len() > 1 =>
+            {
+                return;
+            }
+            (_, Role::Leader) => (tr!("leader"), Token::Ink),
+            _ if self.candidates.contains(id) => (tr!("candidate"), Token::Ink),
+            _ if !server.has_value && !server.version.is_empty() => (&*server.version, Token::Ink),
+            _ => return,
+        };
+        let is_rival = |other: NodeId| other != id && self.node(other).server.role == Role::Leader;
+        let is_contested =
+            !self.candidates.is_empty() || self.input.snapshot.all_servers().iter().any(is_rival);
+        let long = match (&node.log, server.role) {
+            _ if node.status != ProcessStatus::Running || self.layout.radius < TERM_RADIUS_MIN => {
+                None
+            }
+            (Some(log), Role::Leader | Role::Candidate) if is_contested => {
+                Some(attributes(&[word, &term_label(log, log.term)]))
+            }
+            (None, Role::Leader) => Some(attributes(&[word, &server.version])),
+            _ => None,
+        };
+        let mut texts = long.as_deref().into_iter().chain([word]);
+        let Some(rect) =
+            texts.find_map(|text| self.draw_tag(scene, (id, opposite_log), text, token))
+        else {
+            return server::draw_state_mark(scene, (self.position(id), self.layout.radius), node);
+        };
+        // The tag belongs to the replica, so that a highlight includes it.
+        let hit =
+            Hit::pointer_only(target(self.input.names, id), server::label(self.input, id), rect);
+        scene.add_hit(hit.symbol(state_symbol(node)));
+    }
+
+    /// Draws the latest entries of a replica's log, except the empty ones. Returns false if there
+    /// is no room.
+    fn draw_log(&self, scene: &mut Scene, id: NodeId) -> bool {
+        let Some(log) = &self.node(id).log else { return false };
+        let reach = self.layout.radius + LOG_HEIGHT - 11.0;
+        let at = self.position(id).offset(0.0, self.log_direction(id) * reach);
+        let bounds = self.group_area(id).inset(3.0, 0.0);
+        // Reserve the widest row that is free, with slots for three, two or one entries.
+        let row = |slots: usize| {
+            let half_width = f32::midpoint(CAPTION_WIDTH, ENTRY_WIDTH * slots as f32);
+            let x = at.x.min(bounds.right() - half_width).max(bounds.x + half_width);
+            (slots, Rect::around(Point::new(x, at.y), half_width, ENTRY_HEIGHT / 2.0))
+        };
+        let mut rows = [3, 2, 1].into_iter().map(row).filter(|(_, row)| row.w <= bounds.w);
+        let Some((slots, row)) = rows.find(|(_, row)| self.has_room(scene, *row, Some(id))) else {
+            return false;
+        };
+        let writes = log.entries.iter().filter(|it| it.content != EntryContent::Empty);
+        let skipped = writes.clone().count().saturating_sub(slots);
+        let count = writes.clone().count() - skipped;
+        if count == 0 {
+            return true;
+        }
+        // One entry is centred on the replica, and further entries extend the log to the right.
+        let width = CAPTION_WIDTH + ENTRY_WIDTH * count as f32;
+        let x = (at.x - ENTRY_WIDTH / 2.0 - CAPTION_WIDTH).min(row.right() - width).max(row.x);
+        scene.text_middle(Point::new(x, at.y), tr!("log"), SMALL.muted());
+        for (slot, entry) in writes.skip(skipped).enumerate() {
+            let x = x + CAPTION_WIDTH + ENTRY_WIDTH * slot as f32;
+            let rect = Rect { x, w: ENTRY_WIDTH - 2.0, ..row };
+            draw_entry_box(scene, rect, Token::Blue, entry.index <= log.commit);
+            let [long, short] = entry_labels(self.input.names, entry.content);
+            try_fit(scene, rect, rect.center(), &[&long, &short], SMALL.middle());
+        }
+        let hit_area = Rect { x, w: width, ..row };
+        scene.add_hit(
+            Hit::pointer_only(ClusterTarget::Log, describe_log(log), hit_area).symbol("log"),
+        );
+        true
+    }
+
+    /// Tags a replica with the log entries that it cannot commit, because its side of a partition
+    /// has no majority.
+    fn draw_uncommitted(&self, scene: &mut Scene, id: NodeId) {
+        let (node, voters) = (self.node(id), self.input.snapshot.voters());
+        let mut sides = self.input.sides.iter().map(|it| it.side);
+        if let Some(log) = &node.log
+            && log.last > log.commit
+            && sides.any(|side| {
+                side.contains(id) && 2 * side.intersection(voters).len() <= voters.len()
+            })
+        {
+            let text = tr!("{count} uncommitted", count = log.last - log.commit);
+            if let Some(rect) =
+                self.draw_tag(scene, (id, self.log_direction(id)), &text, Token::Ink)
+            {
+                let hit = Hit::pointer_only(target(self.input.names, id), text, rect);
+                scene.add_hit(hit.symbol(state_symbol(node)));
+            }
+        }
+    }
+
+    /// Notes the votes that a candidate has received, or the copies of a scripted write.
+    fn draw_quorum(&self, scene: &mut Scene, id: NodeId) {
+        let node = self.node(id);
+        let Some(log) = &node.log else { return };
+        let Some((received, needed)) = log.quorum else { return };
+        if self.candidates.contains(id) {
+            let note = tr!("needs {count} vote,\nhas {received}"
+                | "needs {count} votes,\nhas {received}" % needed);
+            self.draw_note(scene, id, &note, Token::Ink);
+        } else if self.input.is_scripted
+            && node.server.role == Role::Leader
+            && let Some(EntryContent::Write(key, value)) = log.entries.last().map(|it| it.content)
+        {
+            let note = tr!(
+                "{assignment} needs {count} copy:\n{received} confirmed"
+                    | "{assignment} needs {count} copies:\n{received} confirmed" % needed,
+                assignment = text::assignment(key, value)
+            );
+            self.draw_note(scene, id, &note, Token::Blue);
+        }
+    }
+
+    /// Writes a note of two lines beside a replica, within its zone and as far from its links as
+    /// possible.
+    fn draw_note(&self, scene: &mut Scene, id: NodeId, note: &str, token: Token) {
+        let lines: [&str; 2] = note.split_once('\n').unwrap_or((note, "")).into();
+        let style = SMALL.token(token).middle();
+        let [first, second] = lines.map(|line| metrics::text_width(line, style.bold().font) / 2.0);
+        let (at, half_width) = (self.position(id), first.max(second));
+        // The note goes left or right of the replica, at three heights, or else beyond its log.
+        let across = self.layout.radius + NOTE_GAP + half_width;
+        let down = self.layout.radius + LOG_HEIGHT + (NOTE_LINE_HEIGHT + 2.0);
+        let outward = if at.y < self.area.center().y { ABOVE } else { BELOW };
+        let offsets = [1.0, 0.0, -1.0].into_iter().flat_map(|rise| {
+            [across, -across].map(|x| (x, rise * outward * self.layout.radius * 0.7))
+        });
+        let offsets = offsets.chain([(0.0, down), (0.0, -down)]);
+        let candidates =
+            offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, NOTE_LINE_HEIGHT));
+        let mut zones = self.layout.zones.iter();
+        let Some((zone, members)) = zones.find(|(_, members)| members.contains(id)) else {
+            return;
+        };
+        let snapshot = self.input.snapshot;
+        let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
+        let linked = members.iter().chain(clients.filter(|client| self.node(*client).home == id));
+        let link_ends: Vec<Point> =
+            linked.filter(|other| *other != id).map(|other| self.position(other)).collect();
+        let crossings = |rect: &Rect| {
+            let crosses = |end: &&Point| {
+                let sample = |step| at.lerp(**end, f32::from(step) / f32::from(LINK_SAMPLES));
+                (1..LINK_SAMPLES).any(|step| rect.contains(sample(step)))
+            };
+            link_ends.iter().filter(crosses).count()
+        };
+        let free =
+            candidates.filter(|rect| zone.covers(*rect) && self.has_room(scene, *rect, None));
+        let Some(rect) = free.min_by_key(crossings) else { return };
+        scene.text_middle(rect.center().offset(0.0, -NOTE_LINE_HEIGHT / 2.0), lines[0], style);
+        let is_timer_note = token == Token::Orange;
+        let emphasis = if is_timer_note { style } else { style.bold() };
+        scene.text_middle(rect.center().offset(0.0, NOTE_LINE_HEIGHT / 2.0), lines[1], emphasis);
+    }
+
+    /// Draws a tag on a replica's rim, preferably in `direction`, which is [`ABOVE`] or [`BELOW`].
+    /// Returns the tag's rectangle if there was room.
+    fn draw_tag(
+        &self,
+        scene: &mut Scene,
+        (id, direction): (NodeId, f32),
+        word: &str,
+        token: Token,
+    ) -> Option<Rect> {
+        let half_width = metrics::text_width(word, SMALL.font) / 2.0 + TAG_PADDING;
+        let (at, radius) = (self.position(id), self.layout.radius);
+        let down = direction * (radius + 4.0).max(TAG_OFFSET_MIN);
+        let across = radius + half_width - 2.0;
+        let offsets = [(0.0, down), (across, 0.0), (-across, 0.0), (0.0, -down)];
+        let candidates =
+            offsets.map(|(x, y)| Rect::around(at.offset(x, y), half_width, TAG_HEIGHT / 2.0));
+        let bounds = self.group_area(id).inset(-4.0, -4.0);
+        let fits = |rect: &Rect| bounds.covers(*rect) && self.has_room(scene, *rect, Some(id));
+        let rect = candidates.into_iter().find(fits)?;
+        let style = Style::stroke(token, 1.0).filled(Token::Surface);
+        labelled_box(scene, rect, style, &[(&[word], SMALL.token(token))]);
+        Some(rect)
+    }
+}

@@ -1,0 +1,130 @@
+//! The monitor's drawing methods, which choose the time window and pass the run to the views.
+
+use super::ClusterMonitor;
+use crate::cluster::analysis::newest_value;
+use crate::cluster::config::{self, Run, names};
+use crate::cluster::draw::{ViewInput, draw_server};
+use crate::cluster::store::ObservableStore;
+use diagram_kit::lanes::longest_span;
+use figure::run::Run as _;
+use figure::{Frame, View};
+use i18n::tr;
+use machine::{NodeId, Time};
+use protocols::store::client::Pace;
+use scene::{Point, Rect, Scene};
+
+/// The views that a cluster has by default: its replicas and its messages.
+pub const VIEWS: &[View] = &[
+    View::new("cluster", tr!(const "Cluster")).about(tr!(
+        const "The servers and their clients exchange messages. The strip below shows each \
+               client's requests over time."
+    )),
+    View::new("lanes", tr!(const "Messages")).about(tr!(
+        const "Time runs to the right. Each arrow is a message, and a cross marks where a \
+               message was lost."
+    )),
+];
+
+/// The length of the shortest time window.
+const WINDOW_MIN_US: u64 = 1_000;
+/// The preferred length of the sequence diagram's window, in one-way message delays.
+const MESSAGE_WINDOW_DELAYS: u64 = 14;
+
+/// Returns the length of the views' time window: the default length scaled by `zoom`, but at most
+/// the whole run.
+fn zoomed_window<S: ObservableStore>(run: &Run<S>, zoom: f32, now: Time) -> Time {
+    let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
+    let end = run.known_end().unwrap_or_else(|| run.computed_until());
+    let longest_us = longest_span(end, now).as_us().max(WINDOW_MIN_US);
+    let zoomed_us = (default_us as f32 * zoom).min(longest_us as f32) as u64;
+    Time::us(zoomed_us.max(WINDOW_MIN_US))
+}
+
+/// Returns the zoom factor at which the arrows of the sequence diagram have a readable slant.
+fn message_zoom<S: ObservableStore>(run: &Run<S>) -> f32 {
+    let span = config::latency(run) * MESSAGE_WINDOW_DELAYS;
+    zoom_for_window(run, span).clamp(0.1, 1.0)
+}
+
+/// Returns the zoom factor at which the views of a run show `window` of time.
+pub fn zoom_for_window<S: ObservableStore>(run: &Run<S>, window: Time) -> f32 {
+    let default_us = run.trail().span().as_us() / config::TRAIL_WINDOWS;
+    window.as_us() as f32 / default_us.max(1) as f32
+}
+
+impl ClusterMonitor {
+    /// Draws the views that `frame` requests.
+    pub fn draw<S: ObservableStore>(&mut self, run: &Run<S>, frame: Frame, scene: &mut Scene) {
+        if let Some(layout) =
+            self.with_view_input(run, frame.zoom, |input| input.draw(frame, scene))
+        {
+            self.layout = layout;
+        }
+    }
+
+    /// Draws a [`shared_view`](crate::cluster::shared_view) into `area`.
+    pub fn draw_view<S: ObservableStore>(
+        &mut self,
+        run: &Run<S>,
+        (view, area, zoom): (usize, Rect, f32),
+        scene: &mut Scene,
+    ) {
+        if let Some(layout) =
+            self.with_view_input(run, zoom, |input| input.draw_view(view, area, scene))
+        {
+            self.layout = layout;
+        }
+    }
+
+    /// Draws the replicas at positions that the diagram chooses.
+    pub fn draw_servers<S: ObservableStore>(
+        &self,
+        run: &Run<S>,
+        positions: &[Point],
+        radius: f32,
+        scene: &mut Scene,
+    ) {
+        self.with_view_input(run, 1.0, |input| {
+            for (index, at) in positions.iter().enumerate() {
+                draw_server(input, scene, (*at, radius), NodeId(index as u8));
+            }
+        });
+    }
+
+    /// Calls `draw` with the data that the views need.
+    pub(in crate::cluster) fn with_view_input<S: ObservableStore, T>(
+        &self,
+        run: &Run<S>,
+        zoom: f32,
+        draw: impl FnOnce(&ViewInput<'_>) -> T,
+    ) -> T {
+        let record = &run.record().record;
+        let (homes, voters) = (&run.setup().colocated_with, self.snapshot.voters());
+        draw(&ViewInput {
+            snapshot: &self.snapshot,
+            record,
+            analysis: &self.analysis,
+            sides: &self.analysis.sides_at(record, homes, voters, self.snapshot.at),
+            names: names(run),
+            newest: newest_value(self.analysis.operations(), self.snapshot.at),
+            is_scripted: run.setup().machine.workload.pace == Pace::Manual,
+            selected: self.selected,
+            window: zoomed_window(run, zoom, self.snapshot.at),
+            message_window: zoomed_window(run, zoom * message_zoom(run), self.snapshot.at),
+            zoomed: (zoom - 1.0).abs() > f32::EPSILON,
+            messages_since: self.snapshot.at.saturating_sub(run.trail().span()),
+            label: &|id| Self::message_label(run, id),
+        })
+    }
+
+    /// Returns the positions and the radius of the replicas in the most recently drawn cluster
+    /// view.
+    pub fn ring(&self) -> (&[Point], f32) {
+        self.layout.ring(self.snapshot.servers)
+    }
+
+    /// Returns the row under the most recently drawn cluster, in which a diagram may add a key.
+    pub fn cluster_footer(&self) -> Rect {
+        self.layout.footer
+    }
+}

@@ -1,0 +1,184 @@
+//! Describes the servers that a failed request or an election has not heard from.
+//!
+//! These sentences state what had happened to those servers. They do not say which fault has decided
+//! the result, because the figure finds that out by running the link without each fault.
+
+use super::{ids, recorded};
+use crate::cluster::analysis::{ClientOperation, connectivity_at};
+use crate::cluster::elections::Elections;
+use crate::cluster::record::{Circumstance, EventKind, Failure, Silence};
+use crate::cluster::report::ClusterReport;
+use figure::{Cause, Fact, FactKind, sentences};
+use i18n::tr;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::reason::Obstacle;
+use scene::number::duration;
+use sim::LossReason;
+
+/// The number of typical round trips within which a healthy server replies, if the request has two
+/// phases and the delays vary.
+const ROUND_TRIPS_MAX: u64 = 3;
+
+impl ClusterReport<'_> {
+    /// Describes the servers whose messages a failed request lacked.
+    pub(super) fn silence_causes(&self, request: &ClientOperation, failure: Failure) -> Vec<Cause> {
+        let Failure { at, node, circumstance, .. } = failure;
+        let describe = |silence| self.describe_silence(request, failure, silence);
+        let slow = |peers: NodeSet, faulty: NodeSet| {
+            let is_slow = |peer: &NodeId| {
+                let trips = if faulty.contains(*peer) { 1 } else { ROUND_TRIPS_MAX };
+                self.delay(node, *peer) * 2 * trips >= self.timeout
+            };
+            self.describe_slow_peers(request, failure, peers.iter().filter(is_slow).collect())
+        };
+        match circumstance {
+            Circumstance::Obstacle(Obstacle::TooFewReplies(silent, spare), silence) => {
+                let lacks_quorum = silence.servers().len() > spare.into();
+                let faults = if lacks_quorum { describe(silence) } else { Vec::new() };
+                faults.into_iter().chain(slow(silent, silence.servers())).collect()
+            }
+            Circumstance::Obstacle(Obstacle::Suspects(peers), _) => {
+                slow(peers, self.unreachable_from(node, at).servers()).into_iter().collect()
+            }
+            Circumstance::Obstacle(Obstacle::NoLeader(votes), _) => {
+                let voters = self.missing_voters(node, at, votes).unwrap_or_default();
+                let Some(minority) = self.minority_cause(node, at, votes) else {
+                    return describe(voters);
+                };
+                let paused = describe(Silence { paused: voters.paused, ..Silence::default() });
+                [minority].into_iter().chain(paused).collect()
+            }
+            Circumstance::Lost(hop, LossReason::Cut) => {
+                let Silence { down, paused, .. } = self.unreachable_from(node, at);
+                let [down, paused] =
+                    [down, paused].map(|it| it.intersection(NodeSet::from_iter([hop.to])));
+                describe(Silence { down, paused, ..Silence::default() })
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    /// Returns true if the causes of a failed request name a partition.
+    pub fn is_stopped_by_partition(&self, request: &ClientOperation) -> bool {
+        self.causes(request).iter().flat_map(|it| &it.basis.causes).any(|fact| {
+            matches!(fact.kind, FactKind::PeersBlocked | FactKind::RequestBlocked)
+                || fact.field("faults").is_some_and(|it| it.split(',').any(|it| it == "partition"))
+        })
+    }
+
+    fn describe_silence(
+        &self,
+        request: &ClientOperation,
+        failure: Failure,
+        silence: Silence,
+    ) -> Vec<Cause> {
+        let state = |kind, peers: NodeSet, wording: fn(String, usize) -> String| {
+            (!peers.is_empty()).then(|| {
+                let fact = self.request_fact(kind, request, failure.node).with("peers", ids(peers));
+                recorded(fact, failure.at, wording(self.group(peers), peers.len()))
+            })
+        };
+        let causes = [
+            state(FactKind::PeersBlocked, silence.blocked, |peers, _| {
+                tr!("The partition blocked messages to or from {peers}.")
+            }),
+            state(FactKind::PeersDown, silence.down, |peers, count| {
+                tr!("{peers} was down." | "{peers} were down." % count)
+            }),
+            state(FactKind::PeersPaused, silence.paused, |peers, count| {
+                tr!("{peers} was paused." | "{peers} were paused." % count)
+            }),
+            state(FactKind::MessagesLost, silence.lost, |peers, _| {
+                tr!("Messages to or from {peers} were lost.")
+            }),
+        ];
+        causes.into_iter().flatten().collect()
+    }
+
+    fn describe_slow_peers(
+        &self,
+        request: &ClientOperation,
+        failure: Failure,
+        peers: NodeSet,
+    ) -> Option<Cause> {
+        let delay = peers.iter().map(|peer| self.delay(failure.node, peer)).min()?;
+        let sentence =
+            tr!("A round trip of {trip} was too slow.", trip = duration(delay.as_us() * 2));
+        let fact = self.request_fact(FactKind::PeersSlow, request, failure.node);
+        Some(recorded(fact.with("peers", ids(peers)), failure.at, sentence))
+    }
+
+    /// Returns the servers that are cut off from `node`, down or paused at the time `at`.
+    fn unreachable_from(&self, node: NodeId, at: Time) -> Silence {
+        let (servers, outages) =
+            (NodeSet::first(self.servers()), self.record.outages(at + Time::us(1)));
+        let [down, paused] = [true, false].map(|is_crash| {
+            let present =
+                outages.iter().filter(|it| it.is_crash == is_crash && it.covers(it.node, at));
+            servers.intersection(present.map(|it| it.node).collect())
+        });
+        Silence {
+            blocked: servers.minus(self.side_of(node, at)),
+            down,
+            paused,
+            ..Silence::default()
+        }
+    }
+
+    /// Returns true if no election has succeeded by `at`, although a term has failed, or the first
+    /// has outlasted a client's timeout, while every server was running and connected.
+    pub fn has_never_elected(&self, at: Time) -> bool {
+        use EventKind::{ConnectivityChanged, Crashed, Paused};
+        let mut events = self.record.events.iter();
+        let fault = events.find(|it| matches!(it.kind, ConnectivityChanged | Crashed | Paused));
+        let calm_until = fault.map_or(at, |it| it.at.min(at));
+        let until = |time| Elections::of(self.record, time);
+        until(at).won == 0
+            && (until(calm_until).failed_terms > 0
+                || until(calm_until.saturating_sub(self.timeout)).candidacies > 0)
+    }
+
+    /// Returns the servers that cannot vote for `node`, if its election needs a majority of `votes`
+    /// and the other servers are none.
+    fn missing_voters(&self, node: NodeId, at: Time, votes: u8) -> Option<Silence> {
+        let missing = self.unreachable_from(node, at);
+        // Under a one-way fault, a server can hear from servers that are not on its side.
+        (2 * usize::from(votes) > self.servers()
+            && 2 * missing.servers().len() >= self.servers()
+            && connectivity_at(self.record, at).one_way.is_none()
+            && !self.has_never_elected(at))
+        .then_some(missing)
+    }
+
+    /// Returns a cause if the running servers that `node` can reach at the time `at` are no
+    /// majority, and the `votes` that an election needs are one.
+    pub fn minority_cause(&self, node: NodeId, at: Time, votes: u8) -> Option<Cause> {
+        let Silence { blocked, down, .. } = self.missing_voters(node, at, votes)?;
+        let minority_without = |missing: NodeSet| {
+            Some(NodeSet::first(self.servers()).minus(missing))
+                .filter(|it| 2 * it.len() <= self.servers())
+        };
+        let running = minority_without(blocked.union(down))?;
+        let side = minority_without(blocked).map(|side| {
+            tr!("Its side of the partition ({names}) is not a majority.", names = self.group(side))
+        });
+        let survivors = minority_without(down).map(|survivors| {
+            let (names, count) = (self.group(survivors), survivors.len());
+            tr!("Only {names} is running, which is not a majority."
+                | "Only {names} are running, which is not a majority." % count)
+        });
+        let (faults, sentence) = match (side, survivors) {
+            (Some(side), None) => ("partition", side),
+            (None, Some(survivors)) => ("crash", survivors),
+            (Some(side), Some(survivors)) => ("partition,crash", sentences(&side, &survivors)),
+            (None, None) => {
+                let (names, count) = (self.group(running), running.len());
+                let sentence = tr!("Only {names} is running on its side, which is not a majority."
+                    | "Only {names} are running on its side, which is not a majority." % count);
+                ("partition,crash", sentence)
+            }
+        };
+        let fact = Fact::new(FactKind::NoMajority).with("node", node).with("peers", ids(running));
+        Some(recorded(fact.with("faults", faults), at, sentence))
+    }
+}

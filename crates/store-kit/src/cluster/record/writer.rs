@@ -1,0 +1,496 @@
+//! The observer that writes the record, and checks invariants, convergence and durability while the
+//! run is simulated.
+//!
+//! - Invariants are checked after every step.
+//! - When a partition heals, the store derives a *goal* from the replicas' states. They have
+//!   converged once they reach that goal.
+//! - An acknowledged write is lost once no server *holds* it, that is, stores it or a later write
+//!   that was made with knowledge of it. To keep this check cheap, a client's successive writes to
+//!   a key are merged, and only the newest is monitored.
+
+use super::requests::Tracker;
+use super::{Circumstance, Connectivity, EventKind, Failure, Hop, OneWay, Record, RecordedEvent};
+use crate::cluster::store::{self, Cluster, MessageKind, ObservableStore, World, Write};
+use check::analysis::evidence::Event;
+use machine::{NodeId, NodeSet, Time};
+use protocols::store::client::{ClientNote, Key, Note, Op, OpId, Outcome, WireMessage};
+use sim::{Observer, ProcessState, Recorder, SimEvent};
+
+/// The interval between the checks for convergence and for lost writes.
+const CHECK_INTERVAL: Time = Time::ms(5);
+
+/// The largest number of invocations and returns in a record. Together with their causes and the
+/// checker's data, they take about 250 MB.
+pub const HISTORY_MAX: usize = 1_000_000;
+
+/// The observer that writes the record of a run and checks the store's invariants after every step.
+pub struct RecordWriter<S: ObservableStore> {
+    /// The record so far.
+    pub record: Record,
+    store: S,
+    servers: NodeSet,
+    state: WriterState<S>,
+}
+
+/// The state that the writer keeps between steps.
+#[derive(Clone)]
+struct WriterState<S: ObservableStore> {
+    /// The history variables that the store's invariants need.
+    ghost: S::Ghost,
+    /// The convergence goal of the latest heal, until the replicas reach it.
+    goal: Option<S::Goal>,
+    /// The writes that are waiting for a response, at most one for each client.
+    pending_writes: Vec<Write>,
+    /// The acknowledged writes that are monitored for loss.
+    acknowledged: Vec<AcknowledgedWrite>,
+    /// The requests that reached a server and have had no successful response yet.
+    owed: Vec<OpId>,
+    /// The time of a heal for which the convergence goal has not been computed yet.
+    healed: Option<Time>,
+    last_check: Time,
+    requests: Tracker,
+}
+
+/// An acknowledged write that also represents its client's earlier writes to the same key. It was
+/// made with knowledge of those writes, so they cannot be lost before it is.
+#[derive(Clone, Copy)]
+struct AcknowledgedWrite {
+    write: Write,
+    /// The operation number of the earliest write that this one represents.
+    since: u32,
+    /// True if the client has written the key again.
+    is_superseded: bool,
+}
+
+impl AcknowledgedWrite {
+    fn has_client_and_key(&self, id: OpId, key: Key) -> bool {
+        let (write_id, write_key, _) = self.write;
+        write_id.client == id.client && write_key == key
+    }
+}
+
+impl<S: ObservableStore> RecordWriter<S> {
+    /// Creates a writer with an empty record for a run of `store` on `servers`.
+    pub fn new(store: S, servers: NodeSet) -> Self {
+        let state = WriterState {
+            ghost: store.ghost(),
+            goal: None,
+            pending_writes: Vec::new(),
+            acknowledged: Vec::new(),
+            owed: Vec::new(),
+            healed: None,
+            last_check: Time::ZERO,
+            requests: Tracker::default(),
+        };
+        let first = Connectivity {
+            at: Time::ZERO,
+            is_partitioned: false,
+            components: vec![servers],
+            one_way: None,
+            blocked: None,
+        };
+        let record = Record { connectivity_changes: vec![first], ..Record::default() };
+        Self { record, store, servers, state }
+    }
+
+    fn record_event(&mut self, at: Time, node: NodeId, kind: EventKind) {
+        self.record.events.push(RecordedEvent { at, node, kind });
+    }
+
+    fn record_client_note(&mut self, at: Time, note: ClientNote) {
+        self.record.history.push((at, note));
+        let state = &mut self.state;
+        state.requests.on_client_note(at, note, &mut self.record);
+        match note {
+            ClientNote::Invoked(id, Op::Write(key, value)) => {
+                state.pending_writes.push((id, key, value));
+            }
+            ClientNote::Returned(id, outcome) => {
+                // If no server owes a response, the network lost the request or the response.
+                if outcome == Outcome::Unknown && !state.owed.contains(&id) {
+                    self.record.lost_in_network.push(self.record.history.len() as u32 - 1);
+                }
+                // A client never has two requests at a time.
+                state.owed.retain(|owed| owed.client != id.client);
+                let Some(index) =
+                    state.pending_writes.iter().position(|&(write_id, ..)| write_id == id)
+                else {
+                    return;
+                };
+                let write = state.pending_writes.swap_remove(index);
+                if outcome == Outcome::Written {
+                    let (_, key, _) = write;
+                    for old in &mut state.acknowledged {
+                        old.is_superseded |= old.has_client_and_key(id, key);
+                    }
+                    state.acknowledged.push(AcknowledgedWrite {
+                        write,
+                        since: id.number,
+                        is_superseded: false,
+                    });
+                }
+            }
+            ClientNote::Invoked(..) => {}
+        }
+    }
+
+    /// Updates the owed responses when a request reaches a server or a server sends a response.
+    fn track_owed_response(&mut self, msg: &store::Msg<S>) {
+        let owed = &mut self.state.owed;
+        match msg {
+            WireMessage::Request(id, ..) if !owed.contains(id) => owed.push(*id),
+            WireMessage::Response(id, Outcome::Written | Outcome::Read(..), _) => {
+                owed.retain(|owed| owed != id);
+            }
+            _ => {}
+        }
+    }
+
+    /// Passes the events on the path of a request, and the faults around it, to the tracker.
+    fn track_requests(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        let requests = &mut self.state.requests;
+        let flight = match *event {
+            SimEvent::Sent(flight) | SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => {
+                flight
+            }
+            SimEvent::Crashed(node) => return requests.on_crash(at, node),
+            SimEvent::Restarted(node, _) => return requests.on_restart(node),
+            SimEvent::Paused(node) => return requests.set_paused(node, true),
+            SimEvent::Resumed(node) => return requests.set_paused(node, false),
+            _ => return,
+        };
+        let loss = if let SimEvent::Lost(_, reason) = *event { Some(reason) } else { None };
+        let loss = loss.map(|reason| requests.blame(flight.to, reason));
+        if let (SimEvent::Sent(_), WireMessage::Request(id, ..)) = (event, &flight.msg) {
+            requests.on_attempt(at, *id, &mut self.record);
+        }
+        let id = match &flight.msg {
+            WireMessage::Response(id, Outcome::Refused | Outcome::Unknown, _) => {
+                return requests.on_failure_response(*id);
+            }
+            WireMessage::Request(id, ..) | WireMessage::Response(id, ..) => Some(*id),
+            WireMessage::Peer(message) => {
+                if let Some(reason) =
+                    loss.filter(|_| S::message_kind(message) != MessageKind::Gossip)
+                {
+                    requests.on_loss([flight.from, flight.to], S::operation(message), reason);
+                }
+                S::relayed_operation(message)
+            }
+        };
+        let Some(id) = id else { return };
+        if matches!(event, SimEvent::Arrived(_)) {
+            return requests.on_arrival(id, Some(flight.to).filter(|to| *to != id.client));
+        }
+        let is_answer =
+            matches!(store::kind::<S>(&flight.msg), MessageKind::Response | MessageKind::Ack);
+        let hop = Hop { to: flight.to, is_answer };
+        let circumstance =
+            loss.map_or(Circumstance::InFlight(hop), |it| Circumstance::Lost(hop, it));
+        requests.on_hop(id, Failure::new(at, flight.from, circumstance));
+    }
+
+    fn record_connectivity(&mut self, at: Time, blocked: &sim::BlockedLinks) {
+        let mut components = blocked.components(self.servers);
+        machine::sort_by_key(&mut components, |component| std::cmp::Reverse(component.len()));
+        let was_partitioned = self
+            .record
+            .connectivity_changes
+            .last()
+            .is_some_and(|connectivity| connectivity.is_partitioned);
+        let is_partitioned = blocked.any();
+        self.state.healed = (was_partitioned && !is_partitioned).then_some(at);
+        if self.state.healed.is_some() {
+            self.record.heals.push((at, None));
+        }
+        if is_partitioned {
+            self.state.goal = None;
+        }
+        let one_way = one_way_links(blocked, self.servers);
+        self.record.connectivity_changes.push(Connectivity {
+            at,
+            is_partitioned,
+            components,
+            one_way,
+            blocked: Some(blocked.clone()),
+        });
+        // This event belongs to no process, so its node is a placeholder.
+        self.record_event(at, NodeId(0), EventKind::ConnectivityChanged);
+    }
+
+    /// Checks that the replicas have converged since the last heal, and looks for lost writes.
+    fn check_convergence_and_durability(&mut self, world: &World<S>) {
+        let now = world.now();
+        self.state.last_check = now;
+        if self.state.healed.take().is_some() {
+            self.state.goal = Some(self.store.convergence_goal(&|node| store::server(world, node)));
+        }
+        let goal = self.state.goal.take();
+        if let Some(goal) = goal {
+            if self.store.has_converged(&goal, &|node| store::server(world, node)) {
+                if let Some((_, converged)) = self.record.heals.last_mut() {
+                    *converged = Some(now);
+                }
+            } else {
+                self.state.goal = Some(goal);
+            }
+        }
+        self.detect_lost_writes(world);
+    }
+
+    /// Records each acknowledged write that no server holds any more.
+    fn detect_lost_writes(&mut self, world: &World<S>) {
+        let (servers, ghost) = (self.servers, &self.state.ghost);
+        let one_server_holds = |writes: &[Write]| {
+            let holds_all = |node| {
+                writes
+                    .iter()
+                    .all(|&write| store::holds_write::<S>(ghost, world.process_state(node), write))
+            };
+            servers.iter().any(holds_all)
+        };
+        let acknowledged = &mut self.state.acknowledged;
+        merge_superseded(acknowledged, &one_server_holds);
+        let mut index = 0;
+        while let Some(&AcknowledgedWrite { write, since, .. }) = acknowledged.get(index) {
+            if one_server_holds(&[write]) {
+                index += 1;
+                continue;
+            }
+            acknowledged.remove(index);
+            let mut record_loss =
+                |(id, _, value): Write| self.record.lost_writes.push((world.now(), id, value));
+            record_loss(write);
+            // The earlier writes that this one represented may be lost too. The newest one that is
+            // still held takes its place.
+            let mut before = written_before(&self.record.history, write, since);
+            let newest_held = before.by_ref().find(|&earlier| {
+                let is_held = one_server_holds(&[earlier]);
+                if !is_held {
+                    record_loss(earlier);
+                }
+                is_held
+            });
+            if let Some(write) = newest_held {
+                acknowledged.insert(index, AcknowledgedWrite { write, since, is_superseded: true });
+                index += 1;
+            }
+        }
+    }
+}
+
+/// Returns the links between `servers` that are blocked in only one direction, if there are any.
+fn one_way_links(blocked: &sim::BlockedLinks, servers: NodeSet) -> Option<OneWay> {
+    let (mut senders, mut receivers) = (NodeSet::default(), NodeSet::default());
+    let (mut count, mut has_one_way) = (0, false);
+    for from in servers.iter() {
+        for to in servers.iter().filter(|to| blocked.is_blocked(from, *to)) {
+            senders.insert(from);
+            receivers.insert(to);
+            count += 1;
+            has_one_way |= !blocked.is_blocked(to, from);
+        }
+    }
+    let is_uniform = count == senders.len() * receivers.len();
+    has_one_way.then_some(if is_uniform { OneWay::Only(senders, receivers) } else { OneWay::Mixed })
+}
+
+/// Merges each superseded write into its client's next write to the key, once a server holds both.
+fn merge_superseded(
+    acknowledged: &mut Vec<AcknowledgedWrite>,
+    one_server_holds: &dyn Fn(&[Write]) -> bool,
+) {
+    let mut index = 0;
+    while let Some(&old) = acknowledged.get(index) {
+        let (id, key, _) = old.write;
+        let mut later = acknowledged[index + 1..].iter_mut();
+        let next = if old.is_superseded {
+            later.find(|new| new.has_client_and_key(id, key))
+        } else {
+            None
+        };
+        match next {
+            Some(next) if one_server_holds(&[old.write, next.write]) => {
+                next.since = old.since;
+                acknowledged.remove(index);
+            }
+            _ => index += 1,
+        }
+    }
+}
+
+/// Returns a client's acknowledged writes to `key` that precede the write `before`, newest first,
+/// back to the operation number `since`.
+fn written_before(
+    history: &[(Time, ClientNote)],
+    (before, key, _): Write,
+    since: u32,
+) -> impl Iterator<Item = Write> {
+    // Going backwards, an acknowledgement (`None`) comes just before its invocation (`Some`).
+    let client_notes = history.iter().rev().filter_map(move |(_, note)| match note {
+        ClientNote::Invoked(id, op) if id.client == before.client => Some((*id, Some(*op))),
+        ClientNote::Returned(id, Outcome::Written) if id.client == before.client => {
+            Some((*id, None))
+        }
+        _ => None,
+    });
+    let earlier = client_notes.skip_while(move |(id, _)| id.number >= before.number);
+    let mut acknowledged = None;
+    earlier.take_while(move |(id, _)| id.number >= since).filter_map(move |(id, op)| match op {
+        None => {
+            acknowledged = Some(id);
+            None
+        }
+        Some(Op::Write(written_key, value)) if written_key == key && acknowledged == Some(id) => {
+            Some((id, key, value))
+        }
+        Some(_) => None,
+    })
+}
+
+impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        self.track_requests(at, event);
+        if matches!(event, SimEvent::Lost(..) | SimEvent::Paused(_) | SimEvent::Crashed(_)) {
+            self.record.first_fault.get_or_insert(at);
+        }
+        match event {
+            SimEvent::Noted(node, Note::Reason(reason)) => {
+                self.state.requests.on_reason(at, *node, *reason, &mut self.record);
+            }
+            SimEvent::Noted(_, Note::Client(note)) => self.record_client_note(at, *note),
+            SimEvent::Noted(node, Note::Server(note)) => {
+                self.record.evidence.extend(S::evidence(*node, note).map(|event| (at, event)));
+                match S::event_kind(note) {
+                    Some(EventKind::Siblings(op, values)) => {
+                        self.record.siblings.push((op, values));
+                    }
+                    Some(EventKind::ReadForgery(forgery)) => {
+                        self.record.forgeries.push((at, forgery));
+                    }
+                    Some(kind) => self.record_event(at, *node, kind),
+                    None => {}
+                }
+            }
+            SimEvent::Crashed(node) => {
+                // A crashed server stops relying on its lease or votes, if the store uses any.
+                if !self.record.evidence.is_empty() {
+                    self.record.evidence.push((at, Event::Resigned(*node)));
+                }
+                self.record_event(at, *node, EventKind::Crashed);
+            }
+            SimEvent::Restarted(node, wiped) => {
+                self.record_event(at, *node, EventKind::Restarted(*wiped));
+            }
+            SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
+            SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
+            SimEvent::ConnectivityChanged(blocked) => self.record_connectivity(at, blocked),
+            SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
+                self.track_owed_response(&flight.msg);
+            }
+            SimEvent::Arrived(flight) if matches!(flight.msg, WireMessage::Request(..)) => {
+                self.track_owed_response(&flight.msg);
+            }
+            SimEvent::Ineffective(_)
+            | SimEvent::Sent(_)
+            | SimEvent::Arrived(_)
+            | SimEvent::Lost(..)
+            | SimEvent::TimedOut(..) => {}
+        }
+    }
+
+    fn on_step(&mut self, world: &World<S>, node: NodeId) {
+        let servers = |id| store::server(world, id);
+        let obstacle = |holder, id| self.store.obstacle(servers(holder)?, id);
+        self.state.requests.after_step(world.now(), &obstacle, &mut self.record);
+        for violation in self.store.check_invariants(&mut self.state.ghost, &servers, node) {
+            if self.record.violations.iter().all(|(_, before)| before.id != violation.id) {
+                self.record.violations.push((world.now(), violation));
+            }
+        }
+        let crashed = matches!(world.process_state(node), ProcessState::Down(_));
+        if world.now() >= self.state.last_check + CHECK_INTERVAL
+            || crashed
+            || self.state.healed.is_some()
+        {
+            self.check_convergence_and_durability(world);
+        }
+    }
+}
+
+/// A position to which the writer can be rewound: the length of each list in the record, and the
+/// writer's own state.
+#[derive(Clone)]
+pub struct RecordPosition<S: ObservableStore> {
+    history_len: usize,
+    events_len: usize,
+    connectivity_changes_len: usize,
+    heals_len: usize,
+    lost_writes_len: usize,
+    violations_len: usize,
+    siblings_len: usize,
+    forgeries_len: usize,
+    lost_in_network_len: usize,
+    evidence_len: usize,
+    failures_len: usize,
+    origins_len: usize,
+    reasons_len: usize,
+    first_fault: Option<Time>,
+    /// True if the last heal had no convergence time yet. That time is filled in later, so
+    /// truncating the list does not remove it.
+    is_converging: bool,
+    state: WriterState<S>,
+}
+
+impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
+    type Position = RecordPosition<S>;
+
+    fn is_full(&self) -> bool {
+        self.record.history.len() >= HISTORY_MAX
+    }
+
+    fn position(&self) -> RecordPosition<S> {
+        let record = &self.record;
+        RecordPosition {
+            history_len: record.history.len(),
+            events_len: record.events.len(),
+            connectivity_changes_len: record.connectivity_changes.len(),
+            heals_len: record.heals.len(),
+            lost_writes_len: record.lost_writes.len(),
+            violations_len: record.violations.len(),
+            siblings_len: record.siblings.len(),
+            forgeries_len: record.forgeries.len(),
+            lost_in_network_len: record.lost_in_network.len(),
+            evidence_len: record.evidence.len(),
+            failures_len: record.failures.len(),
+            origins_len: record.origins.len(),
+            reasons_len: record.reasons.len(),
+            first_fault: record.first_fault,
+            is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
+            state: self.state.clone(),
+        }
+    }
+
+    fn rewind_to(&mut self, position: &RecordPosition<S>) {
+        let record = &mut self.record;
+        record.history.truncate(position.history_len);
+        record.events.truncate(position.events_len);
+        record.connectivity_changes.truncate(position.connectivity_changes_len);
+        record.heals.truncate(position.heals_len);
+        record.lost_writes.truncate(position.lost_writes_len);
+        record.violations.truncate(position.violations_len);
+        record.siblings.truncate(position.siblings_len);
+        record.forgeries.truncate(position.forgeries_len);
+        record.lost_in_network.truncate(position.lost_in_network_len);
+        record.evidence.truncate(position.evidence_len);
+        record.failures.truncate(position.failures_len);
+        record.origins.truncate(position.origins_len);
+        record.reasons.truncate(position.reasons_len);
+        record.first_fault = position.first_fault;
+        if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {
+            *converged = None;
+        }
+        record.rewinds += 1;
+        self.state = position.state.clone();
+    }
+}
