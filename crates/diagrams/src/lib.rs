@@ -15,13 +15,14 @@ pub mod flp_triangle;
 pub mod frontier;
 pub mod guarantees;
 pub mod guardian;
-pub mod hol;
 pub mod latency;
 pub mod layers;
 pub mod modes;
 pub mod pacelc;
 pub mod partitions;
 pub mod quorums;
+
+pub use hol_diagram as hol;
 
 pub use bivalence::replay as counterexample_link;
 use figure::Entry;

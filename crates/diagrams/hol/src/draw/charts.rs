@@ -2,9 +2,9 @@
 //! time.
 
 use super::Picture;
-use crate::hol::run::QUIC;
-use crate::hol::target::{HolTarget, LaneId, lane_target};
-use crate::hol::text;
+use crate::run::QUIC;
+use crate::target::{HolTarget, LaneId, lane_target};
+use crate::text;
 use i18n::tr;
 use machine::Time;
 use scene::chart::{Axis, LineChart, Rule, Sample, Series, SeriesStyle, format_short};

@@ -6,11 +6,11 @@
 //! their arrival times. A `Lane` is the recorded run of one transport.
 
 use super::{HITS_MAX, Picture};
-use crate::hol::awaited::{awaited_number, own_missing_packet};
-use crate::hol::bars::bars;
-use crate::hol::run::{BYTES, PacketRecord, QUIC, TCP};
-use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
-use crate::hol::text;
+use crate::awaited::{awaited_number, own_missing_packet};
+use crate::bars::bars;
+use crate::run::{BYTES, PacketRecord, QUIC, TCP};
+use crate::target::{HolTarget, TargetConstructor, lane_target};
+use crate::text;
 use diagram_kit::lanes::draw_axis;
 use diagram_kit::parts::label::try_fit;
 use i18n::tr;

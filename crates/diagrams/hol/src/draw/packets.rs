@@ -3,9 +3,9 @@
 
 use super::plot::Plot;
 use super::{BOX_PITCH_MIN, PATTERNED_PACKETS_MAX, sample_for_hits, stream_style};
-use crate::hol::run::PacketRecord;
-use crate::hol::target::{HolTarget, lane_target};
-use crate::hol::text;
+use crate::run::PacketRecord;
+use crate::target::{HolTarget, lane_target};
+use crate::text;
 use diagram_kit::parts::pill::pill;
 use diagram_kit::parts::symbols;
 use i18n::tr;

@@ -8,10 +8,10 @@ use super::{
     BOX_PITCH_MIN, HITS_MAX, LEFT_MARGIN, PATTERNED_PACKETS_MAX, Picture, sample_for_hits,
     stream_style,
 };
-use crate::hol::bars::{Bar, bars};
-use crate::hol::run::{Lane, PacketRecord};
-use crate::hol::target::{HolTarget, TargetConstructor, lane_target};
-use crate::hol::text;
+use crate::bars::{Bar, bars};
+use crate::run::{Lane, PacketRecord};
+use crate::target::{HolTarget, TargetConstructor, lane_target};
+use crate::text;
 use i18n::tr;
 use machine::Time;
 use scene::layout::Lanes;
