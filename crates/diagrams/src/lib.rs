@@ -20,9 +20,9 @@ pub mod layers;
 pub mod modes;
 pub mod pacelc;
 pub mod partitions;
-pub mod quorums;
 
 pub use hol_diagram as hol;
+pub use quorums_diagram as quorums;
 
 pub use bivalence::replay as counterexample_link;
 use figure::Entry;
