@@ -11,7 +11,6 @@ pub mod bivalence;
 pub mod cap;
 pub mod evidence;
 pub mod evidence_cost;
-pub mod flp_triangle;
 pub mod frontier;
 pub mod guarantees;
 pub mod guardian;
@@ -21,6 +20,7 @@ pub mod modes;
 pub mod pacelc;
 pub mod partitions;
 
+pub use flp_triangle_diagram as flp_triangle;
 pub use hol_diagram as hol;
 pub use quorums_diagram as quorums;
 

@@ -3,9 +3,9 @@
 //! messages are faint dots while the adversary slows it.
 
 use super::Layout;
-use crate::flp_triangle::competition::{self, MIDDLE, PROCESSES};
-use crate::flp_triangle::draw::{LATE, MESSAGE, Picture};
-use crate::flp_triangle::protocol::Msg;
+use crate::competition::{self, MIDDLE, PROCESSES};
+use crate::draw::{LATE, MESSAGE, Picture};
+use crate::protocol::Msg;
 use diagram_kit::lanes::{HAIRLINE, LOST};
 use diagram_kit::parts::traveller::progress;
 use diagram_kit::parts::{pill::pill, symbols};

@@ -1,8 +1,8 @@
 //! Narrates a competition from the recorded steps of its processes.
 
 use super::{Chosen, chosen, label, paxos_state, steps_until, touches_middle};
-use crate::flp_triangle::protocol::{Msg, Protocol};
-use crate::flp_triangle::report::ReportInput;
+use crate::protocol::{Msg, Protocol};
+use crate::report::ReportInput;
 use diagram_kit::agreement::Step;
 use diagram_kit::parts::text::series;
 use figure::names::node::marked;

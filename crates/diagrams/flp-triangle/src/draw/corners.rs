@@ -1,10 +1,10 @@
 //! The corners of the triangle. Each names a property, and gives its verdict at the playhead.
 
 use super::{Picture, glyph};
-use crate::flp_triangle::claim::Assumption;
-use crate::flp_triangle::finding::{Finding, Progress, Safety};
-use crate::flp_triangle::params::{Params, Timing};
-use crate::flp_triangle::target::TriangleTarget;
+use crate::claim::Assumption;
+use crate::finding::{Finding, Progress, Safety};
+use crate::params::{Params, Timing};
+use crate::target::TriangleTarget;
 use figure::VerdictStatus::{self, Holds, Unknown, Violated};
 use i18n::tr;
 use scene::layout::Span::Share;

@@ -5,7 +5,7 @@
 
 use super::processes::Ring;
 use super::{LATE, MESSAGE, Picture};
-use crate::flp_triangle::protocol::{Msg, Protocol};
+use crate::protocol::{Msg, Protocol};
 use diagram_kit::agreement::ObservableConsensus as _;
 use diagram_kit::lanes::LOST;
 use diagram_kit::parts::label::first_fit;

@@ -1,8 +1,8 @@
 //! The processes inside the triangle.
 
 use super::{Picture, messages};
-use crate::flp_triangle::protocol::State;
-use crate::flp_triangle::text;
+use crate::protocol::State;
+use crate::text;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;
 use figure::names::node::marked;

@@ -2,8 +2,8 @@
 //! its outcome. It grows with the playhead at first, and then shows the latest complete round.
 
 use super::{LATE, MESSAGE, Picture};
-use crate::flp_triangle::protocol::Msg;
-use crate::flp_triangle::text;
+use crate::protocol::Msg;
+use crate::text;
 use diagram_kit::agreement::EventKind;
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::pill::pill;

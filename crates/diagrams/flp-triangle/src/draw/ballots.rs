@@ -7,9 +7,9 @@
 mod links;
 
 use super::{Picture, glyph};
-use crate::flp_triangle::competition::{self, Chosen, MIDDLE, PROCESSES};
-use crate::flp_triangle::target::TriangleTarget;
-use crate::flp_triangle::text;
+use crate::competition::{self, Chosen, MIDDLE, PROCESSES};
+use crate::target::TriangleTarget;
+use crate::text;
 use diagram_kit::parts::label::labelled_box;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use figure::RunTarget;

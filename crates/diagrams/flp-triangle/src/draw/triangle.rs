@@ -5,10 +5,10 @@
 //! and otherwise on an edge.
 
 use super::{EDGE, Picture, corners, glyph, processes};
-use crate::flp_triangle::claim::{Assumption, Witness};
-use crate::flp_triangle::finding::Finding;
-use crate::flp_triangle::params::Params;
-use crate::flp_triangle::target::TriangleTarget;
+use crate::claim::{Assumption, Witness};
+use crate::finding::Finding;
+use crate::params::Params;
+use crate::target::TriangleTarget;
 use i18n::tr;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
