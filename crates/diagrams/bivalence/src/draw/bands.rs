@@ -2,7 +2,7 @@
 //! valency. A band has its label at the left or on top, and its *field* holds the configurations.
 
 use super::{Picture, glyph};
-use crate::bivalence::text;
+use crate::text;
 use explore::valency::Valency;
 use i18n::{tr, translate};
 use scene::layout::Span::Share;

@@ -5,9 +5,9 @@
 //! the run in the same state of the graph.
 
 use super::{COIN_SALT, Chooser, Run, RunBuilder};
-use crate::bivalence::execution::PendingMessage;
-use crate::bivalence::game::{Delivery, Payload};
-use crate::bivalence::order::Item;
+use crate::execution::PendingMessage;
+use crate::game::{Delivery, Payload};
+use crate::order::Item;
 use i18n::tr;
 use machine::{NodeId, stable_hash};
 

@@ -2,11 +2,11 @@
 //! the real state machines.
 
 use super::*;
-use crate::bivalence::execution::{Execution, ProcessSummary};
-use crate::bivalence::game::{self, PROCESSES, Payload, detector};
-use crate::bivalence::params::{CoinRule, CrashedProcess, Params, Protocol};
-use crate::bivalence::protocol::Msg;
-use crate::bivalence::snapshot::Endpoints;
+use crate::execution::{Execution, ProcessSummary};
+use crate::game::{self, PROCESSES, Payload, detector};
+use crate::params::{CoinRule, CrashedProcess, Params, Protocol};
+use crate::protocol::Msg;
+use crate::snapshot::Endpoints;
 use explore::Action;
 use machine::NodeId;
 use models::ben_or;

@@ -7,10 +7,10 @@
 //! - *Probability*: a chart, which the module `probability` draws.
 
 use super::{ExplanationTab, MARGIN, Picture, glyph, heading};
-use crate::bivalence::game::{self, event};
-use crate::bivalence::snapshot::{ConfigStatus, DelayExplanation, Diamond, Endpoints};
-use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::text;
+use crate::game::{self, event};
+use crate::snapshot::{ConfigStatus, DelayExplanation, Diamond, Endpoints};
+use crate::target::BivalenceTarget;
+use crate::text;
 use explore::valency::Valency;
 use figure::sentences;
 use i18n::{tr, translate};

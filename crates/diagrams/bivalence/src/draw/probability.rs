@@ -2,9 +2,9 @@
 
 use super::explanation::draw_caption;
 use super::{Picture, heading};
-use crate::bivalence::probability::{CurveUnit, RUNS, UndecidedCurves};
-use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::text;
+use crate::probability::{CurveUnit, RUNS, UndecidedCurves};
+use crate::target::BivalenceTarget;
+use crate::text;
 use check::analysis::statistics::wilson_interval;
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle};

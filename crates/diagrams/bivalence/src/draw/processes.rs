@@ -1,10 +1,10 @@
 //! The process view: each process's state, beside the messages that are on their way to it.
 
 use super::Picture;
-use crate::bivalence::execution::{PendingMessage, ProcessSummary};
-use crate::bivalence::game::name;
-use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::text;
+use crate::execution::{PendingMessage, ProcessSummary};
+use crate::game::name;
+use crate::target::BivalenceTarget;
+use crate::text;
 use diagram_kit::parts::label::{first_fit, labelled_box};
 use figure::RunTarget;
 use i18n::tr;

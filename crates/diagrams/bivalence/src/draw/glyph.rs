@@ -1,8 +1,8 @@
 //! The symbols for valencies, as in the chapter. Each valency has a shape, a colour and a label.
 
-use crate::bivalence::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
-use crate::bivalence::target::BivalenceTarget;
-use crate::bivalence::text;
+use crate::snapshot::{BOTH_DECIDED, ConfigStatus, ONE_DECIDED, ZERO_DECIDED};
+use crate::target::BivalenceTarget;
+use crate::text;
 use explore::valency::Valency;
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, tokens};
 

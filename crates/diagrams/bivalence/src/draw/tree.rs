@@ -6,11 +6,11 @@
 //! small mark for each configuration so far.
 
 use super::{MARGIN, Picture, glyph, heading};
-use crate::bivalence::game::event;
-use crate::bivalence::play::{Chooser, ScheduleInput, UserChoice};
-use crate::bivalence::snapshot::{Branch, Level};
-use crate::bivalence::target::{BivalenceTarget, Deliverable};
-use crate::bivalence::text;
+use crate::game::event;
+use crate::play::{Chooser, ScheduleInput, UserChoice};
+use crate::snapshot::{Branch, Level};
+use crate::target::{BivalenceTarget, Deliverable};
+use crate::text;
 use explore::valency::Valency;
 use figure::RunTarget;
 use i18n::tr;

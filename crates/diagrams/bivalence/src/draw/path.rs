@@ -8,14 +8,12 @@
 
 use super::bands::{Bands, TINT, band_of};
 use super::{PENDING, Picture, glyph, taken_style};
-use crate::bivalence::game::{PROCESSES, detector, suspected};
-use crate::bivalence::params::Protocol;
-use crate::bivalence::play::Chooser;
-use crate::bivalence::snapshot::{
-    BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED,
-};
-use crate::bivalence::target::{BivalenceTarget, Deliverable};
-use crate::bivalence::text::{self, message_name};
+use crate::game::{PROCESSES, detector, suspected};
+use crate::params::Protocol;
+use crate::play::Chooser;
+use crate::snapshot::{BOTH_DECIDED, Branch, ConfigStatus, Level, ONE_DECIDED, ZERO_DECIDED};
+use crate::target::{BivalenceTarget, Deliverable};
+use crate::text::{self, message_name};
 use explore::valency::Valency;
 use i18n::tr;
 use machine::NodeId;
