@@ -7,7 +7,6 @@
 pub mod kit;
 
 pub mod bench;
-pub mod cap;
 pub mod evidence;
 pub mod evidence_cost;
 pub mod frontier;
@@ -20,6 +19,7 @@ pub mod pacelc;
 pub mod partitions;
 
 pub use bivalence_diagram as bivalence;
+pub use cap_diagram as cap;
 pub use flp_triangle_diagram as flp_triangle;
 pub use hol_diagram as hol;
 pub use quorums_diagram as quorums;
