@@ -15,13 +15,13 @@ pub mod guardian;
 pub mod latency;
 pub mod layers;
 pub mod modes;
-pub mod pacelc;
 pub mod partitions;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
 pub use flp_triangle_diagram as flp_triangle;
 pub use hol_diagram as hol;
+pub use pacelc_diagram as pacelc;
 pub use quorums_diagram as quorums;
 
 pub use bivalence::replay as counterexample_link;
