@@ -7,7 +7,6 @@
 pub mod kit;
 
 pub mod bench;
-pub mod evidence;
 pub mod evidence_cost;
 pub mod frontier;
 pub mod guarantees;
@@ -19,6 +18,7 @@ pub mod partitions;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
+pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
 pub use hol_diagram as hol;
 pub use pacelc_diagram as pacelc;

@@ -2,8 +2,8 @@
 //! time after that leader has failed or been replaced.
 
 use super::{LeaseLanes, Picture, State, draw_bar, text};
-use crate::evidence::diagram::Store;
-use crate::evidence::target::EvidenceTarget;
+use crate::diagram::Store;
+use crate::target::EvidenceTarget;
 use check::analysis::evidence::Evidence;
 use figure::Server;
 use figure::names::node::marked;

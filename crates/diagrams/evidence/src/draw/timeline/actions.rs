@@ -5,11 +5,11 @@
 
 use super::Timeline;
 use super::notes::Note;
-use crate::evidence::draw::ACTIONS_MAX;
-use crate::evidence::params::Validator;
-use crate::evidence::target::EvidenceTarget;
-use crate::evidence::text;
-use crate::evidence::values::{operation_of, value};
+use crate::draw::ACTIONS_MAX;
+use crate::params::Validator;
+use crate::target::EvidenceTarget;
+use crate::text;
+use crate::values::{operation_of, value};
 use check::analysis::evidence::{ActionKind, ActionRecord};
 use diagram_kit::bars;
 use diagram_kit::parts::replica::Look;

@@ -5,8 +5,8 @@
 //! that matter most have a large box. In a small one, a lease takes the place of the description.
 
 use super::{Picture, State, lifetime, text};
-use crate::evidence::params::Validator;
-use crate::evidence::target::EvidenceTarget;
+use crate::params::Validator;
+use crate::target::EvidenceTarget;
 use check::analysis::evidence::EvidenceKind;
 use diagram_kit::bars;
 use diagram_kit::parts::label::labelled_box;

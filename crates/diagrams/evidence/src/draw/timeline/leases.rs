@@ -1,10 +1,10 @@
 //! Draws each lease as a bar in its holder's lane. A `lease` is an index into the ledger's evidence.
 
 use super::Timeline;
-use crate::evidence::draw::draw_renewal;
-use crate::evidence::params::Validator;
-use crate::evidence::target::EvidenceTarget;
-use crate::evidence::{lifetime, text};
+use crate::draw::draw_renewal;
+use crate::params::Validator;
+use crate::target::EvidenceTarget;
+use crate::{lifetime, text};
 use check::analysis::evidence::{EvidenceKind, State};
 use diagram_kit::bars;
 use diagram_kit::state_diagram::draw_arrow;

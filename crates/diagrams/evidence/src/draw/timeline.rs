@@ -10,8 +10,8 @@ mod leases;
 mod notes;
 
 use super::Picture;
-use crate::evidence::pause;
-use crate::evidence::target::EvidenceTarget;
+use crate::pause;
+use crate::target::EvidenceTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::lanes::HAIRLINE;
 use diagram_kit::parts::replica::{Look, Replica, radius};
