@@ -12,7 +12,6 @@ pub mod frontier;
 pub mod guardian;
 pub mod latency;
 pub mod layers;
-pub mod modes;
 pub mod partitions;
 
 pub use bivalence_diagram as bivalence;
@@ -21,6 +20,7 @@ pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
 pub use guarantees_diagram as guarantees;
 pub use hol_diagram as hol;
+pub use modes_diagram as modes;
 pub use pacelc_diagram as pacelc;
 pub use quorums_diagram as quorums;
 

@@ -4,9 +4,9 @@
 //! its mode.
 
 use super::draw_mode_bar;
-use crate::modes::diagram::{OperatingModes, duration_text};
-use crate::modes::periods;
-use crate::modes::target::ModesTarget;
+use crate::diagram::{OperatingModes, duration_text};
+use crate::periods;
+use crate::target::ModesTarget;
 use diagram_kit::parts::label::{first_fit, try_fit};
 use diagram_kit::parts::symbols::check_or_cross;
 use figure::{RunTarget, ServerPair};

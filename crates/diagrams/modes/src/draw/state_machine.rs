@@ -6,11 +6,11 @@
 //! is a state of the whole system, so its box lights up while the replicas stay in degraded mode.
 
 use super::{COLOURS, Picture, draw_mode_bar};
-use crate::modes::diagram::duration_text;
-use crate::modes::fault::Fault;
-use crate::modes::params::Policy;
-use crate::modes::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
-use crate::modes::target::ModesTarget;
+use crate::diagram::duration_text;
+use crate::fault::Fault;
+use crate::params::Policy;
+use crate::periods::{self, DEGRADED, FLOOR, Floor, MODE_IDS, ModePeriod, NORMAL, RECOVERY};
+use crate::target::ModesTarget;
 use diagram_kit::bars;
 use diagram_kit::parts::label::is_free;
 use diagram_kit::parts::replica::{Look, Replica, radius};

@@ -7,7 +7,7 @@
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Sample, Total, per_second};
-use crate::modes::target::ModesTarget;
+use crate::target::ModesTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::parts::label::{labelled_box, try_fit};
 use diagram_kit::parts::replica::Look;

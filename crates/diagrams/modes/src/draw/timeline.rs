@@ -4,11 +4,11 @@
 //! all replicas. The connectivity is the run's schedule, so its future faults are shown too, dashed.
 
 use super::{COLOURS, Picture, draw_mode_bar};
-use crate::modes::diagram::{duration_text, promise};
-use crate::modes::fault::{self, Fault};
-use crate::modes::finding::Finding;
-use crate::modes::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod};
-use crate::modes::target::ModesTarget;
+use crate::diagram::{duration_text, promise};
+use crate::fault::{self, Fault};
+use crate::finding::Finding;
+use crate::periods::{self, BreakerPeriod, MODE_IDS, ModePeriod};
+use crate::target::ModesTarget;
 use diagram_kit::bars::{self, AXIS_HEIGHT};
 use diagram_kit::parts::label::{first_fit, is_free, try_fit};
 use diagram_kit::parts::text::{list, replica};

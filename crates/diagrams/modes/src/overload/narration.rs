@@ -9,7 +9,7 @@ use super::finding::Finding;
 use super::params::{Load, QueueOrder};
 use super::run::LoadRun;
 use super::sample::{self, Conditions, Sample, Total, per_second};
-use crate::modes::target::ModesTarget;
+use crate::target::ModesTarget;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Reason};
 use i18n::tr;
 use machine::{Ratio, Time};

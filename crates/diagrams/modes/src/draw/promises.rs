@@ -2,10 +2,10 @@
 //! got. The last row is the form of degraded mode that the run does not use.
 
 use super::{Picture, draw_mode_bar};
-use crate::modes::diagram::{is_tested, keeps_promise, promise};
-use crate::modes::params::Policy;
-use crate::modes::periods::{self, DEGRADED, MODE_IDS, NORMAL, RECOVERY, ResponseCounts};
-use crate::modes::target::ModesTarget;
+use crate::diagram::{is_tested, keeps_promise, promise};
+use crate::params::Policy;
+use crate::periods::{self, DEGRADED, MODE_IDS, NORMAL, RECOVERY, ResponseCounts};
+use crate::target::ModesTarget;
 use diagram_kit::parts::symbols::check_or_cross;
 use diagram_kit::parts::text::attributes;
 use i18n::tr;
