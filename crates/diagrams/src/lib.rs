@@ -10,7 +10,6 @@ pub mod bench;
 pub mod evidence_cost;
 pub mod frontier;
 pub mod guardian;
-pub mod latency;
 pub mod layers;
 pub mod partitions;
 
@@ -20,6 +19,7 @@ pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
 pub use guarantees_diagram as guarantees;
 pub use hol_diagram as hol;
+pub use latency_diagram as latency;
 pub use modes_diagram as modes;
 pub use pacelc_diagram as pacelc;
 pub use quorums_diagram as quorums;
