@@ -9,7 +9,6 @@ pub mod kit;
 pub mod bench;
 pub mod evidence_cost;
 pub mod frontier;
-pub mod guardian;
 pub mod layers;
 pub mod partitions;
 
@@ -18,6 +17,7 @@ pub use cap_diagram as cap;
 pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
 pub use guarantees_diagram as guarantees;
+pub use guardian_diagram as guardian;
 pub use hol_diagram as hol;
 pub use latency_diagram as latency;
 pub use modes_diagram as modes;

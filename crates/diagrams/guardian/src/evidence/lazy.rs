@@ -1,7 +1,7 @@
 //! The evidence in lazy replication: an update's causes, a tombstone, and the time that has passed.
 
 use super::{Act, Attempts, Collector, Event, Piece, Remark, Wait, Worth};
-use crate::guardian::params::{Guard, Params};
+use crate::params::{Guard, Params};
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::any::OneOfFive::Fourth;

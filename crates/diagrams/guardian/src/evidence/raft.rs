@@ -2,7 +2,7 @@
 //! applied requests.
 
 use super::{Act, Attempt, Attempts, Collector, Event, Piece, Remark, Worth};
-use crate::guardian::params::{Guard, Params};
+use crate::params::{Guard, Params};
 use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::any::OneOfFive::First;

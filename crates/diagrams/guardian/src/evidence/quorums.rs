@@ -2,7 +2,7 @@
 //! the votes in PBFT.
 
 use super::{Act, Attempts, Collector, Event, Piece, Remark, Worth};
-use crate::guardian::params::{Guard, Params};
+use crate::params::{Guard, Params};
 use machine::{NodeId, NodeSet};
 use protocols::byzantine::pbft::{Message, View};
 use protocols::byzantine::{max_faulty, quorum};

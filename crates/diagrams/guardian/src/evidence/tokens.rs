@@ -1,7 +1,7 @@
 //! The evidence under a lease: the holder's fencing token, and the storage's check of it.
 
 use super::{Attempts, Collector, Event, Piece, Remark, Worth};
-use crate::guardian::params::Params;
+use crate::params::Params;
 use i18n::tr;
 use machine::NodeId;
 use protocols::store::any::OneOfFive::Second;
