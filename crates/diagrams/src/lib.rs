@@ -10,7 +10,6 @@ pub mod bench;
 pub mod evidence_cost;
 pub mod frontier;
 pub mod layers;
-pub mod partitions;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
@@ -22,6 +21,7 @@ pub use hol_diagram as hol;
 pub use latency_diagram as latency;
 pub use modes_diagram as modes;
 pub use pacelc_diagram as pacelc;
+pub use partitions_diagram as partitions;
 pub use quorums_diagram as quorums;
 
 pub use bivalence::replay as counterexample_link;

@@ -2,12 +2,12 @@
 //! the other nodes of the cluster.
 
 use super::Picture;
-use crate::partitions::cluster::Msg;
-use crate::partitions::ground_truth::LinkState;
-use crate::partitions::params::HeartbeatChoice;
-use crate::partitions::report::ReportInput;
-use crate::partitions::target::DetectorTarget;
-use crate::partitions::text;
+use crate::cluster::Msg;
+use crate::ground_truth::LinkState;
+use crate::params::HeartbeatChoice;
+use crate::report::ReportInput;
+use crate::target::DetectorTarget;
+use crate::text;
 use diagram_kit::parts::replica::{self, Look, Replica};
 use diagram_kit::parts::text::list;
 use diagram_kit::parts::traveller::progress;

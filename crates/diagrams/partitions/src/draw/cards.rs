@@ -1,7 +1,7 @@
 //! The five kinds of network fault, as a row of buttons that the reader can choose from.
 
-use crate::partitions::ground_truth::FaultKind;
-use crate::partitions::target::DetectorTarget;
+use crate::ground_truth::FaultKind;
+use crate::target::DetectorTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};

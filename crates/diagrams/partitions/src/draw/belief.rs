@@ -1,8 +1,8 @@
 //! Draws the probability that a process is up against the number of missed heartbeats.
 
 use super::Picture;
-use crate::partitions::belief::{half_life, probability_up};
-use crate::partitions::target::DetectorTarget;
+use crate::belief::{half_life, probability_up};
+use crate::target::DetectorTarget;
 use i18n::tr;
 use scene::chart::{Axis, LineChart, Sample, Series, SeriesStyle, format_short};
 use scene::{Rect, Scene, Shape, Token, number};

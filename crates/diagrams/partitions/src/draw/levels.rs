@@ -5,11 +5,11 @@
 //! and the periods in which each detector suspected the other process.
 
 use super::{Picture, marker};
-use crate::partitions::ground_truth::LinkState;
-use crate::partitions::record::SuspicionLevels;
-use crate::partitions::run;
-use crate::partitions::target::DetectorTarget;
-use crate::partitions::text;
+use crate::ground_truth::LinkState;
+use crate::record::SuspicionLevels;
+use crate::run;
+use crate::target::DetectorTarget;
+use crate::text;
 use check::analysis::quality;
 use figure::ServerPair;
 use i18n::tr;

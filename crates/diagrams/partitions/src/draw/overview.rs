@@ -6,12 +6,12 @@
 //! last row marks the false suspicions of the other pairs, which the result also counts.
 
 use super::{CRASHED, Picture, UP, WRONG, cards, wire};
-use crate::partitions::ground_truth::{FaultKind, LinkState};
-use crate::partitions::params::{FaultPreset, HeartbeatChoice};
-use crate::partitions::record::SuspicionChange;
-use crate::partitions::report::ReportInput;
-use crate::partitions::target::DetectorTarget;
-use crate::partitions::text;
+use crate::ground_truth::{FaultKind, LinkState};
+use crate::params::{FaultPreset, HeartbeatChoice};
+use crate::record::SuspicionChange;
+use crate::report::ReportInput;
+use crate::target::DetectorTarget;
+use crate::text;
 use diagram_kit::lanes::draw_axis;
 use diagram_kit::parts::label::try_fit;
 use figure::{RunTarget, ServerPair};

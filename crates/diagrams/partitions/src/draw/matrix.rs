@@ -1,11 +1,11 @@
 //! Draws the table of suspicions: the true state of each node, and a row for each node's beliefs.
 
 use super::{CRASHED, Picture, WRONG};
-use crate::partitions::cause::{Diagnosis, Origin};
-use crate::partitions::ground_truth::DetectionOutcome;
-use crate::partitions::heartbeats::Loss;
-use crate::partitions::target::DetectorTarget;
-use crate::partitions::text;
+use crate::cause::{Diagnosis, Origin};
+use crate::ground_truth::DetectionOutcome;
+use crate::heartbeats::Loss;
+use crate::target::DetectorTarget;
+use crate::text;
 use diagram_kit::parts::replica;
 use diagram_kit::parts::text::list;
 use figure::ServerPair;

@@ -1,9 +1,9 @@
 //! Draws the table that compares every detector under every kind of fault.
 
 use super::Picture;
-use crate::partitions::table::{A, Cell, Scenario, note};
-use crate::partitions::target::DetectorTarget;
-use crate::partitions::text;
+use crate::table::{A, Cell, Scenario, note};
+use crate::target::DetectorTarget;
+use crate::text;
 use i18n::tr;
 use protocols::detector::estimate::Method;
 use scene::chart::format_short;

@@ -1,9 +1,9 @@
 //! Draws the cluster: processes on a ring, both directions of every link, and messages in flight.
 
 use super::Picture;
-use crate::partitions::cluster::Msg;
-use crate::partitions::ground_truth::LinkState;
-use crate::partitions::text;
+use crate::cluster::Msg;
+use crate::ground_truth::LinkState;
+use crate::text;
 use diagram_kit::parts::label::first_fit;
 use diagram_kit::parts::replica::Look;
 use diagram_kit::parts::text::list;
