@@ -7,12 +7,12 @@
 pub mod kit;
 
 pub mod bench;
-pub mod evidence_cost;
 pub mod frontier;
 pub mod layers;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
+pub use evidence_cost_diagram as evidence_cost;
 pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
 pub use guarantees_diagram as guarantees;
