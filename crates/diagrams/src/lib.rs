@@ -8,7 +8,6 @@ pub mod kit;
 
 pub mod bench;
 pub mod frontier;
-pub mod layers;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
@@ -19,6 +18,7 @@ pub use guarantees_diagram as guarantees;
 pub use guardian_diagram as guardian;
 pub use hol_diagram as hol;
 pub use latency_diagram as latency;
+pub use layers_diagram as layers;
 pub use modes_diagram as modes;
 pub use pacelc_diagram as pacelc;
 pub use partitions_diagram as partitions;

@@ -8,12 +8,12 @@ use super::{
     CHIP, FOUND, MapView, ROW_HEIGHT, TITLES, assumption_hit, button, edge_style, frame, node_box,
     status,
 };
-use crate::layers::map::{EDGES, Layer, MapNode, NODES};
-use crate::layers::overview::{Overview, SWITCHES};
-use crate::layers::params::assumption_key;
-use crate::layers::route::{applies, missing};
-use crate::layers::summary::{short_title, title};
-use crate::layers::target::LayersTarget;
+use crate::map::{EDGES, Layer, MapNode, NODES};
+use crate::overview::{Overview, SWITCHES};
+use crate::params::assumption_key;
+use crate::route::{applies, missing};
+use crate::summary::{short_title, title};
+use crate::target::LayersTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;

@@ -1,7 +1,7 @@
 //! Explains the outcome of one round of voting by the votes that the processes have counted.
 
 use super::{Workbench, list};
-use crate::layers::protocol::{Protocol, State};
+use crate::protocol::{Protocol, State};
 use figure::names::node::marked;
 use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind, sentences};

@@ -1,7 +1,7 @@
 //! The titles and sentences for the result of a workbench run.
 
 use super::{Workbench, steps};
-use crate::layers::params::Subject;
+use crate::params::Subject;
 use i18n::tr;
 
 use figure::{Headline, Verdict};

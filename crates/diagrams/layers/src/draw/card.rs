@@ -1,10 +1,10 @@
 //! The card for the selected node or chosen limit: its assumptions, statement, source and links.
 
 use super::{MapView, ROW_HEIGHT, SMALL, button};
-use crate::layers::map::Relation;
-use crate::layers::route::{applies, assumptions, listed};
-use crate::layers::summary::title;
-use crate::layers::target::LayersTarget;
+use crate::map::Relation;
+use crate::route::{applies, assumptions, listed};
+use crate::summary::title;
+use crate::target::LayersTarget;
 use i18n::tr;
 use scene::metrics::{text_width, wrap};
 use scene::{Point, Rect, Scene, TextStyle};

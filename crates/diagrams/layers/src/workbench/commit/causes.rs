@@ -5,8 +5,8 @@
 
 use super::nodes_of;
 use super::phases::{Obstacle, Period};
-use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO};
-use crate::layers::workbench::{Workbench, ids, list};
+use crate::atomic_commit::{COMMIT, COORDINATOR, NO};
+use crate::workbench::{Workbench, ids, list};
 use figure::names::node::marked;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
@@ -26,7 +26,7 @@ pub fn obstacle_cause(blocked: &[Period]) -> Option<Cause> {
 
 impl Workbench<'_> {
     /// Returns the cause of the first decision of the run, or of the coordinator's decision.
-    pub(in crate::layers::workbench) fn decision_cause(
+    pub(in crate::workbench) fn decision_cause(
         self,
         (at, node, value): (Time, NodeId, Bit),
     ) -> Cause {

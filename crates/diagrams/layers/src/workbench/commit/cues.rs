@@ -3,9 +3,9 @@
 use super::causes::obstacle_cause;
 use super::nodes_of;
 use super::phases::{Phase, periods};
-use crate::layers::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
-use crate::layers::setup::STEP;
-use crate::layers::workbench::{Workbench, list};
+use crate::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
+use crate::setup::STEP;
+use crate::workbench::{Workbench, list};
 use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Cue, CueKind};

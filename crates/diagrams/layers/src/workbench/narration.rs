@@ -4,9 +4,9 @@
 //! setting. For an unfinished run, it names the unfinished processes and their present state.
 
 use super::{Workbench, ids, list};
-use crate::layers::labels::{message_label, message_purpose};
-use crate::layers::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
-use crate::layers::setup::STEP;
+use crate::labels::{message_label, message_purpose};
+use crate::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
+use crate::setup::STEP;
 use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};

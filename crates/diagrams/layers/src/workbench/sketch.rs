@@ -2,12 +2,12 @@
 
 use super::commit::{Period, periods};
 use super::{Phase, Workbench};
-use crate::layers::atomic_commit::Message as CommitMessage;
-use crate::layers::labels::message_label;
-use crate::layers::params::Subject;
-use crate::layers::protocol::{Msg, Protocol, State};
-use crate::layers::setup::STEP;
-use crate::layers::states;
+use crate::atomic_commit::Message as CommitMessage;
+use crate::labels::message_label;
+use crate::params::Subject;
+use crate::protocol::{Msg, Protocol, State};
+use crate::setup::STEP;
+use crate::states;
 use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 use figure::sketch::{Fill, Look, Sketch, Value};
 use i18n::tr;

@@ -3,8 +3,8 @@
 use super::commit::{Period, obstacle_cause};
 use super::vote::Deadlock;
 use super::{Workbench, list};
-use crate::layers::params::{ByzantineBehaviour, HotStuffMode, Subject};
-use crate::layers::setup::STEP;
+use crate::params::{ByzantineBehaviour, HotStuffMode, Subject};
+use crate::setup::STEP;
 use diagram_kit::agreement::{DECIDED, Record};
 use figure::run::Run as _;
 use figure::{

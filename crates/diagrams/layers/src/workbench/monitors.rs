@@ -5,10 +5,10 @@
 //! opportunity to violate the property.
 
 use super::{Workbench, list};
-use crate::layers::params::Subject;
-use crate::layers::protocol::{Protocol, State};
-use crate::layers::setup::{approximate_inputs, byzantine};
-use crate::layers::states;
+use crate::params::Subject;
+use crate::protocol::{Protocol, State};
+use crate::setup::{approximate_inputs, byzantine};
+use crate::states;
 use check::analysis::convergence::find_divergence;
 use diagram_kit::agreement::{DECIDED, VALID};
 use figure::names::node::marked;

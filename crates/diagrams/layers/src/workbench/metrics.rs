@@ -2,9 +2,9 @@
 //! with.
 
 use super::Workbench;
-use crate::layers::params::{MiningAttack, Subject};
-use crate::layers::protocol::State;
-use crate::layers::setup::STEP;
+use crate::params::{MiningAttack, Subject};
+use crate::protocol::State;
+use crate::setup::STEP;
 use check::analysis::{clocks, mining};
 use figure::Metric;
 use i18n::tr;

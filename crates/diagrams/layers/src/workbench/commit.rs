@@ -9,7 +9,7 @@ mod cues;
 mod phases;
 
 use super::{Workbench, list, steps};
-use crate::layers::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
+use crate::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
 use diagram_kit::agreement::{DECIDED, EventKind, VALID};
 use diagram_kit::sequence::Band;
 use figure::names::node::marked;

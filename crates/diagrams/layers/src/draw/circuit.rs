@@ -4,13 +4,13 @@
 //! levels fade to their new values, one layer after another.
 
 use super::{MapView, OFF, TITLES, faded, node_box, status};
-use crate::layers::focus::Settings;
-use crate::layers::map::{EDGES, Edge, Layer, MapNode, Relation};
-use crate::layers::overview::Overview;
-use crate::layers::path::{Path, is_unneeded, reaches};
-use crate::layers::route::applies;
-use crate::layers::summary::{short_title, title};
-use crate::layers::target::LayersTarget;
+use crate::focus::Settings;
+use crate::map::{EDGES, Edge, Layer, MapNode, Relation};
+use crate::overview::Overview;
+use crate::path::{Path, is_unneeded, reaches};
+use crate::route::applies;
+use crate::summary::{short_title, title};
+use crate::target::LayersTarget;
 use i18n::{tr, translate};
 use scene::layout::Span::Share;
 use scene::metrics::{text_width, wrap};

@@ -4,14 +4,14 @@
 
 use super::circuit::{Circuit, PLAIN, wire};
 use super::{MapView, OFF, TITLES, assumption_hit, faded, frame};
-use crate::layers::focus::Settings;
-use crate::layers::map::{Layer, MapNode};
-use crate::layers::overview::{Overview, SWITCHES, Switch, switched_limit};
-use crate::layers::params::assumption_key;
-use crate::layers::route::{applies, assumptions};
+use crate::focus::Settings;
+use crate::map::{Layer, MapNode};
+use crate::overview::{Overview, SWITCHES, Switch, switched_limit};
+use crate::params::assumption_key;
+use crate::route::{applies, assumptions};
 use i18n::{tr, translate};
 
-use crate::layers::target::LayersTarget;
+use crate::target::LayersTarget;
 use scene::layout::Span::{Fixed, Share};
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token};
 
