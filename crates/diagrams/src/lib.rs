@@ -7,13 +7,13 @@
 pub mod kit;
 
 pub mod bench;
-pub mod frontier;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;
 pub use evidence_cost_diagram as evidence_cost;
 pub use evidence_diagram as evidence;
 pub use flp_triangle_diagram as flp_triangle;
+pub use frontier_diagram as frontier;
 pub use guarantees_diagram as guarantees;
 pub use guardian_diagram as guardian;
 pub use hol_diagram as hol;

@@ -4,8 +4,8 @@
 //! the side that faces the possible designs. Only the first, *main* region has a label.
 
 use super::{Canvas, IMPOSSIBLE};
-use crate::frontier::bounds::impossible_regions;
-use crate::frontier::diagram::latency_bound_ms;
+use crate::bounds::impossible_regions;
+use crate::diagram::latency_bound_ms;
 use i18n::tr;
 use scene::{Point, Rect, Style, Token};
 

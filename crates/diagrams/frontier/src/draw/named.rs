@@ -5,12 +5,12 @@
 //! *group* with one mark.
 
 use super::{Canvas, Chart, PREVIOUS, PRODUCT, UNBEATEN, USER, is_sparse, user_name};
-use crate::frontier::finding::Finding;
-use crate::frontier::measurement::Measurement;
-use crate::frontier::params::Axis;
-use crate::frontier::plans::{self, Plan, Product};
-use crate::frontier::store::StoreKind;
-use crate::frontier::target::FrontierTarget;
+use crate::finding::Finding;
+use crate::measurement::Measurement;
+use crate::params::Axis;
+use crate::plans::{self, Plan, Product};
+use crate::store::StoreKind;
+use crate::target::FrontierTarget;
 use i18n::{tr, translate};
 use scene::chart::format_short;
 use scene::{Point, Rect, Shape, Style, Target, Token};
