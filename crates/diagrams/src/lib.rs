@@ -1,12 +1,11 @@
-//! The fifteen diagrams. Each one runs real protocols, draws the run as a scene, and checks it.
+//! The catalogue of the fifteen diagrams. Each runs real protocols, draws the run, and checks it.
 //!
-//! A diagram is one module and one line in [`ENTRIES`]. The gallery, pages, links, controls, custom
-//! element, command line and smoke tests are derived from that list. Diagrams share code through
-//! [`kit`] and never import each other. This crate never uses a browser, a file or a clock.
-
-pub mod kit;
+//! A diagram is one crate in this folder and one line in [`ENTRIES`]. The gallery, pages, links,
+//! controls, custom element, command line and smoke tests are derived from that list. Diagrams share
+//! code through `diagram_kit` and `store_kit`. They never use a browser, a file or a clock.
 
 pub mod bench;
+pub mod kit;
 
 pub use bivalence_diagram as bivalence;
 pub use cap_diagram as cap;

@@ -23,9 +23,9 @@ const CORE: [(&str, &str); 24] = [
     ("explore", "i18n machine"),
     ("models", "check explore i18n machine params protocols"),
     ("figure", "check i18n machine params scene sim svg"),
-    ("diagram-kit", "check figure i18n machine params protocols scene sim"),
+    ("diagram-kit", "figure i18n machine protocols scene sim"),
     ("store-kit", "check diagram-kit figure geo i18n machine params protocols scene sim"),
-    ("diagrams", DIAGRAM),
+    ("diagrams", "diagram-kit figure machine protocols sim store-kit"),
     ("translations", "i18n scene"),
     ("languages", "i18n translations"),
     ("lessons", "challenges figure i18n machine params scene svg translations"),
@@ -135,16 +135,6 @@ fn the_diagrams_and_the_webassembly_modules_do_not_depend_on_content() {
                 pending.push(dependency);
             }
         }
-    }
-}
-
-#[test]
-fn neither_a_diagram_nor_the_kit_imports_another_diagram() {
-    let diagrams: Vec<_> = diagrams::ENTRIES.iter().map(|it| it.id.replace('-', "_")).collect();
-    let imports = module_imports(&root().join("crates/diagrams/src"));
-    for (module, imported) in &imports {
-        let dependency = imported.iter().find(|other| diagrams.contains(other));
-        assert_eq!(dependency, None, "{module} must not depend on a diagram");
     }
 }
 

@@ -64,9 +64,7 @@ const EXCLUDED: [&str; 4] =
 pub fn extract(root: &Path) -> Result<Domains> {
     let mut uses = Vec::new();
     for entry in ENTRIES {
-        let path = format!("crates/diagrams/src/{}.rs", entry.id.replace('-', "_"));
-        let own_crate = format!("crates/diagrams/{}/src/lib.rs", entry.id);
-        let path = if root.join(&own_crate).is_file() { own_crate } else { path };
+        let path = format!("crates/diagrams/{}/src/lib.rs", entry.id);
         let keys = entry.specs.iter().flat_map(parameter_keys);
         uses.extend(keys.map(|key| (key.to_owned(), path.clone())));
     }
@@ -128,9 +126,8 @@ fn search(root: &Path, path: &str, uses: &mut Vec<(String, String)>) -> Result<(
 }
 
 fn domain_of(path: &str) -> &'static str {
-    let own = path.strip_prefix("crates/diagrams/src/").or(path.strip_prefix("content/lessons/"));
-    let own = own.or(path.strip_prefix("crates/diagrams/"));
-    let id = own.and_then(|rest| rest.split(['/', '.']).next()).unwrap_or("").replace('_', "-");
+    let own = path.strip_prefix("crates/diagrams/").or(path.strip_prefix("content/lessons/"));
+    let id = own.and_then(|rest| rest.split(['/', '.']).next()).unwrap_or("");
     let diagram = ENTRIES.iter().map(|entry| entry.id).find(|known| *known == id);
     let listed = PREFIXES.iter().find(|it| it.1.iter().any(|prefix| path.starts_with(prefix)));
     diagram.or(listed.map(|it| it.0)).unwrap_or(FIGURES)
@@ -149,5 +146,26 @@ fn common_domain(references: &[String]) -> &'static str {
         [only] => only,
         _ if loaded.contains(&INTERFACE) => INTERFACE,
         _ => FIGURES,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_diagrams_crate_is_in_its_own_domain_and_the_kits_are_shared() {
+        let cases = [
+            ("crates/diagrams/evidence/src/lib.rs", "evidence"),
+            ("crates/diagrams/evidence-cost/src/diagram.rs", "evidence-cost"),
+            ("content/lessons/flp-triangle.toml", "flp-triangle"),
+            ("crates/diagram-kit/src/sketch.rs", FIGURES),
+            ("crates/store-kit/src/cluster.rs", FIGURES),
+        ];
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        for (path, domain) in cases {
+            assert!(root.join(path).is_file(), "{path} has moved");
+            assert_eq!(domain_of(path), domain);
+        }
     }
 }
