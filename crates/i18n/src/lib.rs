@@ -47,7 +47,6 @@ thread_local! {
 }
 
 /// The catalogue of every thread that has none of its own.
-#[cfg(not(target_arch = "wasm32"))]
 static PROCESS_CATALOGUE: std::sync::OnceLock<&'static Catalogue> = std::sync::OnceLock::new();
 
 /// Translates the messages of this thread from now on. Returns the previous catalogue.
@@ -57,7 +56,6 @@ pub fn set_catalogue(catalogue: Option<&'static Catalogue>) -> Option<&'static C
 
 /// Translates the messages of every thread that has no catalogue of its own. Only the first call
 /// has an effect, and it must come before any text is computed.
-#[cfg(not(target_arch = "wasm32"))]
 pub fn set_process_catalogue(catalogue: &'static Catalogue) {
     PROCESS_CATALOGUE.get_or_init(|| catalogue);
 }
@@ -65,10 +63,7 @@ pub fn set_process_catalogue(catalogue: &'static Catalogue) {
 /// Returns the catalogue that translates the messages of this thread.
 #[must_use]
 pub fn catalogue() -> Option<&'static Catalogue> {
-    let own = CATALOGUE.get();
-    #[cfg(not(target_arch = "wasm32"))]
-    let own = own.or_else(|| PROCESS_CATALOGUE.get().copied());
-    own
+    CATALOGUE.get().or_else(|| PROCESS_CATALOGUE.get().copied())
 }
 
 /// Returns the translation of a text that is not in the source code, such as a lesson's caption.

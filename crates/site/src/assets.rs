@@ -17,6 +17,9 @@ pub const BUILD_FILE: &str = "build.json";
 /// The bundler's list of the scripts that each entry point imports.
 pub const IMPORTS_FILE: &str = "imports.json";
 
+/// The id that stands for the build in pages that are written before it.
+const PLACEHOLDER: &str = "BuildIdPlaceholder";
+
 /// The assets of a built site.
 pub struct Assets {
     /// The id of the build.
@@ -46,6 +49,16 @@ impl Assets {
                 dir.display()
             )
         })
+    }
+
+    /// Returns the assets of a draft whose scripts and modules do not exist yet.
+    pub fn placeholder() -> Self {
+        Self { build: PLACEHOLDER.to_owned(), dir: PLACEHOLDER.into() }
+    }
+
+    /// Returns true for the result of [`Self::placeholder`].
+    pub fn is_placeholder(&self) -> bool {
+        self.build == PLACEHOLDER
     }
 
     /// Returns the path of one of the assets within the site.

@@ -1,13 +1,13 @@
 //! `catalogue.json`: the diagrams, their openings and static images, and the module sizes.
 
 use crate::assets::Assets;
-use crate::{files, images, modules};
+use crate::folder::Folder;
+use crate::{images, modules};
 use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::Entry;
 use figure::wire::{Catalogue, DiagramSummary};
 use lessons::Example;
-use std::path::Path;
 
 /// The folder that holds an unchanging copy of each release.
 pub const RELEASES_FOLDER: &str = "v";
@@ -21,9 +21,9 @@ pub fn examples() -> impl Iterator<Item = (&'static Entry, &'static Example)> {
     ENTRIES.iter().flat_map(of_entry)
 }
 
-/// Writes the catalogue of the site in `dir`. A page that embeds several diagrams uses the module
+/// Writes the catalogue of a site. A page that embeds several diagrams uses the module
 /// sizes to decide whether the combined module is the smaller download.
-pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
+pub fn write(folder: &dyn Folder, assets: &Assets) -> Result<()> {
     // A draft (a development build) has only one module, which is slow to compress.
     let names = if modules::is_draft(assets) { Vec::new() } else { modules::names(assets) };
     let sizes = names.iter().map(|name| Ok((name.clone(), modules::gzipped_size(assets, name)?)));
@@ -47,8 +47,9 @@ pub fn write(dir: &Path, assets: &Assets) -> Result<()> {
             .map(|it| (it.id, lessons::opening_link(it.id).to_string()))
             .collect(),
         version,
-        pinned: dir.join(&release).is_dir().then_some(release),
+        pinned: folder.has_folder(&release).then_some(release),
     };
     let json = serde_json::to_string(&catalogue)?;
-    [dir, &assets.dir].iter().try_for_each(|dir| files::write(&dir.join("catalogue.json"), &json))
+    let name = "catalogue.json";
+    [name, &assets.path(name)].iter().try_for_each(|path| folder.write(path, json.as_bytes()))
 }

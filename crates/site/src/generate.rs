@@ -8,13 +8,13 @@ mod translation;
 
 pub use translation::build_translation;
 
-use crate::assets::Assets;
-use crate::files::write;
+use crate::assets::{Assets, BUILD_FILE};
+use crate::folder::Folder;
 use crate::images::{ExampleImage, Selection};
 use crate::pages::{self, Site, manual};
 use crate::precomputed::{Precomputed, opening_curves};
 use crate::{catalogue, images, metadata, offline, search, social_card};
-use anyhow::{Context, Result};
+use anyhow::Result;
 use diagrams::ENTRIES;
 use figure::{Entry, Figure, image};
 use languages::{LANGUAGES, Language};
@@ -23,7 +23,6 @@ use lessons::story::Story;
 use lessons::{Example, Step, Texts, tours};
 use params::Link;
 use scene::tokens;
-use std::fs;
 use std::path::Path;
 
 /// The top-level scripts that `bivalent.js` imported up to release 0.2.0, besides one script per
@@ -54,23 +53,11 @@ pub struct Options<'a> {
 /// Fails if `dir` does not hold the site's scripts, if a claim of the chapter is false, or if a
 /// file cannot be read or written.
 pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
-    let builder =
-        Builder { dir, options, site: Site::new(options.base, Assets::find(dir)?, None)? };
+    let builder = Builder::on_disk(&dir, options, None)?;
     let assets = &builder.site.assets;
-    builder.write_public_asset("tokens.css", &tokens::css())?;
-    builder.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
-    builder.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
-    builder.write_retired_scripts()?;
-    in_parallel(ENTRIES, |entry| builder.write_diagram(entry))?;
+    builder.write_english()?;
     // The catalogue needs the links that the previous step has normalized on all cores.
-    catalogue::write(dir, assets)?;
-    builder.write_example_images()?;
-    builder.write_tour_images()?;
-    builder.write_incidents()?;
-    builder.write_other_pages()?;
-    builder.write_chapter()?;
-    let tags: Vec<_> = LANGUAGES.iter().map(|language| language.tag).collect();
-    builder.write(&assets.path("languages.json"), serde_json::to_string(&tags)?)?;
+    catalogue::write(&dir, assets)?;
     for language in LANGUAGES {
         (options.translate)(dir, options, language)?;
     }
@@ -94,23 +81,64 @@ pub fn build(dir: &Path, options: Options<'_>) -> Result<()> {
 /// Fails if a file cannot be read or written.
 pub fn update_lists(dir: &Path) -> Result<()> {
     let assets = Assets::find(dir)?;
-    catalogue::write(dir, &assets)?;
+    catalogue::write(&dir, &assets)?;
     offline::write_lists(dir, &assets)
 }
 
+/// Writes the pages of one language for a draft, without computing a run. English (`None`) must
+/// come first, and each language needs a process of its own.
+///
+/// The pages depend on no script or module. Their build's id is a placeholder, which `build.json` names.
+///
+/// # Errors
+/// Fails if a page is invalid, or if a file cannot be read or written.
+pub fn build_quick_pages(folder: &dyn Folder, language: Option<&'static Language>) -> Result<()> {
+    let site = Site::new(None, Assets::placeholder(), language)?;
+    let builder = Builder { folder, images: Selection::Nothing, warn: &|_| {}, site };
+    if let Some(language) = language {
+        return builder.write_translation(language);
+    }
+    let assets = &builder.site.assets;
+    builder.write(BUILD_FILE, serde_json::json!({ "build": assets.build }).to_string())?;
+    builder.write_english()?;
+    catalogue::write(folder, assets)
+}
+
 struct Builder<'a> {
-    dir: &'a Path,
-    options: Options<'a>,
+    folder: &'a dyn Folder,
+    images: Selection<'a>,
+    warn: &'a (dyn Fn(&str) + Sync),
     site: Site<'a>,
 }
 
-impl Builder<'_> {
-    /// Writes the file at `path` within the site, and creates its folder if necessary.
+impl<'a> Builder<'a> {
+    fn on_disk(
+        dir: &'a &Path,
+        Options { base, images, warn, .. }: Options<'a>,
+        language: Option<&'static Language>,
+    ) -> Result<Self> {
+        Ok(Self { folder: dir, images, warn, site: Site::new(base, Assets::find(dir)?, language)? })
+    }
+
+    /// Writes the English pages, with their images and data files.
+    fn write_english(&self) -> Result<()> {
+        self.write_public_asset("tokens.css", &tokens::css())?;
+        self.write_public_asset("glossary.json", &serde_json::to_string(reference::terms())?)?;
+        self.write_public_asset("search.json", &serde_json::to_string(&search::index())?)?;
+        self.write_retired_scripts()?;
+        in_parallel(ENTRIES, |entry| self.write_diagram(entry))?;
+        self.write_example_images()?;
+        self.write_tour_images()?;
+        self.write_incidents()?;
+        self.write_other_pages()?;
+        self.write_chapter()?;
+        let tags: Vec<_> = LANGUAGES.iter().map(|language| language.tag).collect();
+        self.write(&self.site.assets.path("languages.json"), serde_json::to_string(&tags)?)
+    }
+
+    /// Writes the file at `path` within the site.
     fn write(&self, path: &str, bytes: impl AsRef<[u8]>) -> Result<()> {
-        let file = self.dir.join(path);
-        let folder = file.with_file_name("");
-        fs::create_dir_all(&folder).with_context(|| folder.display().to_string())?;
-        write(&file, bytes)
+        self.folder.write(path, bytes.as_ref())
     }
 
     /// Writes a page or an image that each language has, at `path` within the language's folder.
@@ -134,7 +162,7 @@ impl Builder<'_> {
     }
 
     fn wants_all_images(&self, entry: &Entry) -> bool {
-        self.options.images.includes(entry.id)
+        self.images.includes(entry.id)
     }
 
     /// Computes the whole run of a link and seeks to a representative time.
@@ -142,7 +170,7 @@ impl Builder<'_> {
         let mut figure = entry.open(&Link::parse(link).0);
         let ended_early = image::run_to_end(&mut figure);
         for warning in ended_early.iter().chain(figure.replay_warning()) {
-            (self.options.warn)(&warning.message);
+            (self.warn)(&warning.message);
         }
         figure.seek(figure.representative_time());
         figure
@@ -160,7 +188,7 @@ impl Builder<'_> {
         let file = |name: &str| format!("{}/{name}", entry.id);
         let wants_all_images = self.wants_all_images(entry);
         let example = lessons::of(entry.id).first_example();
-        let has_run = self.options.images != Selection::Nothing;
+        let has_run = self.images != Selection::Nothing;
         let mut figure = if wants_all_images {
             self.example_run(entry, example)
         } else if has_run {
@@ -282,7 +310,7 @@ impl Builder<'_> {
                 Err(problem) => vec![problem],
             };
             for problem in problems {
-                (self.options.warn)(&format!("content/incidents/{}.toml:{problem}", incident.id));
+                (self.warn)(&format!("content/incidents/{}.toml:{problem}", incident.id));
             }
         }
         Ok(drawn)
@@ -290,7 +318,7 @@ impl Builder<'_> {
 
     /// Writes the chapter's page and its static images.
     fn write_chapter(&self) -> Result<()> {
-        let files = pages::read::files(&self.site, self.options.images)?;
+        let files = pages::read::files(&self.site, self.images)?;
         files.into_iter().try_for_each(|(path, text)| self.write_page(&path, text))
     }
 
@@ -298,7 +326,7 @@ impl Builder<'_> {
     fn write_other_pages(&self) -> Result<()> {
         let site = &self.site;
         self.write("index.html", pages::gallery::render(site)?)?;
-        if self.options.images != Selection::Nothing {
+        if self.images != Selection::Nothing {
             let featured = pages::gallery::featured();
             let mut figure = self.example_run(featured, lessons::of(featured.id).first_example());
             self.write("card.png", social_card::for_site(&mut figure)?)?;

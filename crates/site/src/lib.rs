@@ -7,6 +7,7 @@
 mod assets;
 mod catalogue;
 pub mod files;
+mod folder;
 mod generate;
 mod images;
 mod markdown;
@@ -24,5 +25,6 @@ pub mod standalone;
 mod templates;
 pub mod versions;
 
-pub use generate::{Options, build, build_translation, update_lists};
+pub use folder::Folder;
+pub use generate::{Options, build, build_quick_pages, build_translation, update_lists};
 pub use images::Selection;

@@ -21,6 +21,13 @@ pub fn files(
     language: &Language,
     whole: &Translation,
 ) -> Result<Vec<(String, String)>> {
+    if assets.is_placeholder() {
+        // There is no module to search, so each file gets all translations.
+        let json = serde_json::to_string(whole)?;
+        let names =
+            ENTRIES.iter().map(|entry| entry.id).chain([ALL, CHALLENGE, INTERFACE, LAB, READER]);
+        return Ok(names.map(|name| (format!("{name}.json"), json.clone())).collect());
+    }
     let interface = language.domain(INTERFACE);
     let search = KeySearch::new(whole.messages.keys().map(String::as_str).collect())?;
     let of_module = |module: &str| -> Result<String> {

@@ -28,7 +28,7 @@ pub const READER: &str = "reader";
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);
     let has = |module: &str| dir.join(format!("{module}{WASM}")).is_file();
-    has(LAB) && !diagrams::ENTRIES.iter().any(|entry| has(entry.id))
+    assets.is_placeholder() || (has(LAB) && !diagrams::ENTRIES.iter().any(|entry| has(entry.id)))
 }
 
 /// Returns the sorted names of the modules.

@@ -21,7 +21,7 @@ const FOOTER: &str = "\n\nexport default function init(): Promise<unknown>;\n";
 
 /// Checks the scripts' sources, and runs their unit tests. This needs no built site.
 pub(crate) fn check() -> Result<()> {
-    let linted = ["web/js", "web/npm", "web/tests"];
+    let linted = ["web/js", "web/npm", "web/tests", "web/tools"];
     let formatted = ["--ignore-path", "web/.prettierignore", "--check", "web/types"];
     tools::run(command("prettier").args(formatted).arg("web/css").args(linted))?;
     tools::run(command("eslint").args(["--config", "web/eslint.config.mjs"]).args(linted))?;

@@ -11,6 +11,7 @@
 mod bundle;
 mod draft;
 mod modules;
+mod page_reuse;
 
 pub use draft::{Stage, write as write_draft};
 pub use modules::{STANDALONE, WEB_PROFILE, deny_warnings};
@@ -61,10 +62,14 @@ pub fn has_module(assets: &Path, name: &str) -> bool {
 /// # Errors
 /// Fails if `site` is not a built site.
 pub fn assets_path(site: &Path) -> Result<String> {
+    Ok(format!("assets/{}/", build_id(site)?))
+}
+
+fn build_id(site: &Path) -> Result<String> {
     let file = site.join("build.json");
     let bytes = fs::read(&file).with_context(|| file.display().to_string())?;
     let build = serde_json::from_slice::<Value>(&bytes)?["build"].take();
-    Ok(format!("assets/{}/", build.as_str().context("build.json names no build")?))
+    Ok(build.as_str().context("build.json names no build")?.to_owned())
 }
 
 /// The build mode of the site.

@@ -40,7 +40,7 @@ const DIAGRAM: &str = "check diagram-kit explore figure geo i18n machine models 
                        scene sim store-kit";
 
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
-const PROGRAMS: [(&str, &str); 10] = [
+const PROGRAMS: [(&str, &str); 11] = [
     (
         "site",
         "check diagrams figure i18n lab languages lessons machine mdbook-bivalent params reference \
@@ -62,6 +62,7 @@ const PROGRAMS: [(&str, &str); 10] = [
          params scene svg",
     ),
     ("i18n-macro", ""),
+    ("quick-pages", "languages site"),
     ("server", ""),
     ("seeds", ""),
     ("xtask", "seeds server"),

@@ -4,17 +4,14 @@
 //! the precomputed results and the social cards with the English site.
 
 use super::{Builder, Options, in_parallel};
-use crate::assets::Assets;
-use crate::pages::{self, Site};
 use crate::versions::without_break_marks;
-use crate::{messages, search};
+use crate::{messages, pages, search};
 use anyhow::{Context, Result};
 use diagrams::ENTRIES;
 use figure::Entry;
 use languages::Language;
 use lessons::Texts;
 use serde_json::Value;
-use std::fs;
 use std::path::Path;
 
 /// Writes the pages, images and data files of a language into `dir`.
@@ -29,28 +26,31 @@ pub fn build_translation(
     options: Options<'_>,
     language: &'static Language,
 ) -> Result<()> {
-    let whole = language.whole();
-    i18n::set_process_catalogue(whole.catalogue());
-    let site = Site::new(options.base, Assets::find(dir)?, Some(language))?;
-    let builder = Builder { dir, options, site };
-    let site = &builder.site;
-    for (name, json) in messages::files(&site.assets, language, &whole)? {
-        builder.write_translated_asset(&name, &json)?;
-    }
-    let glossary = without_break_marks(&serde_json::to_string(reference::terms())?);
-    builder.write_translated_asset("glossary.json", &glossary)?;
-    let english = serde_json::from_value(builder.english_asset("search.json")?)?;
-    let index = serde_json::to_string(&search::translated_index(english))?;
-    builder.write_translated_asset("search.json", &index)?;
-    in_parallel(ENTRIES, |entry| builder.write_translated_diagram(entry))?;
-    builder.write_example_images()?;
-    builder.write_incidents()?;
-    builder.write_page("index.html", pages::gallery::render(site)?)?;
-    builder.write_page(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
-    builder.write_chapter()
+    Builder::on_disk(&dir, options, Some(language))?.write_translation(language)
 }
 
 impl Builder<'_> {
+    /// Switches the process to a language, and writes that language's files.
+    pub(super) fn write_translation(&self, language: &'static Language) -> Result<()> {
+        let whole = language.whole();
+        i18n::set_process_catalogue(whole.catalogue());
+        let site = &self.site;
+        for (name, json) in messages::files(&site.assets, language, &whole)? {
+            self.write_translated_asset(&name, &json)?;
+        }
+        let glossary = without_break_marks(&serde_json::to_string(reference::terms())?);
+        self.write_translated_asset("glossary.json", &glossary)?;
+        let english = serde_json::from_value(self.english_asset("search.json")?)?;
+        let index = serde_json::to_string(&search::translated_index(english))?;
+        self.write_translated_asset("search.json", &index)?;
+        in_parallel(ENTRIES, |entry| self.write_translated_diagram(entry))?;
+        self.write_example_images()?;
+        self.write_incidents()?;
+        self.write_page("index.html", pages::gallery::render(site)?)?;
+        self.write_page(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
+        self.write_chapter()
+    }
+
     /// Writes a file into the language's folder among the assets.
     fn write_translated_asset(&self, path: &str, text: &str) -> Result<()> {
         self.write(&self.site.assets.path(&self.site.in_language(path)), text)
@@ -58,9 +58,8 @@ impl Builder<'_> {
 
     /// Reads a data file of the English site.
     fn english_asset(&self, path: &str) -> Result<Value> {
-        let file = self.site.assets.dir.join(path);
-        let read = || -> Result<Value> { Ok(serde_json::from_slice(&fs::read(&file)?)?) };
-        read().with_context(|| file.display().to_string())
+        let path = self.site.assets.path(path);
+        serde_json::from_slice(&self.folder.read(&path)?).context(path)
     }
 
     /// Writes a diagram's page, its own images and its texts.

@@ -1,9 +1,11 @@
 //! Builds *drafts*: sites for development, in which the module `lab` runs all diagrams.
 //!
 //! A draft does not use Trunk, which would process `lab` again after every edit of a script. It
-//! keeps its modules and licences in `target/draft-parts/`, and renews only the outdated ones.
+//! keeps its modules, licences and first pages in `target/draft-parts/`, and renews only the
+//! outdated ones.
 
 use super::modules::{self, CHECKERS, FIGURES, Programs, QUICK_PROFILE};
+use super::page_reuse::{Results, add_pages};
 use super::{Job, bundle, compile_command, side_by_side, write_pages};
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement, command};
@@ -15,9 +17,8 @@ use std::path::{Path, PathBuf};
 /// The profile of the optimised modules.
 const OPTIMISED_PROFILE: &str = "draft";
 
-/// The cargo arguments that select the program which writes pages without images.
-const QUICK_PAGES: &[&str] =
-    &["--package=site", "--example=quick_pages", "--no-default-features", "--profile=quick-pages"];
+/// The program that writes pages without images.
+const QUICK_PAGES: &str = "quick-pages";
 
 /// The kinds of draft, in the order in which `cargo xtask serve` builds them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
@@ -53,43 +54,55 @@ impl Stage {
 /// Fails if a build step fails.
 pub fn write(stage: Stage, only: Option<&str>, site: &Path) -> Result<()> {
     let profile = stage.profile();
-    compile(stage)?;
-    files::recreate(site)?;
-    copy_modules(profile, &site.join(modules::FOLDER))?;
-    files::copy_into(&licence_folder()?, site)?;
-    // web/index.html names this folder for Trunk.
-    files::copy_into(&crate::root().join("static/histories"), &site.join("histories"))?;
-    bundle::assemble(site)?;
+    let make_site = || assemble(site, |out| copy_modules(profile, out));
     if stage.has_images() {
+        side_by_side(&[&compile_command as Job<'_>, &|| compile(profile, stage.programs(), &[])])?;
+        make_site()?;
         write_pages(site, only)
     } else {
-        tools::run(command("cargo").args(["run", "--quiet"]).args(QUICK_PAGES).arg("--").arg(site))
+        compile(profile, stage.programs(), &["--bin", QUICK_PAGES])?;
+        make_site()?;
+        add_pages(&part(QUICK_PAGES).0, site, Results::Current)
     }
 }
 
-/// Compiles the modules and the program that writes the pages, and installs the missing tools.
-fn compile(stage: Stage) -> Result<()> {
+/// Replaces the contents of `site` with everything but the pages.
+fn assemble(site: &Path, write_modules: impl FnOnce(&Path) -> Result<()>) -> Result<()> {
+    files::recreate(site)?;
+    write_modules(&site.join(modules::FOLDER))?;
+    files::copy_into(&licence_folder()?, site)?;
+    // web/index.html names this folder for Trunk.
+    files::copy_into(&crate::root().join("static/histories"), &site.join("histories"))?;
+    bundle::assemble(site)
+}
+
+/// Compiles programs, installs the missing tools, and renews the parts that come from the programs.
+/// The cargo arguments `extra` select a further program to compile with the first set.
+fn compile(profile: &str, sets: &[Programs], mut extra: &[&str]) -> Result<()> {
     tools::install(&[Requirement::WasmTarget])?;
-    let compile_pages = || {
-        if stage.has_images() {
-            compile_command()
-        } else {
-            tools::run(command("cargo").args(["build", "--quiet"]).args(QUICK_PAGES))
+    let mut programs = Vec::new();
+    std::thread::scope(|scope| {
+        let installation = scope.spawn(|| tools::install(&[Requirement::Draft]));
+        for set in sets {
+            let arguments = [set.arguments, std::mem::take(&mut extra)].concat();
+            programs.extend(modules::compile(profile, &arguments)?);
         }
-    };
-    let compile_modules = || {
-        let mut programs = Vec::new();
-        let compile = |set: &Programs| modules::compile(stage.profile(), set.arguments);
-        std::thread::scope(|scope| {
-            let installation = scope.spawn(|| tools::install(&[Requirement::Draft]));
-            for set in stage.programs() {
-                programs.extend(compile(set)?);
-            }
-            installation.join().expect("no panic")
-        })?;
-        tools::in_parallel(&programs, |program| bind(stage.profile(), program))
-    };
-    side_by_side(&[&compile_pages as Job<'_>, &compile_modules])
+        installation.join().expect("no panic")
+    })?;
+    tools::in_parallel(&programs, |program| {
+        if program.file_stem().is_some_and(|name| name == QUICK_PAGES) {
+            write_quick_pages(program)
+        } else {
+            bind(profile, program)
+        }
+    })
+}
+
+/// Runs the compiled program that writes the part with the first pages.
+fn write_quick_pages(program: &Path) -> Result<()> {
+    let files = vec![crate::root().join("web/tools/quick-pages.mjs"), program.into()];
+    let write = |out: &Path| tools::run(command("node").args(&files).arg(out));
+    renewed_part(QUICK_PAGES, files.clone(), write).map(drop)
 }
 
 /// Returns the folder of a part that several drafts share, and the file of its stamp. The stamp

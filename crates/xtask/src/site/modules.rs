@@ -23,16 +23,26 @@ pub(super) struct Programs {
     pub(super) arguments: &'static [&'static str],
 }
 
+/// Selects the package of the program that writes a draft's first pages. Every compilation of a draft
+/// selects it, so that the shared crates always have the same features.
+const PAGES_PACKAGE: &str = "--package=quick-pages";
+
 /// The programs that the live diagrams need.
 pub(super) const FIGURES: Programs = Programs {
     names: &[LAB, "reader"],
-    arguments: &["--bin=lab", "--bin=reader", "--features=lab", "--no-default-features"],
+    arguments: &[
+        "--bin=lab",
+        "--bin=reader",
+        "--features=lab",
+        "--no-default-features",
+        PAGES_PACKAGE,
+    ],
 };
 
 /// The other programs. With the feature `lab`, they share the compiled dependencies of [`FIGURES`].
 pub(super) const CHECKERS: Programs = Programs {
     names: &["challenge", "check"],
-    arguments: &["--bin=challenge", "--bin=check", "--features=lab"],
+    arguments: &["--bin=challenge", "--bin=check", "--features=lab", PAGES_PACKAGE],
 };
 
 /// The profile of the modules of an unoptimised draft.

@@ -1,0 +1,21 @@
+//! Writes the site's pages without their images, for the first stages of `cargo xtask serve`.
+//!
+//! This is a WebAssembly program, so that it shares the compiled diagrams with the draft's module.
+//! Its *host*, `web/tools/quick-pages.mjs`, runs it in Node.js once for each language. It has plain
+//! imports, because wasm-bindgen would take seconds to process so large a program.
+
+#[cfg(any(target_arch = "wasm32", clippy))]
+mod host;
+
+#[cfg(any(target_arch = "wasm32", clippy))]
+fn main() {
+    std::panic::set_hook(Box::new(|panic| host::exit(&panic.to_string())));
+    if let Err(error) = site::build_quick_pages(&host::HostFolder, host::language()) {
+        host::exit(&format!("{error:#}"));
+    }
+}
+
+#[cfg(not(any(target_arch = "wasm32", clippy)))]
+fn main() -> anyhow::Result<()> {
+    anyhow::bail!("this program runs only as WebAssembly: use `bivalent site`")
+}
