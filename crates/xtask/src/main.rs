@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use std::process::ExitCode;
 use xtask::engine::Engine;
 use xtask::licences;
-use xtask::site::{self, BuildMode, Stage};
+use xtask::site::{self, BuildMode};
 use xtask::tools::{self, Requirement};
 
 mod bench;
@@ -101,9 +101,9 @@ enum Task {
     // Trunk runs this command after it has compiled, as the post-build hook in Trunk.toml.
     #[command(hide = true)]
     CompleteSite,
-    // `serve` runs this command for each of its stages.
+    // `serve` runs this command for each of its jobs.
     #[command(hide = true)]
-    BuildStage { stage: Stage, staging: PathBuf, diagram: Option<String> },
+    BuildStage { job: serve::Job, folder: PathBuf, diagram: Option<String> },
 }
 
 fn main() -> ExitCode {
@@ -127,9 +127,7 @@ fn main() -> ExitCode {
         Task::Messages { action, language } => messages(&action, language.as_deref()),
         Task::Build => build_site(),
         Task::CompleteSite => complete_site(),
-        Task::BuildStage { stage, staging, diagram } => {
-            serve::build_stage(stage, diagram.as_deref(), &staging)
-        }
+        Task::BuildStage { job, folder, diagram } => job.run(diagram.as_deref(), &folder),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,

@@ -13,7 +13,9 @@ mod draft;
 mod modules;
 mod page_reuse;
 
-pub use draft::{Stage, write as write_draft};
+pub use draft::{
+    Stage, renew_diagrams, renew_scripts, restore_service_worker, write as write_draft,
+};
 pub use modules::{STANDALONE, WEB_PROFILE, deny_warnings};
 
 use crate::process_group::ProcessGroup;
@@ -22,7 +24,7 @@ use crate::tools::{self, Requirement};
 use anyhow::{Context, Result};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
-use std::process::Stdio;
+use std::process::{Command, Stdio};
 use std::{fs, thread};
 
 /// The environment variable that names a site for the browser tests to serve in place of [`dist`].
@@ -208,10 +210,16 @@ pub fn complete(site: &Path) -> Result<()> {
 /// Adds the pages, images and precomputed results to a site that has its scripts and modules. If
 /// `only` names a diagram, the other diagrams get no complete static images.
 fn write_pages(site: &Path, only: Option<&str>) -> Result<()> {
-    let mut pages = tools::command("cargo");
-    pages.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
+    tools::run(site_command(site).args(only.map(|id| format!("--only={id}"))))
+}
+
+/// Returns the command `bivalent site` for a folder.
+fn site_command(site: &Path) -> Command {
+    let mut command = tools::command("cargo");
+    command.args(["run", "--quiet", "--bin", "bivalent", "--", "site"]).arg(site);
     // The command's output only lists the diagrams' folders.
-    tools::run(pages.args(only.map(|id| format!("--only={id}"))).stdout(Stdio::null()))
+    command.stdout(Stdio::null());
+    command
 }
 
 /// Builds the browser benchmarks as `bench/bench.js` in [`dist`]. They are compiled and optimised

@@ -6,7 +6,7 @@
 //! The *element* is `<bivalent-figure>`, which other sites embed. An *offline file* is one HTML
 //! file with a live figure, which `bivalent story html` makes from the parts in `standalone/`.
 
-use super::{modules, sources};
+use super::{assets_path, modules, sources};
 use crate::stamp::digest;
 use crate::{tool_path, tools};
 use anyhow::{Context, Result};
@@ -88,8 +88,14 @@ pub fn assemble(site: &Path) -> Result<()> {
     let build = digest(&[sources(), vec![assets.clone()]].concat())?;
     fs::rename(&assets, assets.with_file_name(&build)).context("the assets")?;
     fs::write(site.join("build.json"), json!({ "build": build }).to_string())?;
+    write_public_files(site)
+}
+
+/// Writes the scripts and styles at the top level of a site whose assets are bundled.
+pub(super) fn write_public_files(site: &Path) -> Result<()> {
+    let assets = assets_path(site)?;
     PUBLIC_FILES.iter().try_for_each(|(files, options)| {
-        tools::run(esbuild(site, &format!("assets/{build}/")).args(*files).args(*options))
+        tools::run(esbuild(site, &assets).args(*files).args(*options))
     })
 }
 

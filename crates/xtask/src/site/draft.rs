@@ -6,7 +6,7 @@
 
 use super::modules::{self, CHECKERS, FIGURES, Programs, QUICK_PROFILE};
 use super::page_reuse::{Results, add_pages};
-use super::{Job, bundle, compile_command, side_by_side, write_pages};
+use super::{Job, assets_path, bundle, compile_command, side_by_side, site_command, write_pages};
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement, command};
 use crate::{files, licences};
@@ -21,7 +21,7 @@ const OPTIMISED_PROFILE: &str = "draft";
 const QUICK_PAGES: &str = "quick-pages";
 
 /// The kinds of draft, in the order in which `cargo xtask serve` builds them.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, clap::ValueEnum)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stage {
     /// The pages without images, and the unoptimised modules of the diagrams.
     Diagrams,
@@ -64,6 +64,35 @@ pub fn write(stage: Stage, only: Option<&str>, site: &Path) -> Result<()> {
         make_site()?;
         add_pages(&part(QUICK_PAGES).0, site, Results::Current)
     }
+}
+
+/// Builds a draft with new scripts and styles, and everything else from the site `earlier`.
+///
+/// # Errors
+/// Fails if a build step fails.
+pub fn renew_scripts(earlier: &Path, site: &Path) -> Result<()> {
+    let modules = earlier.join(assets_path(earlier)?).join(modules::FOLDER);
+    assemble(site, |out| files::copy_into(&modules, out))?;
+    add_pages(earlier, site, Results::Current)
+}
+
+/// Builds a draft with new, unoptimised diagrams, and the pages of the site `earlier`.
+///
+/// # Errors
+/// Fails if a build step fails.
+pub fn renew_diagrams(earlier: &Path, site: &Path) -> Result<()> {
+    compile(QUICK_PROFILE, &[FIGURES], &[])?;
+    assemble(site, |out| copy_modules(QUICK_PROFILE, out))?;
+    add_pages(earlier, site, Results::Outdated)
+}
+
+/// Writes the service worker, which [`renew_scripts`] leaves empty.
+///
+/// # Errors
+/// Fails if a build step fails.
+pub fn restore_service_worker(site: &Path) -> Result<()> {
+    bundle::write_public_files(site)?;
+    tools::run(site_command(site).arg("--lists-only"))
 }
 
 /// Replaces the contents of `site` with everything but the pages.
