@@ -58,7 +58,7 @@ const BINDGEN_VERSION: &str = "0.2.126";
 
 /// The revision of crates/xtask/bindgen, our reduced `wasm-bindgen` command, which prints it after
 /// its version. An installed command with another revision is rebuilt.
-const BINDGEN_REVISION: &str = "revision-3";
+const BINDGEN_REVISION: &str = "revision-4";
 
 /// The profile settings for building tools quickly. An optimised Trunk takes ten minutes to compile
 /// on two cores and saves only half a second per build.
@@ -238,7 +238,7 @@ fn install_cargo_tool(package: &str) -> Result<()> {
     })
 }
 
-/// Builds crates/xtask/bindgen. That command runs after every edit, so it is optimised a little.
+/// Builds crates/xtask/bindgen.
 fn install_bindgen() -> Result<()> {
     let installed = output("wasm-bindgen", &["--version"]).unwrap_or_default();
     if [BINDGEN_VERSION, BINDGEN_REVISION].iter().all(|word| contains_version(&installed, word)) {
@@ -248,7 +248,7 @@ fn install_bindgen() -> Result<()> {
         let mut cargo = command("cargo");
         cargo.args(["install", "--locked", "--force", "--path", "crates/xtask/bindgen", "--root"]);
         cargo.arg(cache()).arg("--target-dir").arg(crate::root().join("target/tools"));
-        run(cargo.envs(FAST_BUILD_PROFILE).env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "1"))
+        run(cargo.arg("--profile=bindgen"))
     })
 }
 

@@ -8,6 +8,7 @@ mod function_order;
 
 use anyhow::{Context, Result, bail, ensure};
 use std::fs;
+use std::mem::ManuallyDrop;
 use std::path::Path;
 use wasm_bindgen_cli_support::Bindgen;
 
@@ -25,7 +26,7 @@ fn main() -> Result<()> {
         match option {
             "--version" => {
                 // `cargo xtask` installs this program again if the last word differs from its own.
-                println!("wasm-bindgen {} revision-3", env!("CARGO_PKG_VERSION"));
+                println!("wasm-bindgen {} revision-4", env!("CARGO_PKG_VERSION"));
                 return Ok(());
             }
             "--target" => ensure!(value()? == "web", "only --target web is supported"),
@@ -39,7 +40,8 @@ fn main() -> Result<()> {
         }
     }
     let out_dir = out_dir.context("--out-dir is missing")?;
-    bindgen.generate(&out_dir)?;
+    // Freeing a large module would only delay the exit.
+    ManuallyDrop::new(bindgen.generate_output()?).emit(&out_dir)?;
     if sorts_functions {
         let module = Path::new(&out_dir).join(format!("{}_bg.wasm", bindgen.stem()?));
         fs::write(&module, function_order::sorted(&fs::read(&module)?)?)?;
