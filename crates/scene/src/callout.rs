@@ -42,8 +42,14 @@ impl Scene {
         let steps = |length: f32| (0..=(length / STEP) as usize).map(|step| step as f32 * STEP);
         let mut best: Option<(f32, Callout)> = None;
         for y in steps(region.h - HEIGHT) {
+            // In a crowded picture, the same obstacle rules out many neighbouring places.
+            let mut obstacle: Option<Rect> = None;
             for x in steps(region.w - width) {
                 let rect = Rect::new(region.x + x, region.y + y, width, HEIGHT);
+                let room = rect.inset(-MARGIN, -MARGIN);
+                if obstacle.is_some_and(|it| it.overlaps(room)) || !self.bounds().covers(rect) {
+                    continue;
+                }
                 // The pointer keeps away from the box's rounded corners.
                 let aim = rect.inset(PADDING, PADDING).nearest(object.center());
                 let tip = object.nearest(aim);
@@ -52,13 +58,13 @@ impl Scene {
                 let cost = 3.0 * length
                     + tip.distance(object.center()) / 2.0
                     + start.distance(rect.center()) / 10.0;
-                let callout = Callout { rect, pointer: [start, tip] };
                 if (GAP - 0.5..REACH - MARGIN).contains(&length)
                     && best.is_none_or(|(lowest, _)| cost < lowest)
-                    && self.bounds().covers(rect)
-                    && ink.has_room_for(callout)
                 {
-                    best = Some((cost, callout));
+                    obstacle = ink.obstacle_in(room);
+                    if obstacle.is_none() && !ink.blocks_pointer(start, tip) {
+                        best = Some((cost, Callout { rect, pointer: [start, tip] }));
+                    }
                 }
             }
         }
@@ -76,11 +82,15 @@ struct Ink {
 }
 
 impl Ink {
-    fn has_room_for(&self, Callout { rect, pointer: [start, tip] }: Callout) -> bool {
-        let room = rect.inset(-MARGIN, -MARGIN);
+    /// Returns the box in `room` that reaches furthest to the right.
+    fn obstacle_in(&self, room: Rect) -> Option<Rect> {
+        let inside = self.solids.iter().chain(&self.lines).filter(|it| it.overlaps(room));
+        inside.max_by(|a, b| a.right().total_cmp(&b.right())).copied()
+    }
+
+    fn blocks_pointer(&self, start: Point, tip: Point) -> bool {
         let is_solid = |point| self.solids.iter().any(|it| it.contains(point));
-        !self.solids.iter().chain(&self.lines).any(|it| it.overlaps(room))
-            && !along(start, tip.toward(start, STEP)).any(is_solid)
+        along(start, tip.toward(start, STEP)).any(is_solid)
     }
 
     fn add(&mut self, item: &Item, segments: &[Segment]) {

@@ -73,3 +73,25 @@ fn the_sources_of_the_modelled_systems_are_below_the_figure() {
         reader.wait_for_text("#figure ~ .cited", system);
     }
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn playback_rebuilds_the_map_but_not_the_chart() {
+    let script = "const { Player } = await imported(arguments[0], 'modules/frontier.js'); \
+                  const calls = { seek: 0, paint_changes: 0 }; \
+                  for (const name of Object.keys(calls)) { \
+                    const method = Player.prototype[name]; \
+                    Player.prototype[name] = function (...args) { calls[name]++; return method.apply(this, args) }; \
+                  } \
+                  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: ' ', bubbles: true })); \
+                  while (calls.seek < 20) await new Promise(requestAnimationFrame); \
+                  return calls.paint_changes";
+    let [chart, map] = ["designs", "map"].map(|view| {
+        let reader = Reader::blank(&BrowserConfig::new(Screen::DESKTOP, Theme::Light));
+        reader.open(&format!("{}frontier/?v=1&t=0&view={view}", site::url()));
+        reader.wait_for_figure();
+        reader.wait_for_metric("designs measured", "row?.textContent.includes(`of ${value}`)");
+        reader.run_async(script, &[json!(site::url())]).as_u64().expect("a count")
+    });
+    assert!(chart < 10 && map > 15, "20 frames built {chart} charts and {map} maps");
+}

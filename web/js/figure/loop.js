@@ -224,7 +224,7 @@ export class Loop {
     playback.markShown(time);
     if (!figure.cycle?.isBare) voice.hear();
     if (cause !== "seek") guide.steps?.followPlayhead(time);
-    this.#dirty = true;
+    if (!playback.isPlaying || !figure.stage.isTimeless) this.#dirty = true;
     figure.notify("move");
   }
 
