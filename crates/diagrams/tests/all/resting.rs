@@ -161,3 +161,12 @@ fn a_static_image_has_the_title_of_its_finding_and_keeps_its_size() {
     assert_eq!((count(&image), (image.width, image.height)), (1, options.size));
     assert_eq!(count(&draw(&mut figure, 0, SIZES[0])), 0);
 }
+
+#[test]
+fn a_moved_slider_shows_the_run_that_was_computed_for_its_plan() {
+    let mut figure = opening("modes");
+    figure.adjust("lat", "15ms");
+    assert!(figure.now() < figure.end());
+    assert_eq!(figure.computed_until(), figure.end());
+    assert_eq!(figure.hash(), open(&figure.link(false).to_string()).hash());
+}

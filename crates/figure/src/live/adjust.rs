@@ -12,6 +12,7 @@ use crate::link_inputs::removal_warning;
 use i18n::tr;
 use machine::Time;
 use params::{Link, Warning};
+use std::rc::Rc;
 
 /// The scenario before the first of several consecutive moves of one control. Each move starts from
 /// it, so that the positions in between leave no trace in other settings.
@@ -75,8 +76,14 @@ impl Figure {
             (_, Some(plan)) => plan.script.original_time(now),
             (_, None) => now,
         };
-        let plan = script.plan(chosen)?;
+        let (plan, mut run) = script.plan(chosen)?;
         self.rerun(plan.params.clone(), Some(plan.script.ev.clone()));
+        // The script keeps its opened run, and a figure with a limit of its own needs its own run.
+        if let Some(run) = Rc::get_mut(&mut run)
+            && self.events == sim::Limits::default().events
+        {
+            self.instance.take_run(run);
+        }
         self.request_seek(if script.is_as_opened() { chosen } else { plan.outcome_at });
         self.playhead = Some(Playhead { chosen, shown: self.requested_time() });
         (self.script, self.plan) = (Some(script), Some(plan));

@@ -6,7 +6,7 @@
 
 use super::instance::{Instance, TypedInstance};
 use crate::curves::Measure;
-use crate::curves::sampling::{CompletedRun, EVENTS_MAX, set_seed};
+use crate::curves::sampling::{EVENTS_MAX, set_seed};
 use crate::diagram::{Diagram, Preserved, RunPlan};
 use crate::link_inputs::valid_inputs;
 use crate::run::{InputOf, Notation};
@@ -173,9 +173,13 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
     }
 
     fn complete(&self, ev: &str) -> Option<Box<dyn Instance>> {
-        let (params, inputs) = (&self.0, valid_inputs::<D>(&self.0, ev, &mut Vec::new()));
-        let CompletedRun { run, diagram, .. } =
-            CompletedRun::<D>::of(RunPlan { params, inputs, events: EVENTS_MAX })?;
-        Some(Box::new(TypedInstance { params: params.clone(), run, diagram }))
+        // The run has a figure's usual limit, so that the figure can take it over.
+        let mut run = self.start(ev, sim::Limits::default().events, &mut Vec::new());
+        while run.work(super::SLICE) && run.event_count() <= EVENTS_MAX {}
+        if run.hit_limit() || run.event_count() > EVENTS_MAX {
+            return None;
+        }
+        while run.check_run(true) {}
+        Some(run)
     }
 }

@@ -15,9 +15,10 @@ use machine::Time;
 use params::Warning;
 use scene::Scene;
 use sim::{INPUTS_MAX, NodeNames};
+use std::any::Any;
 
 /// The state and the run of any diagram.
-pub trait Instance {
+pub trait Instance: Any {
     fn work(&mut self, events: u32) -> bool;
     fn now(&self) -> Time;
     fn known_end(&self) -> Option<Time>;
@@ -43,6 +44,8 @@ pub trait Instance {
     fn set_params(&mut self, params: &dyn AnyParams);
     /// Builds the run again, with the valid interventions of `ev` or else with its own.
     fn rebuild(&mut self, ev: Option<&str>, events: u64);
+    /// Takes the run of `other`, which has the same diagram and settings, in exchange for its own.
+    fn take_run(&mut self, other: &mut dyn Instance);
     fn fingerprint(&self) -> Fingerprint;
     fn sync_to_playhead(&mut self);
     fn check_run(&mut self, complete: bool) -> bool;
@@ -181,6 +184,14 @@ impl<D: Diagram> Instance for TypedInstance<D> {
         };
         D::rebuild_run(RunPlan { params, inputs, events }, &mut self.run);
         self.diagram.on_new_run(params);
+    }
+
+    fn take_run(&mut self, other: &mut dyn Instance) {
+        let other: &mut Self =
+            (other as &mut dyn Any).downcast_mut().expect("a figure has one diagram");
+        std::mem::swap(&mut self.run, &mut other.run);
+        self.diagram.on_new_run(&self.params);
+        self.sync_to_playhead();
     }
 
     fn fingerprint(&self) -> Fingerprint {

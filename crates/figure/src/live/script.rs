@@ -14,6 +14,7 @@ use crate::{Cure, Explanation, Headline, Outcome, Tone};
 use i18n::tr;
 use machine::Time;
 use params::{Kind, Spec};
+use std::rc::Rc;
 
 /// The link key of the latency in the diagrams that set it as a duration.
 const LATENCY: &str = "lat";
@@ -33,7 +34,7 @@ pub struct Script {
     pub ev: String,
     specs: &'static [Spec],
     opened: Params,
-    opened_run: Box<dyn Instance>,
+    opened_run: Rc<dyn Instance>,
     /// The timing of the last reference run, with that run's settings, as a cache.
     timing: Option<(Params, Timing)>,
     /// The experiment for the last chosen time, as a cache.
@@ -84,7 +85,7 @@ impl Script {
     /// the run is too long to be repeated for each change.
     pub fn of(params: &Params, ev: String, specs: &'static [Spec]) -> Option<Self> {
         let opened_run =
-            (params.is_scripted() && !ev.is_empty()).then(|| params.complete(&ev))??;
+            (params.is_scripted() && !ev.is_empty()).then(|| params.complete(&ev))??.into();
         let (params, opened) = (params.clone(), params.clone());
         Some(Self {
             params,
@@ -119,22 +120,30 @@ impl Script {
         Some((self.opened.get(index), self.params.get(index)))
     }
 
+    /// Computes a whole run, unless it is the opened one.
+    fn complete(&self, params: &Params, ev: &str) -> Option<Rc<dyn Instance>> {
+        if **params == *self.opened && ev == self.ev {
+            return Some(self.opened_run.clone());
+        }
+        params.complete(ev).map(Rc::from)
+    }
+
     /// Stretches the script for `params`, and computes that run.
     fn run(
         &mut self,
         params: &Params,
         factor: Factor,
-    ) -> Option<(Params, Stretched, Box<dyn Instance>)> {
+    ) -> Option<(Params, Stretched, Rc<dyn Instance>)> {
         // Choices and counts change the script's subject, so the reference run has them too.
         let is_count = |spec: &Spec| matches!(spec.kind, Kind::Count { .. });
         let reference = self.with_opened(|spec| grid::is_slider(spec) && !is_count(spec));
         if self.timing.as_ref().is_none_or(|(known, _)| **known != *reference) {
-            let timing = Timing::of(&*reference.complete(&self.ev)?);
+            let timing = Timing::of(&*self.complete(&reference, &self.ev)?);
             self.timing = Some((reference, timing));
         }
         let (_, timing) = self.timing.as_ref()?;
         // One run with the original times is cheaper than the trial runs, and often enough.
-        let mut original = (factor == (1, 1)).then(|| params.complete(&self.ev)).flatten();
+        let mut original = (factor == (1, 1)).then(|| self.complete(params, &self.ev)).flatten();
         if let Some(run) = original.take_if(|run| timing.fits(&**run)) {
             return Some((params.clone(), Stretched::unchanged(&*run), run));
         }
@@ -145,7 +154,7 @@ impl Script {
         let params = with_length(params, self.specs, end);
         // No step moves if the missing milestones never occur.
         let unmoved = original.filter(|run| script.ev == self.ev && end_of(&**run) == end);
-        let run = unmoved.or_else(|| params.complete(&script.ev))?;
+        let run = unmoved.or_else(|| self.complete(&params, &script.ev))?;
         Some((params, script, run))
     }
 
@@ -173,12 +182,12 @@ impl Script {
         self.intended.as_ref()
     }
 
-    /// Plans the run for the present settings. `chosen` is the reader's time in the opened run.
-    /// Returns `None` if a run is too long.
-    pub fn plan(&mut self, chosen: Time) -> Option<Plan> {
-        let waiting = self.plan_with(chosen, (1, 1))?;
+    /// Plans and computes the run for the present settings. `chosen` is the reader's time in the
+    /// opened run. Returns `None` if a run is too long.
+    pub fn plan(&mut self, chosen: Time) -> Option<(Plan, Rc<dyn Instance>)> {
+        let (waiting, run) = self.plan_with(chosen, (1, 1))?;
         if self.values(STORED).is_some_and(|(opened, _)| opened != 0) {
-            return Some(waiting);
+            return Some((waiting, run));
         }
         // Some steps must happen while a message is in flight, so waiting makes them miss it. They
         // keep their order if all distances change with the latency.
@@ -190,12 +199,12 @@ impl Script {
         let is_derailed = waiting.derailed_at.is_some() && !waiting.keeps_point;
         let factor = latencies.filter(|(opened, _)| is_derailed && has_race(*opened));
         let scaled = factor.and_then(|(opened, present)| self.plan_with(chosen, (present, opened)));
-        Some(scaled.filter(|plan| plan.derailed_at.is_none()).unwrap_or(waiting))
+        Some(scaled.filter(|(plan, _)| plan.derailed_at.is_none()).unwrap_or((waiting, run)))
     }
 
-    fn plan_with(&mut self, chosen: Time, factor: Factor) -> Option<Plan> {
+    fn plan_with(&mut self, chosen: Time, factor: Factor) -> Option<(Plan, Rc<dyn Instance>)> {
         let (params, script, run) = self.run(&self.params.clone(), factor)?;
-        self.judge((params, script), &*run, chosen)
+        Some((self.judge((params, script), &*run, chosen)?, run))
     }
 
     /// Compares a run of the script, which has the settings `params`, with the intended one.
