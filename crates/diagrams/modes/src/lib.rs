@@ -78,15 +78,17 @@ pub static ENTRY: Entry = Entry {
     views: VIEWS,
     retired: &[("history", "cluster")],
     legend: &SYMBOLS,
-    sampler: Some(sampling::sample::<systems::Systems>),
-    start: Figure::start::<systems::Systems>,
     faults: &[
         FaultSetting::PARTITION,
         FaultSetting::LOSS,
         FaultSetting::CRASHES,
         FaultSetting::new(FaultKind::NetworkFault, "outage", "0ms").starting("outage-at"),
     ],
-    ..base_entry!(cluster::entry::<diagram::OperatingModes>("modes", 7))
+    ..base_entry!(Entry {
+        sampler: Some(sampling::sample::<systems::Systems>),
+        start: Figure::start::<systems::Systems>,
+        ..cluster::entry::<diagram::OperatingModes>("modes", 7)
+    })
 };
 
 const CHARTS: &[Chart] = &[Chart {
