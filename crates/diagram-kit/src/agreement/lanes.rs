@@ -1,7 +1,7 @@
 //! The sequence diagram of a consensus run. Each process has a lane with its proposal, its
 //! messages and its decision.
 //!
-//! `kit::sequence` draws the lanes and the arrows. This file adds the rounds behind them, and the
+//! `sequence` draws the lanes and the arrows. This file adds the rounds behind them, and the
 //! symbols of the events on them. A *hit* is a region that the reader can point at.
 
 use super::record::{EventKind, RecordedEvent};

@@ -23,7 +23,7 @@ const MARGIN_FACTOR: f32 = 1.15;
 /// The smallest height of the visible region, in degrees of latitude.
 const DEGREES_MIN: f32 = 14.0;
 
-/// The coastlines, in degrees east of [`WEST`] and south of [`NORTH`].
+/// The coastlines, in degrees east of `WEST` and south of `NORTH`.
 pub struct Map {
     coasts: Vec<Vec<Point>>,
 }
@@ -60,7 +60,7 @@ pub struct Projection {
     scale: (f32, f32),
 }
 
-/// Converts a location to degrees east of [`WEST`] and south of [`NORTH`].
+/// Converts a location to degrees east of `WEST` and south of `NORTH`.
 fn to_map(location: Coordinates) -> Point {
     let east = location.longitude as f32 - WEST;
     let east = if east < 0.0 { east + 360.0 } else { east };

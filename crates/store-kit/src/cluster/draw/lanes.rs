@@ -1,4 +1,4 @@
-//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `diagram_kit::sequence`
+//! The view "Messages" of a cluster. It selects the lanes, messages and bands that `sequence`
 //! draws.
 //!
 //! Each process has a horizontal *lane*. A *band* is a labelled period on a lane: a server's role,
