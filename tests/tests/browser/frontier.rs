@@ -77,7 +77,7 @@ fn the_sources_of_the_modelled_systems_are_below_the_figure() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn playback_rebuilds_the_map_but_not_the_chart() {
-    let script = "const { Player } = await imported(arguments[0], 'modules/frontier.js'); \
+    let script = "const { Player } = await imported(arguments[0], 'frontier.js'); \
                   const calls = { seek: 0, paint_changes: 0 }; \
                   for (const name of Object.keys(calls)) { \
                     const method = Player.prototype[name]; \
