@@ -1,7 +1,7 @@
 //! Orders a module's functions so that it compresses better.
 //!
-//! gzip finds only repetitions within 32 KB, and wasm-bindgen orders functions by size. Sorting
-//! them by their code makes neighbours of similar functions, such as the instances of a generic.
+//! gzip finds only repetitions within 32 KB, and wasm-bindgen orders functions by size. The new
+//! order makes neighbours of similar functions, such as the instances of a generic.
 
 use anyhow::{Result, anyhow};
 use std::convert::Infallible;
@@ -9,7 +9,7 @@ use wasm_encoder::reencode::{Error, Reencode};
 use wasm_encoder::{CodeSection, FunctionSection, Module};
 use wasmparser::{CodeSectionReader, FunctionSectionReader, Parser, Payload, TypeRef};
 
-/// Returns an equivalent module whose functions are sorted by their code.
+/// Returns an equivalent module whose functions are sorted by similarity.
 pub fn sorted(module: &[u8]) -> Result<Vec<u8>> {
     let (mut imported, mut bodies) = (0, Vec::new());
     for payload in Parser::new(0).parse_all(module) {
@@ -23,8 +23,7 @@ pub fn sorted(module: &[u8]) -> Result<Vec<u8>> {
             _ => {}
         }
     }
-    let mut order: Vec<usize> = (0..bodies.len()).collect();
-    order.sort_by_key(|old| bodies[*old]);
+    let order = crate::similarity::order(&bodies);
     // Imported functions come first, and keep their indices.
     let mut new_indices: Vec<u32> = (0..).take(imported + order.len()).collect();
     for (new, old) in order.iter().enumerate() {
