@@ -132,7 +132,10 @@ fn bundle_standalone(site: &Path, out: &Path) -> Result<()> {
 /// Returns an esbuild command that writes into `out`. `assets` is the path from there to the
 /// assets.
 fn esbuild(out: &Path, assets: &str) -> Command {
-    let mut command = tools::command("esbuild");
+    // npm's own command starts Node.js first, which takes longer than most bundles.
+    let platforms = fs::read_dir(tools::npm_file("@esbuild", "")).into_iter().flatten().flatten();
+    let native = platforms.map(|it| it.path().join("bin/esbuild")).find(|it| it.is_file());
+    let mut command = tools::command(&native.unwrap_or_else(|| "esbuild".into()).to_string_lossy());
     command.args(["--bundle", "--minify", "--entry-names=[name]", "--log-level=warning"]);
     command.arg(format!("--outdir={}", out.display()));
     command.env("NODE_PATH", tool_path::cache().join("npm/node_modules"));
