@@ -3,7 +3,7 @@
 //! Each diagram's crate inlines its own copy of generic code, so functions with different beginnings
 //! can share long passages. They are found by their *fragments*: sequences of eight bytes.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 
 /// A fragment that occurs in more functions than this says little about their similarity.
 const HOLDERS_MAX: usize = 16;
@@ -15,7 +15,7 @@ const MIXER: u64 = 0x9e37_79b9_7f4a_7c15;
 /// most fragments with it, or else by the one whose code sorts first.
 pub fn order(bodies: &[&[u8]]) -> Vec<usize> {
     let fragments: Vec<_> = bodies.iter().map(|body| sampled_fragments(body)).collect();
-    let mut holders = HashMap::<u64, Vec<usize>>::new();
+    let mut holders = BTreeMap::<u64, Vec<usize>>::new();
     for (function, fragments) in fragments.iter().enumerate() {
         fragments.iter().for_each(|it| holders.entry(*it).or_default().push(function));
     }
