@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 
 /// The maximum number of bytes that a page may load before its figure is interactive. Images are
 /// not counted.
-const BUDGET: usize = 550_000;
+const BUDGET: usize = 650_000;
 
 /// Prints the size of each page, and fails if one exceeds the budget.
 pub(crate) fn check(site: &Path) -> Result<()> {

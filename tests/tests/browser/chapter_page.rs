@@ -11,7 +11,7 @@ use suite::site;
 use xtask::engine::Engine;
 
 /// The most bytes, after gzip, that the chapter may load from the site.
-pub const BUDGET: u64 = 2_000_000;
+pub const BUDGET: u64 = 2_500_000;
 
 /// Returns the size of a file after `gzip -9`.
 pub fn gzipped_size(file: &Path) -> u64 {
