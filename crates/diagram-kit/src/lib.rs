@@ -23,6 +23,7 @@ pub mod batch;
 mod entry;
 #[cfg(feature = "files")]
 pub mod facts;
+pub mod holds;
 pub mod item_results;
 pub mod lanes;
 pub mod message_interventions;

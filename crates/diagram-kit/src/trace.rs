@@ -9,6 +9,7 @@ use sim::{InFlightMessage, SimEvent};
 ///
 /// `text` describes the event, or only the payload if the event concerns a message. `name` returns
 /// the name of a process. A note gets the kind [`TraceKind::Server`], which the caller may replace.
+/// A hold or a release needs no `text`.
 pub fn convert<M: Machine>(
     at: Time,
     event: &SimEvent<'_, M>,
@@ -19,6 +20,9 @@ pub fn convert<M: Machine>(
     let of_message = |kind, flight: &InFlightMessage<M::Msg>, payload| {
         let (id, from, to) = (flight.id.0.into(), name(flight.from), name(flight.to));
         TraceEvent::of_message(at, kind, TraceMessage { id, from, to }, payload)
+    };
+    let of_link = |kind, verb: &str, from, to| {
+        TraceEvent::new(at, kind, None, format!("{verb} {}->{}", name(from), name(to)))
     };
     match *event {
         SimEvent::Sent(flight) => of_message(TraceKind::Sent, flight, text),
@@ -39,6 +43,14 @@ pub fn convert<M: Machine>(
         SimEvent::Paused(node) => of_process(TraceKind::Pause, node, text),
         SimEvent::Resumed(node) => of_process(TraceKind::Resume, node, text),
         SimEvent::ConnectivityChanged(_) => TraceEvent::new(at, TraceKind::Network, None, text),
+        SimEvent::HoldChanged { from, to, is_held: true } => {
+            of_link(TraceKind::Hold, "hold", from, to)
+        }
+        SimEvent::HoldChanged { from, to, .. } => of_link(TraceKind::Release, "release", from, to),
+        SimEvent::Held(flight) => of_link(TraceKind::Hold, "hold", flight.from, flight.to),
+        SimEvent::Released(flight) => {
+            of_link(TraceKind::Release, "release", flight.from, flight.to)
+        }
         SimEvent::Ineffective(_) => TraceEvent::new(at, TraceKind::Impossible, None, text),
     }
 }

@@ -173,6 +173,10 @@ pub enum TraceKind {
     Resume,
     /// The network was partitioned or healed.
     Network,
+    /// A link began to hold back its messages.
+    Hold,
+    /// A link released its held messages.
+    Release,
     /// An intervention was not possible.
     Impossible,
 }
@@ -191,7 +195,12 @@ impl TraceKind {
             Self::Restart => FactKind::Restart,
             Self::Pause => FactKind::Pause,
             Self::Resume => FactKind::Resume,
-            Self::Client | Self::Server | Self::Network | Self::Impossible => return None,
+            Self::Client
+            | Self::Server
+            | Self::Network
+            | Self::Hold
+            | Self::Release
+            | Self::Impossible => return None,
         })
     }
 }

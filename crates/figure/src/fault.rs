@@ -20,6 +20,8 @@ pub enum FaultKind {
     ClockChange(NodeId),
     /// Blocked links.
     Partition,
+    /// The held messages from one process to another.
+    Hold(NodeId, NodeId),
     /// A scheduled period in which links lose or delay messages.
     NetworkFault,
     /// A rate of message loss.
@@ -41,6 +43,7 @@ impl FaultKind {
             Self::Pause(_) => "pause",
             Self::ClockChange(_) => "clock-change",
             Self::Partition => "partition",
+            Self::Hold(..) => "hold",
             Self::NetworkFault => "network-fault",
             Self::Loss => "loss",
             Self::RandomCrashes => "random-crashes",
@@ -58,6 +61,9 @@ impl FaultKind {
             Self::Pause(id) => tr!("Without {node}'s pause", node = name(id)),
             Self::ClockChange(id) => tr!("Without {node}'s clock change", node = name(id)),
             Self::Partition => tr!("Without the partition").to_owned(),
+            Self::Hold(from, to) => {
+                tr!("Without the hold from {from} to {to}", from = name(from), to = name(to))
+            }
             Self::NetworkFault => tr!("Without the network fault").to_owned(),
             Self::Loss => tr!("Without message loss").to_owned(),
             Self::RandomCrashes => tr!("Without random crashes").to_owned(),
@@ -76,6 +82,7 @@ impl FaultKind {
             Intervention::Partition(_)
             | Intervention::CutOneWay(..)
             | Intervention::CutLink(..) => Self::Partition,
+            Intervention::Hold(from, to) => Self::Hold(from, to),
             _ => return None,
         })
     }
@@ -89,6 +96,7 @@ impl FaultKind {
             Intervention::Heal | Intervention::HealLink(..) => {
                 matches!(self, Self::Partition | Self::NetworkFault)
             }
+            Intervention::Release(from, to) => self == Self::Hold(from, to),
             _ => false,
         }
     }

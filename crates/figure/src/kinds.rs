@@ -11,6 +11,9 @@ macro_rules! kinds {
         }
 
         impl $name {
+            /// The ids of all kinds.
+            pub const IDS: &[&str] = &[$($id),*];
+
             /// Returns the stable id, in kebab case.
             #[must_use]
             pub const fn id(self) -> &'static str {
@@ -103,6 +106,8 @@ kinds! {
         LuckyRead = "lucky-read",
         Merge = "merge",
         MessageDelayed = "message-delayed",
+        MessagesHeld = "messages-held",
+        MessagesReleased = "messages-released",
         MoreLosses = "more-losses",
         NewCapacity = "new-capacity",
         NewLoad = "new-load",
@@ -281,6 +286,7 @@ kinds! {
         MajorityWait = "majority-wait",
         MasterSilent = "master-silent",
         MessageLost = "message-lost",
+        MessagesHeld = "messages-held",
         MessagesLost = "messages-lost",
         MinorityCommit = "minority-commit",
         MinorityElection = "minority-election",

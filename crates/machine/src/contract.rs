@@ -43,6 +43,27 @@ pub trait Machine: Clone {
 
     /// Returns the part of `state` that survives a crash.
     fn crash(&self, state: Self::State) -> Self::Disk;
+
+    /// Returns the timer whose expiry would make a process start an election. A leader has none.
+    fn election_timer_of(&self, _state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        None
+    }
+}
+
+/// The timer whose expiry makes a process start an election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ElectionTimer<Name> {
+    /// The name of the timer.
+    pub name: Name,
+    /// True if an expiry now would break a promise on which a leader's lease depends.
+    pub guards_lease: bool,
+}
+
+impl<Name> ElectionTimer<Name> {
+    /// Returns the timer under the name that an outer machine has for it.
+    pub fn map<Outer>(self, wrap: impl FnOnce(Name) -> Outer) -> ElectionTimer<Outer> {
+        ElectionTimer { name: wrap(self.name), guards_lease: self.guards_lease }
+    }
 }
 
 /// An input to a process.

@@ -4,6 +4,7 @@
 //! share. It never reads a clock, draws a random number, opens a file or sends a message. The
 //! driver of a machine does all of these.
 
+pub mod command;
 mod contract;
 mod hash;
 mod node;
@@ -12,7 +13,7 @@ mod sort;
 mod time;
 mod timestamp;
 
-pub use contract::{Effect, Effects, Event, Machine};
+pub use contract::{Effect, Effects, ElectionTimer, Event, Machine};
 pub use hash::{StableHasher, hash_words, stable_hash};
 pub use node::{NODES_MAX, NodeId, NodeSet};
 pub use search::{Limit, Progress};

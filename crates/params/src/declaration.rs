@@ -110,13 +110,18 @@ macro_rules! params {
     (@type Duration) => { Time };
     (@type Share) => { Ratio };
     (@type Choice $options:ident) => { $options };
+    (@type ChoiceOrServers $options:ident) => { $crate::ChoiceOrServers<$options> };
     (@type Group $group:ident) => { $group };
     (@type $kind:ident $($unit:literal)?) => { u64 };
 
     // The `Kind` in the field's spec.
     (@kind Choice $options:ident) => { $crate::Kind::Choice($options::OPTIONS) };
+    (@kind ChoiceOrServers $options:ident) => { $crate::Kind::Choice($options::OPTIONS) };
     (@kind $kind:ident $unit:literal) => { $crate::Kind::$kind { unit: $unit } };
     (@kind $kind:ident) => { $crate::Kind::$kind };
+
+    (@takes_servers ChoiceOrServers) => { true };
+    (@takes_servers $kind:ident) => { false };
 
     // Applies one option to a spec. `in` is a keyword, so its method is called `range`.
     (@option $spec:ident in $range:expr) => { $spec.range($range) };
@@ -132,11 +137,20 @@ macro_rules! params {
         group
     }};
     (@default Duration () {} ($default:expr)) => { Time::from($default) };
+    (@default ChoiceOrServers ($options:ident) {} ($default:expr)) => {
+        $crate::ChoiceOrServers::Choice($default)
+    };
     (@default Share () {} ($default:expr)) => { Ratio::from($default) };
     (@default $kind:ident ($($of:tt)?) {} ($default:expr)) => { $default };
 
     // Converts the field to a `u64`.
     (@value Choice $field:expr) => { $field as u64 };
+    (@value ChoiceOrServers $field:expr) => {
+        match $field {
+            $crate::ChoiceOrServers::Choice(option) => option as u64,
+            $crate::ChoiceOrServers::Servers(list) => list.value(),
+        }
+    };
     (@value $kind:ident $field:expr) => { u64::from($field) };
 
     // Converts a `u64` to the field's type.
@@ -144,6 +158,9 @@ macro_rules! params {
     (@from Duration () $value:ident) => { Time::from($value) };
     (@from Share () $value:ident) => { Ratio::from($value) };
     (@from Choice ($options:ident) $value:ident) => { $options::nearest($value) };
+    (@from ChoiceOrServers ($options:ident) $value:ident) => {
+        $crate::ChoiceOrServers::from_value($value, $options::nearest)
+    };
     (@from $kind:ident ($($unit:literal)?) $value:ident) => { $value };
 
     // Expands to the specs of one line: a single spec, or all specs of a group. The arguments are
@@ -183,6 +200,7 @@ macro_rules! params {
             let kind = $crate::params!(@kind $kind $($of)?);
             let spec = $crate::Spec::new($id, concat!($($doc),*), kind, $default as u64);
             let spec = spec.label(stringify!($field));
+            let spec = $crate::Spec { takes_servers: $crate::params!(@takes_servers $kind), ..spec };
             $( let spec = $crate::params!(@option spec $option $($value)?); )*
             spec
         }]

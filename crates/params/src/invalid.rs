@@ -20,6 +20,10 @@ impl Spec {
                 Kind::Rate { .. } if self.factor => tr!("{label}: {text} is not a factor like 2x"),
                 Kind::Rate { .. } => tr!("{label}: {text} is not a number like 0.5"),
                 Kind::Switch => tr!("{label}: {text} is not on or off"),
+                Kind::Choice(options) if self.takes_servers => tr!(
+                    "{label}: {text} is neither one of {ids}, nor at most six servers like A.B.A",
+                    ids = ids(options)
+                ),
                 Kind::Choice(options) => {
                     tr!("{label}: {text} is not one of {ids}", ids = ids(options))
                 }
@@ -62,6 +66,11 @@ impl Spec {
                     tr!("{label}: {text} is not a number like 0.5; it stays {value}.")
                 }
                 Kind::Switch => tr!("{label}: {text} is not on or off; it stays {value}."),
+                Kind::Choice(options) if self.takes_servers => tr!(
+                    "{label}: {text} is neither one of {ids}, nor at most six servers like A.B.A; \
+                     it stays {value}.",
+                    ids = ids(options)
+                ),
                 Kind::Choice(options) => tr!(
                     "{label}: {text} is not one of {ids}; it stays {value}.",
                     ids = ids(options)

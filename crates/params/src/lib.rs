@@ -17,6 +17,7 @@ mod invalid;
 mod link;
 #[cfg(not(target_arch = "wasm32"))]
 mod reference;
+mod server_list;
 mod spec;
 mod text;
 mod text_params;
@@ -30,6 +31,7 @@ pub use i18n::translate;
 pub use link::{LENGTH, Link, PAIRS, ShortHash};
 #[cfg(not(target_arch = "wasm32"))]
 pub use reference::reference;
+pub use server_list::{ChoiceOrServers, ServerList};
 pub use spec::{
     Kind, LARGEST, Opt, Scale, Spec, check, check_options, ms, percent, rate, secs, us,
 };

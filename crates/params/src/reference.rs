@@ -26,7 +26,7 @@ fn range(spec: &Spec) -> String {
         Kind::Switch => "`on`, `off`".to_string(),
         Kind::Choice(options) => {
             let ids: Vec<_> = options.iter().map(|option| format!("`{}`", option.id)).collect();
-            ids.join(", ")
+            ids.join(", ") + if spec.takes_servers { ", or a list such as `A.B.A`" } else { "" }
         }
         _ => {
             let mut range = format!("{} to {}", spec.text(spec.min), spec.text(spec.max));

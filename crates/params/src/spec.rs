@@ -5,6 +5,7 @@
 
 mod nouns;
 
+use crate::ServerList;
 use i18n::translate;
 use serde::Serialize;
 use std::ops::RangeInclusive;
@@ -54,6 +55,8 @@ pub struct Spec {
     pub fault: bool,
     /// True if the parameter is a rate in percent that is displayed as a factor: 400 as "4×".
     pub factor: bool,
+    /// True if a link may give a [`ServerList`] in place of an option of this choice.
+    pub takes_servers: bool,
 }
 
 /// The type and unit of a parameter's values.
@@ -148,6 +151,7 @@ impl Spec {
             hidden: false,
             fault: false,
             factor: false,
+            takes_servers: false,
         }
     }
 
@@ -252,7 +256,13 @@ impl Spec {
     /// Returns the allowed value nearest to `value`.
     #[must_use]
     pub fn clamp(&self, value: u64) -> u64 {
-        value.max(self.min).min(self.link_max)
+        if self.servers(value).is_some() { value } else { value.max(self.min).min(self.link_max) }
+    }
+
+    /// Returns the list of servers that `value` stands for, if any.
+    #[must_use]
+    pub fn servers(&self, value: u64) -> Option<ServerList> {
+        ServerList::from_value(value).filter(|_| self.takes_servers)
     }
 }
 

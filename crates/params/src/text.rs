@@ -56,6 +56,11 @@ impl Spec {
     /// # Errors
     /// Fails if the text is not an allowed value.
     pub fn parse_strict(&self, text: &str) -> Result<u64, InvalidValue> {
+        if self.takes_servers
+            && let Some(list) = crate::ServerList::parse(text)
+        {
+            return Ok(list.value());
+        }
         let number = self.parse_unclamped(&normalize(text)).ok_or(InvalidValue::Malformed)?;
         let value = self.clamp(number.value);
         if number.negative || number.value < self.min {
@@ -72,6 +77,9 @@ impl Spec {
     /// Formats a value for a link. [`Spec::parse`] reads the result back exactly.
     #[must_use]
     pub fn text(&self, value: u64) -> String {
+        if let Some(list) = self.servers(value) {
+            return list.to_string();
+        }
         match self.kind {
             Kind::Count { .. } | Kind::Seed => value.to_string(),
             Kind::Duration => {
@@ -91,6 +99,9 @@ impl Spec {
     /// form: a number in the reader's language, and a switch or a choice in English.
     #[must_use]
     pub fn display(&self, value: u64) -> String {
+        if let Some(list) = self.servers(value) {
+            return list.to_string();
+        }
         match self.kind {
             Kind::Count { .. } => with_unit(value.to_string(), &self.unit_for(value)),
             Kind::Duration => {

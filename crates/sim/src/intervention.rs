@@ -4,7 +4,7 @@
 //! `xA@2.5,rA@4` crashes server A after 2.5 seconds and restarts it after 4.
 
 use crate::{BlockedLinks, MsgId};
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Time, command};
 use std::fmt;
 
 /// An external action on a run, such as a crash or a partition.
@@ -51,13 +51,19 @@ pub enum Intervention {
     },
     /// `e4711`: delivers a message immediately.
     Deliver(MsgId),
-    /// `ic1-3`: sends a command to a process.
+    /// `ic1-3`: sends a command to a process. `ic1B-3` [addresses](command) it to a server.
     Command {
         /// The process that receives the command.
         node: NodeId,
         /// The command code, which the machine defines.
         code: u32,
     },
+    /// `qAB`: holds back the messages from the first process to the second, including those in flight.
+    Hold(NodeId, NodeId),
+    /// `uAB`: ends a hold. The held messages arrive in the order in which they were sent.
+    Release(NodeId, NodeId),
+    /// `tA`: makes a server's election timer expire now.
+    Timeout(NodeId),
 }
 
 impl Intervention {
@@ -121,7 +127,7 @@ pub enum CodeError {
     NoSuchProcess(String),
     /// The time is missing or invalid.
     NoTime(String),
-    /// The code wipes the disk of a client. Only servers can lose their disks.
+    /// The code names a client in place of a server, or a server in place of a client.
     WrongProcess(String),
     /// The number of interventions that were ignored because they exceed [`INPUTS_MAX`].
     TooMany(usize),
@@ -179,14 +185,22 @@ impl NodeNames {
             Intervention::Drop(id) => format!("d{}", id.0),
             Intervention::Delay { id, by } => format!("l{}-{}", id.0, by.as_us().div_ceil(1_000)),
             Intervention::Deliver(id) => format!("e{}", id.0),
-            Intervention::Command { node, code } => format!("i{}-{code}", name(node)),
+            Intervention::Command { node, code } => match command::split(*code) {
+                (code, Some(server)) if node.0 >= self.servers => {
+                    format!("i{}{}-{code}", name(node), name(&server))
+                }
+                _ => format!("i{}-{code}", name(node)),
+            },
+            Intervention::Hold(a, b) => format!("q{}{}", name(a), name(b)),
+            Intervention::Release(a, b) => format!("u{}{}", name(a), name(b)),
+            Intervention::Timeout(node) => format!("t{}", name(node)),
         }
     }
 
     /// Parses an intervention code.
     ///
     /// # Errors
-    /// Fails if the code is invalid, names an unknown process, or wipes a client's disk.
+    /// Fails if the code is invalid, or names an unknown process or the wrong kind of process.
     pub fn read(self, code: &str) -> Result<Intervention, CodeError> {
         let invalid = || CodeError::Unreadable(code.to_owned());
         let mut chars = code.chars();
@@ -196,21 +210,18 @@ impl NodeNames {
         Ok(match kind {
             'x' => Intervention::Crash(self.read_node(code, rest)?),
             'r' => Intervention::Restart { node: self.read_node(code, rest)?, wiped: false },
-            'w' => {
-                let node = self.read_node(code, rest)?;
-                if node.0 >= self.servers {
-                    return Err(CodeError::WrongProcess(code.to_owned()));
-                }
-                Intervention::Restart { node, wiped: true }
-            }
+            'w' => Intervention::Restart { node: self.read_server(code, rest)?, wiped: true },
+            't' => Intervention::Timeout(self.read_server(code, rest)?),
             'z' => Intervention::Pause(self.read_node(code, rest)?),
             'a' => Intervention::Resume(self.read_node(code, rest)?),
             'p' => Intervention::Partition(self.read_groups(code, rest)?),
-            'o' | 'k' | 'm' => {
+            'o' | 'k' | 'm' | 'q' | 'u' => {
                 let (a, b) = self.read_pair(code, rest)?;
                 match kind {
                     'o' => Intervention::CutOneWay(a, b),
                     'k' => Intervention::CutLink(a, b),
+                    'q' => Intervention::Hold(a, b),
+                    'u' => Intervention::Release(a, b),
                     _ => Intervention::HealLink(a, b),
                 }
             }
@@ -223,17 +234,12 @@ impl NodeNames {
                 let id = id.parse().map(MsgId).map_err(|_| invalid())?;
                 Intervention::Delay { id, by: Time::ms(by.into()) }
             }
-            'i' | 'g' => {
+            'i' => self.read_command(code, rest)?,
+            'g' => {
                 let (node, number) = rest.split_once('-').ok_or_else(invalid)?;
                 let node = self.read_node(code, node)?;
-                let number: u32 = number.parse().map_err(|_| invalid())?;
-                match (kind, u16::try_from(number)) {
-                    ('i', _) => Intervention::Command { node, code: number },
-                    ('g', Ok(percent)) if CLOCK_PERCENTS.contains(&percent) => {
-                        Intervention::ClockRate { node, percent }
-                    }
-                    _ => return Err(invalid()),
-                }
+                let percent = number.parse().ok().filter(|it| CLOCK_PERCENTS.contains(it));
+                Intervention::ClockRate { node, percent: percent.ok_or_else(invalid)? }
             }
             _ => return Err(invalid()),
         })
@@ -280,6 +286,31 @@ impl NodeNames {
             [node] => Ok(*node),
             _ => Err(CodeError::Unreadable(code.to_owned())),
         }
+    }
+
+    fn read_server(self, code: &str, text: &str) -> Result<NodeId, CodeError> {
+        let node = self.read_node(code, text)?;
+        if node.0 < self.servers { Ok(node) } else { Err(CodeError::WrongProcess(code.to_owned())) }
+    }
+
+    fn read_command(self, code: &str, text: &str) -> Result<Intervention, CodeError> {
+        let invalid = || CodeError::Unreadable(code.to_owned());
+        let (nodes, number) = text.split_once('-').ok_or_else(invalid)?;
+        let nodes = self.read_nodes(code, nodes)?;
+        let number: u32 = number.parse().map_err(|_| invalid())?;
+        let (node, code) = match nodes[..] {
+            [server] if server.0 < self.servers => (server, number),
+            // A number alone never names a server. Its high bits do not affect the request.
+            [client] => (client, command::split(number).0),
+            [client, server] if client.0 < self.servers || server.0 >= self.servers => {
+                return Err(CodeError::WrongProcess(code.to_owned()));
+            }
+            [client, server] if number <= command::CODE_MAX => {
+                (client, command::addressed(number, server))
+            }
+            _ => return Err(invalid()),
+        };
+        Ok(Intervention::Command { node, code })
     }
 
     fn read_pair(self, code: &str, text: &str) -> Result<(NodeId, NodeId), CodeError> {

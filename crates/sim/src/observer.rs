@@ -7,10 +7,23 @@ use machine::{ClockReading, Event, Machine, NodeId, Time};
 pub enum SimEvent<'a, M: Machine> {
     /// A message was sent. It may already be marked for loss.
     Sent(&'a InFlightMessage<M::Msg>),
-    /// A message arrived, or is held for a paused process.
+    /// A message arrived, or is queued for a paused process.
     Arrived(&'a InFlightMessage<M::Msg>),
     /// A message was lost.
     Lost(&'a InFlightMessage<M::Msg>, LossReason),
+    /// A message in flight was held back. On a held link, this follows its `Sent` immediately.
+    Held(&'a InFlightMessage<M::Msg>),
+    /// A held message was released, and has an arrival time again.
+    Released(&'a InFlightMessage<M::Msg>),
+    /// A link began or ceased to hold back its messages.
+    HoldChanged {
+        /// The sender of the messages.
+        from: NodeId,
+        /// Their receiver.
+        to: NodeId,
+        /// True if the link holds them from now on.
+        is_held: bool,
+    },
     /// A timer expired. The last field is the time at which it was last set.
     TimedOut(NodeId, M::Timer, Time),
     /// A process emitted a note.

@@ -6,6 +6,8 @@
 //! Removing or rescheduling a message leaves a stale entry in the heap. Its key no longer matches
 //! the message in its slot, so it is ignored when it is popped.
 
+mod wait;
+
 use machine::{NodeId, Time};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
@@ -25,12 +27,14 @@ pub struct InFlightMessage<Msg> {
     pub to: NodeId,
     /// The send time.
     pub sent: Time,
-    /// The time of arrival or loss.
+    /// The time of arrival or loss. For a [held](Self::is_held) message, it is later than any run.
     pub due: Time,
     /// The reason why the message will be lost, if that was decided when it was sent.
     pub loss: Option<crate::LossReason>,
     /// The payload.
     pub msg: Msg,
+    /// The message's wait, if it is or was held. The box keeps all other messages small.
+    pub(crate) wait: Option<Box<wait::Wait>>,
 }
 
 /// A pending event in the queue.
@@ -125,8 +129,10 @@ impl<Msg> Queue<Msg> {
             self.slab.len() as u32 - 1
         });
         debug_assert!(self.slab[slot as usize].is_none(), "a free slot is empty");
+        if !flight.is_held() {
+            self.push(key, QueueEntry::Message(slot));
+        }
         self.slab[slot as usize] = Some(flight);
-        self.push(key, QueueEntry::Message(slot));
     }
 
     /// Removes the message in `slot`. Returns `None` if it was already removed or rescheduled.
@@ -178,6 +184,25 @@ impl<Msg> Queue<Msg> {
         self.free_slots.push(slot as u32);
         debug_assert!(self.free_slots.len() <= self.slab.len(), "no slot is free twice");
         self.slab[slot].take()
+    }
+
+    /// Lets `change` set a new arrival time for each message on a link, in the order of sending.
+    pub(crate) fn reschedule_link(
+        &mut self,
+        link: (NodeId, NodeId),
+        mut change: impl FnMut(&mut InFlightMessage<Msg>),
+    ) {
+        let stored = self.slab.iter().zip(0..).filter_map(|(it, slot)| Some((it.as_ref()?, slot)));
+        let on_link = stored.filter(|(flight, _)| (flight.from, flight.to) == link);
+        let mut slots: Vec<(u32, u32)> = on_link.map(|(it, slot)| (it.id.0, slot)).collect();
+        machine::sort(&mut slots);
+        for (_, slot) in slots {
+            if let Some(mut flight) = self.slab[slot as usize].take() {
+                change(&mut flight);
+                self.free_slots.push(slot);
+                self.push_message(flight);
+            }
+        }
     }
 
     /// Returns the number of messages in flight.

@@ -29,6 +29,8 @@ pub struct Setup<M: Machine> {
     /// True if the times and the victims of random crashes depend only on the seed. Every protocol
     /// then faces the same crashes, and a higher rate only adds to them.
     pub has_fixed_crashes: bool,
+    /// True if an election timeout occurs only through [`Intervention::Timeout`].
+    pub has_manual_elections: bool,
     /// The scenario's own interventions, in chronological order.
     pub plan: Vec<PlannedIntervention<M>>,
     /// The reader's interventions, in chronological order.
@@ -51,6 +53,7 @@ impl<M: Machine> Setup<M> {
             clocks: Vec::new(),
             crashes: None,
             has_fixed_crashes: false,
+            has_manual_elections: false,
             plan: Vec::new(),
             inputs: Vec::new(),
             limits: Limits::default(),

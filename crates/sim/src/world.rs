@@ -4,6 +4,7 @@
 //! steps the process concerned and applies its effects. Cancelling an event leaves its entry in the
 //! queue. Such a *stale* entry is skipped later, and does not count as an event.
 
+mod holds;
 mod interventions;
 
 use crate::bottleneck::LinkState;
@@ -28,6 +29,10 @@ pub struct World<M: Machine> {
     bottlenecks: Vec<LinkState>,
     queue: Queue<M::Msg>,
     blocked: BlockedLinks,
+    /// The sender and the receiver of each link that holds back its messages.
+    held_links: Vec<(NodeId, NodeId)>,
+    /// Each client with each server to which one of its commands was addressed.
+    visits: Vec<(NodeId, NodeId)>,
     nodes: Vec<Node<M>>,
     /// The index of the next intervention in [`Setup::plan`].
     next_planned: usize,
@@ -107,6 +112,8 @@ impl<M: Machine> World<M> {
             bottlenecks: vec![LinkState::new(setup.seed); setup.bottlenecks.len()],
             queue: Queue::new(),
             blocked: BlockedLinks::none(setup.nodes),
+            held_links: Vec::new(),
+            visits: Vec::new(),
             nodes: vec![down; setup.nodes],
             next_planned: 0,
             next_input: 0,
@@ -245,6 +252,9 @@ impl<M: Machine> World<M> {
                 let Some(name) = self.expire_timer(node, usize::from(timer), key) else {
                     return false;
                 };
+                if setup.has_manual_elections && self.is_election_timeout(setup, node, timer, key) {
+                    return false;
+                }
                 self.advance_to(key);
                 self.on_timeout(setup, node, name, observer);
             }
@@ -406,7 +416,8 @@ impl<M: Machine> World<M> {
         observer: &mut dyn Observer<M>,
     ) {
         let nodes = self.nodes.len();
-        let delay = setup.network.draw((from, to), nodes, self.now, &mut self.rng);
+        let link = self.link_for_delay(setup, (from, to));
+        let delay = setup.network.draw(link, nodes, self.now, &mut self.rng);
         let loss_probability = setup.network.loss((from, to), self.now);
         let random_loss = self.rng.bernoulli(loss_probability).then_some(LossReason::Random);
         let bottleneck = setup
@@ -422,7 +433,7 @@ impl<M: Machine> World<M> {
         let total_delay =
             if loss == Some(LossReason::Queue) { Time::ZERO } else { link_delay + propagation };
         let id = MsgId(self.next_sequence());
-        let flight = InFlightMessage {
+        let mut flight = InFlightMessage {
             id,
             from,
             to,
@@ -430,11 +441,15 @@ impl<M: Machine> World<M> {
             due: self.now + total_delay,
             loss,
             msg,
+            wait: None,
         };
         observer.on_event(self.now, &SimEvent::Sent(&flight));
         if self.queue.in_flight() >= setup.limits.in_flight {
             observer.on_event(self.now, &SimEvent::Lost(&flight, LossReason::Full));
         } else {
+            if self.is_holding(from, to) && flight.hold(self.now) {
+                observer.on_event(self.now, &SimEvent::Held(&flight));
+            }
             self.queue.push_message(flight);
         }
     }

@@ -8,6 +8,7 @@
 //! A diagram implements [`ClusterDiagram`] and passes the type to [`entry`]. All of this works with
 //! any store that implements [`ObservableStore`].
 
+pub mod homes;
 pub mod param_groups;
 mod store;
 
@@ -17,6 +18,8 @@ mod record;
 pub mod sample;
 mod search;
 mod snapshot;
+#[cfg(feature = "files")]
+mod stepper;
 #[cfg(feature = "files")]
 mod trace;
 mod trial;

@@ -167,7 +167,7 @@ pub fn draw_client<S: ObservableStore>(
     let (name, short) = (report.name(id), process_name(run, id));
     let client = ClientBox::new(report.operations(), id, snapshot.at);
     client.draw(scene, rect, [&name, &short]);
-    let label = client.label(&name, snapshot.nodes[id.index()].home);
+    let label = client.label(&name, snapshot.nodes[id.index()].receiver);
     scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
 }
 

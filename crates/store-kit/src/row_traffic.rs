@@ -62,6 +62,8 @@ pub struct Flight {
     route: Route,
     /// The share of the route that the message has covered.
     share: f32,
+    /// True for a held write, whose label matters more than those of the messages that wait with it.
+    is_held_write: bool,
 }
 
 impl RowTraffic<'_> {
@@ -107,8 +109,8 @@ impl RowTraffic<'_> {
     /// Draws the line from each client to its replica, with a gap wherever it meets text.
     pub fn draw_client_links(&self, scene: &mut Scene) {
         for &(client, _) in self.clients {
-            let home = self.monitor.snapshot().nodes[client.index()].home;
-            let Some(route) = self.route((client, home)) else { continue };
+            let server = self.monitor.snapshot().nodes[client.index()].receiver;
+            let Some(route) = self.route((client, server)) else { continue };
             let point = |step: u8| route.point(f32::from(step) / f32::from(SEGMENTS));
             let is_clear = |step: &u8| is_free(scene, Rect::around(point(*step), 2.0, 4.0));
             let clear: Vec<u8> = (0..=SEGMENTS).filter(is_clear).collect();
@@ -158,14 +160,22 @@ impl RowTraffic<'_> {
                 continue;
             }
             let (token, _) = pill_style(message.kind);
-            route.draw(scene, share, Style::stroke(token, 1.25));
+            let style = Style::stroke(token, 1.25);
+            route.draw(scene, share, if message.is_held { style.dashed() } else { style });
             if is_free(scene, Rect::around(route.point(share), 3.5, 3.5)) {
                 scene.circle(route.point(share), 3.5, Style::fill(token));
             }
-            flights.push(Flight { id: message.id, kind: message.kind, route, share });
+            let is_held_write = message.is_held && message.kind == MessageKind::Append;
+            flights.push(Flight {
+                id: message.id,
+                kind: message.kind,
+                route,
+                share,
+                is_held_write,
+            });
         }
         // Only the first flights get labels.
-        machine::sort_by_key(&mut flights, |flight| flight.id);
+        machine::sort_by_key(&mut flights, |flight| (!flight.is_held_write, flight.id));
         flights
     }
 

@@ -57,7 +57,8 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             }
         });
         let cues = links.take(FAULTS_MAX).chain(pauses.take(FAULTS_MAX));
-        cues.filter(|cue| cue.at <= now).collect()
+        let holds = crate::holds::cues(names, &self.run.setup().inputs, now);
+        cues.filter(|cue| cue.at <= now).chain(holds).collect()
     }
 
     /// Returns the cues for the faults, first rounds and decisions up to `now`.

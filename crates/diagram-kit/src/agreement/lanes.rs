@@ -135,9 +135,16 @@ impl<'a, P: ObservableConsensus> View<'a, P> {
             let lost = it.lost.is_some_and(|loss| loss != sim::LossReason::Down);
             (it.id.0, (it.from, it.to), it.sent, it.ended, lost, &it.msg)
         });
-        let in_flight = world
-            .in_flight_messages()
-            .map(|it| (it.id.0, (it.from, it.to), it.sent, it.due, it.loss.is_some(), &it.msg));
+        let in_flight = world.in_flight_messages().map(|it| {
+            (
+                it.id.0,
+                (it.from, it.to),
+                it.sent,
+                it.apparent_due(world.now()),
+                it.loss.is_some(),
+                &it.msg,
+            )
+        });
         let (mut messages, mut contents, mut heartbeats) = (Vec::new(), Vec::new(), 0);
         for (id, ends, sent, until, lost, content) in ended.chain(in_flight) {
             if P::is_heartbeat(content) {

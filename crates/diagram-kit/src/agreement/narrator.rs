@@ -39,6 +39,7 @@ impl<P: ObservableConsensus> Copy for Narrator<'_, P> {}
 /// The state of a message at the playhead.
 enum Outcome {
     InFlight,
+    Held,
     Arrived,
     Lost(LossReason),
 }
@@ -116,6 +117,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
         let [sent, until] = [message.sent, message.until].map(self.format_time);
         let outcome = match message.outcome {
             Outcome::InFlight => tr!("Sent at {sent}, due at {until}."),
+            Outcome::Held => tr!("Sent at {sent}, and held until its release."),
             Outcome::Arrived => tr!("Sent at {sent}, arrived at {until}."),
             Outcome::Lost(LossReason::Dropped) if P::DROPS_ARE_UNSENT => {
                 tr!("It was never sent, because its sender crashed at {until}.")
@@ -137,7 +139,7 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
             ends: (flight.from, flight.to),
             sent: flight.sent,
             until: flight.due,
-            outcome: Outcome::InFlight,
+            outcome: if flight.is_held() { Outcome::Held } else { Outcome::InFlight },
             msg: &flight.msg,
         });
         let ended = self.run.trail().messages().map(|record| MessageView {
@@ -218,9 +220,13 @@ impl<'a, P: ObservableConsensus> Narrator<'a, P> {
     /// Returns the times of a message or an event that the reader can jump to.
     pub fn time_jumps(self, target: &Target) -> Vec<diagram::TimeJump> {
         match (target.decode(), target.decode()) {
-            (Some(RunTarget::Message(id)), _) => self
-                .message(id)
-                .map_or_else(Vec::new, |message| message_jumps((message.sent, message.until))),
+            (Some(RunTarget::Message(id)), _) => {
+                self.message(id).map_or_else(Vec::new, |message| {
+                    let mut jumps = message_jumps((message.sent, message.until));
+                    jumps.pop_if(|_| matches!(message.outcome, Outcome::Held));
+                    jumps
+                })
+            }
             (_, Some(AgreementTarget::Event(id))) => self
                 .event(id)
                 .map(|event| (event.at, tr!("Go to this event")))

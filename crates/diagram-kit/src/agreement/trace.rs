@@ -62,6 +62,8 @@ impl<P: ObservableConsensus> Observer<P> for Tracer<'_, P> {
             }
             SimEvent::Crashed(node) => format!("{node} crashes"),
             SimEvent::Restarted(node, _) => format!("{node} restarts"),
+            SimEvent::HoldChanged { .. } => String::new(),
+            SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Ineffective(missed) => {
                 format!(
                     "not possible then: {}",

@@ -5,10 +5,13 @@ use figure::names::node::marked;
 use figure::sketch::{Actor, CLIENTS_MAX, Ending, Look, Message, NODES_MAX, Sketch, Status, Value};
 use i18n::tr;
 use machine::{Machine, NodeId, NodeSet, Time};
-use sim::{InFlightMessage, LossReason, MsgId, NodeNames, Observer, Setup, SimEvent, World};
+use sim::{
+    InFlightMessage, Input, Intervention, LossReason, MsgId, NodeNames, Observer, Setup, SimEvent,
+    World,
+};
 
 /// The number of events after which a sketch ends, which keeps its recording short.
-const EVENTS_MAX: u64 = 50_000;
+pub const EVENTS_MAX: u64 = 50_000;
 
 /// The words and values with which a diagram shows its protocol in a sketch.
 pub trait Labels<M: Machine> {
@@ -20,6 +23,10 @@ pub trait Labels<M: Machine> {
     fn value(&self, message: &InFlightMessage<M::Msg>) -> Option<Value>;
     /// Returns the label of a visible message, such as "late".
     fn label(&self, _message: &InFlightMessage<M::Msg>) -> String {
+        String::new()
+    }
+    /// Returns the contents of a visible message in words, such as "accept 1, ballot 3".
+    fn contents(&self, _message: &InFlightMessage<M::Msg>) -> String {
         String::new()
     }
     /// Returns the words for any message in an inbox, such as "2, from A".
@@ -63,13 +70,13 @@ impl<M: Machine> Replay<'_, M> {
         if sketch.actors.len() > NODES_MAX + CLIENTS_MAX {
             return sketch;
         }
-        let mut recorder = Recorder { labels, sketch, ids: Vec::new() };
+        let mut recorder = Recorder { labels, inputs: &self.setup.inputs, sketch, ids: Vec::new() };
         let mut world = World::new(self.setup, &mut recorder);
         recorder.update_looks(&world);
         while world.events() < EVENTS_MAX && world.next(self.setup, self.until, &mut recorder) {
             recorder.update_looks(&world);
         }
-        // An intervention may have delayed a message since it was sent.
+        // An intervention may have delayed or held a message since it was sent.
         world.in_flight_messages().for_each(|it| recorder.end(it, it.due, it.loss));
         Sketch { end: world.now(), ..recorder.sketch }
     }
@@ -77,6 +84,7 @@ impl<M: Machine> Replay<'_, M> {
 
 struct Recorder<'a, M: Machine> {
     labels: &'a mut dyn Labels<M>,
+    inputs: &'a [Input],
     sketch: Sketch,
     /// The id of each of the sketch's messages, in increasing order.
     ids: Vec<MsgId>,
@@ -99,6 +107,21 @@ impl<M: Machine> Recorder<'_, M> {
     fn end(&mut self, flight: &InFlightMessage<M::Msg>, at: Time, loss: Option<LossReason>) {
         let Ok(index) = self.ids.binary_search(&flight.id) else { return };
         let message = &mut self.sketch.messages[index];
+        // Until now, `ended` is the time at which the message was due when it was sent.
+        if at > message.ended && flight.loss.is_none() {
+            // The last leg is short, so that the message does not seem to move before its release.
+            let last_leg = (message.ended - message.sent) / 4;
+            message.held = Some((message.ended - last_leg, at - last_leg));
+            // A diagram labels the delays of its own scheduler itself.
+            let holds_it = |input: &Input| match input.intervention {
+                Intervention::Delay { id, .. } => id == flight.id,
+                Intervention::Hold(from, to) => (from, to) == (flight.from, flight.to),
+                _ => false,
+            };
+            if message.label.is_empty() && self.inputs.iter().any(holds_it) {
+                tr!("held").clone_into(&mut message.label);
+            }
+        }
         message.ended = at;
         message.ending = match loss {
             None => Ending::Delivered,
@@ -127,6 +150,7 @@ impl<M: Machine> Observer<M> for Recorder<'_, M> {
                     ending: Ending::Delivered,
                     value,
                     label: self.labels.label(flight),
+                    contents: self.labels.contents(flight),
                 });
             }
             SimEvent::Arrived(flight) => self.end(flight, at, None),

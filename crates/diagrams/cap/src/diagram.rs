@@ -3,7 +3,7 @@
 
 use super::compare::{self, OtherRun};
 use super::finding::CapOutcome;
-use super::params::{Conflict, Homes, Mode, Params, Size};
+use super::params::{Conflict, Mode, Params, Size};
 use super::{ENTRY, ViewId};
 use figure::knowledge::{Incomparable, Knowledge};
 use figure::sketch::Sketch;
@@ -16,7 +16,8 @@ use protocols::store::dynamo::{self, Dynamo};
 use protocols::store::raft::{ADMINISTERED_MAX, Raft};
 use scene::{Scene, Style, Target, Token, number};
 use sim::{Intervention, NodeNames};
-use store_kit::cluster::param_groups::Partition;
+use store_kit::cluster::homes;
+use store_kit::cluster::param_groups::{Elections, Partition};
 use store_kit::cluster::{
     ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, NetworkModel, Run, raft_admin,
     shared_view,
@@ -172,6 +173,7 @@ fn clamp_params(params: &mut Params) -> Vec<Warning> {
     clamp("spare", &mut params.spare, spare_max, |max| {
         tr!("This cluster cannot have that many spare replicas: {max} is shown.")
     });
+    warnings.extend(homes::normalize(&mut params.homes, &mut params.clients, servers));
     // Slower heartbeats would let followers start elections against a working leader.
     let heartbeat_max = params.election / 2;
     if params.mode == Mode::Cp && params.heartbeat > heartbeat_max {
@@ -198,7 +200,10 @@ pub fn config_for(params: &Params, mode: Mode) -> ClusterConfig<'_, Store> {
         network: params,
         faults: &params.faults,
         clients: &params.clients,
-        clocks: Vec::new(),
+        clocks: match params.conflict {
+            Conflict::WallClock => store_kit::setups::skewed_clocks(params.skew),
+            _ => Vec::new(),
+        },
         begin,
         has_initial_write: params.is_stored,
         length: params.length,
@@ -214,13 +219,11 @@ impl NetworkModel for Params {
 
     fn homes(&self) -> Vec<NodeId> {
         let spare = if self.mode == Mode::Cp { self.spare } else { 0 };
-        let members = self.servers() - spare;
-        let clients = self.clients.count;
-        let home = |client| match self.homes {
-            Homes::Ring => client * members / clients,
-            Homes::Ends => client * (members - 1) / (clients - 1).max(1),
-        };
-        (0..clients).map(|client| NodeId(home(client) as u8)).collect()
+        homes::place(self.homes, self.clients.count, self.servers() - spare)
+    }
+
+    fn elections(&self) -> Elections {
+        self.elections
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {
@@ -249,7 +252,13 @@ fn dynamo(params: &Params) -> Dynamo {
         w: params.write_quorum as u8,
         conflict: match params.conflict {
             Conflict::Siblings => dynamo::ConflictResolution::Siblings,
-            Conflict::LastWriterWins => dynamo::ConflictResolution::LastWriterWins,
+            Conflict::LastWriterWins | Conflict::WallClock => {
+                dynamo::ConflictResolution::LastWriterWins
+            }
+        },
+        timestamps: match params.conflict {
+            Conflict::WallClock => dynamo::Timestamps::PlainWallClock,
+            _ => dynamo::Timestamps::Lamport,
         },
         read_repair: params.read_repair,
         sloppy: params.sloppy,

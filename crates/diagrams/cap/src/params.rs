@@ -3,7 +3,8 @@
 use machine::Time;
 use params::{choice, ms, params, secs};
 
-use store_kit::cluster::param_groups::{Clients, Faults, Network};
+use store_kit::cluster::homes::Homes;
+use store_kit::cluster::param_groups::{Clients, Elections, Faults, Network};
 
 choice! {
     /// The property that the store keeps during a partition. [Gilbert 2002, theorem 1]
@@ -22,16 +23,8 @@ choice! {
         Siblings "siblings" => "keep both",
         /// The write with the greater Lamport timestamp is kept, and the other is lost.
         LastWriterWins "lww" => "last writer wins",
-    }
-}
-
-choice! {
-    /// The rule that chooses the replica of each client.
-    pub enum Homes {
-        /// The clients are evenly spaced around the ring of replicas, so two clients use A and C of five.
-        Ring "ring" => "evenly spaced",
-        /// The first client uses the first replica, and the last client uses the last replica.
-        Ends "ends" => "first to last replica",
+        /// A coordinator stamps a write with its own clock, whatever timestamps it has seen. The highest timestamp wins, so clock skew can make a later write lose.
+        WallClock "clock" => "latest wall clock wins",
     }
 }
 
@@ -88,12 +81,16 @@ params! {
         "len" length: Duration = secs(4), in secs(1)..=secs(60), link secs(3600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
-        /// The rule that chooses the replica to which each client sends its requests.
-        "homes" homes: Choice(Homes) = Homes::Ring, label "client placement", group "Run";
+        /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", group "Run";
         /// A cluster of one or two replicas, in place of the three or more that `n` allows.
         "nodes" size: Choice(Size) = Size::Many, label "cluster size", group "Run";
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        /// The time by which A's clock is ahead of the other clocks.
+        "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("merge", "clock"), group "Faults";
+        /// With manual elections, a Raft replica's election timer expires only when you fire it.
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("mode", "cp"), group "Run";
     }
 }
 

@@ -84,8 +84,7 @@ fn check_cue(
         return None;
     }
     // A client's link to its replica has a tenth of the latency.
-    let (home, arrival) =
-        (report.home(write.id.client), write.invoked + params.network.latency / 10);
+    let (home, arrival) = (report.receiver(write), write.invoked + params.network.latency / 10);
     lease_in_use(ledger, home, arrival).filter(|(_, used)| *used <= arrival)?;
     let outages = report.record.outages(report.now);
     let is_stopped = outages.iter().any(|outage| outage.covers(home, arrival));

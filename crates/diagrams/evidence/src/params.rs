@@ -4,7 +4,8 @@ use i18n::tr;
 use machine::{NodeId, Ratio, Time};
 use params::{Warning, choice, ms, params, percent, secs};
 use store_kit::cluster::NetworkModel;
-use store_kit::cluster::param_groups::{Clients, Faults, Network};
+use store_kit::cluster::homes::{self, Homes};
+use store_kit::cluster::param_groups::{Clients, Elections, Faults, Network};
 
 choice! {
     /// The party that checks whether evidence is still valid when it is used.
@@ -92,6 +93,10 @@ params! {
             label "run length", group "Run";
         /// The seed of all random choices.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Turns, label "client placement", group "Run";
+        /// With manual elections, a Raft replica's election timer expires only when you fire it.
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("check", "majority|leader"), group "Run";
     }
 }
 
@@ -106,8 +111,15 @@ impl Params {
         matches!(self.checks, Validator::Majority | Validator::Leader)
     }
 
-    /// Limits the renewal interval to half the lease, so that one delay does not lose the lease.
+    /// Adjusts the parameters that limit each other, and returns the warnings.
     pub fn normalize(&mut self) -> Vec<Warning> {
+        let mut warnings = self.limit_renewal();
+        warnings.extend(homes::normalize(&mut self.homes, &mut self.clients, self.replicas));
+        warnings
+    }
+
+    /// Limits the renewal interval to half the lease, so that one delay does not lose the lease.
+    fn limit_renewal(&mut self) -> Vec<Warning> {
         let longest = self.lease / 2;
         if self.renewal <= longest {
             return Vec::new();
@@ -130,7 +142,11 @@ impl NetworkModel for Params {
     }
 
     fn homes(&self) -> Vec<NodeId> {
-        (0..self.clients.count).map(|client| NodeId((client % self.replicas) as u8)).collect()
+        homes::place(self.homes, self.clients.count, self.replicas)
+    }
+
+    fn elections(&self) -> Elections {
+        self.elections
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {

@@ -50,7 +50,7 @@ impl Lanes<'_> {
         let mut latest = self.report.operations().iter().rev();
         let read = latest
             .find(|operation| operation.invoked <= until && matches!(operation.op, Op::Read(_)));
-        read.map_or(NodeId(0), |read| self.report.home(read.id.client))
+        read.map_or(NodeId(0), |read| self.report.receiver(read))
     }
 
     /// Returns the ends of the followed request's trip, below the clients and below the service

@@ -64,7 +64,8 @@ impl TripNarrator<'_> {
         let (id, names) = (self.trip.request.id, self.report.names);
         let fact =
             Fact::new(kind).with("client", names.name(id.client)).with("operation", id.number);
-        let fact = fact.with("node", self.report.home(id.client)).with("service", service + 1);
+        let fact =
+            fact.with("node", self.report.receiver(self.trip.request)).with("service", service + 1);
         fact.with("at", self.trip.answered)
     }
 
@@ -279,12 +280,12 @@ impl TripNarrator<'_> {
         let Self { graph, report, trip } = *self;
         let (index, newer) = report.newer_value(trip.request)?;
         let write = &report.operations()[index];
-        let writer = report.home(write.id.client);
+        let writer = report.receiver(write);
         let applies = graph.services.writes_through
             && !graph.service(trip.service).has(Flag::Token)
             && trip.source == Source::Cache
             && matches!(write.op, Op::Write(..))
-            && writer != report.home(trip.request.id.client);
+            && writer != report.receiver(trip.request);
         let text = tr!(
             "The write {newer} went through another replica, and each replica has its own caches.",
             newer = assignment(write.op.key(), newer),

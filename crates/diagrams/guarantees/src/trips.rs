@@ -57,7 +57,7 @@ impl<'a> Trip<'a> {
         let sent = ended.saturating_sub(delay);
         let is_error = service_failure(report, request) == Some(sent);
         let answered = if outcome == Outcome::Unknown && !is_error { ended } else { sent };
-        let home = report.home(request.id.client);
+        let home = report.receiver(request);
         let events = &report.record.events;
         let events = &events[events.partition_point(|event| event.at < answered)..];
         let events = &events[..events.partition_point(|event| event.at == answered)];

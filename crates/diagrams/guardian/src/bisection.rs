@@ -106,7 +106,10 @@ fn describe_event(names: NodeNames, event: &Event<'_>) -> String {
             tr!("{name} takes a step", name = name(node))
         }
         SimEvent::Lost(..) => tr!("a message is lost").to_owned(),
-        SimEvent::ConnectivityChanged(_) => tr!("the network changes").to_owned(),
+        SimEvent::ConnectivityChanged(_)
+        | SimEvent::HoldChanged { .. }
+        | SimEvent::Held(_)
+        | SimEvent::Released(_) => tr!("the network changes").to_owned(),
         SimEvent::Ineffective(_) => tr!("an intervention is applied").to_owned(),
     }
 }

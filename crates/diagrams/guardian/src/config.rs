@@ -12,8 +12,8 @@ use protocols::store::lock::Lock;
 use protocols::store::raft::{Mechanism, Raft};
 use protocols::store::register::{Abd, WriteBack};
 use sim::Clock;
-use store_kit::cluster::param_groups::{Clients, Pace};
-use store_kit::cluster::{ClusterConfig, NetworkModel};
+use store_kit::cluster::param_groups::{Clients, Elections, Pace};
+use store_kit::cluster::{ClusterConfig, NetworkModel, homes};
 
 /// A store that runs any of the five protocols that the mechanisms belong to.
 pub type Store =
@@ -67,8 +67,11 @@ impl NetworkModel for Params {
     }
 
     fn homes(&self) -> Vec<NodeId> {
-        let count = self.clients.count;
-        (0..count).map(|client| NodeId((client * self.replicas / count) as u8)).collect()
+        homes::place(self.homes, self.clients.count, self.replicas)
+    }
+
+    fn elections(&self) -> Elections {
+        self.elections
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {

@@ -22,7 +22,9 @@ use super::{ENTRY, ViewId};
 use diagram_kit::target::FigureTarget;
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::run::Run as _;
+use figure::sketch::Sketch;
 use figure::{
     Action, ActionId, ColoredValue, Cue, Entry, Frame, MenuItem, Metric, Outcome, ValueRole,
     Verdict, VerdictStatus,
@@ -36,7 +38,7 @@ use sim::{Input, Intervention, NodeNames};
 use std::cell::RefCell;
 use store_kit::cluster::param_groups::{Pace, Partition};
 use store_kit::cluster::{
-    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run,
+    CONVERGED, ClusterAt, ClusterConfig, ClusterDiagram, ClusterReport, DrawContext, Run, homes,
     raft_admin,
 };
 use store_kit::replica_row::ReplicaRow;
@@ -111,24 +113,26 @@ impl ClusterDiagram for Guardian {
     type Params = Params;
     type Store = Store;
 
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        Some(at.sketch())
+    }
+
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        at.knowledge(node)
+    }
+
+    fn teaches_latency(params: &Params) -> bool {
+        params.guard == Guard::CommitWait
+    }
+
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         cluster_config(params)
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
-        // Masking f = 1 Byzantine replica takes 4f + 1 replicas.
-        const REPLICAS_MIN: u64 = 5;
-        if params.guard != Guard::Masking || params.replicas >= REPLICAS_MIN {
-            return Vec::new();
-        }
-        let message = tr!(
-            "{count} replica is too few to mask a Byzantine replica, so {shown} are shown."
-                | "{count} replicas are too few to mask a Byzantine replica, so {shown} are shown."
-                    % params.replicas,
-            shown = REPLICAS_MIN,
-        );
-        params.replicas = REPLICAS_MIN;
-        vec![Warning { key: "n".to_owned(), message }]
+        let mut warnings = fit_masking(params);
+        warnings.extend(homes::normalize(&mut params.homes, &mut params.clients, params.replicas));
+        warnings
     }
 
     fn measure(params: &Params) -> Measure {
@@ -336,4 +340,21 @@ impl ClusterDiagram for Guardian {
             _ => Vec::new(),
         }
     }
+}
+
+/// Adds replicas if there are too few for masking quorums, and then returns a warning.
+fn fit_masking(params: &mut Params) -> Vec<Warning> {
+    // Masking f = 1 Byzantine replica takes 4f + 1 replicas.
+    const REPLICAS_MIN: u64 = 5;
+    if params.guard != Guard::Masking || params.replicas >= REPLICAS_MIN {
+        return Vec::new();
+    }
+    let message = tr!(
+        "{count} replica is too few to mask a Byzantine replica, so {shown} are shown."
+            | "{count} replicas are too few to mask a Byzantine replica, so {shown} are shown."
+                % params.replicas,
+        shown = REPLICAS_MIN,
+    );
+    params.replicas = REPLICAS_MIN;
+    vec![Warning { key: "n".to_owned(), message }]
 }

@@ -3,7 +3,8 @@
 use machine::Time;
 use params::{choice, ms, params, secs};
 use protocols::store::lazy::invariants::{CAUSAL_ORDER, LASTING_DELETIONS, TIMESTAMP_ORDER};
-use store_kit::cluster::param_groups::{Clients, Faults, Network};
+use store_kit::cluster::homes::Homes;
+use store_kit::cluster::param_groups::{Clients, Elections, Faults, Network};
 
 choice! {
     /// A mechanism that protects an invariant.
@@ -94,5 +95,9 @@ params! {
         /// A replica applies updates that depend on each other together. When off, a replica that
         /// has missed two such updates keeps rejecting each for lack of the other.
         "joint" joint_merge: Switch = false, label "apply dependent updates together", when ("guard", "causes|commit-wait|tombstones"), group "Run";
+        /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", group "Run";
+        /// With manual elections, a Raft replica's election timer expires only when you fire it.
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", group "Run";
     }
 }

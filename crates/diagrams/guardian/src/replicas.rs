@@ -158,9 +158,9 @@ impl ClusterView<'_> {
             (Guard::OwnTerm, First(state)) => {
                 let (index, term) = attempt?.inherited.filter(|it| it.0 >= state.log().base())?;
                 if state.log().term_at(index) == Some(term) {
-                    [tr!("has entry {index}"), tr!("has it").to_owned()]
+                    [tr!("has entry {index}"), tr!("entry {index}")]
                 } else {
-                    [tr!("lacks entry {index}"), tr!("lacks it").to_owned()]
+                    [tr!("lacks entry {index}"), tr!("no entry {index}")]
                 }
             }
             (Guard::Membership, First(state)) => {
@@ -237,6 +237,8 @@ impl ClusterView<'_> {
             [tr!("value" => "empty"), "–"].map(|initial| text::value_or(server.value, initial));
         let details: &[&str] = match server.value {
             _ if !server.has_value || self.report.operations().is_empty() => &[],
+            // A replica applies only committed entries, so "empty" would seem to deny its log.
+            NEVER_WRITTEN if params.guard == Guard::OwnTerm => &[&short],
             forged if forged == FORGED.value => &[&short, tr!("fake")],
             _ if row.radius < ASSIGNMENT_RADIUS => &[&short],
             NEVER_WRITTEN => &[&word, &short],
@@ -259,7 +261,7 @@ impl ClusterView<'_> {
             return false;
         };
         let Some(since) = self.verdict.since else { return false };
-        let is_wrong = operation.stale.is_some() || operation.ended == Some(since);
+        let is_wrong = operation.is_old_read() || operation.ended == Some(since);
         operation.ended >= Some(since) && (is_wrong || self.is_revived(value))
     }
 
@@ -294,6 +296,7 @@ impl ClusterView<'_> {
             (_, Some(Outcome::Read(value, _)), _) if operation.stale.is_some() => {
                 [long, tr!("stale {value}", value = data(value))]
             }
+            (_, Some(_), _) if operation.inversion.is_some() => [long, brief.clone()],
             _ => [long.clone(), long],
         };
         [long, medium, brief]
@@ -340,7 +343,8 @@ impl ClusterView<'_> {
                     if is_read { tr!("request" => "read") } else { tr!("request" => "write") };
                 scene.fit_text(lower, &[&labels[..], &[verb]].concat(), style);
             }
-            let (short, home) = (process_name(run, id), marked(self.report.home(id)));
+            let server = operation.map_or(self.report.home(id), |it| self.report.receiver(it));
+            let (short, home) = (process_name(run, id), marked(server));
             let label = attributes(&[&name, &tr!("connected to {home}"), labels[0]]);
             scene.add_hit(Hit::new(RunTarget::Process(&short), label, rect).symbol("client"));
         }

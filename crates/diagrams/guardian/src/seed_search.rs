@@ -25,12 +25,12 @@ pub struct RunSize {
 
 /// Returns the size of a run that has only these faults and requests. Repairs do not count.
 pub fn size(inputs: &[Input]) -> RunSize {
-    use Intervention::{Command, Heal, HealLink, Restart, Resume};
+    use Intervention::{Command, Heal, HealLink, Release, Restart, Resume};
     let mut size = RunSize { faults: 0, requests: 0 };
     for input in inputs {
         match input.intervention {
             Command { .. } => size.requests += 1,
-            Heal | HealLink(..) | Resume(_) | Restart { wiped: false, .. } => {}
+            Heal | HealLink(..) | Release(..) | Resume(_) | Restart { wiped: false, .. } => {}
             _ => size.faults += 1,
         }
     }

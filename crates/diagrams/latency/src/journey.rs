@@ -324,12 +324,18 @@ impl Observer<Cluster<Store>> for Tracer {
                     (message.hop.is_lost, message.hop.ended) = (true, at);
                 }
             }
+            SimEvent::Held(flight) | SimEvent::Released(flight) => {
+                if let Some(message) = self.messages.iter_mut().rfind(|it| it.id == flight.id.0) {
+                    message.hop.ended = flight.due;
+                }
+            }
             // The messages that a timer's handler sends have no message as their cause.
             SimEvent::TimedOut(..) => self.arrival = None,
             SimEvent::Crashed(_)
             | SimEvent::Restarted(..)
             | SimEvent::Paused(_)
             | SimEvent::Resumed(_)
+            | SimEvent::HoldChanged { .. }
             | SimEvent::ConnectivityChanged(_) => self.trace.faults.push(at),
             _ => {}
         }

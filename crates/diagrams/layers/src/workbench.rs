@@ -218,26 +218,33 @@ impl<'a> Workbench<'a> {
             Some(RunTarget::Message(id)) => {
                 let in_flight =
                     self.narrator().message(id).filter(|in_flight| in_flight.until > self.now);
-                let Some(id) = in_flight.map(|in_flight| MsgId(in_flight.id)) else {
+                let Some((id, (from, to))) = in_flight.map(|it| (MsgId(it.id), it.ends)) else {
                     return Vec::new();
                 };
                 let mut delay = menu_item(Intervention::Delay { id, by: STEP * DELAY_STEPS });
                 delay.label = tr!("Delay the message by {count} step"
                     | "Delay the message by {count} steps" % DELAY_STEPS);
-                vec![delay, menu_item(Intervention::Deliver(id)), menu_item(Intervention::Drop(id))]
+                let first = if world.is_holding(from, to) {
+                    menu_item(Intervention::Release(from, to))
+                } else {
+                    delay
+                };
+                vec![first, menu_item(Intervention::Deliver(id)), menu_item(Intervention::Drop(id))]
             }
             Some(RunTarget::Process(name)) => {
                 let Some(node) = menu::process_named(names, name) else { return Vec::new() };
                 let [first, second] = menu::of_process(world, node).map(menu_item);
                 let partition =
                     menu_item(Intervention::Partition(vec![NodeSet::from_iter([node])]));
-                if world.state(node).is_some() {
+                let mut items = if world.state(node).is_some() {
                     vec![first, second, partition]
                 } else {
                     // A crashed process can only restart. `second` would also wipe its disk, which
                     // this diagram does not allow.
                     vec![first]
-                }
+                };
+                items.extend(menu::timing_items(world, self.run.setup(), names, node));
+                items
             }
             _ if target.is_empty() => {
                 let back =

@@ -325,7 +325,7 @@ pub fn count_responses(
     let answered = report.operations().iter().filter(|it| it.answered_by(report.now));
     for operation in answered.chain(report.failures_at_live_replicas()) {
         let Some(outcome) = operation.ended_by(report.now) else { continue };
-        let home = report.home(operation.id.client);
+        let home = report.receiver(operation);
         let period_at = |at: Time| {
             periods
                 .iter()

@@ -1,6 +1,6 @@
 //! The failure detectors and Raft combined into one state machine, so that both use the same links.
 
-use machine::{Effects, Event, Machine, NodeId};
+use machine::{Effects, ElectionTimer, Event, Machine, NodeId};
 use protocols::detector::monitor::{self, HeartbeatMonitor};
 use protocols::store::client::{self, ProcessDisk, System};
 use protocols::store::raft::{self, Raft};
@@ -132,6 +132,10 @@ impl Machine for Cluster {
         self.with_detector(out, |out| {
             self.detectors.step(me, &mut state.detectors, detector_event, out);
         });
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        Some(self.raft.as_ref()?.election_timer_of(state.raft.as_ref()?)?.map(Timer::Raft))
     }
 
     fn crash(&self, state: State) -> Self::Disk {

@@ -274,7 +274,10 @@ impl Objects for Query<'_> {
         let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
         let mut flights = self.at.run.playhead().in_flight_messages();
         let found = flights.find(|flight| flight.id.0 == id);
-        found.map_or_else(Vec::new, |flight| message_jumps((flight.sent, flight.due)))
+        let mut jumps =
+            found.map_or_else(Vec::new, |flight| message_jumps((flight.sent, flight.due)));
+        jumps.pop_if(|_| found.is_some_and(sim::InFlightMessage::is_held));
+        jumps
     }
 
     fn menu(&self, target: &Target) -> Vec<MenuItem> {
@@ -283,12 +286,14 @@ impl Objects for Query<'_> {
         // The target is decoded twice: as the shared type, and as this diagram's type.
         let interventions: Vec<Intervention> = match (target.decode(), target.decode()) {
             (Some(RunTarget::Process(name)), _) => {
-                menu::process_named(names, name).map_or_else(Vec::new, |node| {
+                return menu::process_named(names, name).map_or_else(Vec::new, |node| {
                     let keeps_disk = |intervention: &Intervention| {
                         !matches!(intervention, Intervention::Restart { wiped: true, .. })
                     };
-                    menu::of_process(world, node).into_iter().filter(keeps_disk).collect()
-                })
+                    let faults = menu::of_process(world, node).into_iter().filter(keeps_disk);
+                    let faults = faults.map(|fault| menu::intervention_item(names, &fault));
+                    faults.chain(menu::timing_items(world, at.run.setup(), names, node)).collect()
+                });
             }
             (Some(RunTarget::Link(pair)), _) => menu::of_link(world, names, pair),
             // A click on a message in flight selects its link.

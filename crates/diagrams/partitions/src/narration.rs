@@ -107,6 +107,7 @@ impl ReportInput<'_> {
             let end = Cue::new(CueKind::FaultEnds, fault.end, tr!("The network fault ends."));
             cues.push(end.named(tr!("fault ends")));
         }
+        cues.extend(diagram_kit::holds::cues(self.params.names(), inputs, self.now));
         for (at, blocked) in &self.record.blocked_links {
             let mut simultaneous = inputs.iter().rev().filter(|input| input.at == *at);
             let action = simultaneous.find_map(|input| self.link_action(&input.intervention));

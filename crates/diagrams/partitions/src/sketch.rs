@@ -63,10 +63,11 @@ pub fn knowledge(
 /// Returns a time shortly before the first fault, and the time at which the monitoring node has
 /// reacted to the last fault or repair.
 fn repeated_span(input: &ReportInput<'_>, setup: &Setup<Cluster>) -> (Time, Time) {
-    use Intervention::{Heal, HealLink, Restart, Resume};
+    use Intervention::{Heal, HealLink, Release, Restart, Resume};
     let &ReportInput { params, record, now: end, .. } = input;
-    let is_fault =
-        |it: &Intervention| !matches!(it, Heal | HealLink(..) | Restart { .. } | Resume(_));
+    let is_fault = |it: &Intervention| {
+        !matches!(it, Heal | HealLink(..) | Release(..) | Restart { .. } | Resume(_))
+    };
     let scheduled =
         setup.plan.iter().map(|it| it.at).chain(params.has_fault().then_some(params.fault_start));
     let manual = setup.inputs.iter().map(|it| (it.at, is_fault(&it.intervention)));
@@ -186,6 +187,14 @@ impl Labels<Cluster> for Heartbeats<'_> {
         let deadline = message.sent + params.p99.max(params.p50) + params.heartbeat / 2;
         let is_late = message.from == params.pair().1 && message.due > deadline;
         if is_late { tr!("late").into() } else { String::new() }
+    }
+
+    fn contents(&self, message: &InFlightMessage<Msg>) -> String {
+        match self.number(message) {
+            Some(number) if message.from == self.params.pair().1 => tr!("heartbeat {number}"),
+            Some(_) => tr!("heartbeat").to_owned(),
+            None => text::message(&message.msg),
+        }
     }
 
     fn inbox_text(&self, from: NodeId, message: &Msg) -> String {

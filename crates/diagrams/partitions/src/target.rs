@@ -155,6 +155,7 @@ fn describe_message(picture: &Picture<'_>, id: u32) -> Option<String> {
     let (sent, due) = (flight.sent, flight.due);
     Some(match flight.loss {
         Some(_) => tr!("{message} from {from} to {to}, sent at {sent} s, will be lost at {due} s"),
+        None if flight.is_held() => tr!("{message} from {from} to {to}, sent at {sent} s, is held"),
         None => tr!("{message} from {from} to {to}, sent at {sent} s, arrives at {due} s"),
     })
 }

@@ -50,6 +50,8 @@ impl Observer<Cluster> for Tracer<'_> {
             SimEvent::Resumed(node) => of_process(node, ProcessEventKind::Resumed),
             SimEvent::ConnectivityChanged(blocked) => convert("links changed manually".to_owned())
                 .with_details([facts::network(self.names, blocked)]),
+            SimEvent::HoldChanged { .. } => convert(String::new()),
+            SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Ineffective(missed) => {
                 let intervention = common::intervention_in_trace(self.names, missed);
                 convert(format!("not possible then: {intervention}"))

@@ -77,7 +77,7 @@ fn gathering(
     operation: &ClientOperation,
     at: Time,
 ) -> Option<Cue> {
-    let (home, analysis) = (report.home(operation.id.client), params.texts.analysis());
+    let (home, analysis) = (report.receiver(operation), params.texts.analysis());
     let is_read = matches!(operation.op, Op::Read(_));
     let is_single_write = !is_read && params.values.single_writer;
     if operation.lost_in_network

@@ -112,7 +112,11 @@ impl Overlap<'_> {
         let linked = [BELOW, ABOVE].map(|half| self.linked_clients(half, arrows[half].as_ref()));
         let lines = [BELOW, ABOVE].map(|half| {
             let sources = arrows[half].as_ref().map_or_else(NodeSet::default, |it| it.sources);
-            let replicas = sources.iter().chain(linked[half].iter().map(|it| report.home(it.0)));
+            let replicas = sources.iter().chain(
+                linked[half]
+                    .iter()
+                    .map(|it| context.monitor.snapshot().nodes[it.0.index()].receiver),
+            );
             let links = replicas.map(|id| row.column(id.index()).center().x);
             links.chain(cuts.iter().map(|hit| hit.rect.center().x)).collect::<Vec<_>>()
         });
@@ -197,7 +201,7 @@ impl Overlap<'_> {
         let Some(Op::Write(_, value)) = write.operation.map(|it| it.op) else { return };
         let report = self.context.monitor.report(self.context.run, snapshot.at);
         let is_settled = is_scripted(self.context)
-            && snapshot.in_flight.is_empty()
+            && snapshot.in_flight.iter().all(|message| message.is_held)
             && self.context.params.values.byzantine == 0;
         if !is_settled || newest_value(report.operations(), snapshot.at) != Some(value) {
             return;

@@ -2,8 +2,9 @@
 
 use super::system::CustomQuorums;
 use machine::{NodeId, Ratio, Time};
-use params::{WithTexts, choice, params, percent, secs};
+use params::{ChoiceOrServers, WithTexts, choice, params, percent, secs};
 use store_kit::cluster::NetworkModel;
+use store_kit::cluster::homes::{self, Homes};
 use store_kit::cluster::param_groups::{Clients, Faults, Network};
 
 choice! {
@@ -129,6 +130,8 @@ params! {
         "thrifty" thrifty: Switch = false, label "contact only one quorum", when ("net", "even");
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        /// The rule that chooses the replica to which each client sends its requests. A list such as `A.B.A` names each client's replica, and sets the number of clients.
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Ring, label "client placement", when ("net", "even"), group "Run";
     }
 }
 
@@ -138,9 +141,13 @@ impl NetworkModel for Settings {
     }
 
     fn homes(&self) -> Vec<NodeId> {
-        let clients = if self.thrifty { self.clients.count } else { 0 };
-        let home = |client| client * (self.replicas - 1) / (clients - 1).max(1);
-        (0..clients).map(|client| NodeId(home(client) as u8)).collect()
+        let rule = match self.homes {
+            ChoiceOrServers::Choice(Homes::Ring) if self.thrifty => {
+                ChoiceOrServers::Choice(Homes::Ends)
+            }
+            other => other,
+        };
+        homes::place(rule, self.clients.count, self.replicas)
     }
 
     fn network(&self, servers: usize, clients: usize) -> sim::Network {

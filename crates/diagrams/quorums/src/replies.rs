@@ -51,7 +51,7 @@ impl UsedQuorums {
         })
         .with("client", report.names.name(request.id.client))
         .with("operation", request.id.number)
-        .with("node", report.home(request.id.client))
+        .with("node", report.receiver(request))
         .with("peers", ids(read))
         .with("value", value)
         .with("write-quorum", ids(write))

@@ -12,6 +12,7 @@ use i18n::tr;
 use machine::{NodeId, NodeSet};
 use params::{TextParams, TextSpec, Warning};
 use protocols::quorum::{DEPTH_MAX, ExpressionError, Problem, QuorumPair, QuorumSystem, VOTES_MAX};
+use store_kit::cluster::homes;
 use store_kit::geography::Sites;
 
 /// The largest number of replicas that a link may set.
@@ -199,6 +200,11 @@ pub fn normalize(params: &mut Params) -> Vec<Warning> {
     let Params { values: settings, texts: custom } = params;
     let mut warnings = Vec::new();
     adjust_counts(settings, custom, &mut warnings);
+    warnings.extend(homes::normalize(
+        &mut settings.homes,
+        &mut settings.clients,
+        settings.replicas,
+    ));
     let replicas = settings.replicas as u8;
     let (reads, writes) = match settings.system {
         QuorumKind::Counts => {

@@ -58,6 +58,7 @@ fn name(kind: FaultKind) -> &'static str {
         FaultKind::ClockChange(_) | FaultKind::ClockError => tr!(const "clock drift"),
         FaultKind::Partition => tr!(const "network partitions"),
         FaultKind::NetworkFault => tr!(const "network faults"),
+        FaultKind::Hold(..) => tr!(const "delayed messages"),
         FaultKind::Loss => tr!(const "message loss"),
         FaultKind::RandomCrashes => tr!(const "random crashes"),
     }

@@ -12,7 +12,7 @@ use crate::store::client::{OpId, Outcome, Server, ServerEffects, ServerEvent, Se
 use crate::store::dynamo::Dynamo;
 use crate::store::raft::Raft;
 use crate::store::reason::{Obstacle, Reason};
-use machine::{ClockReading, NodeId, Time};
+use machine::{ClockReading, ElectionTimer, NodeId, Time};
 use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
@@ -150,6 +150,21 @@ macro_rules! one_of {
                         store.handle_command(state, code, &mut $adapter(out));
                     })+
                     _ => debug_assert!(false, "all servers must run the same store"),
+                }
+            }
+
+            fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+                match (self, state) {
+                    $((Self::$variant(store), $name::$variant(state)) => {
+                        Some(store.election_timer_of(state)?.map($name::$variant))
+                    })+
+                    _ => None,
+                }
+            }
+
+            fn serves_clients(&self, node: NodeId) -> bool {
+                match self {
+                    $(Self::$variant(store) => store.serves_clients(node),)+
                 }
             }
 

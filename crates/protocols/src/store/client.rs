@@ -9,8 +9,8 @@ mod display;
 mod requests;
 
 use super::reason::{Obstacle, Reason};
-use machine::{ClockReading, Effects, Event, Machine, NodeId, Ratio, Time};
-use std::hash::Hash;
+use machine::{ClockReading, Effects, ElectionTimer, Event, Machine, NodeId, Ratio, Time};
+use std::hash::{Hash, Hasher};
 use std::ops::RangeInclusive;
 
 /// The key of a register.
@@ -122,6 +122,16 @@ pub trait Server: Clone {
     /// replica.
     fn route(&self, home: NodeId, _id: OpId) -> NodeId {
         home
+    }
+
+    /// Returns true if clients may send requests to `node`. A lock service, for example, takes none.
+    fn serves_clients(&self, _node: NodeId) -> bool {
+        true
+    }
+
+    /// Returns a server's election timer. See [`Machine::election_timer_of`].
+    fn election_timer_of(&self, _state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        None
     }
 
     /// Starts a server from its disk. See [`Machine::boot`].
@@ -370,11 +380,23 @@ pub struct ClientState<C = ()> {
 }
 
 /// The operation for which a client awaits a response.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct PendingOp {
     op: Op,
     /// The number of earlier attempts.
     attempt: u8,
+    /// The server to which the command was addressed, if any.
+    server: Option<NodeId>,
+}
+
+/// Leaves out a missing server, because the hashes of released runs must not change.
+impl Hash for PendingOp {
+    fn hash<H: Hasher>(&self, hasher: &mut H) {
+        (self.op, self.attempt).hash(hasher);
+        if let Some(server) = self.server {
+            server.hash(hasher);
+        }
+    }
 }
 
 /// The maximum number of commands that a busy client queues. Further commands are dropped.
@@ -487,6 +509,11 @@ impl<S: Server> Machine for System<S> {
             Event::Message { .. } | Event::Timeout(_) => return,
         };
         self.server.step(me, server, event, out);
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        let Process::Server(server) = state else { return None };
+        Some(self.server.election_timer_of(server)?.map(Timer::Server))
     }
 
     fn crash(&self, state: Self::State) -> Self::Disk {

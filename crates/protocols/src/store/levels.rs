@@ -20,7 +20,7 @@ mod read;
 use crate::store::client::{self, Key, Op, OpId, Outcome, Server, ServerEvent, Session};
 use crate::store::raft::{self, Index, Message, Raft};
 use crate::store::reason::{Obstacle, Reason};
-use machine::{NodeId, Ratio, Time};
+use machine::{ElectionTimer, NodeId, Ratio, Time};
 use std::ops::RangeInclusive;
 
 type LevelsEffects<'a> = dyn client::ServerEffects<Levels> + 'a;
@@ -308,6 +308,11 @@ impl Server for Levels {
         }
         self.note_lease(lease_before, state, out);
         self.serve_reads(state, out);
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        let timer = self.raft.election_timer_of(&state.raft)?.map(Timer::Raft);
+        Some(ElectionTimer { guards_lease: self.uses_leases() && state.raft.is_led(), ..timer })
     }
 
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {

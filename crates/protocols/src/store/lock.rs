@@ -269,6 +269,10 @@ impl Server for Lock {
         }
     }
 
+    fn serves_clients(&self, node: NodeId) -> bool {
+        node.0 < self.replicas
+    }
+
     fn accepts_command(&self, node: NodeId, code: u32) -> bool {
         node == self.service() && code == RECALL_COMMAND
     }

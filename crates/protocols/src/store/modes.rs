@@ -25,7 +25,7 @@ use breaker::{CallOutcome, CallerConfig, Chain};
 
 use crate::store::client::admission::{Admission, AdmissionRecord, admit};
 use crate::store::client::{Op, OpId, Outcome, Server, ServerEffects, ServerEvent};
-use machine::{NodeId, NodeSet, Time};
+use machine::{ElectionTimer, NodeId, NodeSet, Time};
 use std::collections::BTreeMap;
 use std::hash::Hash;
 use std::ops::RangeInclusive;
@@ -226,6 +226,10 @@ impl<S: CatchUp> Server for Modes<S> {
         if state.mode == Mode::Recovery && self.has_recovered(me, state) {
             self.enter(state, Mode::Target, out);
         }
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        Some(self.store.election_timer_of(&state.store)?.map(Timer::Store))
     }
 
     fn obstacle(&self, state: &Self::State, id: OpId) -> Option<Obstacle> {

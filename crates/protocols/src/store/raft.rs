@@ -44,7 +44,7 @@ use crate::store::client::admission::AdmissionRecord;
 use crate::store::client::{self, Key, OpId, Server, ServerEvent, Value};
 use crate::store::reason::Obstacle;
 use leader::{PendingRead, PendingWrite, Progress};
-use machine::{NodeId, NodeSet, Time};
+use machine::{ElectionTimer, NodeId, NodeSet, Time};
 use std::hash::{Hash, Hasher};
 use std::marker::PhantomData;
 use std::ops::RangeInclusive;
@@ -253,6 +253,18 @@ pub struct State<S: StateMachine = Store> {
 }
 
 impl Disk {
+    /// Returns the stored term.
+    #[must_use]
+    pub fn term(&self) -> Term {
+        self.term
+    }
+
+    /// Returns the stored log.
+    #[must_use]
+    pub fn log(&self) -> &Log<<Store as StateMachine>::Command> {
+        &self.log
+    }
+
     /// Returns true if the log holds the command, or if the snapshot includes it or a later command
     /// of the same client. A command is lost when all disks that contain it are lost.
     #[must_use]
@@ -436,6 +448,10 @@ impl<S: StateMachine> Server for Raft<S> {
         if let Some(administration) = &self.administration {
             (administration.command)(self, state, code, out);
         }
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        (!state.is_leader()).then_some(ElectionTimer { name: Timer::Election, guards_lease: false })
     }
 
     fn obstacle(&self, state: &State<S>, id: OpId) -> Option<Obstacle> {

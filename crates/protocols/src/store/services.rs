@@ -17,7 +17,7 @@ use crate::store::levels::{self, Levels, SessionToken};
 use crate::store::raft;
 use crate::store::reason::Obstacle;
 use call::{Call, EffectsAdapter, Response};
-use machine::{NodeId, Ratio, Time};
+use machine::{ElectionTimer, NodeId, Ratio, Time};
 
 /// The maximum number of services in a graph.
 pub const SERVICES_MAX: usize = 12;
@@ -306,6 +306,13 @@ impl Server for Services {
                 }
             }
         }
+    }
+
+    fn election_timer_of(&self, state: &Self::State) -> Option<ElectionTimer<Self::Timer>> {
+        // A server has a replica of every store. The first one that is no leader times out.
+        (0..).zip(self.stores.iter().zip(state.stores())).find_map(|(index, (store, replica))| {
+            Some(store.election_timer_of(replica)?.map(|timer| Timer::Store(index, timer)))
+        })
     }
 
     fn obstacle(&self, state: &State, id: OpId) -> Option<Obstacle> {

@@ -1,9 +1,9 @@
 //! Applies interventions and random crashes to a world.
 
-use super::{DeferredEvent, Observer, ProcessState, QueueEntry, SimEvent, World};
+use super::{DeferredEvent, Observer, ProcessState, QueueEntry, QueueKey, SimEvent, World};
 use crate::clock::ClockSpeed;
 use crate::{Intervention, LossReason, MsgId, Setup};
-use machine::{Event, Machine, NodeId};
+use machine::{ElectionTimer, Event, Machine, NodeId};
 
 impl<M: Machine> World<M> {
     /// Applies an intervention, or reports that it had no effect. Returns true if the connectivity
@@ -23,11 +23,17 @@ impl<M: Machine> World<M> {
             Intervention::ClockRate { node, percent } => self.set_clock_speed(*node, *percent),
             Intervention::Command { node, code } => self.command(setup, *node, *code, observer),
             Intervention::Drop(id) => self.drop_message(*id, observer),
-            Intervention::Delay { id, by } => self.queue.reschedule(*id, |flight| flight.due + *by),
+            Intervention::Delay { id, by } => {
+                let is_held = self.queue.messages().any(|it| it.id == *id && it.is_held());
+                !is_held && self.queue.reschedule(*id, |flight| flight.due + *by)
+            }
             Intervention::Deliver(id) => {
                 let now = self.now;
                 self.queue.reschedule(*id, |_| now)
             }
+            Intervention::Hold(from, to) => self.hold(*from, *to, observer),
+            Intervention::Release(from, to) => self.release(*from, *to, observer),
+            Intervention::Timeout(node) => self.fire_election_timer(setup, *node, observer),
             link_change => {
                 link_change.apply_to_links(&mut self.blocked, |side| setup.with_colocated(side));
                 return true;
@@ -37,6 +43,57 @@ impl<M: Machine> World<M> {
             observer.on_event(self.now, &SimEvent::Ineffective(intervention));
         }
         false
+    }
+
+    /// Returns true if [`Intervention::Timeout`] would have an effect on a process now.
+    pub fn can_time_out(&self, setup: &Setup<M>, node: NodeId) -> bool {
+        self.election_timer(setup, node).is_some_and(|timer| !timer.guards_lease)
+    }
+
+    fn election_timer(&self, setup: &Setup<M>, node: NodeId) -> Option<ElectionTimer<M::Timer>> {
+        setup.machine.election_timer_of(self.state(node)?)
+    }
+
+    /// Returns true if the timer with this index, which is due, is an election timeout. A timer
+    /// without a duration is not: with it, a store appoints its first leader.
+    pub(super) fn is_election_timeout(
+        &self,
+        setup: &Setup<M>,
+        node: NodeId,
+        index: u16,
+        (due, _): QueueKey,
+    ) -> bool {
+        let timer = &self.nodes[node.index()].timers[usize::from(index)];
+        due > timer.set_at
+            && self.election_timer(setup, node).is_some_and(|it| it.name == timer.name)
+    }
+
+    fn fire_election_timer(
+        &mut self,
+        setup: &Setup<M>,
+        node: NodeId,
+        observer: &mut dyn Observer<M>,
+    ) -> bool {
+        let Some(timer) = self.election_timer(setup, node).filter(|it| !it.guards_lease) else {
+            return false;
+        };
+        self.cancel_timer(node, timer.name);
+        self.on_timeout(setup, node, timer.name, observer);
+        true
+    }
+
+    /// Returns the link whose delay a message has. A client is as near to a server that one of its
+    /// commands has named as it is to its own.
+    pub(super) fn link_for_delay(
+        &self,
+        setup: &Setup<M>,
+        (from, to): (NodeId, NodeId),
+    ) -> (NodeId, NodeId) {
+        let near = |client: NodeId, server| match self.visits.contains(&(client, server)) {
+            true => setup.colocated_with.get(client.index()).copied().unwrap_or(server),
+            false => server,
+        };
+        (near(to, from), near(from, to))
     }
 
     fn pause(&mut self, node: NodeId, observer: &mut dyn Observer<M>) -> bool {
@@ -102,6 +159,9 @@ impl<M: Machine> World<M> {
         if matches!(process.state, ProcessState::Down(_)) {
             return false;
         }
+        let visit = machine::command::split(code).1.map(|server| (node, server));
+        let visit = visit.filter(|visit| !self.visits.contains(visit));
+        self.visits.extend(visit);
         if process.paused {
             process.deferred.push_back(DeferredEvent::Command(code));
         } else {

@@ -100,6 +100,7 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
     }
 
     fn propagate_change(before: &C::Params, after: &mut C::Params) {
+        super::homes::propagate_change(before, after);
         C::propagate_change(before, after);
     }
 
@@ -107,6 +108,14 @@ impl<C: ClusterDiagram> Diagram for ClusterAdapter<C> {
         let Intervention::Command { node, code } = input.intervention else { return Ok(()) };
         let config = C::config(params);
         let is_client = u64::from(node.0) >= config.servers;
+        if let (true, Some(server)) = (is_client, machine::command::split(code).1)
+            && !config.server.serves_clients(server)
+        {
+            return Err(tr!(
+                "The server {node} takes no requests from clients.",
+                node = marked(server)
+            ));
+        }
         let is_accepted = is_client || config.server.accepts_command(node, code);
         is_accepted.then_some(()).ok_or_else(|| {
             tr!("The server {node} does not accept request {code}.", node = marked(node))
@@ -237,6 +246,16 @@ impl<C: ClusterDiagram> Account for Query<'_, C> {
     #[cfg(feature = "files")]
     fn trace(&self, emit: &mut dyn FnMut(&figure::TraceEvent)) {
         super::monitor::trace(self.at.run, emit);
+    }
+
+    #[cfg(feature = "files")]
+    fn merged_verdicts(&self) -> Vec<Verdict> {
+        self.diagram.report(self.at).log_invariants()
+    }
+
+    #[cfg(feature = "files")]
+    fn stepper(&self) -> Option<Box<dyn figure::stepper::Stepper>> {
+        Some(super::stepper::start(&C::config(self.at.params), self.at.run))
     }
 
     #[cfg(feature = "files")]

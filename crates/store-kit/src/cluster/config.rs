@@ -1,9 +1,12 @@
 //! The configuration of a cluster, and the simulator runs that are built from it.
 //!
 //! Servers have the lowest process ids, and clients follow. Each client sends its requests to one
-//! server, its *home* replica, and is on that server's side of every partition.
+//! server, its *home* replica, and is on that server's side of every partition. A scripted request
+//! may name another server.
 
-use super::param_groups::{Clients, Faults, Network as Links, Pace, Partition, Shape, Values};
+use super::param_groups::{
+    Clients, Elections, Faults, Network as Links, Pace, Partition, Shape, Values,
+};
 use super::record::RecordWriter;
 use super::store::{self, Cluster, ObservableStore, World};
 use super::trial::{HistoryRecorder, Trial};
@@ -49,6 +52,10 @@ pub trait NetworkModel {
     /// Returns the home replica of each client. An empty list spreads the clients evenly.
     fn homes(&self) -> Vec<NodeId> {
         Vec::new()
+    }
+    /// Returns the rule by which elections start.
+    fn elections(&self) -> Elections {
+        Elections::Automatic
     }
     /// Builds the simulator's network. Servers have the lowest process ids, and clients follow.
     fn network(&self, servers: usize, clients: usize) -> Network;
@@ -218,6 +225,7 @@ impl<S: ObservableStore> ClusterConfig<'_, S> {
         setup.colocated_with = homes;
         setup.crashes = self.crashes();
         setup.has_fixed_crashes = self.faults.has_fixed_crashes;
+        setup.has_manual_elections = self.network.elections() == Elections::Manual;
         setup.plan = self.plan();
         if self.has_initial_write {
             let choose = |_: &World<S>, setup: &Setup<Cluster<S>>| {

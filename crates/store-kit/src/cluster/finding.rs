@@ -211,7 +211,7 @@ impl ClusterReport<'_> {
     /// the next request, response, fault, repair or new leader, and does not depend on `now`.
     pub fn settled_after(&self, at: Time) -> Time {
         use super::record::EventKind::{
-            BecameLeader, ConnectivityChanged, Crashed, Paused, Restarted, Resumed,
+            BecameLeader, ConnectivityChanged, Crashed, Paused, Released, Restarted, Resumed,
         };
         let latency = self.network.delays.iter().map(sim::Delay::typical).max();
         let settled = (at + latency.unwrap_or(Time::ZERO) * SETTLING_DELAYS).min(self.end);
@@ -224,6 +224,7 @@ impl ClusterReport<'_> {
                         | ConnectivityChanged
                         | Crashed
                         | Paused
+                        | Released(_)
                         | Restarted(_)
                         | Resumed
                 )

@@ -7,7 +7,7 @@ use diagram_kit::target::FigureTarget;
 use figure::RunTarget;
 use figure::action::{Action, ActionId, MenuItem};
 use i18n::tr;
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Time, command};
 use scene::Target;
 use sim::{Intervention, MsgId, NodeNames};
 
@@ -23,8 +23,13 @@ pub fn items_for<S: ObservableStore>(
 ) -> Vec<MenuItem> {
     let menu = Menu { run, names: config::names(run), selected };
     match target.decode() {
-        Some(RunTarget::Process(name)) => menu::process_named(menu.names, name)
-            .map_or_else(Vec::new, |node| menu.process_items(node)),
+        Some(RunTarget::Process(name)) => {
+            menu::process_named(menu.names, name).map_or_else(Vec::new, |node| {
+                let mut items = menu.process_items(node);
+                items.extend(menu::timing_items(run.playhead(), run.setup(), menu.names, node));
+                items
+            })
+        }
         Some(RunTarget::Link(pair)) => menu.items(&menu::of_link(run.playhead(), menu.names, pair)),
         Some(RunTarget::Message(id)) => menu.message_items(MsgId(id)),
         None if target.is_empty() => menu.network_items(),
@@ -124,20 +129,33 @@ impl<S: ObservableStore> Menu<'_, S> {
             let item = self.item(&Intervention::Command { node, code });
             if code < 2 { item } else { item.under_more() }
         };
-        (0..2 * keys).map(item).collect()
+        let system = &self.run.setup().machine;
+        let others = (0..self.servers().min(menu::SERVERS_MAX)).map(NodeId).filter(|&server| {
+            server != system.workload.home(node) && system.server.serves_clients(server)
+        });
+        let elsewhere =
+            others.flat_map(|server| [0, 1].map(|code| command::addressed(code, server)));
+        (0..2 * keys).chain(elsewhere).map(item).collect()
     }
 
     fn message_items(&self, id: MsgId) -> Vec<MenuItem> {
-        if !self.run.playhead().in_flight_messages().any(|flight| flight.id == id) {
+        let world = self.run.playhead();
+        let Some(flight) = world.in_flight_messages().find(|flight| flight.id == id) else {
             return Vec::new();
+        };
+        let hold = menu::toggle_hold(world, flight.from, flight.to);
+        if flight.is_held() {
+            return self.items(&[hold, Intervention::Drop(id), Intervention::Deliver(id)]);
         }
         // Delay the message by five latencies, rounded up to whole milliseconds for the label.
         let by = Time::ms((config::latency(self.run) * 5).as_us().div_ceil(1_000));
-        self.items(&[
+        let mut items = self.items(&[
             Intervention::Drop(id),
             Intervention::Delay { id, by },
             Intervention::Deliver(id),
-        ])
+        ]);
+        items.extend((flight.from != flight.to).then(|| self.item(&hold)));
+        items
     }
 
     /// Returns at most two actions: partition the selected group or a minority, heal the partition,

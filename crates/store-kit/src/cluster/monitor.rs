@@ -123,7 +123,6 @@ impl ClusterMonitor {
         ClusterReport {
             names: names(run),
             homes: &run.setup().colocated_with,
-            routing: &run.setup().machine,
             invariants: store.invariants(),
             has_leaders: store.has_leaders(),
             // The servers' states, and so their roles, are known only at the playhead.

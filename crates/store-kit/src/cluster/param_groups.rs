@@ -62,6 +62,16 @@ choice! {
     }
 }
 
+choice! {
+    /// The rule by which elections start.
+    pub enum Elections {
+        /// A replica starts an election when its election timer expires.
+        Automatic "auto" => "after a timeout",
+        /// A replica starts an election only when you fire its election timer.
+        Manual "manual" => "manual",
+    }
+}
+
 params! {
     /// The network between the replicas.
     pub struct Network {

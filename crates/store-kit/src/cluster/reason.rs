@@ -5,6 +5,7 @@
 //! which is the time of the event that it rests on.
 
 mod failure;
+mod holds;
 mod read;
 mod silence;
 
@@ -106,7 +107,7 @@ impl ClusterReport<'_> {
         // A stale read missed a finished write. Another read may still contradict an earlier
         // operation, which the violation of linearizability then names.
         let missed_write = read.stale.and_then(|_| operations.iter().rposition(is_newer));
-        let index = missed_write.or(earlier_in_violation)?;
+        let index = missed_write.or(earlier_in_violation).or(read.inversion)?;
         // An empty register is the correct answer once the newer value has expired.
         let expiry = || self.record.expiry(key, operations[index].invoked, read.ended?);
         if old == NEVER_WRITTEN && expiry().is_some() {

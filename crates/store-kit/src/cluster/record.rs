@@ -47,10 +47,12 @@ pub struct Record {
     failures: Vec<(Time, OpId, Failure)>,
     /// The end and the origin of each read whose server has reported one.
     origins: Vec<(Time, OpId, Origin)>,
+    /// The time and the server of each attempt of a request.
+    receivers: Vec<(Time, OpId, NodeId)>,
     /// The servers' reasons about writes and elections. The first execution of a write represents
     /// those of the other replicas at the same log index.
     pub reasons: Vec<(Time, NodeId, Reason)>,
-    /// The time of the first lost message, crash or pause. Until then, silence means slowness.
+    /// The time of the first lost or held message, crash or pause. Until then, silence means slowness.
     pub first_fault: Option<Time>,
     /// The first violation of each invariant.
     pub violations: Vec<(Time, InvariantViolation)>,
@@ -73,6 +75,30 @@ impl Record {
     /// Returns the origin of the value that the read `id` returned at the time `ended`.
     pub fn origin(&self, id: OpId, ended: Time) -> Option<Origin> {
         requests::find(&self.origins, id, ended)
+    }
+
+    /// Returns the server of the request `id`, which began at the time `invoked`.
+    pub fn receiver(&self, id: OpId, invoked: Time) -> Option<NodeId> {
+        requests::find(&self.receivers, id, invoked)
+    }
+
+    /// Returns the server of a client's latest request up to `now`.
+    pub fn latest_receiver(&self, client: NodeId, now: Time) -> Option<NodeId> {
+        let past = &self.receivers[..self.receivers.partition_point(|it| it.0 <= now)];
+        past.iter().rfind(|(_, id, _)| id.client == client).map(|&(.., server)| server)
+    }
+
+    /// Returns the start, the sender and the receiver of each hold that applies just before `at`.
+    pub fn holds_before(&self, at: Time) -> Vec<(Time, NodeId, NodeId)> {
+        let mut holds = Vec::new();
+        for event in self.events.iter().take_while(|event| event.at < at) {
+            match event.kind {
+                EventKind::Held(to) => holds.push((event.at, event.node, to)),
+                EventKind::Released(to) => holds.retain(|it| (it.1, it.2) != (event.node, to)),
+                _ => {}
+            }
+        }
+        holds
     }
 
     /// Returns the reasons between two times, including both.
@@ -225,6 +251,10 @@ pub enum EventKind {
     Paused,
     /// The process resumed.
     Resumed,
+    /// The network began to hold the process's messages to this receiver.
+    Held(NodeId),
+    /// The network released the process's messages to this receiver.
+    Released(NodeId),
     /// The server became a candidate in this term.
     StartedElection(u32),
     /// The server won the election of this term.

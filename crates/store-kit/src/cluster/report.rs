@@ -6,7 +6,7 @@ mod verdicts;
 
 use super::analysis::{ClientOperation, HistoryAnalysis, PropertyViolation, Tally};
 use super::record::{EventKind, Record};
-use super::store::{Cluster, InvariantInfo, ObservableStore};
+use super::store::InvariantInfo;
 use super::text;
 use check::analysis::evidence::Ledger;
 use check::history::session::Guarantee;
@@ -22,18 +22,6 @@ pub const CONVERGED: Claim = ("converged", tr!(const "converged after the partit
 /// The explanation of a verdict that waits for the first write.
 pub(super) const NO_WRITE: &str = tr!(const "No write has been acknowledged yet.");
 
-/// The rule by which the clients of any store choose a server.
-pub(super) trait Routing {
-    /// Returns the server to which every attempt of a request is sent.
-    fn receiver(&self, id: OpId) -> NodeId;
-}
-
-impl<S: ObservableStore> Routing for Cluster<S> {
-    fn receiver(&self, id: OpId) -> NodeId {
-        self.server.route(self.workload.home(id.client), id)
-    }
-}
-
 /// The results of a run as of one time, from which a diagram derives its verdicts and metrics.
 #[derive(Clone, Copy)]
 pub struct ClusterReport<'a> {
@@ -41,8 +29,6 @@ pub struct ClusterReport<'a> {
     pub names: NodeNames,
     /// The home replica of each process.
     pub(super) homes: &'a [NodeId],
-    /// The clients' choice of servers.
-    pub(super) routing: &'a dyn Routing,
     /// The store's invariants.
     pub(super) invariants: &'static [InvariantInfo],
     /// True if the store elects leaders.
@@ -70,9 +56,10 @@ pub struct ClusterReport<'a> {
 }
 
 impl<'a> ClusterReport<'a> {
-    /// Returns the server to which a request was sent. Unless clients move, it is their home.
+    /// Returns the server to which a request was sent. It is usually the client's home.
     pub fn receiver(&self, request: &ClientOperation) -> NodeId {
-        self.routing.receiver(request.id)
+        let recorded = self.record.receiver(request.id, request.invoked);
+        recorded.unwrap_or_else(|| self.home(request.id.client))
     }
 
     /// Returns a client's home replica, whose side of a partition it shares.

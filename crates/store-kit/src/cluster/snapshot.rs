@@ -4,7 +4,7 @@
 use super::config::Run;
 use super::store::{self, LogView, MessageKind, ObservableStore, Role, ServerView};
 use machine::{NodeId, NodeSet, Time};
-use protocols::store::client::{Op, Process, Timer, Value};
+use protocols::store::client::{Op, Process, ProcessDisk, Timer, Value};
 use sim::{BlockedLinks, ProcessState};
 
 /// The state of a cluster at one time.
@@ -54,10 +54,15 @@ impl Snapshot {
             id: flight.id.0,
             ends: (flight.from, flight.to),
             sent: flight.sent,
-            due: flight.due,
+            due: flight.apparent_due(world.now()),
+            is_held: flight.is_held(),
             will_be_lost: flight.loss.is_some(),
             kind: store::kind::<S>(&flight.msg),
         }));
+        // A held link collects heartbeats without limit, which would crowd out the other messages.
+        self.in_flight.retain(|it| {
+            !(it.is_held && matches!(it.kind, MessageKind::Heartbeat | MessageKind::Gossip))
+        });
         self.ended_messages.clear();
         self.ended_messages.extend(run.trail().messages().map(|message| EndedMessage {
             id: message.id.0,
@@ -122,6 +127,8 @@ pub struct ProcessView {
     pub server: ServerView,
     /// The end of a server's log.
     pub log: Option<LogView>,
+    /// The end of the log on the disk of a crashed server, unless that log is empty.
+    pub stored_log: Option<LogView>,
     /// The concurrent values that a server holds, if the store keeps them.
     pub siblings: Vec<Value>,
     /// The time left on a server's election timer, as a fraction of the longest election timeout.
@@ -130,6 +137,8 @@ pub struct ProcessView {
     pub pending_op: Option<Op>,
     /// The home replica of a client. A server is its own home.
     pub home: NodeId,
+    /// The server of a client's latest request, or else its home.
+    pub receiver: NodeId,
 }
 
 /// A message in flight.
@@ -141,8 +150,10 @@ pub struct InFlightView {
     pub ends: (NodeId, NodeId),
     /// The send time.
     pub sent: Time,
-    /// The time at which the message will arrive, or be lost halfway.
+    /// The time at which the message will arrive, or be lost halfway, at its average speed so far.
     pub due: Time,
+    /// True if the message waits for the release of its link.
+    pub is_held: bool,
     /// True if the message will be lost.
     pub will_be_lost: bool,
     /// The kind of message.
@@ -202,7 +213,8 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
         Some(Process::Client(client)) => pending_op = client.pending().map(|(op, _)| op),
         None => {}
     }
-    let has_timer = matches!(server.role, Role::Follower | Role::Candidate);
+    let has_timer = !run.setup().has_manual_elections
+        && matches!(server.role, Role::Follower | Role::Candidate);
     let election_timer =
         run.setup().machine.server.election_timer().filter(|_| has_timer).and_then(
             |(timer, longest)| {
@@ -211,5 +223,24 @@ fn process_view<S: ObservableStore>(run: &Run<S>, id: NodeId) -> ProcessView {
             },
         );
     let home = run.setup().colocated_with[id.index()];
-    ProcessView { status, server, log, siblings, election_timer, pending_op, home }
+    let stored_log = match world.process_state(id) {
+        ProcessState::Down(ProcessDisk::Server(disk)) => {
+            S::stored_log(disk).filter(|log| log.last > 0)
+        }
+        _ => None,
+    };
+    let is_client = id.0 >= run.setup().machine.workload.servers;
+    let latest = is_client.then(|| run.record().record.latest_receiver(id, world.now()));
+    let receiver = latest.flatten().unwrap_or(home);
+    ProcessView {
+        status,
+        server,
+        log,
+        stored_log,
+        siblings,
+        election_timer,
+        pending_op,
+        home,
+        receiver,
+    }
 }

@@ -63,6 +63,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
                 let text = if blocked.any() { "network cut" } else { "network whole" };
                 convert(text.to_owned()).with_details([facts::network(self.names, blocked)])
             }
+            SimEvent::HoldChanged { .. } => convert(String::new()),
+            SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Ineffective(missed) => {
                 convert(format!("not possible: {}", self.names.write(missed)))
             }

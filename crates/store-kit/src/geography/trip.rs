@@ -105,7 +105,8 @@ impl<'a> Trip<'a> {
                     )
             ) || request
                 .is_some_and(|request| report.is_stopped_by_partition(request));
-            lacks_leader && failure.at >= network.at && failure.node == report.home(client)
+            let asked = report.record.latest_receiver(client, failure.at);
+            lacks_leader && failure.at >= network.at && Some(failure.node) == asked
         });
         let mut legs: Vec<Leg> = Vec::new();
         for first in path.into_iter().filter(|it| sites.is_between_regions(it.ends)) {
@@ -164,6 +165,7 @@ impl<'a> Trip<'a> {
             Some(Outcome::Refused) => tr!("refused").to_owned(),
             _ if self.has_failed() => tr!("timed out").to_owned(),
             _ if request.stale.is_some() => tr!("stale").to_owned(),
+            _ if request.inversion.is_some() => tr!("older").to_owned(),
             _ if is_timed => number::duration(self.time().as_us()),
             _ => tr!("usual round trips").to_owned(),
         };

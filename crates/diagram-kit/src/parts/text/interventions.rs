@@ -2,7 +2,7 @@
 
 use super::{LISTED_MAX, key, list, name};
 use i18n::tr;
-use machine::NodeSet;
+use machine::{NodeSet, command};
 use protocols::store::client::Key;
 use sim::{Intervention, NodeNames};
 
@@ -26,6 +26,9 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
         Intervention::Drop(id) => tr!("drop message {id}", id = id.0),
         Intervention::Delay { id, by } => tr!("delay message {id} by {by} s", id = id.0),
         Intervention::Deliver(id) => tr!("deliver message {id} now", id = id.0),
+        Intervention::Hold(..) => tr!("hold messages from {node} to {other}"),
+        Intervention::Release(..) => tr!("release messages from {node} to {other}"),
+        Intervention::Timeout(_) => tr!("fire {node}'s election timer"),
         // Raft's commands are described in `raft_admin`, so this one is for the lock service.
         Intervention::Command { node: server, .. } if server.0 < names.servers => {
             tr!("make {node} revoke the lock")
@@ -33,10 +36,11 @@ pub fn intervention(names: NodeNames, action: &Intervention) -> String {
         Intervention::Command { code, .. } => {
             // The code `2 * key` reads a key, and the next code writes it.
             let key = key((code / 2) as Key);
-            if code % 2 == 0 {
-                tr!("make {node} read {key}")
-            } else {
-                tr!("make {node} write {key}")
+            match (code % 2, command::split(*code).1) {
+                (0, None) => tr!("make {node} read {key}"),
+                (_, None) => tr!("make {node} write {key}"),
+                (0, Some(_)) => tr!("make {node} read {key} at {other}"),
+                (_, Some(_)) => tr!("make {node} write {key} at {other}"),
             }
         }
     }
@@ -68,8 +72,16 @@ pub fn intervention_in_menu(names: NodeNames, action: &Intervention) -> String {
         }
         Intervention::Command { code, .. } => {
             let key = key((code / 2) as Key);
-            if code % 2 == 0 { tr!("Read {key}") } else { tr!("Write {key}") }
+            match (code % 2, command::split(*code).1) {
+                (0, None) => tr!("Read {key}"),
+                (_, None) => tr!("Write {key}"),
+                (0, Some(_)) => tr!("Read {key} at {other}"),
+                (_, Some(_)) => tr!("Write {key} at {other}"),
+            }
         }
+        Intervention::Hold(..) => tr!("Hold messages from {node} to {other}"),
+        Intervention::Release(..) => tr!("Release messages from {node} to {other}"),
+        Intervention::Timeout(_) => tr!("Fire {node}'s election timer"),
         // No menu offers a partition of several groups.
         Intervention::Partition(_) => intervention(names, action),
     }
@@ -83,10 +95,13 @@ fn processes(names: NodeNames, action: &Intervention) -> [String; 2] {
         | Intervention::Pause(node)
         | Intervention::Resume(node)
         | Intervention::ClockRate { node, .. }
-        | Intervention::Command { node, .. } => [Some(node), None],
+        | Intervention::Timeout(node) => [Some(node), None],
+        Intervention::Command { node, code } => [Some(node), command::split(code).1],
         Intervention::CutOneWay(a, b)
         | Intervention::CutLink(a, b)
-        | Intervention::HealLink(a, b) => [Some(a), Some(b)],
+        | Intervention::HealLink(a, b)
+        | Intervention::Hold(a, b)
+        | Intervention::Release(a, b) => [Some(a), Some(b)],
         _ => [None; 2],
     };
     nodes.map(|node| node.map(|node| name(names, node)).unwrap_or_default())

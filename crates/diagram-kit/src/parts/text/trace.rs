@@ -55,6 +55,9 @@ pub fn intervention_in_consensus_trace(names: NodeNames, action: &Intervention) 
         Intervention::Drop(id) => format!("drop message {}", id.0),
         Intervention::Delay { id, by } => format!("delay message {} by {} s", id.0, by),
         Intervention::Deliver(id) => format!("deliver message {} now", id.0),
+        Intervention::Hold(a, b) => format!("hold messages from {} to {}", name(a), name(b)),
+        Intervention::Release(a, b) => format!("release messages from {} to {}", name(a), name(b)),
+        Intervention::Timeout(node) => format!("fire {}'s election timer", name(node)),
         // Raft's commands are described in `raft_admin`, so this one is for the lock service.
         Intervention::Command { node, .. } if node.0 < names.servers => {
             format!("make {} revoke the lock", name(node))

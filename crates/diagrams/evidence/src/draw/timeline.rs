@@ -113,7 +113,7 @@ fn holders(picture: &Picture<'_>, from: Time) -> (Vec<NodeId>, f32) {
     let report = picture.context.monitor.report(picture.context.run, picture.now);
     let is_scripted = picture.context.params.clients.pace == Pace::Manual;
     let homes =
-        report.operations().iter().take_while(|_| is_scripted).map(|it| report.home(it.id.client));
+        report.operations().iter().take_while(|_| is_scripted).map(|it| report.receiver(it));
     let fillers =
         future().map(|evidence| evidence.holder).chain(homes).chain([NodeId(0), NodeId(1)]);
     let rank = |replica: NodeId| {
@@ -242,6 +242,11 @@ impl Timeline<'_> {
                 let (from, to) = (name(*a), name(*b));
                 (*a, tr!("{from} cannot reach {to}"), tr!("link fails"))
             }
+            Intervention::Hold(a, b) => (
+                *a,
+                tr!("messages from {name} to {to} are held", name = name(*a), to = name(*b)),
+                tr!("held"),
+            ),
             Intervention::Partition(groups) => {
                 let node = groups.first().and_then(|group| group.iter().next()).unwrap_or(service);
                 (node, tr!("{name} is partitioned", name = name(node)), tr!("partition"))

@@ -372,13 +372,12 @@ impl<'a> Timeline<'a> {
         let report = &self.picture.report;
         let (index, operation) =
             report.operations().iter().enumerate().rfind(|(_, operation)| {
-                operation.ended_by(report.now).is_some()
-                    && report.home(operation.id.client) == server
+                operation.ended_by(report.now).is_some() && report.receiver(operation) == server
             })?;
         let ended = operation.ended?.as_us();
         let at = Point::new(self.lanes.x(ended), row.y + row.h.min(20.0) / 2.0);
         (ended >= self.lanes.from_us).then_some(())?;
-        let token = if operation.stale.is_some() { Token::Red } else { Token::Ink };
+        let token = if operation.is_old_read() { Token::Red } else { Token::Ink };
         scene.mark(at, Shape::Triangle, 5.0, Style::fill(token));
         let (client, [result, short, _]) =
             (operation.id.client, operation_labels(operation, report.now));

@@ -98,7 +98,9 @@ impl ClusterView<'_> {
         let now = self.picture.now();
         for flight in self.picture.run.playhead().in_flight_messages() {
             let (from, to) = self.ends((flight.from, flight.to));
-            let flight_us = flight.due.saturating_sub(flight.sent).as_us().max(1) as f32;
+            let flight_us =
+                flight.apparent_due(self.picture.now()).saturating_sub(flight.sent).as_us().max(1)
+                    as f32;
             let progress = now.saturating_sub(flight.sent).as_us() as f32 / flight_us;
             // A lost message travels only half of the link.
             let progress = if flight.loss.is_some() { progress / 2.0 } else { progress };

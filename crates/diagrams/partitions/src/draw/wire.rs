@@ -190,6 +190,9 @@ fn draw_direction(
         _ if is_silent => ([tr!("nothing is sent"), tr!("silence")], Token::Muted),
         LinkState::Dead if has_heartbeats => ([tr!("heartbeats lost"), tr!("lost")], Token::Red),
         LinkState::Dead => ([tr!("messages are lost"), tr!("lost")], Token::Red),
+        _ if picture.run.playhead().is_holding(sender, receiver) => {
+            ([tr!("messages are held"), tr!("held")], Token::Ink)
+        }
         LinkState::Poor => ([tr!("messages are late or lost"), tr!("late or lost")], Token::Ink),
         _ if !has_heartbeats || down.contains(receiver) => {
             ([tr!("the link works"), tr!("link" => "works")], Token::Muted)
@@ -231,8 +234,10 @@ fn draw_messages(
             Some(_) => (from.lerp(to, 0.5), Token::Red),
             None => (to, Token::Ink),
         };
-        let at =
-            from.lerp(end.toward(from, 12.0), progress(flight.sent, flight.due, picture.now()));
+        let at = from.lerp(
+            end.toward(from, 12.0),
+            progress(flight.sent, flight.apparent_due(picture.now()), picture.now()),
+        );
         scene.circle(at, 4.0, Style::fill(token));
         let (from, to) = text::ids(nodes);
         let label = tr!("Message from {from} to {to}");

@@ -98,7 +98,7 @@ impl<S: Server> System<S> {
     }
 
     /// Starts the operation `code`, or queues it if the client is busy. Code `2k` reads key `k`,
-    /// and code `2k + 1` writes it.
+    /// and code `2k + 1` writes it. The code may be [addressed](machine::command) to a server.
     fn invoke(&self, me: NodeId, state: &mut State<S>, code: u32, out: &mut Effects<Self>) {
         if state.pending.is_some() {
             if state.queue.len() < QUEUE_MAX {
@@ -109,6 +109,7 @@ impl<S: Server> System<S> {
         }
         state.number += 1;
         let id = OpId { client: me, number: state.number };
+        let (code, server) = machine::command::split(code);
         let key = (code / 2) as Key;
         let op = if code.is_multiple_of(2) {
             Op::Read(key)
@@ -118,7 +119,7 @@ impl<S: Server> System<S> {
             Op::Write(key, self.workload.write_value(id))
         };
         out.note(Note::Client(ClientNote::Invoked(id, op)));
-        self.send_attempt(id, state, PendingOp { op, attempt: 0 }, out);
+        self.send_attempt(id, state, PendingOp { op, attempt: 0, server }, out);
     }
 
     fn send_attempt(
@@ -131,7 +132,8 @@ impl<S: Server> System<S> {
         let Workload { attempts, timeout, .. } = self.workload;
         debug_assert!(pending.attempt < attempts.max(1), "too many attempts");
         state.pending = Some(pending);
-        let server = self.server.route(self.workload.home(id.client), id);
+        let usual = || self.server.route(self.workload.home(id.client), id);
+        let server = pending.server.unwrap_or_else(usual);
         out.send(server, WireMessage::Request(id, pending.op, state.session.clone()));
         out.set_timer(Timer::Client(ClientTimer::Timeout), timeout..=timeout);
     }

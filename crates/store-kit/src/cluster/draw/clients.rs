@@ -17,18 +17,18 @@ use protocols::store::client::{Op, Outcome};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token, metrics};
 
 impl LargeCluster<'_> {
-    /// Draws a client with its latest operation, and its link to its home replica. Returns the
+    /// Draws a client with its latest operation, and its link to the server asked. Returns the
     /// area of the cross on that link, if the operation has failed.
     pub fn draw_client(&self, scene: &mut Scene, id: NodeId) -> Option<Rect> {
         let ViewInput { snapshot, analysis, names, record, .. } = self.input;
         let rect = self.layout.clients[id.index() - snapshot.servers];
         let client = ClientBox::new(analysis.operations(), id, snapshot.at);
-        let home = self.node(id).home;
+        let server = self.node(id).receiver;
         let latest = latest_operation(analysis.operations(), id, snapshot.at);
         let outcome =
             latest.filter(|_| self.input.is_scripted).and_then(|it| it.ended_by(snapshot.at));
-        let at_client = rect.nearest(self.position(home));
-        let at_replica = self.position(home).toward(at_client, self.layout.radius);
+        let at_client = rect.nearest(self.position(server));
+        let at_replica = self.position(server).toward(at_client, self.layout.radius);
         let line = Style::stroke(client.token, if client.token == Token::Red { 2.5 } else { 1.5 });
         let (middle, mut failure) = (at_client.lerp(at_replica, 0.5), None);
         match outcome {
@@ -49,7 +49,7 @@ impl LargeCluster<'_> {
         client.draw(scene, rect, [&name, &names.name(id)]);
         let activity = &client.activity[0];
         let label =
-            attributes(&[&client.label(&name, home), &situation(snapshot, analysis, record, id)]);
+            attributes(&[&client.label(&name, server), &situation(snapshot, analysis, record, id)]);
         scene.add_hit(Hit::new(target(*names, id), label, rect).symbol("client"));
         if let Some(cross) = failure {
             let symbol = if outcome == Some(Outcome::Refused) { "refused" } else { "unknown" };

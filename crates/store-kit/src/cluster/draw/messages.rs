@@ -141,7 +141,9 @@ impl LargeCluster<'_> {
         let has_trails = self.layout.radius >= TRAIL_RADIUS_MIN;
         for flight in flights.iter().filter(|flight| flight.is_labelled && has_trails) {
             let ((start, _), (token, _)) = (flight.path, pill_style(flight.message.kind));
-            scene.line(start, flight.position(), Style::stroke(token, 1.5));
+            let style = Style::stroke(token, 1.5);
+            let style = if flight.message.is_held { style.dashed() } else { style };
+            scene.line(start, flight.position(), style);
         }
     }
 

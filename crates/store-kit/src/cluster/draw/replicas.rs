@@ -293,7 +293,8 @@ impl LargeCluster<'_> {
         };
         let snapshot = self.input.snapshot;
         let clients = (snapshot.servers..snapshot.nodes.len()).map(|client| NodeId(client as u8));
-        let linked = members.iter().chain(clients.filter(|client| self.node(*client).home == id));
+        let linked =
+            members.iter().chain(clients.filter(|client| self.node(*client).receiver == id));
         let link_ends: Vec<Point> =
             linked.filter(|other| *other != id).map(|other| self.position(other)).collect();
         let crossings = |rect: &Rect| {

@@ -28,6 +28,7 @@ const CRITICAL_PATH_MAX: usize = 32;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Status {
     InFlight,
+    Held,
     Arrived,
     Lost,
 }
@@ -50,6 +51,7 @@ impl<S: ObservableStore> MessageView<'_, S> {
         let content = text::message::<S>(self.msg);
         let times = match self.status {
             Status::InFlight => tr!("Sent {sent} s, due {until} s."),
+            Status::Held => tr!("Sent {sent} s, and held until its release."),
             Status::Arrived => tr!("Sent {sent} s, arrived {until} s."),
             Status::Lost => tr!("Sent {sent} s, lost {until} s."),
         };
@@ -65,7 +67,7 @@ fn find_message<S: ObservableStore>(run: &Run<S>, id: u32) -> Option<MessageView
                 id,
                 ends: (message.from, message.to),
                 times: (message.sent, message.due),
-                status: Status::InFlight,
+                status: if message.is_held() { Status::Held } else { Status::InFlight },
                 msg: &message.msg,
             }
         });
@@ -130,7 +132,12 @@ impl ClusterMonitor {
     /// the message.
     pub fn message_label<S: ObservableStore>(run: &Run<S>, id: u32) -> String {
         find_message(run, id)
-            .map(|message| text::message_label::<S>(message.msg))
+            .map(|message| match text::message_label::<S>(message.msg) {
+                label if message.status == Status::Held && !label.is_empty() => {
+                    tr!("{label} (held)")
+                }
+                label => label,
+            })
             .unwrap_or_default()
     }
 
@@ -175,6 +182,7 @@ impl ClusterMonitor {
         let Some(RunTarget::Message(id)) = target.decode() else { return Vec::new() };
         let Some(message) = find_message(run, id) else { return Vec::new() };
         let mut jumps = message_jumps(message.times);
+        jumps.pop_if(|_| message.status == Status::Held);
         if message.status == Status::Lost {
             jumps[1].1 = tr!("Go to when it was lost");
         }

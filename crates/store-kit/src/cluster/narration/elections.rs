@@ -7,10 +7,11 @@ use figure::{Cue, CueKind, Fact, FactKind};
 use i18n::tr;
 use machine::{NodeSet, Time};
 use protocols::store::reason::Reason;
+use sim::{Input, Intervention};
 
 impl Narrator<'_> {
     /// Returns the cues for elections and for leaders that step down. A series of failed elections
-    /// has one cue.
+    /// has one cue, but each election that an intervention starts has its own.
     pub fn elections(&self) -> Vec<Cue> {
         let events = &self.report.record.events;
         let mut cues = Vec::new();
@@ -18,7 +19,11 @@ impl Narrator<'_> {
         let mut had_leader = false;
         let mut in_election_series = false;
         for (index, event) in events.iter().enumerate() {
+            let timeout = Input { at: event.at, intervention: Intervention::Timeout(event.node) };
             match event.kind {
+                EventKind::StartedElection(term) if self.inputs.contains(&timeout) => {
+                    cues.push(self.candidacy(event, term, &events[index + 1..]));
+                }
                 EventKind::StartedElection(term) if had_leader && !in_election_series => {
                     in_election_series = true;
                     cues.push(self.candidacy(event, term, &events[index + 1..]).optional());

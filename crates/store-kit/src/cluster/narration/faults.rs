@@ -8,7 +8,7 @@ use figure::{Cue, CueKind};
 use i18n::tr;
 
 impl Narrator<'_> {
-    /// Returns the cues for partitions, heals, crashes, restarts and pauses.
+    /// Returns the cues for partitions, heals, crashes, restarts, pauses and holds.
     pub fn faults(&self) -> Vec<Cue> {
         let (record, mut cues) = (self.report.record, Vec::new());
         let mut before = &record.connectivity_changes[0];
@@ -39,6 +39,7 @@ impl Narrator<'_> {
             }
         }
         cues.extend(record.events.iter().filter_map(|event| self.process_fault(event)));
+        cues.extend(diagram_kit::holds::cues(self.report.names, self.inputs, self.report.now));
         cues
     }
 

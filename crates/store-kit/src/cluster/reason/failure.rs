@@ -28,7 +28,10 @@ impl ClusterReport<'_> {
         if failure.is_retried {
             cause.sentence = tr!("After a retry: {cause}", cause = cause.sentence);
         }
-        Some([cause].into_iter().chain(self.silence_causes(request, failure)).collect())
+        let holds = self.holds_of_failure(request, failure);
+        Some(
+            [cause].into_iter().chain(holds).chain(self.silence_causes(request, failure)).collect(),
+        )
     }
 
     fn describe_failure(&self, request: &ClientOperation, failure: Failure) -> Cause {
@@ -77,7 +80,7 @@ impl ClusterReport<'_> {
             }
             // A client's home forwards the request if it knows another holder.
             Circumstance::Obstacle(Obstacle::NoLease, _)
-                if !self.has_leaders && node == self.home(request.id.client) =>
+                if !self.has_leaders && node == self.receiver(request) =>
             {
                 let sentence = tr!("{name} held no valid lease, and knew no other holder.");
                 state((FactKind::NoLease, sentence), nobody)

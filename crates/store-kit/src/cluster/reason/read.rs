@@ -89,7 +89,10 @@ impl ClusterReport<'_> {
             self.timestamp(new).is_some() || overwrite.is_none() && self.is_never_replaced(case);
         let Some(since) = self.separation(case, replicas).filter(|_| is_missing) else {
             let cause = overwrite.unwrap_or_else(|| self.missed_write_cause(case, replicas));
-            return Some([cause].into_iter().chain(self.lost_disks(case, replicas)).collect());
+            let holds = self.holds_of_write([new_write, read], replicas, origin.at);
+            return Some(
+                [cause].into_iter().chain(holds).chain(self.lost_disks(case, replicas)).collect(),
+            );
         };
         let mut causes = self.partition_causes(case, replicas, since);
         // The partition also explains a low timestamp, unless the old write precedes the partition.

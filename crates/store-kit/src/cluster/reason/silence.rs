@@ -128,9 +128,10 @@ impl ClusterReport<'_> {
     /// Returns true if no election has succeeded by `at`, although a term has failed, or the first
     /// has outlasted a client's timeout, while every server was running and connected.
     pub fn has_never_elected(&self, at: Time) -> bool {
-        use EventKind::{ConnectivityChanged, Crashed, Paused};
+        use EventKind::{ConnectivityChanged, Crashed, Held, Paused};
         let mut events = self.record.events.iter();
-        let fault = events.find(|it| matches!(it.kind, ConnectivityChanged | Crashed | Paused));
+        let fault =
+            events.find(|it| matches!(it.kind, ConnectivityChanged | Crashed | Held(_) | Paused));
         let calm_until = fault.map_or(at, |it| it.at.min(at));
         let until = |time| Elections::of(self.record, time);
         until(at).won == 0

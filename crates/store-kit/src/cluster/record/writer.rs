@@ -162,6 +162,7 @@ impl<S: ObservableStore> RecordWriter<S> {
         let loss = if let SimEvent::Lost(_, reason) = *event { Some(reason) } else { None };
         let loss = loss.map(|reason| requests.blame(flight.to, reason));
         if let (SimEvent::Sent(_), WireMessage::Request(id, ..)) = (event, &flight.msg) {
+            self.record.receivers.push((at, *id, flight.to));
             requests.on_attempt(at, *id, &mut self.record);
         }
         let id = match &flight.msg {
@@ -351,7 +352,10 @@ fn written_before(
 impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
         self.track_requests(at, event);
-        if matches!(event, SimEvent::Lost(..) | SimEvent::Paused(_) | SimEvent::Crashed(_)) {
+        if matches!(
+            event,
+            SimEvent::Lost(..) | SimEvent::Held(_) | SimEvent::Paused(_) | SimEvent::Crashed(_)
+        ) {
             self.record.first_fault.get_or_insert(at);
         }
         match event {
@@ -384,6 +388,10 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
             }
             SimEvent::Paused(node) => self.record_event(at, *node, EventKind::Paused),
             SimEvent::Resumed(node) => self.record_event(at, *node, EventKind::Resumed),
+            &SimEvent::HoldChanged { from, to, is_held } => {
+                let kind = if is_held { EventKind::Held(to) } else { EventKind::Released(to) };
+                self.record_event(at, from, kind);
+            }
             SimEvent::ConnectivityChanged(blocked) => self.record_connectivity(at, blocked),
             SimEvent::Sent(flight) if matches!(flight.msg, WireMessage::Response(..)) => {
                 self.track_owed_response(&flight.msg);
@@ -392,6 +400,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for RecordWriter<S> {
                 self.track_owed_response(&flight.msg);
             }
             SimEvent::Ineffective(_)
+            | SimEvent::Held(_)
+            | SimEvent::Released(_)
             | SimEvent::Sent(_)
             | SimEvent::Arrived(_)
             | SimEvent::Lost(..)
@@ -434,6 +444,7 @@ pub struct RecordPosition<S: ObservableStore> {
     evidence_len: usize,
     failures_len: usize,
     origins_len: usize,
+    receivers_len: usize,
     reasons_len: usize,
     first_fault: Option<Time>,
     /// True if the last heal had no convergence time yet. That time is filled in later, so
@@ -464,6 +475,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
             evidence_len: record.evidence.len(),
             failures_len: record.failures.len(),
             origins_len: record.origins.len(),
+            receivers_len: record.receivers.len(),
             reasons_len: record.reasons.len(),
             first_fault: record.first_fault,
             is_converging: record.heals.last().is_some_and(|(_, converged)| converged.is_none()),
@@ -485,6 +497,7 @@ impl<S: ObservableStore> Recorder<Cluster<S>> for RecordWriter<S> {
         record.evidence.truncate(position.evidence_len);
         record.failures.truncate(position.failures_len);
         record.origins.truncate(position.origins_len);
+        record.receivers.truncate(position.receivers_len);
         record.reasons.truncate(position.reasons_len);
         record.first_fault = position.first_fault;
         if let Some((_, converged)) = record.heals.last_mut().filter(|_| position.is_converging) {

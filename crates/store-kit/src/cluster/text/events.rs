@@ -12,6 +12,7 @@ use sim::NodeNames;
 
 /// Describes an event at `node`.
 pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> String {
+    let peer = |id| name(names, id);
     let name = name(names, node);
     match *kind {
         EventKind::Crashed => tr!("{name} crashes"),
@@ -19,6 +20,8 @@ pub fn describe_event(names: NodeNames, node: NodeId, kind: &EventKind) -> Strin
         EventKind::Restarted(true) => tr!("{name} restarts without its disk"),
         EventKind::Paused => tr!("{name} is paused"),
         EventKind::Resumed => tr!("{name} resumes"),
+        EventKind::Held(to) => tr!("messages from {name} to {to} are held", to = peer(to)),
+        EventKind::Released(to) => tr!("messages from {name} to {to} are released", to = peer(to)),
         EventKind::StartedElection(term) => tr!("{name} starts an election for term {term}"),
         EventKind::BecameLeader(term) => tr!("{name} leads term {term}"),
         EventKind::SteppedDown => tr!("{name} steps down"),

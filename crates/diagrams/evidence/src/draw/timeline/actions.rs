@@ -371,7 +371,7 @@ impl Timeline<'_> {
                 tr!("request" => "read"),
             ),
         };
-        let foot = self.point(report.home(read.id.client), at)?;
+        let foot = self.point(report.receiver(read), at)?;
         let (pin, head) = self.draw_inner_pin(scene, foot, Token::Ink);
         let hit = Hit::pointer_only(RunTarget::Operation(index), &*long, pin);
         self.notes.push(Note::new(head, [long, short.to_owned()], self.text, Some(hit)));
