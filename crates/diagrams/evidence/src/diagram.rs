@@ -14,8 +14,10 @@ use check::analysis::statistics::percentile;
 use diagram_kit::parts::menu::{intervention_item, process_named};
 use figure::curves::{Measure, Sample};
 use figure::diagram::TimeJump;
+use figure::knowledge::{Incomparable, Knowledge};
 use figure::metric::us;
 use figure::names::node::marked;
+use figure::sketch::Sketch;
 use figure::{
     Claim, Cue, Entry, Frame, MenuItem, Metric, Outcome, RunTarget, TextAlternative, Verdict,
     VerdictStatus,
@@ -125,6 +127,14 @@ impl ClusterDiagram for Evidence {
     type Store = Store;
     /// The main picture shows only some of the servers.
     const HAS_PARTITION_BUTTON: bool = false;
+
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        Some(at.sketch())
+    }
+
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        at.knowledge(node)
+    }
 
     fn config(params: &Params) -> ClusterConfig<'_, Store> {
         cluster_config(params)

@@ -59,6 +59,8 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     claims: &[diagram::IN_TIME],
     views: VIEWS,
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
+    bare_shows_sketch: false,
     retired: &[("life", "evidence"), ("history", "cluster")],
     legend: &FULL_LEGEND,
     keeps_violations: true,

@@ -67,6 +67,8 @@ pub static ENTRY: Entry = Entry {
     subject: Some("guard"),
     models: &["paxos", "register", "levels", "pbft"],
     views: VIEWS,
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
+    bare_shows_sketch: false,
     keeps_violations: true,
     retired: &[("chain", "comparison"), ("history", "cluster")],
     legend: &SYMBOLS,

@@ -10,20 +10,22 @@ use super::cost::Cost;
 use super::finding::{Finding, PacelcOutcome};
 use super::measurements::{Measurement, ShownRun};
 use super::network::Network;
-use super::params::{Params, Settings};
+use super::params::{Homes, Params, Settings};
 use super::requests::Phases;
 use super::target::PacelcTarget;
 use super::tree::Tree;
 use super::{ENTRY, ViewId, cluster_view, followed, leaf, narration, table, text_alternative};
 use figure::curves::{Measure, Plot, Sample, Series, Unit};
 use figure::diagram::Preserved;
+use figure::knowledge::{Incomparable, Knowledge};
+use figure::sketch::Sketch;
 use figure::work_items::WorkItems;
 use figure::{
     Action, Cue, Entry, Frame, MenuItem, Metric, Outcome, TextAlternative, Verdict, VerdictStatus,
 };
 use i18n::tr;
-use machine::Ratio;
-use params::Warning;
+use machine::{NodeId, Ratio};
+use params::{ChoiceOrServers, Warning};
 use scene::{Scene, Target};
 use sim::Input;
 use store_kit::cluster::{
@@ -52,9 +54,12 @@ pub fn cluster_config<'a>(settings: &'a Settings, sites: &'a Sites) -> ClusterCo
         network: sites,
         faults: &settings.faults,
         clients: &settings.clients,
-        clocks: Vec::new(),
+        clocks: match settings.store {
+            Setup::CassandraOne | Setup::WallClock => setups::skewed_clocks(settings.skew),
+            _ => Vec::new(),
+        },
         begin: setups::client_start_time(sites),
-        has_initial_write: false,
+        has_initial_write: settings.is_stored,
         length: settings.length,
         seed: settings.seed,
     }
@@ -80,16 +85,34 @@ impl ClusterDiagram for Pacelc {
     type Params = Params;
     type Store = AnyStore;
 
+    fn sketch(at: ClusterAt<'_, Self>) -> Option<Sketch> {
+        Some(at.sketch())
+    }
+
+    fn knowledge(at: ClusterAt<'_, Self>, node: &str) -> Result<Knowledge, Incomparable> {
+        at.knowledge(node)
+    }
+
+    fn teaches_latency(_: &Params) -> bool {
+        true
+    }
+
     fn config(params: &Params) -> ClusterConfig<'_, AnyStore> {
         cluster_config(&params.values, params.texts.sites())
     }
 
     fn normalize(params: &mut Params) -> Vec<Warning> {
+        if params.values.replicas > 0 {
+            params.texts.set_replica_count(params.values.spread, params.values.replicas as usize);
+        }
         let mut warnings = params.texts.normalize(
             params.values.spread,
             params.values.jitter,
             ClientPlacement::WithReplicas,
         );
+        warnings.extend(limit_replicas(&mut params.values, params.texts.sites()));
+        warnings.extend(place_clients(params));
+        params.texts.set_elections(params.values.elections);
         params.texts.set_conditions(&params.values.network);
         params.values.faults.has_fixed_crashes = params.values.has_fixed_crashes;
         params.values.clients.count = params.texts.sites().clients.len() as u64;
@@ -101,6 +124,17 @@ impl ClusterDiagram for Pacelc {
 
     /// Keeps the store and the switches in agreement, whichever of them the reader has changed.
     fn propagate_change(before: &Params, after: &mut Params) {
+        // The number of replicas and the list of their regions yield to whichever has changed.
+        let has_same_count = after.values.replicas == before.values.replicas;
+        if after.texts.replica_regions() != before.texts.replica_regions() {
+            if has_same_count {
+                after.values.replicas = 0;
+            }
+        } else if before.values.replicas > 0
+            && (after.values.replicas == 0 || after.values.spread != before.values.spread)
+        {
+            after.texts.reset_replica_regions();
+        }
         let (before, after) = (&before.values, &mut after.values);
         let has_switch_moved = after.store == before.store && after.switches() != before.switches();
         let store =
@@ -303,6 +337,35 @@ impl ClusterDiagram for Pacelc {
     fn text_alternative(&self, params: &Params) -> Option<TextAlternative> {
         Some(text_alternative::text_alternative(params, &self.auxiliary))
     }
+}
+
+/// Applies the parameter `homes`. Drops a list that names a missing replica, with a warning.
+fn place_clients(params: &mut Params) -> Option<Warning> {
+    let sites = params.texts.sites();
+    let homes: Vec<usize> = match params.values.homes {
+        ChoiceOrServers::Choice(Homes::Regions) => return None,
+        ChoiceOrServers::Choice(Homes::Leader) => vec![sites.leader; sites.clients.len()],
+        ChoiceOrServers::Servers(list) => list.iter().map(usize::from).collect(),
+    };
+    let Some(&missing) = homes.iter().find(|home| **home >= sites.servers.len()) else {
+        params.texts.set_homes(&homes);
+        return None;
+    };
+    params.values.homes = ChoiceOrServers::Choice(Homes::Regions);
+    let missing = NodeId(missing as u8);
+    let message = tr!("There is no replica {missing}, so each region has one client.");
+    Some(Warning { key: "homes".to_owned(), message })
+}
+
+/// Limits the number of replicas to the available regions, with a warning.
+fn limit_replicas(settings: &mut Settings, sites: &Sites) -> Option<Warning> {
+    let max = sites.servers.len() as u64;
+    (settings.replicas > max).then(|| {
+        settings.replicas = max;
+        let message =
+            tr!("The number of replicas is at most the number of regions: {max} is shown.");
+        Warning { key: "n".to_owned(), message }
+    })
 }
 
 /// Returns the verdict on the class while the test runs are unfinished.

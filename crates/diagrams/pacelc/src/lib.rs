@@ -45,9 +45,7 @@ mod tree;
 
 use diagram_kit::base_entry;
 use diagram_kit::views;
-use figure::{
-    Entry, FaultKind, FaultSetting, LegendSymbol, PasteBox, View, concat_legends, page_text,
-};
+use figure::{Entry, LegendSymbol, PasteBox, View, concat_legends, page_text};
 use i18n::tr;
 use store_kit::cluster::{self, LEGEND};
 use store_kit::geography;
@@ -66,15 +64,12 @@ pub static ENTRY: Entry = Entry {
     choices: 2,
     samples: Some(PasteBox::RoundTrips),
     views: VIEWS,
+    sketcher: Some(diagram_kit::sketch::SKETCHER),
+    bare_shows_sketch: false,
     retired: &[("history", "cluster")],
     legend: &SYMBOLS,
     claims: &[("class", tr!(const "class measured")), cluster::CONVERGED],
-    faults: &[
-        // The partition has no switch, but no run lasts an hour.
-        FaultSetting::new(FaultKind::Partition, "at", "3600s").starting("at"),
-        FaultSetting::LOSS,
-        FaultSetting::CRASHES,
-    ],
+    faults: store_kit::setups::FAULTS_WITH_SKEW,
     ..base_entry!(cluster::entry::<diagram::Pacelc>("pacelc", 4))
 };
 

@@ -27,7 +27,7 @@ fn sketch(figure: &Figure) -> &Sketch {
 }
 
 /// Writes a hollow value as `1`, a pale one as `(1)` and a solid one as `[1]`.
-fn notation(Value { text, fill }: &Value) -> String {
+fn notation(Value { text, fill, .. }: &Value) -> String {
     match fill {
         Fill::Hollow => text.clone(),
         Fill::Pale => format!("({text})"),
@@ -54,8 +54,11 @@ fn outcome(figure: &Figure) -> String {
 fn messages(figure: &Figure) -> String {
     let sketch = sketch(figure);
     let shown = sketch.messages.iter().filter(|it| it.sent >= sketch.start);
-    let texts =
-        shown.map(|it| notation(&it.value) + if it.ending == Ending::Delivered { "" } else { "!" });
+    let texts = shown.map(|it| {
+        let word = it.contents.split(',').next().filter(|_| it.value.text.is_empty());
+        let text = word.map_or_else(|| notation(&it.value), str::to_owned);
+        text + if it.ending == Ending::Delivered { "" } else { "!" }
+    });
     texts.collect::<Vec<_>>().join(" ")
 }
 
@@ -68,7 +71,7 @@ fn one_server_replaces_the_stored_value() {
     let figure = scene("nodes=1&ev=ic1-1@1,ic2-0@1.1");
     assert_eq!(picture(sketch(&figure), sketch(&figure).start), "1||");
     assert_eq!(outcome(&figure), "[2]|wrote 2|read 2");
-    assert_eq!(messages(&figure), "[2] ok ? [2]");
+    assert_eq!(messages(&figure), "[2] ok read [2]");
     // An immediate answer shows neither a pale value nor a waiting client.
     assert_eq!(picture(sketch(&figure), Time::ms(1_003)), "[2]||");
 }
@@ -97,7 +100,7 @@ fn the_write_quorum_switches_between_waiting_and_a_stale_read() {
     let mut figure = scene("nodes=2&r=1&sloppy=off&timeout=9s&ev=pB@0.9,ic1-1@1,ic2-0@1.1");
     let waiting = "(2) not confirmed|1|still waiting…|read 1";
     assert_eq!(outcome(&figure), waiting);
-    assert_eq!(messages(&figure), "[2] [2]! ? 1");
+    assert_eq!(messages(&figure), "[2] [2]! read 1");
     adjust(&mut figure, "w", "1");
     assert_eq!(outcome(&figure), "[2]|1|wrote 2|read 1: stale");
     let mut figure = run(&figure.link(false).to_string());
@@ -113,7 +116,7 @@ fn faults_decide_which_clients_get_answers() {
         ("n=3&ev=pC@0.9,ic1-1@1", "[2]|[2]|1|wrote 2|still waiting…"),
         (
             "copies=5&r=3&w=3&ev=pAB.C@0.9,ic1-1@1",
-            "(2) not confirmed|(2)|1|1|1|still waiting…|still waiting…",
+            "(2) not confirmed|[2]|1|1|1|still waiting…|still waiting…",
         ),
     ] {
         let figure = scene(&format!("homes=ends&sloppy=off&timeout=9s&{keys},ic2-0@1.2"));
@@ -128,14 +131,17 @@ fn waiting_for_a_replica_costs_a_round_trip() {
         picture(sketch(&figure), Time::ms(ms))
     };
     assert_eq!(at(1, 1_020), "[2]|1|wrote 2|");
-    assert_eq!(at(2, 1_200), "(2) not confirmed|(2)|still waiting…|");
-    assert_eq!(at(2, 1_220), "[2]|[2]|wrote 2|");
+    assert_eq!(at(2, 1_200), "(2) not confirmed|[2]|still waiting…|");
+    assert_eq!(at(2, 1_220), "[2]|[2]|wrote 2 in 220 ms|");
 }
 
 #[test]
 fn raft_shows_its_election_and_its_write_but_no_heartbeats() {
     let figure = scene("mode=cp&n=3&clients=1&stored=off&ev=ic1-1@1");
-    assert_eq!(messages(&figure), "vote? vote? yes yes [1] [1] [1] [1] ok ok ok ok");
+    assert_eq!(
+        messages(&figure),
+        "vote? vote? yes yes no-op no-op [1] [1] [1] [1] ok ok ok ok commit commit"
+    );
     assert_eq!(picture(sketch(&figure), Time::ms(1_030)), "–|(1) leader|–|still waiting…");
     assert_eq!(outcome(&figure), "[1]|[1] leader|[1]|wrote 1");
 }
@@ -143,15 +149,15 @@ fn raft_shows_its_election_and_its_write_but_no_heartbeats() {
 #[test]
 fn a_raft_read_shows_the_check_that_it_waits_for() {
     let read = |events| messages(&scene(&format!("mode=cp&n=3&seed=1&ev={events}")));
-    assert_eq!(read("ic1-0@1"), "? ? ? ok ok 1");
-    assert_eq!(read("xC@0.9,ic1-0@1"), "? ? ?! ok 1");
+    assert_eq!(read("ic1-0@1"), "read leader? leader? ok ok 1");
+    assert_eq!(read("xC@0.9,ic1-0@1"), "read leader? leader?! ok 1");
 }
 
 #[test]
 fn background_repair_is_visible_only_when_it_brings_news() {
     for repair in ["sloppy=on", "sloppy=off&sync=200ms"] {
         let figure = scene(&format!("{repair}&{WRITE_AND_READ},h@2"));
-        assert_eq!(messages(&figure), "[2] [2]! ok ? 1 [2]", "{repair}");
+        assert_eq!(messages(&figure), "[2] [2]! ok read 1 [2]", "{repair}");
         assert_eq!(outcome(&figure), "[2]|[2]|wrote 2|read 1: stale", "{repair}");
     }
 }

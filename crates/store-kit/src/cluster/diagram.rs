@@ -99,6 +99,12 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
+    /// Returns true if the durations of requests are the lesson, so that the sketch states them.
+    fn teaches_latency(params: &Self::Params) -> bool {
+        let _ = params;
+        false
+    }
+
     /// Returns [`ClusterAt::knowledge`], if the diagram offers a sketch.
     ///
     /// # Errors

@@ -1,9 +1,18 @@
 //! The sketch of a store's run, and the record of all that one of its processes can know.
 //!
+//! Each store only classifies its messages and states, in `stores`. A first replay, `survey`,
+//! finds their causes and effects, and `traffic` chooses the visible messages from those.
+//!
 //! Only the diagrams that call this module contain it.
 
 mod labels;
+mod nodes;
+mod payload;
+mod requests;
 mod stores;
+mod survey;
+mod traffic;
+mod values;
 
 use super::analysis::ClientOperation;
 use super::diagram::{ClusterAt, ClusterDiagram};
@@ -11,16 +20,22 @@ use super::store::Cluster;
 use super::text;
 use diagram_kit::sketch::Replay;
 use figure::knowledge::{Incomparable, Input, InputKind, Knowledge, Typed};
-use figure::sketch::{Sketch, Status};
+use figure::sketch::{Look, Sketch, Status};
 use i18n::tr;
 use labels::StoreLabels;
 use machine::{NodeId, Time};
 use protocols::store::client::{Op, Timer, Workload};
+use requests::Wording;
 use scene::number;
 use stores::SketchedStore;
+use survey::Survey;
+use values::Values;
 
 /// The time by which a sketch starts before the first event of its scene.
 const LEAD_TIME: Time = Time::ms(1);
+
+/// The latency from which the durations of requests are a part of any diagram's lesson.
+const SLOW_LATENCY: Time = Time::ms(100);
 
 impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     fn replay(&self) -> Replay<'a, Cluster<C::Store>> {
@@ -35,21 +50,52 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     }
 
     fn labels(&self) -> StoreLabels<'a, C::Store> {
-        let initial = self.initial_write().map(|write| write.op);
-        StoreLabels::new(&self.run.setup().machine.server, self.report, initial)
+        let (report, initial) = (self.report, self.initial_write());
+        let operations = report.analysis.operations();
+        let values = Values::new(operations, initial.is_some());
+        let survey = Survey::of(&self.replay(), operations, &values);
+        // Durations teach nothing if every server answers at once.
+        let has_wait =
+            survey.delayed.iter().any(|it| Some(*it) != initial && it.answered_by(report.now));
+        let is_slow = C::config(self.params).network.latency() >= SLOW_LATENCY;
+        let shows_durations = has_wait && (is_slow || C::teaches_latency(self.params));
+        let wording = Wording { report, values, shows_durations };
+        StoreLabels::new(&self.run.setup().machine.server, survey, wording, initial)
     }
 
     /// Records the run as a sketch.
     pub fn sketch(&self) -> Sketch {
-        let mut sketch = self.replay().sketch(&mut self.labels());
-        let operations = self.report.operations();
-        if let Some(write) = self.initial_write() {
-            let start = scene_start(&sketch, operations).saturating_sub(LEAD_TIME);
-            // A write that has not succeeded in time is a part of the scene.
-            sketch.start = if write.answered_by(start) { start } else { Time::ZERO };
+        let mut labels = self.labels();
+        let mut sketch = self.replay().sketch(&mut labels);
+        for (actor, node) in sketch.actors.iter_mut().zip((0..).map(NodeId)) {
+            if let Some(name) = self.run.setup().machine.server.service_name(node) {
+                name.clone_into(&mut actor.name);
+            }
         }
-        sketch.outcome = final_update(&sketch, operations);
+        sketch.requests = labels.wording.requests(sketch.end);
+        sketch.start = self.scene_start(&sketch).unwrap_or(Time::ZERO);
+        let operations = &self.report.operations()[..sketch.requests.len()];
+        let inversion = operations.iter().find(|it| it.inversion.is_some()).and_then(|it| it.ended);
+        sketch.outcome = inversion.or_else(|| final_update(&sketch, operations));
         sketch
+    }
+
+    /// Returns the time just before the first fault, request or intervention that follows the
+    /// warm-up. A warm-up that a fault or a request disturbs is a part of the scene.
+    fn scene_start(&self, sketch: &Sketch) -> Option<Time> {
+        let (setup, initial) = (self.run.setup(), self.initial_write());
+        let ready = match initial {
+            Some(write) => write.ended.filter(|at| write.answered_by(*at))?,
+            None if setup.machine.server.has_warm_up() => C::config(self.params).begin,
+            None => return None,
+        };
+        let looks = sketch.actors.iter().flat_map(|actor| &actor.looks);
+        let outages = looks.filter(|(_, it)| matches!(it.status, Status::Crashed | Status::Paused));
+        let faults = outages.map(|(at, _)| *at).chain(sketch.cuts.first().map(|(at, _)| *at));
+        let request = sketch.requests.get(usize::from(initial.is_some())).map(|it| it.begun);
+        let input = setup.inputs.iter().map(|it| it.at).find(|at| *at > ready);
+        let first = faults.chain(request).chain(input).min().filter(|at| *at >= ready)?;
+        Some(first.saturating_sub(LEAD_TIME).max(ready))
     }
 
     /// Records the inputs of the server or client with the id `name`.
@@ -86,21 +132,16 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
     }
 }
 
-/// Returns the time of the first fault or of the second request, or zero if there is neither.
-fn scene_start(sketch: &Sketch, operations: &[ClientOperation]) -> Time {
-    let looks = sketch.actors.iter().flat_map(|actor| &actor.looks);
-    let outages = looks.filter(|(_, look)| matches!(look.status, Status::Crashed | Status::Paused));
-    let faults = outages.map(|(at, _)| *at).chain(sketch.cuts.first().map(|(at, _)| *at));
-    faults.chain(operations.get(1).map(|it| it.invoked)).min().unwrap_or(Time::ZERO)
-}
-
 /// Returns the time of the last change in the picture, if it updates a replica. After a stale read,
 /// the picture rests on the outdated replica instead, unless the network has changed since.
 fn final_update(sketch: &Sketch, operations: &[ClientOperation]) -> Option<Time> {
     let changes = sketch.actors.iter().flat_map(|actor| actor.looks.array_windows());
+    let keeps_role = |old: &Look, new: &Look| old.remark == new.remark && old.status == new.status;
+    // A change of the state alone does not count, because an isolated candidate's term never rests.
+    let changes =
+        changes.filter(|[(_, old), (_, new)]| old.value != new.value || !keeps_role(old, new));
     let [(_, old), (at, new)] = changes.max_by_key(|[_, (at, _)]| *at)?;
     let since = sketch.cuts.last().map_or(Time::ZERO, |(at, _)| *at);
     let has_stale_read = operations.iter().any(|it| it.stale.is_some() && it.ended > Some(since));
-    let is_update = old.remark == new.remark && old.status == new.status;
-    (is_update && *at > since && !has_stale_read).then_some(*at)
+    (keeps_role(old, new) && *at > since && !has_stale_read).then_some(*at)
 }

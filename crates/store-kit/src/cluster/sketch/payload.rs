@@ -1,0 +1,199 @@
+//! The meaning of a message in terms that all stores share, and its words.
+
+use super::values::Values;
+use crate::cluster::store::NEVER_WRITTEN;
+use crate::cluster::text;
+use diagram_kit::parts::text::attributes;
+use figure::sketch::{self, Fill};
+use i18n::{tr, translate};
+use machine::{NodeId, Time};
+use protocols::consensus::Bit;
+use protocols::store::client::{Op, Outcome, Value};
+use scene::number;
+
+/// The purpose of a message.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Kind {
+    /// A request for a value.
+    Query,
+    /// A writer's request for the version that it must exceed.
+    VersionQuery,
+    /// The answer to a query.
+    Found(Value),
+    /// A client's request to write a value, which a server may forward.
+    Write(Value),
+    /// A written value on its way to a replica.
+    Copy(Value),
+    /// A value that a read stores before it returns.
+    WriteBack(Value),
+    /// A value for a replica that may have missed it.
+    Repair(Value),
+    /// An acknowledgement.
+    Ack,
+    /// A follower's request for entries, which acknowledges the earlier ones.
+    Fetch,
+    /// The outcome of a client's request, which a server may relay.
+    Response(Outcome),
+    /// A request for a vote.
+    Ballot,
+    /// A vote, or with false its refusal.
+    Vote(bool),
+    /// A refusal, with the key of its words.
+    Rejection(&'static str),
+    /// A leader's message without entries.
+    Heartbeat,
+    /// A message of PBFT.
+    Agreement(Phase, Bit),
+    /// Any other message, with the key of its word.
+    Control(&'static str),
+    /// A periodic comparison of replicas.
+    Gossip,
+}
+
+/// The phases of PBFT.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Phase {
+    Propose,
+    Prepare,
+    Commit,
+    Decided,
+}
+
+impl From<Op> for Kind {
+    fn from(op: Op) -> Self {
+        if let Op::Write(_, value) = op { Self::Write(value) } else { Self::Query }
+    }
+}
+
+impl Kind {
+    /// Returns the register's value that the message carries.
+    pub fn value(self) -> Option<Value> {
+        match self {
+            Self::Found(value)
+            | Self::Write(value)
+            | Self::Copy(value)
+            | Self::WriteBack(value)
+            | Self::Repair(value)
+            | Self::Response(Outcome::Read(value, _)) => Some(value),
+            _ => None,
+        }
+    }
+
+    /// Returns true if the message makes no sense without the message that it answers.
+    pub fn is_reply(self) -> bool {
+        matches!(
+            self,
+            Self::Found(_) | Self::Ack | Self::Fetch | Self::Vote(_) | Self::Rejection(_)
+        )
+    }
+
+    /// Returns the payload of a message that a textbook draws even if it has no effect.
+    pub fn essential(self) -> Payload {
+        Payload { kind: self, tag: None, is_essential: true }
+    }
+
+    /// Returns the payload of a message that is drawn only for its consequences.
+    pub fn routine(self) -> Payload {
+        Payload { is_essential: false, ..self.essential() }
+    }
+}
+
+/// The state by which a protocol decides between leaders or between writes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Tag {
+    Term(u32),
+    Epoch(u32),
+    View(u32),
+    /// A fencing token.
+    Token(u32),
+    /// The holder of a lock.
+    Holder(NodeId),
+    /// A reading of a clock.
+    Timestamp(Time),
+    /// A Lamport timestamp, whose node breaks ties.
+    Lamport(u32, NodeId),
+}
+
+impl Tag {
+    pub fn text(self) -> String {
+        match self {
+            Self::Term(term) => tr!("term {term}"),
+            Self::Epoch(epoch) => tr!("epoch {epoch}"),
+            Self::View(view) => tr!("view {view}"),
+            Self::Token(epoch) => tr!("token {epoch}"),
+            Self::Holder(node) => tr!("leased to {node}", node = text::server(node.0)),
+            Self::Timestamp(time) => tr!("timestamp {stamp}", stamp = time.as_us() / 1000),
+            Self::Lamport(count, node) => {
+                tr!("timestamp ({count}, {node})", node = text::server(node.0))
+            }
+        }
+    }
+}
+
+/// Describes a clock that is ahead by `offset_us`, or behind if that is negative.
+pub fn skew_text(offset_us: i64) -> String {
+    let skew = number::duration(offset_us.unsigned_abs());
+    if offset_us > 0 { tr!("clock {skew} fast") } else { tr!("clock {skew} slow") }
+}
+
+/// The contents of a message, as far as a sketch shows them.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Payload {
+    pub kind: Kind,
+    pub tag: Option<Tag>,
+    /// See [`Kind::essential`].
+    pub is_essential: bool,
+}
+
+impl Payload {
+    pub fn tagged(self, tag: impl Into<Option<Tag>>) -> Self {
+        Self { tag: tag.into(), ..self }
+    }
+
+    /// Returns the contents of the message's circle.
+    pub fn circle(self, values: &Values) -> sketch::Value {
+        if let Some(value) = self.kind.value() {
+            return values.circle(value);
+        }
+        let word = match self.kind {
+            Kind::Ack | Kind::Response(Outcome::Written) => tr!("message" => "ok").to_owned(),
+            Kind::Response(_) => self.action(values),
+            Kind::Agreement(_, value) => value.to_string(),
+            _ => String::new(),
+        };
+        sketch::Value::new(word, Fill::Hollow)
+    }
+
+    /// Returns the contents in words: `write 1, token 1`.
+    pub fn contents(self, values: &Values) -> String {
+        attributes(&[&self.action(values), &self.tag.map(Tag::text).unwrap_or_default()])
+    }
+
+    fn action(self, values: &Values) -> String {
+        let value = self.kind.value().map(|value| values.word(value)).unwrap_or_default();
+        match self.kind {
+            Kind::Query => tr!("message" => "read").into(),
+            Kind::VersionQuery => tr!("version?").into(),
+            Kind::Found(NEVER_WRITTEN) | Kind::Response(Outcome::Read(NEVER_WRITTEN, _)) => value,
+            Kind::Found(_) | Kind::Response(Outcome::Read(..)) => tr!("value {value}"),
+            Kind::Copy(NEVER_WRITTEN) => tr!("message" => "delete").into(),
+            Kind::Write(_) | Kind::Copy(_) => tr!("write {value}"),
+            Kind::WriteBack(_) => tr!("write back {value}"),
+            Kind::Repair(_) => tr!("repair: {value}"),
+            Kind::Ack => tr!("ack").into(),
+            Kind::Fetch => tr!("fetch").into(),
+            Kind::Response(Outcome::Written) => tr!("message" => "ok").into(),
+            Kind::Response(_) => tr!("message" => "error").into(),
+            Kind::Ballot => tr!("vote?").into(),
+            Kind::Vote(true) => tr!("vote" => "yes").into(),
+            Kind::Vote(false) => tr!("vote" => "no").into(),
+            Kind::Heartbeat => tr!("heartbeat").into(),
+            Kind::Agreement(Phase::Propose, value) => tr!("propose {value}"),
+            Kind::Agreement(Phase::Prepare, value) => tr!("prepare {value}"),
+            Kind::Agreement(Phase::Commit, value) => tr!("commit {value}"),
+            Kind::Agreement(Phase::Decided, value) => tr!("decided {value}"),
+            Kind::Rejection(key) | Kind::Control(key) => translate(key).into(),
+            Kind::Gossip => tr!("message" => "sync").into(),
+        }
+    }
+}

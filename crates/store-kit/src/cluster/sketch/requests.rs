@@ -1,0 +1,113 @@
+//! The words for the clients' requests: a bar in a sequence, and a remark in a sketch.
+
+use super::values::Values;
+use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
+use crate::cluster::{ClientOperation, ClusterReport, text};
+use figure::RunTarget;
+use figure::sketch::{Fill, Request, RequestResult};
+use i18n::tr;
+use machine::Time;
+use protocols::store::client::{Op, Outcome, Value};
+use scene::{Token, number};
+
+/// The wording of one run's requests.
+pub struct Wording<'a> {
+    pub report: ClusterReport<'a>,
+    pub values: Values,
+    /// True if a successful request states its duration.
+    pub shows_durations: bool,
+}
+
+/// The words for a request that has ended.
+pub struct Ended {
+    /// The label of its bar, such as "reads 1: stale".
+    label: String,
+    /// The remark of its client, such as "read 1: stale".
+    pub remark: String,
+    pub token: Token,
+}
+
+impl Wording<'_> {
+    /// Returns the requests that have begun by `end`.
+    pub fn requests(&self, end: Time) -> Vec<Request> {
+        let begun = self.report.operations().iter().take_while(|it| it.invoked <= end);
+        let request = |(index, operation): (usize, &ClientOperation)| {
+            let result = operation.ended.filter(|at| *at <= end).map(|at| {
+                let Ended { label, token, .. } = self.ended(operation);
+                RequestResult { at, text: label, token }
+            });
+            Request {
+                target: RunTarget::Operation(index).into(),
+                client: operation.id.client.index(),
+                server: self.report.receiver(operation).index(),
+                begun: operation.invoked,
+                text: self.pending(operation.op),
+                result,
+            }
+        };
+        begun.enumerate().map(request).collect()
+    }
+
+    fn pending(&self, op: Op) -> String {
+        match op {
+            Op::Read(SHOWN_KEY) => tr!("request" => "reads").into(),
+            Op::Read(key) => tr!("reads {value}", value = text::key(key)),
+            Op::Write(_, value) => tr!("writes {value}", value = self.values.word(value)),
+        }
+    }
+
+    pub fn ended(&self, operation: &ClientOperation) -> Ended {
+        let request = self.pending(operation.op);
+        let ([label, remark], token) = match (operation.op, operation.outcome) {
+            (_, Some(Outcome::Read(value, _))) => self.read(operation, value),
+            (Op::Write(_, written), Some(Outcome::Written)) => {
+                let value = self.values.word(written);
+                let words = match self.duration(operation) {
+                    Some(time) => [tr!("writes {value} in {time}"), tr!("wrote {value} in {time}")],
+                    None => [request, tr!("wrote {value}")],
+                };
+                (words, self.token(written))
+            }
+            (_, Some(Outcome::Refused)) => {
+                ([tr!("{request}: refused"), tr!("refused").into()], Token::Red)
+            }
+            _ => ([tr!("{request}: timed out"), tr!("timed out").into()], Token::Red),
+        };
+        Ended { label, remark, token }
+    }
+
+    /// Returns the label, the remark and the colour of a read that has returned `result`.
+    fn read(&self, operation: &ClientOperation, result: Value) -> ([String; 2], Token) {
+        let siblings = self.report.record.siblings.iter().rfind(|(id, _)| *id == operation.id);
+        let value = match (siblings, operation.op.key()) {
+            (Some((_, all)), _) if matches!(operation.outcome, Some(Outcome::Read(_, 2..))) => {
+                let written = all.iter().copied().filter(|it| *it != NEVER_WRITTEN);
+                self.values.siblings(&written.collect::<Vec<_>>())
+            }
+            (_, SHOWN_KEY) => self.values.word(result),
+            (_, key) => text::register(key, result),
+        };
+        if self.values.is_forged(result) {
+            ([tr!("reads {value}: forged"), tr!("read {value}: forged")], Token::Red)
+        } else if operation.stale.is_some() {
+            ([tr!("reads {value}: stale"), tr!("read {value}: stale")], Token::Red)
+        } else if operation.inversion.is_some() {
+            ([tr!("reads {value}: older"), tr!("read {value}: older")], Token::Red)
+        } else if let Some(time) = self.duration(operation) {
+            ([tr!("reads {value} in {time}"), tr!("read {value} in {time}")], self.token(result))
+        } else {
+            ([tr!("reads {value}"), tr!("result" => "read {value}")], self.token(result))
+        }
+    }
+
+    fn duration(&self, operation: &ClientOperation) -> Option<String> {
+        let ended = operation.ended.filter(|_| self.shows_durations)?;
+        Some(number::duration((ended - operation.invoked).as_us()))
+    }
+
+    /// Returns the colour of the words about a value. The other tints are too light for text.
+    fn token(&self, value: Value) -> Token {
+        let circle = self.values.circle(value);
+        if circle.fill == Fill::Solid && circle.tint.is_none() { Token::Blue } else { Token::Ink }
+    }
+}

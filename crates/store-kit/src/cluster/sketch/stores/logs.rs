@@ -1,0 +1,131 @@
+//! The sketches of the stores that replicate a log.
+
+use super::{SketchedStore, replica};
+use crate::cluster::sketch::nodes::{LEADER, NodeState};
+use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
+use i18n::tr;
+use machine::NodeId;
+use protocols::store::isr::{self, IsrLog};
+use protocols::store::levels::{Levels, PeerMessage};
+use protocols::store::raft::{Append, Membership, Message, Raft, Role};
+use scene::Token;
+
+const LOG_DIFFERS: Kind = Kind::Rejection(tr!(const "log differs"));
+
+fn append_payload(append: &Append) -> Payload {
+    let entries = append.entries.as_slice();
+    if let Some((write, term)) = entries.iter().rev().find_map(|it| Some((it.command?, it.term))) {
+        return Kind::Copy(write.value).essential().tagged(Tag::Term(term));
+    }
+    let payload = if entries.is_empty() {
+        Kind::Heartbeat.routine()
+    } else if entries.iter().any(|it| it.change.is_some()) {
+        Kind::Control(tr!(const "members")).essential()
+    } else {
+        Kind::Control(tr!(const "no-op")).routine()
+    };
+    payload.tagged(Tag::Term(entries.last().map_or(append.term, |it| it.term)))
+}
+
+impl SketchedStore for Raft {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &Message) -> Payload {
+        let (kind, term) = match message {
+            Message::Append(append) => return append_payload(append),
+            Message::RequestVote(ballot) => (Kind::Ballot, Some(ballot.term)),
+            Message::RequestPreVote(it) => (Kind::Control(tr!(const "pre-vote?")), Some(it.term)),
+            Message::Vote { granted, .. } | Message::PreVote { granted, .. } => {
+                (Kind::Vote(*granted), None)
+            }
+            Message::InstallSnapshot { snapshot, .. } => match snapshot.store.get(SHOWN_KEY) {
+                NEVER_WRITTEN => (Kind::Control(tr!(const "snapshot")), None),
+                value => (Kind::Repair(value), None),
+            },
+            Message::Appended { .. } => (Kind::Ack, None),
+            Message::Rejected { term, prev: 0, .. } => {
+                (Kind::Rejection(tr!(const "refused")), Some(*term))
+            }
+            Message::Rejected { .. } => (LOG_DIFFERS, None),
+            Message::Forward(_, op) => ((*op).into(), None),
+            Message::Relay(_, outcome) => (Kind::Response(*outcome), None),
+            Message::TimeoutNow { term } => (Kind::Control(tr!(const "take over")), Some(*term)),
+        };
+        kind.essential().tagged(term.map(Tag::Term))
+    }
+
+    fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
+        let role = match (state.role(), state.membership()) {
+            (Role::Leader, _) => Some(LEADER),
+            (Role::PreCandidate | Role::Candidate, _) => {
+                Some((tr!(const "candidate"), Token::Muted))
+            }
+            (_, Membership::Learner) => Some((tr!(const "learner"), Token::Muted)),
+            (_, Membership::NonMember) => Some((tr!(const "non-member"), Token::Muted)),
+            _ => None,
+        };
+        let (tag, log) =
+            ((state.term() > 0).then(|| Tag::Term(state.term())), self.log_view(state));
+        NodeState { role, tag, log, shows_log: true, ..replica(&|key| state.value(key)) }
+    }
+}
+
+impl SketchedStore for Levels {
+    fn payload(&self, from: NodeId, to: NodeId, message: &PeerMessage) -> Payload {
+        match message {
+            PeerMessage::Raft(message) => self.raft.payload(from, to, message),
+            PeerMessage::Read(..) => Kind::Query.essential(),
+            PeerMessage::Outcome(_, outcome, _) => Kind::Response(*outcome).essential(),
+            PeerMessage::CommitPoll(_) | PeerMessage::CommitPollReply(..) => Kind::Gossip.routine(),
+        }
+    }
+
+    /// Leaves out the log, because the subject of this store is its reads.
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
+        NodeState { shows_log: false, ..self.raft.node_state(node, state.raft()) }
+    }
+
+    fn has_warm_up(&self) -> bool {
+        true
+    }
+}
+
+impl SketchedStore for IsrLog {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &isr::Message) -> Payload {
+        use isr::Message::{Diverged, Entries, Fetch, Forward, Heartbeat, Metadata, Relay};
+        match message {
+            Heartbeat(isr::Heartbeat { proposal: Some(_), .. }) => {
+                Kind::Control(tr!(const "in-sync set")).routine()
+            }
+            Heartbeat(_) => Kind::Gossip.routine(),
+            Metadata { metadata, .. } => {
+                Kind::Control(tr!(const "metadata")).routine().tagged(Tag::Epoch(metadata.epoch))
+            }
+            Fetch(_) => Kind::Fetch.essential(),
+            Entries { entries, .. } => match entries.last() {
+                Some(entry) => Kind::Copy(entry.value).essential(),
+                None => Kind::Heartbeat.routine(),
+            },
+            Diverged { .. } => LOG_DIFFERS.routine(),
+            Forward(_, op) => Kind::from(*op).essential(),
+            Relay(_, outcome) => Kind::Response(*outcome).essential(),
+        }
+    }
+
+    fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
+        let disk = &state.disk;
+        let tag = Some(Tag::Epoch(disk.metadata.epoch));
+        if state.is_controller {
+            return NodeState { tag, ..NodeState::default() };
+        }
+        let (role, log) = (state.is_leader().then_some(LEADER), self.log_view(state));
+        NodeState { role, tag, log, ..replica(&|key| disk.log.value(key, disk.high_watermark)) }
+    }
+
+    fn service_name(&self, node: NodeId) -> Option<&'static str> {
+        (node == self.controller).then(|| tr!("Controller"))
+    }
+
+    fn has_warm_up(&self) -> bool {
+        true
+    }
+}

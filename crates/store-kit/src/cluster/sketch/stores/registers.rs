@@ -1,0 +1,128 @@
+//! The sketches of the stores that replicate each register by itself.
+
+use super::{SketchedStore, replica};
+use crate::cluster::sketch::nodes::{LEADER, NodeState};
+use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
+use machine::{NodeId, Time};
+use protocols::store::dynamo::{self, ConflictResolution, Dynamo, Timestamps, Versions};
+use protocols::store::lazy::LazyReplication;
+use protocols::store::pnuts::{self, Pnuts};
+use protocols::store::register::{self, Abd};
+
+/// Returns the timestamp of a value, if the store keeps the last writer's.
+fn timestamp(store: &Dynamo, versions: &Versions) -> Option<Tag> {
+    let dot = versions.siblings().first()?.dot;
+    (store.conflict == ConflictResolution::LastWriterWins).then(|| match store.timestamps {
+        Timestamps::Lamport => Tag::Lamport(dot.counter, dot.node),
+        _ => Tag::Timestamp(Time::us(dot.counter.into())),
+    })
+}
+
+impl SketchedStore for Dynamo {
+    fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
+        use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, Put, PutAck, Repair};
+        // A coordinator that is a quorum by itself has answered before any reply arrives.
+        let for_quorum = |kind: Kind, coordinator, quorum| {
+            let waits = quorum > 1 || !self.owns(coordinator, SHOWN_KEY);
+            if waits { kind.essential() } else { kind.routine() }
+        };
+        let repair =
+            |it: &Versions| Kind::Repair(it.read().0).routine().tagged(timestamp(self, it));
+        match message {
+            Put { versions, .. } => {
+                Kind::Copy(versions.read().0).essential().tagged(timestamp(self, versions))
+            }
+            PutAck { .. } => for_quorum(Kind::Ack, to, self.w),
+            Get { .. } => for_quorum(Kind::Query, from, self.r),
+            Got { versions, .. } => for_quorum(Kind::Found(versions.read().0), to, self.r),
+            Repair { versions, .. } | Handoff { versions, .. } => repair(versions),
+            Exchange { entries, .. } if !entries.is_empty() => repair(&entries[0].1),
+            _ => Kind::Gossip.routine(),
+        }
+    }
+
+    fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
+        let versions = |key| {
+            let hint = || state.hints().iter().find(|hint| hint.key == key);
+            state.versions(key).or_else(|| Some(&hint()?.versions))
+        };
+        let mut node = replica(&|key| versions(key).map_or(NEVER_WRITTEN, |it| it.read().0));
+        if state.siblings(SHOWN_KEY).len() > 1 {
+            node.values = Self::sibling_values(state);
+        }
+        NodeState { tag: versions(SHOWN_KEY).and_then(|it| timestamp(self, it)), ..node }
+    }
+
+    fn reads_clock(&self) -> bool {
+        self.timestamps != Timestamps::Lamport
+    }
+
+    fn program(&self, _observer: NodeId) -> Self {
+        Self { suspect_after: Time::ZERO, ..*self }
+    }
+
+    fn tuned_timeout(&self, timer: Self::Timer) -> Option<Time> {
+        matches!(timer, dynamo::Timer::Request(_)).then_some(self.suspect_after)
+    }
+}
+
+impl SketchedStore for Abd {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &Self::Peer) -> Payload {
+        use register::PeerMessage::{Answer, Query, Store, Stored};
+        Kind::essential(match message {
+            Query { .. } => Kind::Query,
+            Answer { copy, .. } => Kind::Found(copy.value),
+            Store { copy, .. } => Kind::Copy(copy.value),
+            Stored { .. } => Kind::Ack,
+        })
+    }
+
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
+        let is_byzantine = self.byzantine.contains(node);
+        NodeState { is_byzantine, ..replica(&|key| state.versioned_value(key).value) }
+    }
+
+    fn program(&self, observer: NodeId) -> Self {
+        let byzantine = self.byzantine.iter().filter(|node| *node == observer).collect();
+        let adaptive_forgery = self.adaptive_forgery && self.byzantine.contains(observer);
+        Self { byzantine, adaptive_forgery, ..self.clone() }
+    }
+}
+
+impl SketchedStore for Pnuts {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &Self::Peer) -> Payload {
+        use pnuts::PeerMessage::{Forward, Outcome, Update, Versions};
+        match message {
+            Update(_, record) => Kind::Copy(record.value).essential(),
+            Versions(_) => Kind::Gossip.routine(),
+            Forward { op, .. } => Kind::from(*op).essential(),
+            Outcome(_, outcome, _) => Kind::Response(*outcome).essential(),
+        }
+    }
+
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
+        let record = |key| state.disk().record(key);
+        let first_master = self.write_region.unwrap_or(NodeId(SHOWN_KEY));
+        let role =
+            (record(SHOWN_KEY).map_or(first_master, |it| it.master) == node).then_some(LEADER);
+        NodeState { role, ..replica(&|key| record(key).map_or(NEVER_WRITTEN, |it| it.value)) }
+    }
+}
+
+impl SketchedStore for LazyReplication {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &Self::Peer) -> Payload {
+        match &message.entries[..] {
+            [only] if message.wants_reply => {
+                Kind::Repair(only.value).routine().tagged(Tag::Timestamp(only.stamp.time))
+            }
+            [only] => Kind::Copy(only.value).essential().tagged(Tag::Timestamp(only.stamp.time)),
+            _ => Kind::Gossip.routine(),
+        }
+    }
+
+    fn node_state(&self, _node: NodeId, state: &Self::State) -> NodeState {
+        let tag = state.entry(SHOWN_KEY).map(|entry| Tag::Timestamp(entry.stamp.time));
+        NodeState { tag, ..replica(&|key| state.value(key)) }
+    }
+}

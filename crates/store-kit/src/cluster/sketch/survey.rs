@@ -1,0 +1,218 @@
+//! A first replay of a store's run, which records each message's cause and effect, and each
+//! server's looks. A sketch needs these before it can decide which messages to show.
+
+use super::nodes::Node;
+use super::payload::Kind;
+use super::stores::{self, SketchedStore};
+use super::traffic::{Traffic, Transmission};
+use super::values::Values;
+use crate::cluster::store::{Cluster, Msg, World};
+use crate::cluster::{ClientOperation, text};
+use check::analysis::evidence;
+use diagram_kit::sketch::{EVENTS_MAX, Replay};
+use figure::sketch::Look;
+use i18n::tr;
+use machine::{ClockReading, Event, NodeId, Time};
+use protocols::store::client::{
+    ClientNote, Note, Op, OpId, Outcome, Process, ProcessDisk, WireMessage,
+};
+use sim::{InFlightMessage, Observer, ProcessState, Setup, SimEvent};
+use std::collections::VecDeque;
+
+/// The activity of a client.
+#[derive(Clone, Copy)]
+pub enum Activity<'a> {
+    /// The client has no request, or has only just sent it.
+    Quiet,
+    /// The client's server has not answered at once.
+    Waiting,
+    Ended(&'a ClientOperation),
+}
+
+/// The past of one process.
+#[derive(Clone, Default)]
+pub struct Past<'a> {
+    /// A server's looks, each with the time at which it begins.
+    pub looks: Vec<(Time, Look)>,
+    /// A client's activities, likewise.
+    pub activities: Vec<(Time, Activity<'a>)>,
+    node: Node,
+    /// The `node` of the last look.
+    drawn: Option<Node>,
+    /// A client's latest request, and true while it is pending.
+    operation: Option<(&'a ClientOperation, bool)>,
+    /// The messages that have arrived and are not yet handled, as during a pause.
+    inbox: VecDeque<usize>,
+}
+
+/// The results of the replay.
+#[derive(Default)]
+pub struct Survey<'a> {
+    pub traffic: Traffic,
+    pub processes: Vec<Past<'a>>,
+    /// The requests that a server has answered later than it received them.
+    pub delayed: Vec<&'a ClientOperation>,
+}
+
+impl<'a> Survey<'a> {
+    pub fn of<S: SketchedStore>(
+        replay: &Replay<'_, Cluster<S>>,
+        operations: &'a [ClientOperation],
+        values: &Values,
+    ) -> Self {
+        let (setup, operations) = (replay.setup, operations.iter());
+        let survey = Self { processes: vec![Past::default(); setup.nodes], ..Self::default() };
+        let mut surveyor = Surveyor { setup, values, operations, survey, input: None };
+        let mut world = World::new(setup, &mut surveyor);
+        while world.events() < EVENTS_MAX && world.next(setup, replay.until, &mut surveyor) {}
+        surveyor.survey
+    }
+
+    /// Returns a request, unless its client has begun a later one.
+    fn operation(&self, id: OpId) -> Option<&'a ClientOperation> {
+        let (operation, _) = self.processes.get(id.client.index())?.operation?;
+        (operation.id == id).then_some(operation)
+    }
+
+    fn on_response(&mut self, at: Time, server: NodeId, id: OpId, outcome: Outcome) {
+        let Some(operation) = self.operation(id) else { return };
+        let activities = &mut self.processes[id.client.index()].activities;
+        if activities.pop_if(|it| it.0 == at && matches!(it.1, Activity::Waiting)).is_none() {
+            self.delayed.push(operation);
+        }
+        if let (Op::Write(_, value), Outcome::Written) = (operation.op, outcome) {
+            self.processes[server.index()].node.unconfirmed.retain(|it| *it != value);
+        }
+    }
+
+    fn on_message_end(&mut self, at: Time, index: usize, is_lost: bool) {
+        let message = &mut self.traffic.messages[index];
+        message.is_lost = is_lost;
+        if let Some(id) = message.operation
+            && [message.from, message.to].contains(&id.client)
+            && let client = &mut self.processes[id.client.index()]
+            && client.operation.is_some_and(|(it, is_pending)| is_pending && it.id == id)
+        {
+            client.activities.push((at, Activity::Waiting));
+        }
+        if let Some(receiver) = self.processes.get_mut(message.to.index()).filter(|_| !is_lost) {
+            receiver.inbox.push_back(index);
+        }
+    }
+}
+
+struct Surveyor<'a, 'b, S: SketchedStore> {
+    setup: &'b Setup<Cluster<S>>,
+    values: &'b Values,
+    /// The requests that have not begun.
+    operations: std::slice::Iter<'a, ClientOperation>,
+    survey: Survey<'a>,
+    /// The index of the message that the current step handles.
+    input: Option<usize>,
+}
+
+impl<S: SketchedStore> Surveyor<'_, '_, S> {
+    fn on_sent(&mut self, flight: &InFlightMessage<Msg<S>>) {
+        let InFlightMessage { id, from, to, .. } = *flight;
+        if let WireMessage::Response(request, outcome, _) = flight.msg {
+            self.survey.on_response(flight.sent, from, request, outcome);
+        }
+        let operation = text::operation::<S>(&flight.msg);
+        let request = operation.and_then(|id| self.survey.operation(id));
+        let mut payload = stores::payload(&self.setup.machine.server, from, to, &flight.msg);
+        // Of several siblings, the history has the one that was checked.
+        if let (Kind::Response(Outcome::Read(_, 2..)), Some(checked @ Outcome::Read(..))) =
+            (payload.kind, request.and_then(|it| it.outcome))
+        {
+            payload.kind = Kind::Response(checked);
+        }
+        let (cause, is_lost) = (self.input, flight.loss.is_some());
+        let message =
+            Transmission { id, from, to, payload, operation, cause, is_lost, has_effect: false };
+        self.survey.traffic.add(message, request.map(|it| it.op));
+    }
+
+    fn on_client_note(&mut self, at: Time, client: NodeId, note: ClientNote) {
+        let past = &mut self.survey.processes[client.index()];
+        if let ClientNote::Invoked(..) = note {
+            past.operation = self.operations.next().map(|operation| (operation, true));
+            past.activities.push((at, Activity::Quiet));
+        } else if let Some((operation, is_pending)) = &mut past.operation {
+            *is_pending = false;
+            past.activities.extend(operation.ended.map(|_| (at, Activity::Ended(operation))));
+            if let Some(index) = self.input {
+                self.survey.traffic.messages[index].has_effect = true;
+            }
+        }
+    }
+}
+
+impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
+    fn on_event(&mut self, at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        match *event {
+            SimEvent::Sent(flight) => self.on_sent(flight),
+            SimEvent::Arrived(flight) | SimEvent::Lost(flight, _) => {
+                if let Some(index) = self.survey.traffic.index(flight.id) {
+                    self.survey.on_message_end(at, index, matches!(event, SimEvent::Lost(..)));
+                }
+            }
+            SimEvent::Noted(node, Note::Client(note)) => self.on_client_note(at, node, *note),
+            SimEvent::Noted(node, Note::Server(note)) => {
+                if let Some(evidence::Event::Ended(_)) = S::evidence(node, note) {
+                    self.survey.processes[node.index()].node.expire_lease();
+                }
+            }
+            SimEvent::Crashed(node) => {
+                let past = &mut self.survey.processes[node.index()];
+                past.inbox.clear();
+                past.activities.extend(past.operation.take().map(|_| (at, Activity::Quiet)));
+            }
+            _ => {}
+        }
+    }
+
+    fn on_input(
+        &mut self,
+        _: Time,
+        node: NodeId,
+        event: &Event<Cluster<S>>,
+        _: Option<ClockReading>,
+    ) {
+        let Event::Message { msg, .. } = event else { return };
+        let past = &mut self.survey.processes[node.index()];
+        if let WireMessage::Request(_, Op::Write(_, value), _) = msg {
+            past.node.unconfirmed.push(*value);
+        }
+        self.input = past.inbox.pop_front();
+        if let Some(index) = self.input {
+            self.survey.traffic.deliver(index);
+        }
+    }
+
+    fn on_step(&mut self, world: &World<S>, node: NodeId) {
+        let (store, input) = (&self.setup.machine.server, self.input.take());
+        let past = &mut self.survey.processes[node.index()];
+        match world.process_state(node) {
+            ProcessState::Up(Process::Server(state)) => {
+                past.node.update(store.node_state(node, state));
+            }
+            ProcessState::Down(ProcessDisk::Server(disk)) => past.node.crash(S::stored_log(disk)),
+            _ => return,
+        }
+        if past.drawn.as_ref() == Some(&past.node) {
+            return;
+        }
+        past.drawn = Some(past.node.clone());
+        let clock = self.setup.clocks.get(node.index()).filter(|_| store.reads_clock());
+        let look = past.node.look(self.values, clock.map_or(0, |it| it.offset_us));
+        let previous = past.looks.last().map(|(_, look)| look);
+        if let Some((index, previous)) = input.zip(previous.filter(|it| **it != look)) {
+            let message = &mut self.survey.traffic.messages[index];
+            message.has_effect = true;
+            if message.payload.kind == Kind::Heartbeat && previous.value.fill != look.value.fill {
+                message.payload = Kind::Control(tr!(const "commit")).routine();
+            }
+        }
+        past.looks.push((world.now(), look));
+    }
+}

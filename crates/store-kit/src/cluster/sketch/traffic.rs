@@ -1,0 +1,109 @@
+//! Chooses the messages that a sketch shows, by the same rules for every store.
+//!
+//! - An essential message is visible, unless it is a retransmission or answers a hidden message.
+//! - Any message with an *effect* is visible. It changes its receiver's look, brings it a new
+//!   value, or ends a request. A node therefore never changes through a hidden message.
+//! - The *cause* of a visible message, whose arrival made its sender send it, is visible too.
+
+use super::payload::{Kind, Payload};
+use crate::cluster::store::NEVER_WRITTEN;
+use i18n::tr;
+use machine::NodeId;
+use protocols::store::client::{Op, OpId, Value};
+use sim::MsgId;
+use std::collections::BTreeSet;
+
+/// The longest chain of messages that are visible only as causes. It covers one round trip.
+const CAUSES_MAX: u8 = 2;
+
+/// One sent message.
+pub struct Transmission {
+    pub id: MsgId,
+    pub from: NodeId,
+    pub to: NodeId,
+    pub payload: Payload,
+    /// The request that the message serves.
+    pub operation: Option<OpId>,
+    /// The index of the message's cause.
+    pub cause: Option<usize>,
+    pub is_lost: bool,
+    pub has_effect: bool,
+}
+
+/// All messages of a run.
+#[derive(Default)]
+pub struct Traffic {
+    /// The messages, in the order of their ids.
+    pub messages: Vec<Transmission>,
+    /// The values that each node has been asked to store.
+    received: BTreeSet<(NodeId, Value)>,
+}
+
+impl Traffic {
+    pub fn index(&self, id: MsgId) -> Option<usize> {
+        self.messages.binary_search_by_key(&id, |it| it.id).ok()
+    }
+
+    /// Adds a message, whose meaning may depend on its request `op` and on its cause.
+    pub fn add(&mut self, mut message: Transmission, op: Option<Op>) {
+        let (payload, cause) = (&mut message.payload, message.cause.map(|it| &self.messages[it]));
+        match (payload.kind, op, cause.map(|it| it.payload.kind)) {
+            (Kind::Query, Some(Op::Write(..)), _) => payload.kind = Kind::VersionQuery,
+            (Kind::Copy(value), Some(Op::Read(_)), _) => payload.kind = Kind::WriteBack(value),
+            (Kind::Copy(value), _, Some(Kind::Gossip | Kind::Repair(_))) => {
+                *payload = Kind::Repair(value).routine().tagged(payload.tag);
+            }
+            (Kind::Heartbeat, _, Some(Kind::Query)) => {
+                *payload = Kind::Control(tr!(const "leader?")).essential().tagged(payload.tag);
+                message.operation = cause.and_then(|it| it.operation);
+            }
+            _ => {}
+        }
+        self.messages.push(message);
+    }
+
+    /// Records that the receiver of a message handles it.
+    pub fn deliver(&mut self, index: usize) {
+        let message = &mut self.messages[index];
+        if let Kind::Write(value)
+        | Kind::Copy(value)
+        | Kind::WriteBack(value)
+        | Kind::Repair(value) = message.payload.kind
+        {
+            message.has_effect |=
+                value != NEVER_WRITTEN && self.received.insert((message.to, value));
+        }
+    }
+
+    /// Returns the visible messages, in the order of their ids.
+    pub fn visible(&self) -> Vec<(MsgId, Payload)> {
+        // The number of further causes to show for each visible message.
+        let mut reach: Vec<Option<u8>> = Vec::new();
+        let mut sent = BTreeSet::new();
+        for it in &self.messages {
+            let expects_reply =
+                |cause: usize| reach[cause].is_some() && self.messages[cause].payload.is_essential;
+            let mut is_first =
+                |payload, operation| sent.insert((it.from, it.to, payload, operation));
+            let is_needed = match it.payload.kind {
+                _ if !it.payload.is_essential => false,
+                kind if kind.is_reply() => it.cause.is_some_and(expects_reply),
+                // An isolated candidate repeats its request in ever higher terms.
+                Kind::Ballot if it.is_lost => is_first(it.payload.tagged(None), None),
+                // A batch of entries names no request, and the value identifies the write anyway.
+                Kind::Copy(_) => is_first(it.payload, None),
+                _ => is_first(it.payload, it.operation),
+            };
+            reach.push((is_needed || it.has_effect).then_some(CAUSES_MAX));
+        }
+        for (index, it) in self.messages.iter().enumerate().rev() {
+            if let (Some(cause), Some(further @ 1..)) = (it.cause, reach[index])
+                && !matches!(self.messages[cause].payload.kind, Kind::Gossip | Kind::Repair(_))
+            {
+                reach[cause] = reach[cause].max(Some(further - 1));
+            }
+        }
+        let shown = self.messages.iter().zip(reach).filter(|(_, reach)| reach.is_some());
+        shown.map(|(it, _)| (it.id, it.payload)).collect()
+    }
+}

@@ -1,0 +1,80 @@
+//! The words and colours of a run's values.
+//!
+//! A value keeps its colour throughout the run, so a write elsewhere never changes a node's look.
+//! A register's last value is blue, the value that it starts with is hollow, and those between take
+//! turns with other colours.
+
+use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
+use crate::cluster::{ClientOperation, text};
+use figure::sketch::{self, Fill};
+use i18n::tr;
+use protocols::store::client::{Key, Op, Value};
+use scene::Token;
+use std::collections::BTreeMap;
+
+/// The colours of a register's values, from the last value backwards. `None` is blue.
+const TINTS: [Option<Token>; 3] = [None, Some(Token::Green), Some(Token::Orange)];
+
+/// The place of a write among the writes to its register.
+#[derive(Clone, Copy)]
+struct Position {
+    key: Key,
+    /// The number of earlier writes.
+    rank: usize,
+}
+
+/// The written values of one run, which are all different.
+pub struct Values {
+    positions: BTreeMap<Value, Position>,
+    /// The number of writes to each register.
+    counts: Vec<usize>,
+    has_initial_write: bool,
+}
+
+impl Values {
+    pub fn new(operations: &[ClientOperation], has_initial_write: bool) -> Self {
+        let (mut positions, mut counts) = (BTreeMap::new(), vec![0; usize::from(Key::MAX) + 1]);
+        for operation in operations {
+            let Op::Write(key, value) = operation.op else { continue };
+            positions.insert(value, Position { key, rank: counts[usize::from(key)] });
+            counts[usize::from(key)] += 1;
+        }
+        Self { positions, counts, has_initial_write }
+    }
+
+    /// Returns true if no client has written the value.
+    pub fn is_forged(&self, value: Value) -> bool {
+        value != NEVER_WRITTEN && !self.positions.contains_key(&value)
+    }
+
+    /// Returns a value for a label: `2`, `y=2` or `empty`.
+    pub fn word(&self, value: Value) -> String {
+        match self.positions.get(&value) {
+            Some(position) if position.key != SHOWN_KEY => text::register(position.key, value),
+            _ => text::value_or(value, tr!("value" => "empty")),
+        }
+    }
+
+    /// Returns concurrent values for a label: `2 | 3`.
+    pub fn siblings(&self, values: &[Value]) -> String {
+        values.iter().map(|value| self.word(*value)).collect::<Vec<_>>().join(" | ")
+    }
+
+    /// Returns the circle of a node or a message that holds the value.
+    pub fn circle(&self, value: Value) -> sketch::Value {
+        let Some(&Position { key, rank }) = self.positions.get(&value) else {
+            return sketch::Value::new(text::value_or(value, "\u{2013}"), Fill::Hollow);
+        };
+        let later = self.counts[usize::from(key)] - rank - 1;
+        if rank == 0 && (later > 0 || (self.has_initial_write && key == SHOWN_KEY)) {
+            return sketch::Value::new(self.word(value), Fill::Hollow);
+        }
+        let tint = TINTS[later % TINTS.len()];
+        sketch::Value { tint, ..sketch::Value::new(self.word(value), Fill::Solid) }
+    }
+
+    /// Returns the value that was written last.
+    pub fn latest(&self, values: &[Value]) -> Option<Value> {
+        values.iter().copied().max_by_key(|value| self.positions.get(value).map(|it| it.rank))
+    }
+}
