@@ -4,11 +4,14 @@
 //! `key = value` per line. An HTML list of captioned steps, called a story, may end the block.
 //! Alternatively, the first line is `story = "FILE.toml"`, and that file supplies the link and the
 //! steps. In HTML output, the block becomes a `<bivalent-figure>`, called "the element" below.
+//!
+//! Any other line after the link is a statement of a scenario. The block without its options and
+//! steps is then that scenario's text.
 
 use crate::error::BlockError;
 use crate::steps::{self, BlockStep};
 use diagrams::ENTRIES;
-use figure::sketch::{VIEW as SKETCH, split_titles};
+use figure::sketch::{VIEW as SKETCH, pair_view, split_titles};
 use params::Link;
 
 /// The parsed contents of a `bivalent` code block.
@@ -18,6 +21,10 @@ pub struct Block {
     pub line: usize,
     /// The link that identifies the run. With a story file, it is empty until that file is read.
     pub link: String,
+    /// The scenario's text, if the block has statements. Blank lines replace the options.
+    pub scenario: Option<String>,
+    /// True if the scenario's compiled link names single messages by their numbers.
+    pub uses_message_numbers: bool,
     /// The options, in the author's order.
     pub options: Vec<BlockOption>,
     /// The steps of the story. Empty if the block has no story.
@@ -83,7 +90,13 @@ impl Block {
     /// steps are malformed.
     pub fn read(body: &str, first_line: usize) -> Result<Self, BlockError> {
         let mut block = Self { line: first_line, ..Self::default() };
-        for (index, text) in body.lines().map(str::trim).enumerate() {
+        // An included file whose lines end with CR alone arrives as one line.
+        let (first, rest) = body.split_once('\n').unwrap_or((body, ""));
+        let body = format!("{}\n{rest}", first.trim_end().replace('\r', "\n"));
+        let (mut scenario, mut has_statements) = (Vec::new(), false);
+        for (index, text) in body.lines().enumerate() {
+            // An included file may start with a byte order mark.
+            let text = text.trim_start_matches('\u{feff}').trim();
             let line = first_line + index;
             let at_line = |message| BlockError::new(line, message);
             if text.starts_with('<') {
@@ -92,7 +105,12 @@ impl Block {
                 block.steps = steps::parse(&html, line)?;
                 block.translation = steps::translation(&html);
                 break;
-            } else if text.is_empty() {
+            }
+            scenario.push("");
+            if text.is_empty() || text.starts_with('#') {
+                continue;
+            } else if text.eq_ignore_ascii_case("scenario:") {
+                has_statements = true;
                 continue;
             }
             let is_first = block.link.is_empty() && block.options.is_empty();
@@ -102,10 +120,14 @@ impl Block {
             let names_story_file = text.split('=').next().map(str::trim) == Some("story");
             if is_first && !names_story_file {
                 block.link = link_from_address(text).map_err(at_line)?;
-            } else {
+                scenario[index] = text;
+            } else if is_option(text) || (!has_statements && is_mistyped_option(text)) {
                 block.add_option(line, text).map_err(at_line)?;
+            } else {
+                (scenario[index], has_statements) = (text, true);
             }
         }
+        block.scenario = has_statements.then(|| scenario.join("\n"));
         block.check_pair()?;
         let has_story = block.option("story").is_some() || !block.steps.is_empty();
         if let Some(opening) = block.switch("opening").filter(|_| has_story) {
@@ -157,8 +179,11 @@ impl Block {
             }
         }
         match (self.option("observer"), self.option("view")) {
-            (Some(_), Some(view)) if view.value != SKETCH.id => {
-                Err(BlockError::new(view.line, "observer needs the view sketch; remove view"))
+            (Some(_), Some(view)) if view.value != pair_view(Some(&view.value)) => {
+                Err(BlockError::new(
+                    view.line,
+                    "observer needs the view sketch or sequence; remove view",
+                ))
             }
             _ => Ok(()),
         }
@@ -178,14 +203,16 @@ impl Block {
     }
 
     /// Returns the id of the selected view: the option `view` if the diagram has such a view, or
-    /// else the link's view. An observer implies the sketch, which is also a bare figure's default.
+    /// else the link's view. The sketch is the default of a pair, and of most bare figures.
     pub fn view(&self) -> Option<String> {
         let link = Link::parse(&self.shown_link(&self.link)).0;
         let entry = ENTRIES.iter().find(|entry| entry.id == link.diagram)?;
         let sketch = entry.sketch_view().map(|_| SKETCH.id.to_owned());
         if self.option("observer").is_some() {
-            return sketch;
+            let requested = self.value("view").or(link.view.as_deref());
+            return sketch.map(|_| pair_view(requested).to_owned());
         }
+        let sketch = sketch.filter(|_| entry.bare_shows_sketch);
         let default = link.view.or(self.switch("bare").and(sketch));
         let chosen = self.option("view").and_then(|option| option.ids().next());
         chosen.filter(|id| entry.view_index(Some(id)).is_ok()).map(str::to_owned).or(default)
@@ -223,9 +250,7 @@ impl Block {
             }
             None => (text, None),
         };
-        let known_keys =
-            [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXT_ATTRIBUTES]
-                .concat();
+        let known_keys = known_keys();
         let Some(&key) = known_keys.iter().find(|known| **known == key) else {
             return Err(format!(
                 "unknown option {key:?}; expected one of {}",
@@ -246,6 +271,25 @@ impl BlockOption {
     pub fn ids(&self) -> impl Iterator<Item = &str> {
         self.value.split([',', ' ']).filter(|id| !["", "none"].contains(id))
     }
+}
+
+fn known_keys() -> Vec<&'static str> {
+    [&PREPROCESSOR_OPTIONS[..], &SWITCHES, &CHOICES.map(|(key, _)| key), &TEXT_ATTRIBUTES].concat()
+}
+
+/// Returns true for an option's key alone, and for one word before `=`. No statement has these forms.
+fn is_option(line: &str) -> bool {
+    match line.split_once('=') {
+        Some((key, _)) => key.trim().chars().all(|it| it.is_alphanumeric() || "-_".contains(it)),
+        None => known_keys().contains(&line),
+    }
+}
+
+/// Returns true for a line such as `bar` or `caption: Raft`, whose error should list the options.
+fn is_mistyped_option(line: &str) -> bool {
+    let resembles_option =
+        line.split_once([' ', ':']).is_none_or(|(word, _)| known_keys().contains(&word));
+    resembles_option && scenario::parse(&format!("cap\n{line}")).is_err()
 }
 
 /// Checks the value of an option, and returns it in the form of [`BlockOption::value`].

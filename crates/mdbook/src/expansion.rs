@@ -11,7 +11,7 @@ use crate::output::{OutputTarget, Site};
 use crate::pictures::Pictures;
 use crate::reference::ReferenceWriter;
 use crate::words::Words;
-use crate::{former_openings, language, links, markup, story};
+use crate::{former_openings, language, links, markup, statements, story};
 use lessons::story::Story;
 use lessons::story::locale::{Locale, localized};
 use pulldown_cmark::{CodeBlockKind, Event, Parser, Tag, TagEnd};
@@ -121,6 +121,7 @@ impl Writer<'_> {
 
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
+        statements::compile(&mut block, line)?;
         self.book.note(block.notes.drain(..))?;
         if self.needs_ids {
             // A label would not do, because mdBook's print page renames an id that two chapters use.

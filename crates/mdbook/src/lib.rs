@@ -31,6 +31,7 @@ mod pictures;
 mod reference;
 mod run;
 mod source_map;
+mod statements;
 mod steps;
 mod story;
 mod word_address;

@@ -43,7 +43,7 @@ pub struct Image {
 pub struct Picture {
     /// The image at its usual width.
     pub image: Image,
-    /// The image for a narrow screen. Only a sketch in HTML has one.
+    /// The image for a narrow screen. Only a sketch or a sequence in HTML has one.
     pub narrow: Option<Image>,
     /// The link to the image's run, with the run's fingerprint.
     pub link: Link,
@@ -62,8 +62,7 @@ impl Picture {
     ) -> Self {
         let is_sketch = figure.entry().is_sketch(options.view);
         let mut draw = |width| {
-            let size =
-                (width, if is_sketch { figure.sketch_height(width) } else { options.size.1 });
+            let size = (width, figure.needed_height(options.view, width).unwrap_or(options.size.1));
             let options = PrintOptions { size, ..options.clone() };
             let svg = with_fonts(image::render_print(figure, &options), language);
             let url = match book.page {

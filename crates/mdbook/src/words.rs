@@ -8,6 +8,7 @@ use crate::error::BlockError;
 use crate::markdown::{self, Edit, line_at};
 use crate::output::OutputTarget;
 use crate::run::{Run, Runs, require_one_of};
+use crate::statements::NUMBERS_WARNING;
 use crate::steps::attribute;
 use crate::word_address::{WordAddress, setting_keys};
 use figure::Frame;
@@ -22,7 +23,18 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::ops::Range;
 
-const LOOKS: [&str; 6] = ["node", "observer", "new", "old", "pending", "fault"];
+const LOOKS: [&str; 10] = [
+    "node",
+    "observer",
+    "new",
+    "old",
+    "pending",
+    "fault",
+    "decided-0",
+    "decided-1",
+    "pending-0",
+    "pending-1",
+];
 
 /// One link.
 struct Word {
@@ -226,7 +238,8 @@ fn mistakes(
     let vary = |settings: &str| {
         setting_keys(settings).try_for_each(|key| require_one_of("a setting", &key, &keys))?;
         let variant = runs.variant(settings)?;
-        let warnings = variant.warnings_about(settings);
+        let mut warnings = variant.warnings_about(settings);
+        warnings.extend(block.uses_message_numbers.then(|| NUMBERS_WARNING.to_owned()));
         let shown = variant.into_shown(block).map_err(|it| it.message)?;
         shown[0].view(block).map(|_| (shown, warnings))
     };

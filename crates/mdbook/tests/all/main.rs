@@ -2,6 +2,7 @@
 
 mod notes;
 mod released_chapter;
+mod scenarios;
 mod sketches;
 mod source_map;
 mod steps;

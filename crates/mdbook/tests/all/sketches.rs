@@ -206,3 +206,25 @@ fn the_example_of_the_manual_builds() {
     let example = manual.split("````").find(|part| part.contains("](fig:")).expect("an example");
     assert_eq!(error(example), "");
 }
+
+#[test]
+fn the_link_or_an_option_selects_the_sequence_of_a_run_or_a_pair() {
+    for options in ["", PAIR] {
+        let in_link = block(options).replace("cap?", "cap?view=sequence&");
+        for chapter in [in_link, block(&format!("{options}\nview = sequence"))] {
+            let images = images(&expand(&chapter, HTML).expect("a sequence"));
+            assert_eq!(images.len(), 2);
+            assert!(images.iter().all(|svg| svg.contains("Client 2 at B: reads 1")), "{chapter}");
+        }
+    }
+}
+
+#[test]
+fn some_bare_figures_keep_their_main_picture() {
+    for id in ["pacelc", "guardian", "evidence"] {
+        let draw = |option| {
+            images(&expand(&format!("```bivalent\n{id}\n{option}\n```\n"), HTML).expect(id))
+        };
+        assert!(draw("bare") == draw(""), "{id}");
+    }
+}

@@ -1,0 +1,63 @@
+//! The statements of a block that holds a scenario. They compile to the block's link, so everything
+//! else treats such a block like any other, and checks the link that readers get.
+
+use crate::block::Block;
+use crate::error::BlockError;
+use lessons::story::locale::in_english;
+use params::Link;
+
+/// Replaces the link of a block that has a scenario with the compiled link. The block's body starts
+/// at `first_line`.
+///
+/// # Errors
+/// Fails if the scenario is invalid, or if one of its expectations is false.
+pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
+    let Some(text) = &block.scenario else { return Ok(()) };
+    if let Some(option) = block.switch("opening").or(block.option("story")) {
+        let message =
+            format!("{} cannot be combined with a scenario, which has its own run", option.key);
+        return Err(BlockError::new(option.line, message));
+    }
+    let at = |line: usize, message| BlockError::new(first_line + line.saturating_sub(1), message);
+    let compiled =
+        in_english(|| scenario::compile(text).map_err(|it| at(it.line, it.explanation())))?;
+    if let Some(line) = compiled.unmet().next() {
+        let actual = line.expectation.as_ref().map_or("", |result| &result.message);
+        let error = at(line.line, format!("the expectation is false: {actual}"));
+        return Err(BlockError { is_false_claim: true, ..error });
+    }
+    block.link = compiled.link;
+    block.uses_message_numbers = compiled.uses_message_numbers;
+    let numbered = compiled.lines.iter().find(|line| line.uses_message_numbers);
+    if let Some(line) = numbered.filter(|_| has_controls(block)) {
+        let advice = "write bare without params, actions and controls, or hold all messages";
+        block.notes.push(at(line.line, format!("{NUMBERS_WARNING}; {advice}")));
+    }
+    keep_names(block);
+    Ok(())
+}
+
+/// The warning about a scenario that depends on message numbers, in a figure that a reader can change.
+pub const NUMBERS_WARNING: &str = "this scenario loses or holds single messages by their numbers, \
+                                   which may shift when a reader changes the run";
+
+/// Returns true if the figure has controls that change its run.
+fn has_controls(block: &Block) -> bool {
+    let lists_any = |key| block.option(key).is_some_and(|option| option.ids().next().is_some());
+    // A small figure has only the controls that its options name.
+    let parts = ["view", "verdicts", "params", "actions", "transport"];
+    let is_small =
+        block.switch("bare").is_some() || parts.iter().any(|key| block.option(key).is_some());
+    !is_small || block.switch("controls").is_some() || lists_any("params") || lists_any("actions")
+}
+
+/// Adds the scenario's names to the option `names`, which replaces all names of the link.
+fn keep_names(block: &mut Block) {
+    let Some(option) = block.options.iter_mut().find(|it| it.key == "names") else { return };
+    let id = |item: &str| item.split(':').next().unwrap_or_default().trim().to_owned();
+    let renamed: Vec<String> = option.value.split(',').map(id).collect();
+    let compiled = Link::parse(&block.link).0.names;
+    let kept = compiled.split(',').filter(|item| !renamed.contains(&id(item)));
+    let items = kept.chain([option.value.as_str()]).filter(|item| !item.is_empty());
+    option.value = items.collect::<Vec<_>>().join(",");
+}
