@@ -41,12 +41,12 @@ macro_rules! pages {
 }
 
 /// The file name and the text of each page.
-const PAGES: [(&str, &str); 28] = pages!(
+const PAGES: [(&str, &str); 29] = pages!(
     "getting-started" "diagrams" "links" "command-line" "histories" "sweeps" "model-checking"
     "embedding" "books" "stories" "lessons" "deploying" "output-formats" "limits" "performance"
     "compatibility" "contributing" "glossary" "your-data" "challenges" "accessibility"
     "challenge-files" "translating"
-    "readers-guide" "recipes" "design" "corrected-results" "small-steps"
+    "readers-guide" "recipes" "design" "corrected-results" "small-steps" "scenarios"
 );
 
 const REGION_START: &str = "<!-- generated: ";
@@ -110,9 +110,17 @@ fn generate(name: &str) -> Option<String> {
         "help" => help(),
         "exit-statuses" => exit_statuses(),
         "log-invariants" => return Some(verdicts::log_invariants()),
-        _ => return limits::value(name),
+        _ => match name.strip_prefix("scenario ") {
+            Some(id) => example_scenario(id)?,
+            None => return limits::value(name),
+        },
     };
     Some(format!("\n\n{}\n\n", block.trim()))
+}
+
+fn example_scenario(id: &str) -> Option<String> {
+    let example = lessons::scenarios::all().find(|example| example.id == id)?;
+    Some(format!("```scenario\n{}\n```", example.text.trim_end()))
 }
 
 fn help() -> String {

@@ -1,6 +1,7 @@
 //! Reads input files, and decodes them to text.
 
 use crate::terminal::print_stderr;
+use crate::text::size;
 use anyhow::{Context, Result, bail};
 use std::fs::File;
 use std::io::{self, Read};
@@ -13,15 +14,23 @@ pub const FILE_MAX: u64 = 256 << 20;
 /// # Errors
 /// The input is unreadable or too large, or it is not text.
 pub fn read_input(file: &str, name: &str) -> Result<String> {
+    read_at_most(file, name, FILE_MAX)
+}
+
+/// Does the same as [`read_input`], but stops reading once the input exceeds `limit` bytes.
+///
+/// # Errors
+/// The input is unreadable or too large, or it is not text.
+pub fn read_at_most(file: &str, name: &str, limit: u64) -> Result<String> {
     let source: Box<dyn Read> = if file == "-" {
         Box::new(io::stdin().lock())
     } else {
         Box::new(File::open(file).with_context(|| name.to_owned())?)
     };
     let mut bytes = Vec::new();
-    source.take(FILE_MAX + 1).read_to_end(&mut bytes).with_context(|| name.to_owned())?;
-    if bytes.len() as u64 > FILE_MAX {
-        bail!("{name}: the input exceeds the limit of {} MiB", FILE_MAX >> 20);
+    source.take(limit + 1).read_to_end(&mut bytes).with_context(|| name.to_owned())?;
+    if bytes.len() as u64 > limit {
+        bail!("{name}: the input exceeds the limit of {}", size(limit));
     }
     decode_input(bytes, name)
 }

@@ -21,6 +21,7 @@ mod explore;
 mod judge;
 mod quorum;
 mod render;
+mod scenario;
 mod story;
 
 mod docs;
@@ -81,6 +82,7 @@ enum Command {
     Try(attempt::Args),
     Quorum(quorum::Args),
     Capsule(capsule::Args),
+    Scenario(scenario::Args),
     Render(render::Args),
     Story(story::Args),
     Site(site::Args),
@@ -105,6 +107,7 @@ impl Command {
             Self::Try(args) => attempt::run(args, out),
             Self::Quorum(args) => quorum::run(args, out),
             Self::Capsule(args) => capsule::run(args, out),
+            Self::Scenario(args) => scenario::run(args, out),
             Self::Render(args) => render::run(args, out),
             Self::Story(args) => story::run(args, out),
             Self::Site(args) => site::run(args, out),

@@ -2,6 +2,24 @@
 
 use std::fmt::Write;
 
+/// Formats a whole number with a comma between groups of three digits.
+pub fn count(number: impl std::fmt::Display) -> String {
+    let mut text = number.to_string();
+    // Inserting from right to left keeps the remaining positions valid.
+    for position in (1..text.len()).rev().skip(2).step_by(3) {
+        text.insert(position, ',');
+    }
+    text
+}
+
+/// Formats a size in the largest binary unit that divides it.
+pub fn size(bytes: u64) -> String {
+    let units = [(30, "GiB"), (20, "MiB"), (10, "KiB")];
+    let unit = units.into_iter().find(|(shift, _)| bytes.trailing_zeros() >= *shift);
+    let (shift, unit) = unit.unwrap_or((0, "bytes"));
+    format!("{} {unit}", count(bytes >> shift))
+}
+
 /// The number of characters of an unknown name that are compared, which bounds the time.
 const COMPARED_CHARS_MAX: usize = 64;
 

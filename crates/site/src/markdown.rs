@@ -155,7 +155,8 @@ fn assign_heading_ids(
     sections
 }
 
-fn github_slug(heading: &str) -> String {
+/// Returns the id that GitHub gives a heading.
+pub fn github_slug(heading: &str) -> String {
     let is_kept =
         |character: &char| character.is_alphanumeric() || matches!(character, ' ' | '-' | '_');
     heading.to_lowercase().chars().filter(is_kept).collect::<String>().replace(' ', "-")

@@ -5,7 +5,7 @@
 use crate::catalogue;
 use crate::markdown::Section;
 use crate::pages::reference::{SECTIONS, row_id, slug};
-use crate::pages::{attempt, check, compare, incidents, manual, read};
+use crate::pages::{attempt, check, compare, incidents, manual, read, write};
 use crate::versions;
 use diagrams::ENTRIES;
 use i18n::{tr, translate, translate_content};
@@ -50,6 +50,7 @@ pub fn index() -> Vec<Item> {
         .chain(incident_items())
         .chain(steps)
         .chain(quiz)
+        .chain(scenarios())
         .chain(examples())
         .chain(reference_items())
         .chain(manual_pages())
@@ -73,6 +74,14 @@ fn manual_pages() -> impl Iterator<Item = Item> {
     ENTRIES.iter().map(|entry| {
         let title = tr!("{title} (parameters, views and verdicts)", title = translate(entry.title));
         item(&title, tr!("search result" => "Manual"), manual::diagram_path(entry.id), entry.id)
+    })
+}
+
+fn scenarios() -> impl Iterator<Item = Item> {
+    lessons::scenarios::all().map(|example| {
+        let (kind, address) =
+            (tr!("search result" => "Manual"), manual::scenario_path(example.title));
+        item(example.title, kind, address, &format!("scenario {}", example.id))
     })
 }
 
@@ -156,6 +165,7 @@ fn reference_items() -> Vec<Item> {
         (compare::PAGE, tr!("search result" => "Compare")),
         (check::PAGE, tr!("search result" => "Checker")),
         (attempt::PAGE, tr!("search result" => "Challenges")),
+        (write::PAGE, tr!("search result" => "Editor")),
     ] {
         items.push(item(
             page.title,

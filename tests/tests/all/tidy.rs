@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 24] = [
+const CORE: [(&str, &str); 25] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
@@ -31,6 +31,7 @@ const CORE: [(&str, &str); 24] = [
     ("lessons", "challenges figure i18n machine params scene svg translations"),
     ("challenges", "i18n"),
     ("adversary", "challenges check explore i18n machine scene sim"),
+    ("scenario", "diagrams figure i18n machine params scene sim"),
     ("histories", "check figure i18n input machine scene svg"),
     ("lab", "check diagrams explore figure histories i18n input machine models params scene svg"),
 ];
@@ -44,22 +45,23 @@ const PROGRAMS: [(&str, &str); 11] = [
     (
         "site",
         "check diagrams figure i18n lab languages lessons machine mdbook-bivalent params reference \
-         scene svg translations",
+         scenario scene svg translations",
     ),
     (
         "bivalent",
         "adversary challenges check diagrams explore figure geo histories i18n input lab languages \
-         lessons machine models params protocols reference scene server sim site svg translations",
+         lessons machine models params protocols reference scenario scene server sim site svg \
+         translations",
     ),
     (
         "mdbook-bivalent",
-        "diagrams figure i18n input languages lessons machine params reference scene svg \
+        "diagrams figure i18n input languages lessons machine params reference scenario scene svg \
          translations",
     ),
     (
         "bivalent_web",
         "adversary challenges check diagrams figure geo histories i18n input lab machine models \
-         params scene svg",
+         params scenario scene svg",
     ),
     ("i18n-macro", ""),
     ("quick-pages", "languages site"),

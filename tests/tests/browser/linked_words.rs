@@ -85,7 +85,6 @@ fn mistakes_in_words_are_reported() {
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn every_example_of_the_tutorial_goes_live() {
     let browser = Browser::start(Screen::DESKTOP, Theme::Light);
-    browser.open(&format!("{}docs/small-steps/", site::url()));
     let visit = "const problems = []; console.warn = text => problems.push(text); \
         await customElements.whenDefined('bivalent-figure'); \
         const figures = [...document.querySelectorAll('.live-example bivalent-figure')]; \
@@ -96,7 +95,10 @@ fn every_example_of_the_tutorial_goes_live() {
         } \
         const notices = figures.flatMap(el => [...el.shadowRoot.querySelectorAll('.problem,.notice:not([hidden])')]); \
         return figures.length ? [...problems, ...notices.map(el => el.textContent)].join() : 'no figures'";
-    assert_eq!(browser.run_async(visit, &[]), "");
+    for page in ["scenarios", "small-steps"] {
+        browser.open(&format!("{}docs/{page}/", site::url()));
+        assert_eq!(browser.run_async(visit, &[]), "", "{page}");
+    }
     wait_until_true(&browser, "document.querySelector('[data-bivalent-word]')");
     assert_eq!(browser.console_errors(), [""; 0]);
 }

@@ -1,11 +1,11 @@
 //! The values in `docs/limits.md`, taken from the constants that enforce them.
 
 use crate::render::options;
+use crate::text::{count, size};
 use crate::{input_file, judge, quorum};
 use check::history::{transactions, witness};
 use machine::Time;
 use protocols::store::{client, services};
-use std::fmt::Display;
 
 /// Returns the formatted limit that the manual's marker `<!-- generated: NAME -->` asks for.
 pub fn value(name: &str) -> Option<String> {
@@ -58,6 +58,8 @@ fn in_commands(name: &str) -> Option<String> {
     let (min_scale, max_scale) = options::SCALE_LIMITS;
     Some(match name {
         "file-size" => size(input_file::FILE_MAX),
+        "scenario-size" => size(scenario::BYTES_MAX as u64),
+        "scenario-statements" => count(scenario::STATEMENTS_MAX),
         "history-nesting" => count(check::import::DEPTH_MAX),
         "judge-time" => default_of("judge", "budget")?,
         "judge-memory" => size(judge::BYTES_MAX as u64),
@@ -91,24 +93,6 @@ fn default_of(command: &str, option: &str) -> Option<String> {
     let mut options = cli.find_subcommand(command)?.get_arguments();
     let option = options.find(|argument| argument.get_long() == Some(option))?;
     Some(option.get_default_values().first()?.to_str()?.to_owned())
-}
-
-/// Formats a whole number with a comma between groups of three digits.
-fn count(number: impl Display) -> String {
-    let mut text = number.to_string();
-    // Inserting from right to left keeps the remaining positions valid.
-    for position in (1..text.len()).rev().skip(2).step_by(3) {
-        text.insert(position, ',');
-    }
-    text
-}
-
-/// Formats a size in the largest binary unit that divides it.
-fn size(bytes: u64) -> String {
-    let units = [(30, "GiB"), (20, "MiB"), (10, "KiB")];
-    let unit = units.into_iter().find(|(shift, _)| bytes.trailing_zeros() >= *shift);
-    let (shift, unit) = unit.unwrap_or((0, "bytes"));
-    format!("{} {unit}", count(bytes >> shift))
 }
 
 fn seconds(time: Time) -> String {

@@ -29,6 +29,7 @@ mod render_print;
 mod render_sketch;
 mod render_slides;
 mod run;
+mod scenario;
 mod serve;
 mod shrink;
 mod site;

@@ -3,14 +3,14 @@
 use super::{Page, Site};
 use crate::markdown::{self, Document, Target};
 use crate::templates::list;
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, anyhow};
 use minijinja::{Value, context};
 
 /// The manual's folder, both in the repository and in the site.
 pub const FOLDER: &str = "docs";
 
-/// The page whose examples run above their code.
-const LIVE_TOPIC: &str = "small-steps";
+/// The pages whose examples run above their code.
+const LIVE_TOPICS: [&str; 2] = ["small-steps", "scenarios"];
 
 /// A page of the manual.
 struct Topic {
@@ -19,6 +19,15 @@ struct Topic {
     /// One line for the index and for search engines.
     summary: &'static str,
     markdown: &'static str,
+}
+
+impl Topic {
+    fn document(&self) -> Result<Document> {
+        if !LIVE_TOPICS.contains(&self.name) {
+            return markdown::convert(self.markdown, resolve);
+        }
+        markdown::convert(&with_live_scenarios(&with_live_examples(self.markdown))?, resolve)
+    }
 }
 
 macro_rules! topics {
@@ -46,6 +55,7 @@ const GROUPS: [(&str, &[Topic]); 4] = [
     (
         "For authors",
         topics![
+            "scenarios": "Write a run in words, and get its space-time diagram.",
             "small-steps": "Build an explanation from sketches and pairs of runs.",
             "stories": "Your own steps, captions, names and questions, in the browser, in HTML or in a file.",
             "embedding": "Put a live figure in a web page.",
@@ -121,6 +131,11 @@ pub fn diagram_path(id: &str) -> String {
     path(&format!("diagram-{id}"))
 }
 
+/// Returns the address of an example scenario in the manual.
+pub fn scenario_path(title: &str) -> String {
+    format!("{}#{}", path("scenarios"), markdown::github_slug(title))
+}
+
 fn path(name: &str) -> String {
     format!("{FOLDER}/{name}/")
 }
@@ -128,9 +143,7 @@ fn path(name: &str) -> String {
 /// Returns the path and content of every file of the manual.
 pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
     let convert = |topic: &'static Topic| {
-        let live = (topic.name == LIVE_TOPIC).then(|| with_live_examples(topic.markdown));
-        let document = markdown::convert(live.as_deref().unwrap_or(topic.markdown), resolve);
-        Ok((topic, document.with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
+        Ok((topic, topic.document().with_context(|| format!("{FOLDER}/{}.md", topic.name))?))
     };
     let documents: Vec<(&Topic, Document)> = all_topics().map(convert).collect::<Result<_>>()?;
     let groups = list(GROUPS, |(title, topics)| {
@@ -152,7 +165,7 @@ pub fn files(site: &Site<'_>) -> Result<Vec<(String, Vec<u8>)>> {
         };
         let content = context! {
             name,
-            has_figures => name == LIVE_TOPIC,
+            has_figures => LIVE_TOPICS.contains(&name),
             groups => &groups,
             sections => list(sections, |it| context! { id => it.id, title => it.title }),
             html => Value::from_safe_string(html),
@@ -177,6 +190,20 @@ fn with_live_examples(markdown: &str) -> String {
         page.extend([FENCE, part]);
     }
     page
+}
+
+/// Puts the figure of each `scenario` code block above the block.
+fn with_live_scenarios(markdown: &str) -> Result<String> {
+    const FENCE: &str = "\n```scenario\n";
+    let mut parts = markdown.split(FENCE);
+    let mut page = parts.next().unwrap_or_default().to_owned();
+    for part in parts {
+        let text = part.split("\n```").next().unwrap_or_default();
+        let link = scenario::compile(text).map_err(|error| anyhow!("{error}\n{text}"))?.link;
+        let start = "\n<div class=\"live-example\"><bivalent-figure bare src=\"";
+        page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n", FENCE, part]);
+    }
+    Ok(page)
 }
 
 /// Maps a link in `docs/NAME.md` to its target as seen from the page `docs/NAME/`.
@@ -231,12 +258,23 @@ mod tests {
     #[test]
     fn the_live_figures_are_short_and_need_no_script() {
         const END: &str = "</bivalent-figure>";
-        let topic = all_topics().find(|topic| topic.name == LIVE_TOPIC).unwrap();
-        let html = markdown::convert(&with_live_examples(topic.markdown), resolve).unwrap().html;
+        let topic = all_topics().find(|topic| topic.name == "small-steps").unwrap();
+        let html = topic.document().unwrap().html;
         assert!(html.contains(END) && !html.contains("<script"), "{html}");
         for (start, _) in html.match_indices("<bivalent-figure") {
             let figure = html[start..].split_inclusive(END).next().unwrap();
             assert!(figure.chars().count() <= 500, "{figure}");
+        }
+    }
+
+    #[test]
+    fn every_example_scenario_is_live_at_its_address() {
+        let topic = all_topics().find(|topic| topic.name == "scenarios").unwrap();
+        let html = topic.document().unwrap().html;
+        for example in lessons::scenarios::all() {
+            let id = scenario_path(example.title).replace("docs/scenarios/#", " id=\"") + "\"";
+            let section = html.split("<h3").find(|section| section.starts_with(&id)).expect(&id);
+            assert!(section.contains("<bivalent-figure bare src="), "{section}");
         }
     }
 

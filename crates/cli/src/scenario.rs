@@ -1,0 +1,48 @@
+//! `bivalent scenario`: compiles a scenario text to a link.
+
+use crate::terminal::print_stderr;
+use crate::{ExitStatus, input_file};
+use anyhow::{Result, anyhow};
+use machine::Time;
+use scenario::CompiledLine;
+use std::io::Write;
+
+/// Compile a scenario to a link
+#[derive(clap::Args)]
+#[command(after_help = NOTES)]
+pub struct Args {
+    /// The scenario's file, or - for standard input
+    file: String,
+}
+
+const NOTES: &str = "\
+Prints the link, and each statement's time on standard error. A false `expect` gives status 1.
+The manual lists the statements under \"Scenarios\".
+
+Example:
+  printf 'cap?n=3\\nAlice writes 1 at A\\nBob reads at B\\n' | bivalent scenario -";
+
+/// Prints the link, even if an expectation is false, so that the author can look at the run.
+pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
+    let name = if args.file == "-" { "standard input" } else { &args.file };
+    let text = input_file::read_at_most(&args.file, name, scenario::BYTES_MAX as u64)?;
+    let compiled = scenario::compile(&text)
+        .map_err(|error| anyhow!("{name}:{}: {}", error.line, error.explanation()))?;
+    let source: Vec<&str> = text.lines().map(str::trim).collect();
+    let statement = |line: &CompiledLine| source.get(line.line - 1).copied().unwrap_or_default();
+    for line in &compiled.lines {
+        let start = format!("{:>4}  {:<12}", line.line, format!("{} s", Time::us(line.start_us)));
+        print_stderr(&format!("{start}{}\n", statement(line)));
+        if let Some(matched) = &line.matched {
+            print_stderr(&format!("{}  {matched}\n", " ".repeat(start.len())));
+        }
+    }
+    writeln!(out, "{}", compiled.link)?;
+    let mut status = ExitStatus::Holds;
+    for line in compiled.unmet() {
+        let actual = line.expectation.as_ref().map_or("", |result| &result.message);
+        print_stderr(&format!("{name}:{}: the expectation is false: {actual}\n", line.line));
+        status = ExitStatus::Violated;
+    }
+    Ok(status)
+}
