@@ -12,6 +12,7 @@ pub mod glyph;
 mod lanes;
 mod legend;
 mod narrator;
+pub mod notation;
 mod record;
 mod sketch;
 mod terms;

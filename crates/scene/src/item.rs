@@ -57,6 +57,8 @@ pub enum Token {
     Gray,
     /// Text on green, orange and yellow. It is dark in both themes (see `tokens::text_on`).
     Night,
+    /// The base of a pale fill. It is light in both themes.
+    Day,
 }
 
 /// The dash pattern of a line.
@@ -286,6 +288,8 @@ pub struct Scene {
     pub glide: Glide,
     /// The start and end of the time axis drawn last, in microseconds, if the scene has one.
     pub time_axis: Option<(u64, u64)>,
+    /// The area of each event time in microseconds, in order, if the picture is not to scale.
+    pub time_bands: Vec<(u64, Rect)>,
     /// The texts that had to be cut short or left out.
     pub unfitted: Vec<crate::Unfitted>,
     /// For each line of a fitted text: its index in `items`, and the left and right edges of its box.

@@ -44,7 +44,7 @@ pub fn name(token: Token) -> &'static str {
 pub fn text_on(token: Token) -> Token {
     match token {
         Token::Ground | Token::Surface | Token::Line => Token::Ink,
-        Token::Green | Token::Orange | Token::Yellow => Token::Night,
+        Token::Green | Token::Orange | Token::Yellow | Token::Day => Token::Night,
         // The other colours are dark in the light theme and light in the dark one, except `Night`,
         // which is meant only for text.
         _ => Token::Surface,
@@ -67,10 +67,11 @@ pub const ALL: [Token; COUNT] = [
     Token::Cyan,
     Token::Gray,
     Token::Night,
+    Token::Day,
 ];
 
 /// The number of tokens.
-pub const COUNT: usize = 14;
+pub const COUNT: usize = 15;
 
 /// The font family of all text in pictures. Text is measured with Arial's widths
 /// ([`crate::metrics`]), so the system font, which may be wider, comes after the fonts that match.
@@ -135,6 +136,7 @@ const TABLE: [(&str, u32, u32); COUNT] = [
     ("cyan", 0x206771, 0xabf2f8),
     ("gray", 0x6b7280, 0x9aa3af),
     ("night", 0x1b1f24, 0x14171c),
+    ("day", 0xffffff, 0xeceae4),
 ];
 
 #[cfg(test)]

@@ -6,7 +6,7 @@ import { tr } from "../i18n.js";
 /** Selects linked words. A page may have its own use for `data-figure` alone, or on a step. */
 export const WORD = ["highlight", "set", "look"].map((name) => `[data-figure][data-${name}]:not([data-t])`).join();
 
-export const LOOKS = ["node", "observer", "new", "old", "pending", "fault"];
+export const LOOKS = ["node", "observer", "new", "old", "pending", "fault", "decided-0", "decided-1", "pending-0", "pending-1"];
 
 /** @typedef {{ figure?: string, highlight?: string, set?: string, look?: string }} WordData a word's data attributes */
 

@@ -1,8 +1,8 @@
 //! The sketch of a consensus run, and the knowledge of its nodes.
 //!
-//! A node shows its proposal or its current vote hollow, and its decision solid.
+//! A node shows its vote or its decision in the shared [`notation`], and its round.
 
-use super::{DecisionTerm, Narrator, ObservableConsensus};
+use super::{DecisionTerm, Narrator, ObservableConsensus, RoundTerm, notation};
 use crate::sketch::{Labels, Replay};
 use figure::knowledge::{Incomparable, InputKind, Knowledge, Typed};
 use figure::names::node::marked;
@@ -18,8 +18,11 @@ pub trait SketchedConsensus: ObservableConsensus + PartialEq {
     /// Returns the configuration without the proposals and the faults of all nodes but `node`.
     fn known_to(&self, node: Option<NodeId>) -> Self;
 
-    /// Returns the contents of a message's circle.
-    fn message_value(msg: &Self::Msg) -> Value;
+    /// Returns a message's circle, and its contents in words.
+    fn message_look(msg: &Self::Msg) -> (Value, String);
+
+    /// Returns the round and the value of a vote, if a node lists the votes that it has heard.
+    fn vote(msg: &Self::Msg) -> Option<(Option<u32>, Bit)>;
 }
 
 /// Erases every proposal except the one at the index `own`.
@@ -54,11 +57,18 @@ pub struct SketchStyle<'a, S> {
 }
 
 /// The latest notes of one node.
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
 struct Notes {
     vote: Option<Bit>,
     decision: Option<Bit>,
     coin: Option<(Time, Bit)>,
+    round: Option<u32>,
+    /// The votes that have arrived in time for this round or for a later one, with their rounds.
+    heard: Vec<(Option<u32>, Bit)>,
+    /// True if the node has acted on the votes of this round, so that further ones are too late.
+    has_counted: bool,
+    /// The length of `heard` when the node was paused. It reads the rest when it resumes.
+    read: Option<usize>,
 }
 
 struct ConsensusLabels<'a, P: SketchedConsensus> {
@@ -125,16 +135,58 @@ impl<'a, P: SketchedConsensus> Narrator<'a, P> {
     }
 }
 
+impl<P: SketchedConsensus> ConsensusLabels<'_, P> {
+    fn track_votes(&mut self, event: &SimEvent<'_, P>) {
+        match *event {
+            SimEvent::Sent(it) => {
+                self.notes[it.from.index()].has_counted |= P::vote(&it.msg).is_none()
+            }
+            SimEvent::Arrived(it) if it.from != it.to => {
+                let notes = &mut self.notes[it.to.index()];
+                let present = (notes.round, notes.has_counted);
+                notes
+                    .heard
+                    .extend(P::vote(&it.msg).filter(|(round, _)| (*round, false) >= present));
+            }
+            SimEvent::Paused(node) => {
+                self.notes[node.index()].read = Some(self.notes[node.index()].heard.len());
+            }
+            SimEvent::Resumed(node) => self.notes[node.index()].read = None,
+            SimEvent::Crashed(node) => {
+                let notes = &mut self.notes[node.index()];
+                *notes = Notes { vote: notes.vote, decision: notes.decision, ..Notes::default() };
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns a node's round and the votes that it has heard. Rounds end with the decision.
+    fn state(&self, notes: &Notes) -> String {
+        let read = notes.heard.iter().take(notes.read.unwrap_or(usize::MAX));
+        let votes = read.filter(|(round, _)| *round == notes.round).map(|(_, value)| *value);
+        match (notes.round, self.narrator.round_term) {
+            (Some(_), _) if notes.decision.is_some() => String::new(),
+            (None, _) | (_, RoundTerm::Round) => notation::heard(notes.round, votes),
+            (Some(number), RoundTerm::Ballot | RoundTerm::View) => self.narrator.round_name(number),
+            (_, RoundTerm::Update | RoundTerm::Withdrawal) => String::new(),
+        }
+    }
+}
+
 impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
     fn on_event(&mut self, at: Time, event: &SimEvent<'_, P>) {
-        let SimEvent::Noted(node, note) = *event else { return };
+        let SimEvent::Noted(node, note) = *event else { return self.track_votes(event) };
         let notes = &mut self.notes[node.index()];
         match *note {
             Note::Adopted(value) => notes.vote = Some(value),
             Note::Flipped(value) => notes.coin = Some((at, value)),
-            Note::EnteredRound(_) => notes.coin = notes.coin.filter(|(since, _)| *since == at),
+            Note::EnteredRound(round) => {
+                notes.coin = notes.coin.filter(|(since, _)| *since == at);
+                (notes.round, notes.has_counted) = (Some(round), false);
+                notes.heard.retain(|(of, _)| *of >= Some(round));
+            }
             Note::Decided(value) => {
-                notes.decision = Some(value);
+                (notes.decision, notes.has_counted) = (Some(value), true);
                 if !self.decided.contains(&value) {
                     self.decided.push(value);
                 }
@@ -147,13 +199,14 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
         if self.narrator.record().byzantine.contains(node) {
             return Look { status: Status::Byzantine, ..Look::default() };
         }
-        let Notes { vote, decision, coin } = self.notes[node.index()];
+        let Notes { vote, decision, coin, .. } = self.notes[node.index()];
         let (mut look, shows_values) = (Look::default(), self.narrator.shows_values);
         if let Some(value) = decision.or(vote).filter(|_| shows_values) {
-            look.value.text = value.to_string();
+            look.value = notation::circle(value, Fill::Hollow);
         }
         // A decided value still counts after a crash, so its remark stays.
         if let Some(value) = decision.filter(|_| shows_values || world.state(node).is_some()) {
+            let value = notation::bit(value);
             let remark = match self.narrator.decision_term {
                 DecisionTerm::Decides => tr!("decides {value}"),
                 DecisionTerm::Delivers => tr!("delivers {value}"),
@@ -161,10 +214,11 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
                 _ => tr!("done").to_owned(),
             };
             let disagree = shows_values && self.decided.len() > self.style.decisions_max;
-            look.remark = Some((remark, if disagree { Token::Red } else { Token::Blue }));
+            look.remark = Some((remark, if disagree { Token::Red } else { Token::Ink }));
             look.value.fill = Fill::Solid;
         }
         if let Some(state) = world.state(node) {
+            look.state = self.state(&self.notes[node.index()]);
             let coin = coin.map(|(_, value)| value);
             (self.style.refine)(&NodeAt { node, now: world.now(), state, coin }, &mut look);
         }
@@ -172,7 +226,11 @@ impl<P: SketchedConsensus> Labels<P> for ConsensusLabels<'_, P> {
     }
 
     fn value(&self, message: &InFlightMessage<P::Msg>) -> Option<Value> {
-        (!P::is_heartbeat(&message.msg)).then(|| P::message_value(&message.msg))
+        (!P::is_heartbeat(&message.msg)).then(|| P::message_look(&message.msg).0)
+    }
+
+    fn contents(&self, message: &InFlightMessage<P::Msg>) -> String {
+        P::message_look(&message.msg).1
     }
 
     fn inbox_text(&self, from: NodeId, message: &P::Msg) -> String {

@@ -1,6 +1,8 @@
-//! Draws a sketch's nodes and clients, with their names and remarks.
+//! Draws a sketch's nodes and clients, with their names, states and remarks.
 
+use super::LABEL;
 use super::layout::{HALO, Layout, NAME_HEIGHT, Place, REMARK_HEIGHT};
+use super::space::{FAR, Space};
 use crate::parts::replica;
 use crate::target::SketchTarget;
 use figure::sketch::{Fill, Look, Status, Value};
@@ -9,9 +11,11 @@ use scene::metrics::{text_width, wrap};
 use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 
 /// The opacity of the fill of an unconfirmed value.
-const PALE_ALPHA: u8 = 48;
+const PALE_ALPHA: u8 = 72;
+/// The height that a state and a remark of one line each take from the space around them.
+const STACK_EXTRA: f32 = 2.0;
 
-/// Draws the actor at `index`, and returns the rectangles of its name and its remark.
+/// Draws the actor at `index`, and returns the rectangles of its texts.
 pub fn draw(
     scene: &mut Scene,
     layout: &Layout,
@@ -27,10 +31,11 @@ pub fn draw(
         scene.circle(center, radius + HALO - 0.5, Style::stroke(Token::Muted, 0.5));
     }
     let body = Rect::around(center, radius, radius);
+    let mut texts = Vec::new();
     if actor.home.is_some() {
         draw_person(scene, center, radius * 0.75, look.status);
     } else {
-        draw_node(scene, body, look);
+        texts.extend(draw_node(scene, body, look));
     }
     let name_top = body.bottom() + HALO;
     let (room, style) = text_room(place, &actor.name, TextStyle::new(14.0).middle().muted());
@@ -40,17 +45,49 @@ pub fn draw(
         (4, 1) => (center.x + 14.0).min(place.room.1 - room.w),
         _ => room.x,
     };
-    let mut texts =
-        vec![scene.fit_text(Rect::new(x, name_top, room.w, NAME_HEIGHT), &[&actor.name], style)];
-    if let Some((text, token)) = &look.remark {
-        let (room, style) =
-            text_room(place, text, TextStyle::new(15.0).middle().bold().token(*token));
+    texts.push(scene.fit_text(Rect::new(x, name_top, room.w, NAME_HEIGHT), &[&actor.name], style));
+    let state = has_room_for_state(place, look).then_some((&*look.state, LABEL));
+    let mut offset = if state.is_some() { -STACK_EXTRA } else { 0.0 };
+    for (text, style) in state.into_iter().chain(remark(look)) {
+        let (room, style) = text_room(place, text, style);
         let h = room.h.min(REMARK_HEIGHT);
-        let y = if place.has_remark_below { name_top + NAME_HEIGHT } else { body.y - HALO - h };
+        let (above, below) = (body.y - HALO - offset - h, name_top + NAME_HEIGHT + offset);
+        let y = if place.has_remark_below { below } else { above };
         texts.push(scene.fit_text(Rect { y, h, ..room }, &[text], style));
+        offset += h;
     }
     scene.add_hit(Hit::new(actor.target.clone(), actor.description(now), body));
     texts
+}
+
+fn remark(look: &Look) -> Option<(&str, TextStyle)> {
+    let (text, token) = look.remark.as_ref()?;
+    Some((text, TextStyle::new(15.0).middle().bold().token(*token)))
+}
+
+/// Returns true if an actor has a state that fits between it and its remark.
+fn has_room_for_state(place: &Place, look: &Look) -> bool {
+    let texts = remark(look).into_iter().chain([(&*look.state, LABEL)]);
+    let heights = texts.map(|(text, style)| text_room(place, text, style).0.h);
+    !look.state.is_empty() && heights.sum::<f32>() <= REMARK_HEIGHT + STACK_EXTRA
+}
+
+/// Draws each state that [`draw`] had no room for. It goes on the side that is opposite to the
+/// remark, or else in the nearest free place.
+pub fn draw_long_states(scene: &mut Scene, space: &mut Space, now: Time) {
+    for (actor, place) in space.layout.sketch.actors.iter().zip(&space.layout.places) {
+        let body = Rect::around(place.center, place.radius, place.radius);
+        let is_long = |it: &&Look| !it.state.is_empty() && !has_room_for_state(place, it);
+        let Some(look) = actor.look(now).filter(is_long) else { continue };
+        let (mut room, style) = text_room(place, &look.state, LABEL);
+        let (above, below) = (body.y - HALO - room.h, body.bottom() + HALO + NAME_HEIGHT);
+        room.y = if place.has_remark_below { above } else { below };
+        if space.is_free(room, 0.0) {
+            space.texts.push(scene.fit_text(room, &[&look.state], style));
+        } else if !space.label(scene, body, (&look.state, style), FAR) {
+            scene.report_dropped(&[&look.state]);
+        }
+    }
 }
 
 /// Returns the box of a text that is centred on an actor as far as its room allows, and the text's
@@ -64,7 +101,8 @@ fn text_room(place: &Place, text: &str, mut style: TextStyle) -> (Rect, TextStyl
     let lines = wrap(text, style.font, width_max);
     let w = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
     let w = (w + 0.5).min(width_max);
-    let x = (place.center.x - w / 2.0).min(right - w).max(left);
+    let margin = ((width_max - w) / 2.0).min(6.0);
+    let x = (place.center.x - w / 2.0).min(right - margin - w).max(left + margin);
     (Rect::new(x, 0.0, w, lines.len() as f32 * style.font.line_height()), style)
 }
 
@@ -76,11 +114,13 @@ fn draw_person(scene: &mut Scene, center: Point, size: f32, status: Status) {
     body.cubic_to(at(-0.78, -0.15), at(0.78, -0.15), at(0.82, 1.0)).close().draw(style);
 }
 
-fn draw_node(scene: &mut Scene, body: Rect, look: &Look) {
+/// Draws a node, and returns the rectangle of its value.
+fn draw_node(scene: &mut Scene, body: Rect, look: &Look) -> Option<Rect> {
     let (center, radius) = (body.center(), body.w / 2.0);
     if look.status == Status::Crashed {
         scene.circle(center, radius, replica::Look::Crashed.styles().0);
-        return scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
+        scene.mark(center, Shape::Cross, radius * 0.36, Style::stroke(Token::Red, 3.0));
+        return None;
     }
     let text = &look.value.text;
     let large = TextStyle::new((radius * 0.78).round().max(13.0)).middle().bold();
@@ -92,7 +132,7 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) {
     let width = lines.iter().map(|line| text_width(line, style.font)).fold(0.0, f32::max);
     let body = Rect::around(center, (width / 2.0 + 2.5).min(36.0).max(radius), radius);
     let ink = draw_disc(scene, body, &look.value);
-    scene.fit_text(
+    let text = scene.fit_text(
         body.centered((width + 0.5).min(body.w - 4.0), body.h - 4.0),
         &[text],
         style.token(ink),
@@ -108,6 +148,7 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) {
         let corner = Point::new(body.right() + 2.0, body.y + 2.0);
         scene.mark(corner, Shape::Bars, 5.0, Style::stroke(Token::Red, 3.0));
     }
+    Some(text)
 }
 
 /// Draws the shape of a node or a message, and returns the colour for the text in it.
@@ -115,12 +156,23 @@ pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
     if !value.text.is_empty() {
         scene.add_hit(Hit::pointer_only(SketchTarget::Value(&value.text), &value.text, body));
     }
-    let (style, ink) = replica::Look::of(false, value.fill == Fill::Solid).styles();
-    if value.fill != Fill::Pale {
-        scene.rect(body, body.h / 2.0, style);
-        return ink;
+    let (token, radius) = (value.token(), body.h / 2.0);
+    let (outline, fill) = match value.fill {
+        Fill::Hollow => (Token::Ink, Token::Surface),
+        Fill::Pale => (token, Token::Day),
+        Fill::Solid => (token, token),
+    };
+    scene.rect(body, radius, Style::stroke(outline, 1.5).filled(fill));
+    if value.fill == Fill::Pale {
+        scene.rect(body, radius, Style::fill(token).alpha(PALE_ALPHA));
+    } else if fill == Token::Orange {
+        // Orange and green are the same grey in print, so orange also has a ring.
+        let inset = radius / 8.0;
+        scene.rect(
+            body.inset(inset, inset),
+            radius - inset,
+            Style::stroke(Token::Surface, inset / 2.0),
+        );
     }
-    scene.rect(body, body.h / 2.0, style.outlined(Token::Blue, 1.5));
-    scene.rect(body, body.h / 2.0, Style::fill(Token::Blue).alpha(PALE_ALPHA));
-    ink
+    scene::tokens::text_on(fill)
 }

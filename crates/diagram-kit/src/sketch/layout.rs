@@ -31,6 +31,25 @@ pub struct Place {
     pub has_remark_below: bool,
 }
 
+impl Place {
+    /// Returns the top and the bottom of the actor with its texts.
+    fn vertical_span(&self) -> (f32, f32) {
+        let above = if self.has_remark_below { 0.0 } else { REMARK_HEIGHT };
+        let top = self.center.y - self.radius - HALO - above;
+        (top, top + 2.0 * self.radius + ROW_EXTRA)
+    }
+
+    /// Lets a node's texts reach its edge of the area, unless a client is in the way.
+    fn widen_room(&mut self, clients: &[Self], area: Rect) {
+        let ((top, bottom), middle) = (self.vertical_span(), area.center().x);
+        let is_left = self.center.x < middle;
+        let beside = clients.iter().filter(|it| (it.center.x < middle) == is_left);
+        if beside.map(Self::vertical_span).all(|it| it.0 >= bottom || it.1 <= top) {
+            self.room = if is_left { (area.x, self.room.1) } else { (self.room.0, area.right()) };
+        }
+    }
+}
+
 /// The places of all actors of a sketch.
 pub struct Layout<'a> {
     pub sketch: &'a Sketch,
@@ -119,7 +138,7 @@ impl<'a> Layout<'a> {
         let (middle, half) = (area.center().x, area.w / 2.0);
         let client_reach = half - if area.w < NARROW_WIDTH { 30.0 } else { 56.0 };
         let node_reach = match (has_clients, nodes) {
-            (false, _) => (half - 50.0).clamp(0.0, 150.0),
+            (false, _) => (half - 44.0).clamp(0.0, 180.0),
             (true, 0..=4) => client_reach * 0.48,
             (true, _) => client_reach * 0.56,
         };
@@ -130,7 +149,8 @@ impl<'a> Layout<'a> {
                 let (x, row) = node_position(index, nodes);
                 let limit = |side: f32| middle + if x * side < 0.0 { 0.0 } else { side * border };
                 let center = Point::new(middle + x * node_reach, y(row, last_row));
-                let has_remark_below = has_room_below && row == last_row;
+                let has_remark_below =
+                    has_room_below && (row == last_row || (nodes, row) == (5, 1));
                 return Place { center, radius, room: (limit(-1.0), limit(1.0)), has_remark_below };
             }
             let (column, x, room) = if columns[0].iter().any(|(_, client)| *client == index) {
@@ -144,18 +164,21 @@ impl<'a> Layout<'a> {
                 if shares_row { y(rank, column.len() - 1) } else { y(column[rank].0, last_row) };
             Place { center: Point::new(x, y), radius, room, has_remark_below: false }
         };
-        Self { sketch, area, places: (0..sketch.actors.len()).map(place).collect() }
+        let mut places: Vec<Place> = (0..sketch.actors.len()).map(place).collect();
+        let (servers, clients) = places.split_at_mut(nodes);
+        servers.iter_mut().for_each(|it| it.widen_room(clients, area));
+        Self { sketch, area, places }
     }
 
-    /// Returns the ends of the link between two actors, at a distance of `gap` from their outlines.
-    pub fn link(&self, from: usize, to: usize, gap: f32) -> (Point, Point) {
+    /// Returns the ends of the link between two actors, on their outlines.
+    pub fn link(&self, from: usize, to: usize) -> (Point, Point) {
         let end = |own: usize, other: usize| {
             let (Place { center, radius, .. }, far) =
                 (&self.places[own], self.places[other].center);
             // A person is narrower than a circle.
             let outline =
                 if self.sketch.actors[own].home.is_some() { 0.75 * radius } else { *radius };
-            center.toward(far, (outline + gap).min(center.distance(far) / 2.0 - 0.5))
+            center.toward(far, outline.min(center.distance(far) / 2.0 - 0.5))
         };
         (end(from, to), end(to, from))
     }

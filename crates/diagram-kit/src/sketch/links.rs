@@ -1,8 +1,10 @@
 //! Draws a sketch's links, and the zigzag *barriers* that cut them.
 
 use super::layout::Layout;
+use super::route::Route;
+use super::space::Space;
+use super::visibility::Shown;
 use crate::target::ClusterTarget;
-use figure::sketch::Message;
 use figure::{RunTarget, ServerPair};
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -30,70 +32,107 @@ pub fn crossing((a, b): Line, (c, d): Line) -> Option<f32> {
     shares.iter().all(|share| (0.0..=1.0).contains(share)).then_some(shares[0])
 }
 
-/// Draws the links and the barriers, and returns the barriers. A client has a link to its own node,
-/// and to another node only while a message uses it.
-pub fn draw(
-    scene: &mut Scene,
-    layout: &Layout,
-    messages: &[&Message],
-    texts: &[Rect],
-    now: Time,
-) -> Vec<Line> {
-    let (actors, cuts) = (&layout.sketch.actors, layout.sketch.cuts_at(now));
-    let partition = partition(layout, cuts);
-    let mut barriers = partition.clone().unwrap_or_default();
-    for (a, b) in (0..actors.len()).flat_map(|b| (0..b).map(move |a| (a, b))) {
-        let is_used = || messages.iter().any(|it| [(a, b), (b, a)].contains(&(it.from, it.to)));
-        if actors[b].home.is_some_and(|home| home != a && !is_used()) {
-            continue;
-        }
-        let line @ (from, to) = layout.link(a, b, 0.0);
-        let nodes = layout.sketch.node_count();
-        let crosses_ring = nodes > 4 && b < nodes && b - a > 1 && b - a < nodes - 1;
-        draw_around(
-            scene,
-            line,
-            texts,
-            if crosses_ring && !is_used() { LINK.alpha(90) } else { LINK },
-        );
-        if actors[b].home.is_none() {
-            let target = RunTarget::Link(ServerPair(NodeId(a as u8), NodeId(b as u8)));
-            let label = tr!("Link between {a} and {b}", a = actors[a].name, b = actors[b].name);
-            scene.add_hit(Hit::pointer_only(target, label, bounds(line)).along(from, to));
-        }
-        let (forward, back) = (cuts.contains(&(a, b)), cuts.contains(&(b, a)));
-        let middle = from.lerp(to, 0.5);
-        if (forward || back) && partition.is_none() {
-            let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
-            barriers.push((aside(middle, line, -reach), aside(middle, line, reach)));
-        }
-        if forward != back {
-            let sender = if forward { from } else { to };
-            scene.arrow_head(sender, middle.toward(sender, 8.0), 6.0, Style::fill(Token::Red));
-        }
-    }
-    for &line @ (from, to) in &barriers {
-        let teeth = (from.distance(to) / TOOTH.0).max(4.0) as u16;
-        let corner = |index: u16| {
-            let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
-            aside(from.lerp(to, f32::from(index) / f32::from(teeth)), line, side)
-        };
-        scene.path().polyline((0..=teeth).map(corner)).draw(Style::stroke(Token::Red, 2.75));
-        let hit = Hit::pointer_only(ClusterTarget::Partition, tr!("Partition"), bounds(line));
-        let is_upright = (from.x - to.x).abs() < 1.0;
-        scene.add_hit(if is_upright { hit } else { hit.along(from, to) });
-    }
-    barriers
+/// The links and the barriers of one run at one time.
+pub struct Links<'a> {
+    layout: &'a Layout<'a>,
+    cuts: &'a [(usize, usize)],
+    /// Each link's actors, route and style.
+    routes: Vec<((usize, usize), Route, Style)>,
+    barriers: Vec<Line>,
 }
 
-/// Draws a line with a gap for each text in its way.
-fn draw_around(scene: &mut Scene, (from, to): Line, texts: &[Rect], style: Style) {
-    let steps = (from.distance(to) / 3.0).max(1.0) as u16;
-    let points: Vec<Point> =
-        (0..=steps).map(|it| from.lerp(to, f32::from(it) / f32::from(steps))).collect();
+impl<'a> Links<'a> {
+    /// Chooses the links. A client has one to its own node, one to the server of its latest
+    /// request, and one to any other node while a message uses it.
+    pub fn new(layout: &'a Layout<'a>, messages: &[Shown], now: Time) -> Self {
+        let sketch = layout.sketch;
+        let (nodes, cuts) = (sketch.node_count(), sketch.cuts_at(now));
+        let requests = &sketch.requests[..sketch.requests.partition_point(|it| it.begun <= now)];
+        let server = |client| requests.iter().rfind(|it| it.client == client).map(|it| it.server);
+        let (mut routes, mut barriers) = (Vec::new(), Vec::new());
+        for (a, b) in (0..sketch.actors.len()).flat_map(|b| (0..b).map(move |a| (a, b))) {
+            let joins = |link: (usize, usize)| link == (a, b) || link == (b, a);
+            let is_used = messages.iter().any(|it| joins((it.message.from, it.message.to)));
+            let is_faint = match sketch.actors[b].home {
+                _ if is_used => false,
+                None => nodes > 4 && b - a > 1 && b - a < nodes - 1,
+                Some(home) if server(b).unwrap_or(home) == a => false,
+                Some(home) if home == a => true,
+                Some(_) => continue,
+            };
+            let route = Route::new(layout, a, b);
+            routes.push(((a, b), route, if is_faint { LINK.alpha(90) } else { LINK }));
+            if cuts.iter().copied().any(joins) {
+                let reach = if nodes == 2 { layout.places[a].radius + 4.0 } else { 13.0 };
+                barriers.push([-reach, reach].map(|by| route.at(route.length() / 2.0, by)).into());
+            }
+        }
+        Self { layout, cuts, routes, barriers: partition(layout, cuts).unwrap_or(barriers) }
+    }
+
+    /// Returns the start and the tip of an arrow for each link that is cut in only one direction.
+    fn arrows(&self) -> impl Iterator<Item = Line> {
+        let one_way = self.cuts.iter().filter(|(from, to)| !self.cuts.contains(&(*to, *from)));
+        let lines = one_way.map(|(from, to)| self.layout.link(*from, *to));
+        lines.map(|(from, to)| (from, from.lerp(to, 0.5).toward(from, 8.0)))
+    }
+
+    /// Returns the space of a picture with these links and some texts.
+    pub fn space(&self, texts: Vec<Rect>) -> Space<'a> {
+        let links = self.routes.iter().map(|(_, route, _)| route.line).collect();
+        let barriers = self.barriers.clone();
+        let objects =
+            self.arrows().map(|(from, tip)| Rect::around(tip.toward(from, 4.0), 7.0, 7.0));
+        Space { layout: self.layout, texts, objects: objects.collect(), barriers, links }
+    }
+
+    /// Draws the links, with a gap for each text in their way, and the barriers.
+    pub fn draw(&self, scene: &mut Scene, texts: &[Rect]) {
+        let actors = &self.layout.sketch.actors;
+        for &((a, b), route, style) in &self.routes {
+            let line @ (from, to) = route.line;
+            draw_around(scene, route, texts, style);
+            if actors[b].home.is_none() {
+                let target = RunTarget::Link(ServerPair(NodeId(a as u8), NodeId(b as u8)));
+                let label = tr!("Link between {a} and {b}", a = actors[a].name, b = actors[b].name);
+                scene.add_hit(Hit::pointer_only(target, label, bounds(line)).along(from, to));
+            }
+        }
+        self.arrows()
+            .for_each(|(from, tip)| scene.arrow_head(from, tip, 6.0, Style::fill(Token::Red)));
+        self.barriers.iter().for_each(|line| draw_barrier(scene, *line, texts));
+    }
+}
+
+/// Draws a zigzag along a line, which is faint where a text is in its way.
+fn draw_barrier(scene: &mut Scene, line @ (from, to): Line, texts: &[Rect]) {
+    let teeth = (from.distance(to) / TOOTH.0).max(4.0) as u16;
+    let corner = |index: u16| {
+        let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
+        aside(from.lerp(to, f32::from(index) / f32::from(teeth)), line, side)
+    };
+    let corners: Vec<Point> = (0..=teeth).map(corner).collect();
+    let is_clear =
+        |a: &Point, b: &Point| !texts.iter().any(|it| [*a, *b].iter().any(|at| it.contains(*at)));
+    let style = Style::stroke(Token::Red, 2.75);
+    if corners.chunk_by(is_clear).count() > 1 {
+        scene.path().polyline(corners.iter().copied()).draw(style.alpha(56));
+    }
+    for part in corners.chunk_by(is_clear).filter(|part| part.len() > 1) {
+        scene.path().polyline(part.iter().copied()).draw(style);
+    }
+    let hit = Hit::pointer_only(ClusterTarget::Partition, tr!("Partition"), bounds(line));
+    let is_upright = (from.x - to.x).abs() < 1.0;
+    scene.add_hit(if is_upright { hit } else { hit.along(from, to) });
+}
+
+fn draw_around(scene: &mut Scene, route: Route, texts: &[Rect], style: Style) {
+    let points: Vec<Point> = route.points(3.0).collect();
     for part in points.split(|at| texts.iter().any(|text| text.inset(-2.0, 0.0).contains(*at))) {
-        if let [first, .., last] = part {
-            scene.line(*first, *last, style);
+        match part {
+            [first, .., last] if route.bend == 0.0 => scene.line(*first, *last, style),
+            [_, _, ..] => scene.path().polyline(part.iter().copied()).draw(style),
+            _ => {}
         }
     }
 }

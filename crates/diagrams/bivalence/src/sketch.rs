@@ -2,18 +2,23 @@
 //!
 //! A message waits on its link until the scheduler delivers it. Delivery N arrives
 //! shortly before second N, so that at second N the receiver's new messages are waiting too.
+//!
+//! A message is *overtaken* once its receiver has gone on without it. The state graph omits its
+//! delivery, which changes nothing. Under an author's order, it keeps waiting. A scheduler delivers
+//! it together with the receiver's next message.
 
 use super::execution::{PendingMessage, ProcessSummary};
 use super::game::PROCESSES;
-use super::play::Run;
+use super::play::{Chooser, Run};
 use super::protocol::Msg;
 use super::report::ReportInput;
+use diagram_kit::agreement::notation::{self, bit, circle};
 use figure::RunTarget;
-use figure::names::{node, value};
+use figure::names::node;
 use figure::sketch::{Actor, Ending, Fill, Look, Message, Sketch, Status, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::consensus::{Bit, ben_or, chandra_toueg};
+use protocols::consensus::{ben_or, chandra_toueg};
 use scene::{Target, Token};
 use std::collections::BTreeMap;
 
@@ -30,11 +35,6 @@ pub fn target(process: NodeId) -> Target {
     RunTarget::Process(&process.to_string()).into()
 }
 
-/// Formats a value, which an author can name.
-pub fn bit(bit: Bit) -> String {
-    value::marked(&bit.to_string())
-}
-
 /// Returns the time at which a step takes effect.
 fn time(step: u32) -> Time {
     Time::s(step.into()).saturating_sub(HALF_TRIP)
@@ -48,10 +48,12 @@ impl ReportInput<'_> {
         let mut actors: Vec<Actor> = (0..PROCESSES).map(NodeId).map(actor).collect();
         // Each message by id, with the last step at which it can still matter.
         let mut sent = BTreeMap::new();
+        let delivered: Vec<_> = (0..self.now).map(|step| self.run.message(step)).collect();
         for (step, execution) in (0..=self.now).zip(&self.run.executions) {
             let summaries = execution.summaries();
             for (node, summary) in (0..PROCESSES).map(NodeId).zip(&summaries) {
-                actors[node.index()].show(time(step), self.look(node, summary, step));
+                actors[node.index()]
+                    .show(time(step), self.look(node, summary, &delivered[..step as usize]));
             }
             let is_undecided =
                 |node: NodeId| summaries.get(node.index()).is_some_and(|it| it.decided.is_none());
@@ -61,10 +63,10 @@ impl ReportInput<'_> {
                 *last = matters.then_some(step).or(*last);
             }
         }
-        let arrival = |step| Some((self.run.message(step)?.id, step + 1));
+        let arrival = |step: u32| Some((delivered[step as usize].as_ref()?.id, step + 1));
         let arrivals: BTreeMap<u32, u32> = (0..self.now).filter_map(arrival).collect();
         let messages = sent.iter().filter_map(|(id, (message, last))| {
-            journey(self.run, message, arrivals.get(id).copied(), *last)
+            journey((self.run, self.now), message, arrivals.get(id).copied(), *last)
         });
         let end = Time::s(self.now.into());
         Sketch {
@@ -77,22 +79,41 @@ impl ReportInput<'_> {
         }
     }
 
-    fn look(&self, node: NodeId, summary: &ProcessSummary, step: u32) -> Look {
+    /// Returns the look of a process after some steps, each with the message that it delivered.
+    fn look(
+        &self,
+        node: NodeId,
+        summary: &ProcessSummary,
+        delivered: &[Option<PendingMessage>],
+    ) -> Look {
+        let step = delivered.len() as u32;
         if summary.dead {
             return Look { status: Status::Crashed, ..Look::default() };
         }
-        if let Some(value) = summary.decided.map(bit) {
+        let mut arrived = delivered.iter().flatten().filter(|it| it.to == node && it.is_ready);
+        let votes = arrived.clone().filter_map(|it| match it.payload {
+            Msg::Naive(input) => Some(input.0),
+            Msg::BenOr(ben_or::Msg { round, payload: ben_or::Payload::Report(value) })
+            | Msg::ChandraToueg(chandra_toueg::Message::Estimate(round, value, _)) => {
+                (Some(round) == summary.round).then_some(value)
+            }
+            _ => None,
+        });
+        let state = match (summary.round, summary.decided) {
+            (Some(_), Some(_)) => String::new(),
+            (round, _) => notation::heard(round, votes),
+        };
+        if let Some(value) = summary.decided {
             let summaries = self.run.executions[step as usize].summaries();
             let agrees =
                 summaries.iter().all(|it| it.decided.is_none() || it.decided == summary.decided);
-            let remark =
-                Some((tr!("decides {value}"), if agrees { Token::Blue } else { Token::Red }));
-            return Look { value: Value::new(value, Fill::Solid), remark, ..Look::default() };
+            let remark = Some((
+                tr!("decides {value}", value = bit(value)),
+                if agrees { Token::Ink } else { Token::Red },
+            ));
+            return Look { value: circle(value, Fill::Solid), remark, state, ..Look::default() };
         }
-        let mut arrived = (0..step).filter_map(|before| self.run.message(before));
-        let letter = arrived
-            .rfind(|it| it.to == node && it.is_ready)
-            .and_then(|it| self.run.annotations.letter(&it));
+        let letter = arrived.next_back().and_then(|it| self.run.annotations.letter(it));
         let remark = if self.run.is_silent(node, step) {
             Some((tr!("node" => "silent").to_owned(), Token::Red))
         } else if let Some(letter) = letter {
@@ -103,64 +124,74 @@ impl ReportInput<'_> {
             is_blocked.then(|| (tr!("blocked").to_owned(), Token::Red))
         };
         let vote = summary.value.unwrap_or(self.run.input(node));
-        Look { value: Value::new(bit(vote), Fill::Hollow), remark, ..Look::default() }
+        Look { value: circle(vote, Fill::Hollow), remark, state, ..Look::default() }
     }
 }
 
-/// Returns a message's way through the sketch, or `None` if it is hidden. Without a step of
-/// `arrival`, the message disappears after the `last` step at which it can matter.
+/// Returns a message's way through a run of `end` steps, or `None` if it is hidden. `last` is the
+/// last step at which it can matter.
 fn journey(
-    run: &Run,
+    (run, end): (&Run, u32),
     message: &PendingMessage,
     arrival: Option<u32>,
     last: Option<u32>,
 ) -> Option<Message> {
     let PendingMessage { id, from, to, since, .. } = *message;
-    let value = contents(&message.payload)?;
-    let (released, ended) = if let Some(step) = arrival {
-        (time(step) - HALF_TRIP, time(step))
+    let (value, contents) = message_look(&message.payload)?;
+    let mut label = run.annotations.letter(message).map(String::from).unwrap_or_default();
+    let turn = |step: u32| &run.turns[step as usize - 1];
+    let (step, is_ignored) = if let Some(step) = arrival {
+        (step, turn(step).is_ignored())
     } else {
         let last = last?;
         let is_silenced = [from, to].into_iter().any(|node| run.is_silent(node, last));
         let follows_decision =
             run.executions[since as usize].summaries()[from.index()].decided.is_some();
-        if is_silenced || follows_decision {
+        // The author's letters mark the messages that matter. Leftovers from before the start, and
+        // other labels, would distract from them.
+        let is_leftover = run.annotations.has_letters() && last < run.annotations.start;
+        if is_silenced || follows_decision || is_leftover {
             return None;
         }
-        (time(last + 1), time(last + 1))
+        let is_next =
+            |step: &u32| turn(*step).delivery.to == to && turn(*step).by != Chooser::Order;
+        let step = (last + 2..=end).find(is_next);
+        if step.is_none() && last < end && !run.annotations.has_letters() {
+            tr!("delayed").clone_into(&mut label);
+        }
+        (step.unwrap_or(end + 1), step.is_some())
     };
-    let is_ignored = arrival.is_some_and(|step| run.turns[step as usize - 1].is_ignored());
     Some(Message {
         target: RunTarget::Message(id).into(),
         from: from.index(),
         to: to.index(),
         sent: time(since),
-        ended,
-        held: Some((time(since) + HALF_TRIP, released)),
+        ended: time(step),
+        held: Some((time(since) + HALF_TRIP, time(step) - HALF_TRIP)),
         ending: if is_ignored { Ending::Ignored } else { Ending::Delivered },
         value,
-        label: run.annotations.letter(message).map(String::from).unwrap_or_default(),
+        label,
+        contents,
     })
 }
 
-/// Returns the circle of a message: hollow in a round's first phase, and pale in its second. The
-/// dealer of the common coin is not drawn, and nor are its messages.
-fn contents(message: &Msg) -> Option<Value> {
-    use ben_or::Payload::{Coin, CoinRequest, Proposal, Report};
+/// Returns the circle and the words of a message, or `None` if it is not drawn.
+fn message_look(message: &Msg) -> Option<(Value, String)> {
     use chandra_toueg::Message::{Ack, Alive, Decide, Estimate, Nack, Propose};
     Some(match *message {
-        Msg::Naive(input) => Value::new(bit(input.0), Fill::Hollow),
-        Msg::BenOr(message) => match message.payload {
-            Report(value) => Value::new(bit(value), Fill::Hollow),
-            Proposal(value) => Value::new(value.map_or("?".to_owned(), bit), Fill::Pale),
-            Coin(_) | CoinRequest => return None,
-        },
+        Msg::Naive(input) => notation::proposal(input.0),
+        Msg::BenOr(message) => notation::ben_or(message)?,
         Msg::ChandraToueg(message) => match message {
-            Estimate(_, value, _) => Value::new(bit(value), Fill::Hollow),
-            Propose(_, value) => Value::new(bit(value), Fill::Pale),
-            Ack(_) => Value::new(tr!("yes"), Fill::Hollow),
-            Nack(_) => Value::new(tr!("no"), Fill::Hollow),
-            Decide(value) => Value::new(bit(value), Fill::Solid),
+            Estimate(round, value, _) => notation::vote(value, round),
+            Propose(round, value) => (
+                circle(value, Fill::Pale),
+                tr!("propose {value}, round {round}", value = bit(value)),
+            ),
+            Ack(round) => (Value::new(tr!("yes"), Fill::Hollow), tr!("yes, round {round}")),
+            Nack(round) => (Value::new(tr!("no"), Fill::Hollow), tr!("no, round {round}")),
+            Decide(value) => {
+                (circle(value, Fill::Solid), tr!("decided {value}", value = bit(value)))
+            }
             Alive => return None,
         },
     })

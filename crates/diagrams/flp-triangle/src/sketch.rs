@@ -4,12 +4,16 @@ use super::claim::Witness;
 use super::finding::stalled_since;
 use super::protocol::{Msg, Protocol, State};
 use super::report::ReportInput;
-use super::{competition, text};
-use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
+use super::text;
+use diagram_kit::agreement::notation::{self, bit, circle};
+use diagram_kit::agreement::{
+    NodeAt, ObservableConsensus, SketchStyle, SketchedConsensus, erase_others,
+};
 use figure::sketch::{Fill, Look, Sketch, Value};
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::consensus::ben_or::Payload;
+use protocols::consensus::Bit;
+use protocols::consensus::ben_or::{self, Payload};
 use protocols::consensus::flood_set::Values;
 use protocols::consensus::paxos::Message;
 use scene::Token;
@@ -27,30 +31,48 @@ impl SketchedConsensus for Protocol {
         known
     }
 
-    fn message_value(msg: &Msg) -> Value {
-        let (text, fill) = match msg {
-            Msg::Naive(input) => (input.0.to_string(), Fill::Hollow),
-            Msg::FloodSet(msg) => (digits(*msg.payload()).to_owned(), Fill::Hollow),
-            Msg::BenOr(msg) => match msg.payload {
-                Payload::Report(value) => (value.to_string(), Fill::Hollow),
-                Payload::Proposal(Some(value)) => (value.to_string(), Fill::Pale),
-                Payload::Proposal(None) => ("?".to_owned(), Fill::Pale),
-                _ => ("?".to_owned(), Fill::Hollow),
-            },
-            Msg::Paxos(Message::Chosen(value)) => (value.to_string(), Fill::Solid),
-            Msg::Paxos(Message::Accept(..) | Message::Accepted(..)) => {
-                (competition::label(msg), Fill::Pale)
+    fn message_look(msg: &Msg) -> (Value, String) {
+        match msg {
+            Msg::Naive(input) => notation::proposal(input.0),
+            Msg::BenOr(msg) => notation::ben_or(*msg).unwrap_or_default(),
+            Msg::FloodSet(it) => {
+                (Value::new(digits(*it.payload()), Fill::Hollow), Self::message_label(msg))
             }
-            Msg::Paxos(Message::Promise(_, Some((_, value)))) => {
-                (tr!("promise, with {value}"), Fill::Pale)
+            Msg::Paxos(it) => paxos_look(*it),
+        }
+    }
+
+    fn vote(msg: &Msg) -> Option<(Option<u32>, Bit)> {
+        match *msg {
+            Msg::Naive(input) => Some((None, input.0)),
+            Msg::BenOr(ben_or::Msg { round, payload: Payload::Report(value) }) => {
+                Some((Some(round), value))
             }
-            // The remarks show the ballots, so that every number in a circle is a value.
-            Msg::Paxos(Message::Prepare(_)) => (tr!("message" => "prepare").into(), Fill::Hollow),
-            Msg::Paxos(Message::Promise(..)) => (tr!("message" => "promise").into(), Fill::Hollow),
-            Msg::Paxos(Message::Nack(_)) => (competition::label(msg), Fill::Hollow),
-            Msg::Paxos(Message::Query | Message::Alive) => ("?".to_owned(), Fill::Hollow),
-        };
-        Value::new(text, fill)
+            _ => None,
+        }
+    }
+}
+
+/// Only the words have the ballot, so that every number in a circle is a value.
+fn paxos_look(message: Message) -> (Value, String) {
+    let (dot, pale) = (Value::default(), |value| circle(value, Fill::Pale));
+    match message {
+        Message::Prepare(ballot) => (dot, tr!("prepare, ballot {ballot}")),
+        Message::Promise(ballot, None) => (dot, tr!("promise, ballot {ballot}")),
+        Message::Promise(ballot, Some((_, value))) => {
+            (pale(value), tr!("promise with {value}, ballot {ballot}", value = bit(value)))
+        }
+        Message::Accept(ballot, value) => {
+            (pale(value), tr!("accept {value}, ballot {ballot}", value = bit(value)))
+        }
+        Message::Accepted(ballot, value) => {
+            (pale(value), tr!("accepted {value}, ballot {ballot}", value = bit(value)))
+        }
+        Message::Nack(ballot) => (dot, tr!("rejected, saw ballot {ballot}")),
+        Message::Chosen(value) => {
+            (circle(value, Fill::Solid), tr!("{value} is chosen", value = bit(value)))
+        }
+        Message::Query | Message::Alive => (dot, Protocol::message_label(&Msg::Paxos(message))),
     }
 }
 
@@ -82,24 +104,22 @@ impl ReportInput<'_> {
         Sketch { outcome: self.endless_recurrence().map(|it| it.at), ..sketch }
     }
 
-    /// Shows the round or the ballot of an undecided process, and the values that it holds.
+    /// Shows the coin or the ballot of an undecided process, and the values that it holds.
     fn show_progress(&self, at: &NodeAt<'_, State>, look: &mut Look) {
-        let remark = match (at.state, at.coin) {
-            (_, Some(value)) if self.witness() == Witness::Coin => tr!("coin: {value}"),
-            (State::BenOr(state), _) if state.round > 1 => {
-                tr!("round {number}", number = state.round)
+        match (at.state, at.coin) {
+            (_, Some(value)) if self.witness() == Witness::Coin => {
+                look.remark = Some((tr!("coin: {value}", value = bit(value)), Token::Ink));
             }
             (State::Paxos(state), _) if state.promised() > 0 => {
                 if let Some((_, value)) = state.vote() {
-                    look.value = Value::new(value.to_string(), Fill::Pale);
+                    look.value = circle(value, Fill::Pale);
                 }
-                tr!("ballot {number}", number = state.promised())
+                look.state = tr!("ballot {number}", number = state.promised());
             }
             (State::FloodSet(state), _) => {
-                return digits(*state.inner()).clone_into(&mut look.value.text);
+                look.value = Value::new(digits(*state.inner()), Fill::Hollow)
             }
-            _ => return,
-        };
-        look.remark = Some((remark, Token::Ink));
+            _ => {}
+        }
     }
 }

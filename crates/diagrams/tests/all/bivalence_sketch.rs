@@ -76,6 +76,22 @@ fn the_order_of_two_messages_to_a_silent_node_is_invisible_to_the_others() {
 }
 
 #[test]
+fn each_step_delivers_one_message_and_an_overtaken_one_waits_or_is_ignored() {
+    for (figure, has_scheduler) in
+        [(staged("order=BA,CB,AC,BA,AB,BC"), false), (run("bivalence?len=6"), true)]
+    {
+        let sketch = sketch(&figure);
+        let arrived = sketch.messages.iter().filter(|it| it.ended <= sketch.end);
+        let (ignored, delivered): (Vec<_>, Vec<_>) =
+            arrived.partition(|it| it.ending == Ending::Ignored);
+        assert_eq!((delivered.len(), !ignored.is_empty()), (6, has_scheduler));
+        for late in ignored {
+            assert!(delivered.iter().any(|it| (it.to, it.ended) == (late.to, late.ended)));
+        }
+    }
+}
+
+#[test]
 fn a_node_knows_its_senders_but_not_the_steps_of_others() {
     let commuted = ["order=AB,BC", "order=BC,AB"].map(staged);
     assert_eq!(["B", "C"].map(|node| difference(&commuted, node)), [None; 2]);

@@ -4,6 +4,7 @@ use crate::helpers::{measured, run};
 use figure::VerdictStatus;
 use figure::knowledge::Incomparable;
 use figure::sketch::{Ending, Fill, Message, Sketch, Status};
+use machine::Time;
 use scene::Token;
 
 fn sketch(link: &str) -> Sketch {
@@ -38,7 +39,7 @@ fn status(link: &str, id: &str) -> VerdictStatus {
 #[test]
 fn nodes_show_their_outcomes() {
     for (link, expected) in [
-        ("flp-triangle?n=3", "1 round 2, 1 round 2, 0 round 2"),
+        ("flp-triangle?n=3", "1, 1, 0"),
         ("flp-triangle?give=safe&who=none", "1 decides 1!, 1 decides 1!, 0 decides 0!"),
         ("flp-triangle?give=crash&crashes=1", "1 blocked!, 1 blocked!, Crashed"),
         ("flp-triangle?give=async&time=always", "0 decides 0, 0 decides 0, Crashed"),
@@ -60,7 +61,11 @@ fn every_protocol_has_a_sketch_and_a_record() {
     let protocols = "pbft pbft&requests=2 hotstuff bracha coin rabin&f=0 local flood chain close&f=0 \
                      gossip data data&by=ops bank commit vote";
     for link in protocols.split(' ').map(|show| format!("layers?show={show}")) {
-        assert!(!sketch(&link).messages.is_empty(), "{link}");
+        let messages = sketch(&link).messages;
+        assert!(
+            !messages.is_empty() && messages.iter().all(|it| !it.contents.is_empty()),
+            "{link}"
+        );
         assert_eq!(difference(&link, "&skew=0%", "B"), Ok(None), "{link}");
         assert!(matches!(difference(&link, "&ev=xB@0.5", "B"), Ok(Some(1..))), "{link}");
     }
@@ -153,8 +158,71 @@ fn the_stated_delay_bound_includes_the_adversary() {
 }
 
 #[test]
-fn a_report_of_no_majority_is_pale_like_other_reports() {
-    let messages = sketch("flp-triangle?same=on").messages;
-    let report = messages.iter().find(|it| it.value.text == "?").expect("a report");
-    assert_eq!(report.value.fill, Fill::Pale);
+fn only_a_value_that_is_up_for_a_decision_is_pale() {
+    for link in ["flp-triangle?same=on", "bivalence?player=hand&order=BA,CB,AC"] {
+        let messages = sketch(link).messages;
+        let circles = ["vote 0, round 1", "report 1", "no majority"].map(|contents| {
+            let value = &messages.iter().find(|it| it.contents == contents).expect(contents).value;
+            (&*value.text, value.fill)
+        });
+        assert_eq!(circles, [("0", Fill::Hollow), ("1", Fill::Pale), ("?", Fill::Hollow)]);
+    }
+}
+
+#[test]
+fn different_decisions_have_different_colours() {
+    for link in [
+        "flp-triangle?give=safe&same=on",
+        "bivalence?protocol=wait-one&order=AB,BA,AC",
+        "layers?show=vote&voters=2&slow=9",
+    ] {
+        let sketch = sketch(link);
+        let values = sketch.actors.iter().map(|it| &it.look(sketch.end).unwrap().value);
+        let mut colours: Vec<_> = values.map(|it| (&*it.text, it.fill, it.token())).collect();
+        colours.sort_by_key(|it| it.0);
+        colours.dedup();
+        assert_eq!(colours, [("0", Fill::Solid, Token::Green), ("1", Fill::Solid, Token::Orange)]);
+    }
+}
+
+#[test]
+fn a_node_shows_the_votes_that_it_has_heard_in_time() {
+    for (link, expected) in [
+        ("flp-triangle?same=on", ["round 1", "round 1: heard 1", "round 2"]),
+        (
+            "bivalence?player=hand&order=BA,CB,AC,CA:late,BA",
+            ["round 1", "round 1: heard 1", "round 2"],
+        ),
+        ("flp-triangle?same=on&give=async", ["round 1", "round 1: heard 1", "round 1: heard 1, 0"]),
+        ("bivalence?protocol=wait-all&order=rest", ["", "heard 1", "heard 1, 0"]),
+    ] {
+        let sketch = sketch(link);
+        let states: Vec<_> = sketch.actors[0].looks.iter().map(|(_, it)| &it.state).collect();
+        assert_eq!(states[..3], expected, "{link}");
+    }
+}
+
+#[test]
+fn paxos_names_its_ballots_and_draws_only_values_in_circles() {
+    let sketch = sketch("flp-triangle?paxos=duel");
+    for message in &sketch.messages {
+        assert!(message.contents.contains("ballot"), "{message:?}");
+        assert!(["", "0", "1"].contains(&&*message.value.text), "{message:?}");
+    }
+    let accept = sketch.messages.iter().find(|it| it.contents == "accept 0, ballot 3").unwrap();
+    assert_eq!(sketch.actors[accept.from].look(accept.sent).unwrap().state, "ballot 3");
+}
+
+#[test]
+fn without_timers_a_node_changes_and_sends_only_when_a_message_arrives() {
+    for link in ["flp-triangle?same=on", "bivalence?len=12", "bivalence?order=CA,CB,rest"] {
+        let sketch = sketch(link);
+        for (node, actor) in sketch.actors.iter().enumerate() {
+            let sends = sketch.messages.iter().filter(|it| it.from == node).map(|it| it.sent);
+            for at in sends.chain(actor.looks.iter().map(|(at, _)| *at)) {
+                let arrives = sketch.messages.iter().any(|it| (it.to, it.ended) == (node, at));
+                assert!(at == Time::ZERO || arrives, "{link}: {} at {at}", actor.name);
+            }
+        }
+    }
 }

@@ -90,6 +90,78 @@ fn sketches_of_up_to_seven_nodes_are_legible_at_every_width() {
     assert_none(&problems);
 }
 
+/// Returns the faults of a run's pictures at each event, and halfway between two events.
+fn faults_at_any_time(link: &str) -> Vec<String> {
+    let mut figure = run(link);
+    let sheet = figure.sheet().expect(link);
+    // Only a run without clients may go on forever.
+    let end = if sheet.runs[0].1.requests.is_empty() { sheet.outcome_time() } else { sheet.end() };
+    let (pace, messages) = (sheet.pace(end), sheet.runs[0].1.messages.clone());
+    let mut faults = Vec::new();
+    for at in pace.array_windows().flat_map(|[(a, _), (b, _)]| [(*a + *b) / 2, *b]) {
+        figure.seek(at);
+        let now = figure.now();
+        for scene in [320.0, 360.0, 700.0].map(|width| picture(&mut figure, width)) {
+            let held =
+                messages.iter().filter(|it| it.held.is_some() && it.sent < now && now < it.ended);
+            let missing = held.filter(|it| !shows(&scene, it.target.as_str()));
+            let found = missing
+                .map(|it| format!("{:?} is missing", it.contents))
+                .chain(scene.unfitted.iter().map(|it| format!("{it:?}")))
+                .chain(scene.illegible_texts(13.0))
+                .chain(scene.covered_texts());
+            faults
+                .extend(found.map(|it| format!("{link} at {now} s and {} px: {it}", scene.width)));
+        }
+    }
+    faults
+}
+
+#[test]
+fn no_label_overlaps_and_no_delayed_message_vanishes() {
+    let links = [
+        "bivalence?player=hand&order=BA,CB,AC,BA,AB,BC",
+        "bivalence?player=hand&order=CA,AB,BC,CA,start,BC:k,AC:m:late,AB,CB,BC,CB,BC",
+        "bivalence?order=CA,CB,rest",
+        "bivalence?len=12",
+        "flp-triangle?paxos=duel",
+        "flp-triangle?paxos=adopt",
+        "flp-triangle?same=on&give=det",
+        "layers?show=flood&rounds=2&early=off",
+        "layers?show=pbft",
+        "layers?show=vote&byz=b&slow=9",
+        &format!("{STORE}&ev=qAB@0.9,ic1-1@1,ic1B-0@1.2,uAB@1.4,ic1B-0@1.6"),
+    ];
+    assert_none(&links.map(faults_at_any_time).concat());
+}
+
+#[test]
+fn the_sketches_of_the_example_scenarios_are_legible_at_any_time() {
+    let links = lessons::scenarios::all().map(|it| scenario::compile(it.text).expect(it.id).link);
+    assert_none(&links.flat_map(|link| faults_at_any_time(&link)).collect::<Vec<_>>());
+}
+
+#[test]
+fn a_broadcast_is_labelled_once() {
+    let mut figure = run("flp-triangle?give=async&who=none&gst=0&spread=0%");
+    let first = figure.sheet().unwrap().runs[0].1.messages[0].clone();
+    figure.seek((first.sent + first.ended) / 2);
+    for scene in [320.0, 700.0].map(|width| picture(&mut figure, width)) {
+        assert_eq!(texts(&scene).join(" ").matches("prepare, ballot 1").count(), 1);
+        assert_eq!(scene.hits.iter().filter(|it| it.target.as_str() == "value:prepare").count(), 2);
+    }
+}
+
+#[test]
+fn a_client_keeps_a_link_to_the_server_of_its_last_request() {
+    let [own, other] = ["A", "B"].map(|server| {
+        let scene = picture(&mut run(&format!("{STORE}&len=2s&ev=ic1{server}-0@1")), 700.0);
+        // The link bends around A, so it is a path.
+        scene.items.iter().filter(|item| matches!(item, Item::Path { .. })).count()
+    });
+    assert!(other > own);
+}
+
 #[test]
 fn a_small_sketch_has_few_words_and_a_short_loop() {
     for mut figure in small_sketches() {

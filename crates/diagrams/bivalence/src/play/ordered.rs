@@ -25,6 +25,11 @@ pub struct Annotations {
 }
 
 impl Annotations {
+    /// Returns true if the author has given any message a letter.
+    pub fn has_letters(&self) -> bool {
+        !self.letters.is_empty()
+    }
+
     /// Returns the author's letter for a message.
     pub fn letter(&self, message: &PendingMessage) -> Option<char> {
         self.letters.iter().find(|(id, _)| *id == message.id).map(|(_, letter)| *letter)

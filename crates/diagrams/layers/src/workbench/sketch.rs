@@ -8,12 +8,13 @@ use crate::params::Subject;
 use crate::protocol::{Msg, Protocol, State};
 use crate::setup::STEP;
 use crate::states;
+use diagram_kit::agreement::notation::circle;
 use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
 use figure::sketch::{Fill, Look, Sketch, Value};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::longest_chain::Attack;
-use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, MessageClaim};
+use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, MessageClaim, hotstuff, pbft};
 use protocols::consensus::gossip;
 use scene::Token;
 
@@ -62,25 +63,58 @@ impl SketchedConsensus for Protocol {
         known
     }
 
-    fn message_value(msg: &Msg) -> Value {
-        let text = match (msg, msg.claim()) {
-            (Msg::Commit(CommitMessage::Commit | CommitMessage::Abort), _) => {
-                return Value::new(message_label(msg), Fill::Solid);
-            }
-            (Msg::Gossip(gossip::Message::Push), _) => return Value::new("", Fill::Solid),
-            (Msg::Commit(CommitMessage::VoteYes), _) => tr!("yes").to_owned(),
-            (Msg::Commit(CommitMessage::VoteNo), _) => tr!("no").to_owned(),
-            (Msg::Commit(_) | Msg::Bank(_), _) => message_label(msg),
-            (Msg::Flood(msg), _) => msg.payload().minimum.to_string(),
-            (Msg::Close(value), _) => value.to_string(),
-            (Msg::Data(_) | Msg::Operations(_), _) | (_, MessageClaim::None) => String::new(),
-            (_, MessageClaim::Proof(value)) => return Value::new(value.to_string(), Fill::Pale),
-            // In agreement with local coins, 2 encodes "no value".
-            (_, MessageClaim::Proposal(2..) | MessageClaim::Vote(2..)) => "?".to_owned(),
-            (_, MessageClaim::Proposal(value) | MessageClaim::Vote(value)) => value.to_string(),
-        };
-        Value::new(text, Fill::Hollow)
+    fn message_look(msg: &Msg) -> (Value, String) {
+        (message_value(msg), contents(msg))
     }
+
+    fn vote(msg: &Msg) -> Option<(Option<u32>, u8)> {
+        match (msg, msg.claim()) {
+            (Msg::Flood(msg), _) => Some((Some(msg.round()), msg.payload().minimum)),
+            (Msg::Vote(_), MessageClaim::Proposal(value) | MessageClaim::Vote(value)) => {
+                Some((None, value))
+            }
+            _ => None,
+        }
+    }
+}
+
+fn message_value(msg: &Msg) -> Value {
+    match (msg, msg.claim()) {
+        (Msg::Commit(CommitMessage::Commit) | Msg::Gossip(gossip::Message::Push), _) => {
+            Value::new("", Fill::Solid)
+        }
+        (Msg::Commit(CommitMessage::Abort), _) => aborted(""),
+        (Msg::Commit(CommitMessage::VoteYes), _) => Value::new(tr!("yes"), Fill::Hollow),
+        (Msg::Commit(CommitMessage::VoteNo), _) => Value::new(tr!("no"), Fill::Hollow),
+        (Msg::Flood(msg), _) => circle(msg.payload().minimum, Fill::Hollow),
+        (Msg::Close(value), _) => Value::new(value.to_string(), Fill::Hollow),
+        (Msg::Commit(_) | Msg::Bank(_) | Msg::Data(_) | Msg::Operations(_), _)
+        | (_, MessageClaim::None) => Value::default(),
+        (_, MessageClaim::Proof(value)) => circle(value, Fill::Pale),
+        // In agreement with local coins, 2 encodes "no majority".
+        (_, MessageClaim::Proposal(2..) | MessageClaim::Vote(2..)) => Value::new("?", Fill::Hollow),
+        (_, MessageClaim::Proposal(value) | MessageClaim::Vote(value)) => {
+            circle(value, Fill::Hollow)
+        }
+    }
+}
+
+/// Returns a message in words, with its view or its round if it can arrive in another one.
+fn contents(msg: &Msg) -> String {
+    use hotstuff::Message::{Propose, Vote};
+    use pbft::Message::{Commit, Prepare, ViewChange};
+    let contents = message_label(msg);
+    match msg {
+        Msg::Pbft(Prepare(view, _) | Commit(view, _) | ViewChange(view, _))
+        | Msg::HotStuff(Propose(view, ..) | Vote(view, ..)) => tr!("{contents}, view {view}"),
+        Msg::Coin(msg) | Msg::Rabin(msg) => tr!("{contents}, round {round}", round = msg.round),
+        _ => contents,
+    }
+}
+
+/// Returns the circle of the decision to abort.
+fn aborted(text: &str) -> Value {
+    Value { tint: Some(Token::Gray), ..Value::new(text, Fill::Solid) }
 }
 
 impl Workbench<'_> {
@@ -93,7 +127,7 @@ impl Workbench<'_> {
             if let Some(text) = data(at.state) {
                 look.value.text = text;
             } else if let Some(value) = vote(at.state).filter(|_| is_undecided) {
-                look.value.text = value.to_string();
+                look.value = circle(value, Fill::Hollow);
             } else if matches!(at.state, State::Vote(it) if it.has_waited && is_undecided) {
                 look.remark = Some((tr!("undecided").to_owned(), Token::Ink));
             }
@@ -135,14 +169,14 @@ fn vote(state: &State) -> Option<u8> {
 }
 
 fn commit_look(period: &Period) -> Look {
-    let (text, fill, remark) = match period.phase {
-        Phase::Collecting => ("", Fill::Hollow, None),
-        Phase::Prepared => (tr!("yes"), Fill::Hollow, None),
-        Phase::Blocked => (tr!("yes"), Fill::Hollow, Some((tr!("blocked"), Token::Red))),
-        Phase::Committed => (tr!("commit"), Fill::Solid, None),
-        Phase::Aborted => (tr!("abort"), Fill::Hollow, None),
+    let value = match period.phase {
+        Phase::Collecting => Value::default(),
+        Phase::Prepared | Phase::Blocked => Value::new(tr!("yes"), Fill::Hollow),
+        Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
+        Phase::Aborted => aborted(tr!("abort")),
     };
+    let remark = matches!(period.phase, Phase::Blocked).then(|| (tr!("blocked"), Token::Red));
     let role = (period.node.index() == 0).then(|| (tr!("coordinator"), Token::Ink));
     let remark = remark.or(role).map(|(text, token)| (text.to_owned(), token));
-    Look { value: Value::new(text, fill), remark, ..Look::default() }
+    Look { value, remark, ..Look::default() }
 }
