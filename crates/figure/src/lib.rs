@@ -43,9 +43,13 @@ pub mod wire;
 pub mod work_items;
 
 #[cfg(feature = "files")]
+pub mod claim;
+#[cfg(feature = "files")]
 pub mod export;
 #[cfg(feature = "files")]
 pub mod image;
+#[cfg(feature = "files")]
+pub mod stepper;
 
 use params::Warning;
 

@@ -81,7 +81,23 @@ impl Names {
         self
     }
 
-    fn name_of(&self, id: &str) -> Option<&str> {
+    /// Gives an id a valid name, which replaces any earlier name. The id itself changes nothing.
+    pub fn rename(&mut self, id: &str, name: &str) {
+        if id != name {
+            self.0.retain(|(known, _)| known != id);
+            self.0.push((id.to_owned(), name.to_owned()));
+        }
+    }
+
+    /// Returns the name of an id, or the id itself if it has no name.
+    #[must_use]
+    pub fn shown<'a>(&'a self, id: &'a str) -> &'a str {
+        self.name_of(id).unwrap_or(id)
+    }
+
+    /// Returns the name of an id, if it has one.
+    #[must_use]
+    pub fn name_of(&self, id: &str) -> Option<&str> {
         let find = |id: &str| self.0.iter().find(|(known, _)| known == id);
         let aliases = self.1.iter().filter(|ids| ids.iter().any(|alias| alias == id));
         let found = find(id).or_else(|| aliases.flatten().find_map(|alias| find(alias)));

@@ -84,6 +84,16 @@ pub trait Account {
     /// Calls `each` for every event of the trace, in order.
     #[cfg(feature = "files")]
     fn trace(&self, each: &mut dyn FnMut(&TraceEvent));
+    /// Returns the verdicts that [`Self::verdicts`] lists in some runs, and merges in others.
+    #[cfg(feature = "files")]
+    fn merged_verdicts(&self) -> Vec<Verdict> {
+        Vec::new()
+    }
+    /// Starts the run of a store again, without interventions, for a caller that steps through it.
+    #[cfg(feature = "files")]
+    fn stepper(&self) -> Option<Box<dyn crate::stepper::Stepper>> {
+        None
+    }
     /// Returns the clients' register history in order.
     #[cfg(feature = "files")]
     fn history(&self) -> Vec<HistoryEvent> {

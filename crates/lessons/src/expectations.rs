@@ -11,13 +11,13 @@ mod event;
 mod metric;
 mod verdict;
 
-pub use event::EventPattern;
+pub use figure::claim::EventPattern;
 
+use figure::claim::{STATUSES, status};
 use figure::{Figure, LogLine, Report, Tone};
 use machine::Time;
 use serde::{Deserialize, Deserializer, de};
 use std::collections::BTreeMap;
-use verdict::{STATUSES, status};
 
 const TONES: [(&str, Tone); 4] = [
     ("holds", Tone::Holds),
@@ -153,7 +153,9 @@ impl Expectations {
         // Finding the events replays the run, so skip that unless an event is expected.
         if !self.event.is_empty() {
             let events = event::between(figure, observed.since);
-            unmet.extend(self.event.iter().filter_map(|it| it.failure(&events)).map(Unmet::from));
+            unmet.extend(
+                self.event.iter().filter_map(|it| event::failure(it, &events)).map(Unmet::from),
+            );
         }
         unmet
     }

@@ -14,6 +14,7 @@ mod expectations;
 pub mod incidents;
 mod opening;
 pub mod released;
+pub mod scenarios;
 pub mod story;
 mod task;
 mod texts;

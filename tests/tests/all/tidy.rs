@@ -72,7 +72,8 @@ const PROGRAMS: [(&str, &str); 11] = [
     (
         "suite",
         "adversary challenges check diagrams explore figure histories i18n lab languages lessons \
-         machine models params protocols reference scene seeds sim site svg translations xtask",
+         machine models params protocols reference scenario scene seeds sim site svg translations \
+         xtask",
     ),
 ];
 

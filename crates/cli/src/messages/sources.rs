@@ -48,8 +48,9 @@ const PREFIXES: &[(&str, &[&str])] = &[
             "web/src/bin/challenge.rs",
         ],
     ),
+    ("scenario", &["crates/scenario/"]),
     (INTERFACE, &["web/js/"]),
-    ("site", &["content/tours/", "crates/site/"]),
+    ("site", &["content/scenarios/", "content/tours/", "crates/site/"]),
     ("chapter", &["content/chapter/"]),
     ("glossary", &["content/glossary.toml"]),
     ("incidents", &["content/incidents/", "crates/lessons/src/story/incident.rs"]),
@@ -119,6 +120,10 @@ fn search(root: &Path, path: &str, uses: &mut Vec<(String, String)>) -> Result<(
         Some("html") if path.contains("/templates/") => without_lines(extract::template(&read()?)),
         Some("toml") if path.starts_with("content/") => content::texts(&read()?),
         Some("md") if path.starts_with("content/chapter/") => chapter::texts(&read()?),
+        // Only the title of an example scenario is translated.
+        Some("txt") if path.starts_with("content/scenarios/") => {
+            read()?.lines().take(1).map(|it| it.trim_start_matches("# ").to_owned()).collect()
+        }
         _ => Vec::new(),
     };
     uses.extend(keys.into_iter().map(|key| (key, path.to_owned())));

@@ -162,6 +162,22 @@ impl Figure {
         self.account().trace(each);
     }
 
+    /// Starts the run of a store again, without interventions, for a caller that steps through it.
+    #[cfg(feature = "files")]
+    pub fn stepper(&self) -> Option<Box<dyn crate::stepper::Stepper>> {
+        self.account().stepper()
+    }
+
+    /// Returns all verdicts at a time in the computed run, also those that a report merges.
+    #[cfg(feature = "files")]
+    pub fn verdicts_at(&self, at: Time) -> Vec<crate::Verdict> {
+        let account = self.instance.account(at);
+        let (mut verdicts, mut merged) = (account.verdicts(), account.merged_verdicts());
+        merged.retain(|it| verdicts.iter().all(|listed| listed.id != it.id));
+        verdicts.extend(merged);
+        self.names.in_report(Report { verdicts, ..Report::default() }).verdicts
+    }
+
     /// Returns the clients' register history in order. It is empty if the diagram has no registers.
     #[cfg(feature = "files")]
     pub fn history(&self) -> Vec<HistoryEvent> {

@@ -5,15 +5,13 @@
 //! a text that clearly means another status than the run has is a false fact.
 
 use super::Unmet;
+use figure::claim::{STATUSES, status};
 use figure::{Figure, Verdict};
 
 const HOLDS: &str = "holds";
 const VIOLATED: &str = "violated";
 const UNKNOWN: &str = "unknown";
 const WAITING: &str = "waiting";
-
-/// The statuses that an author can expect.
-pub const STATUSES: [&str; 4] = [HOLDS, VIOLATED, UNKNOWN, WAITING];
 
 /// Each status, with the other words that authors write for it.
 const VARIANTS: [(&str, &[&str]); 4] = [
@@ -25,11 +23,6 @@ const VARIANTS: [(&str, &[&str]); 4] = [
     (UNKNOWN, &["not known"]),
     (WAITING, &["wait", "waits", "untested"]),
 ];
-
-/// Returns the status of a verdict, which is one of [`STATUSES`].
-pub fn status(verdict: &Verdict) -> &'static str {
-    if verdict.waiting { WAITING } else { verdict.status.as_str() }
-}
 
 /// Returns the label that a verdict of this run has when it holds.
 pub fn label_when_holding(figure: &Figure, id: &str) -> Option<String> {

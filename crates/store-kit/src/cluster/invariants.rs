@@ -11,6 +11,9 @@ use protocols::store::lazy::invariants::{CAUSAL_ORDER, TIMESTAMP_ORDER};
 use protocols::store::raft::invariants::ELECTION_SAFETY;
 use protocols::store::register::invariants::NOTHING_FORGED;
 
+/// The id of the verdict that summarizes Raft's log invariants.
+const LOG_SAFETY: &str = "log-safety";
+
 impl ClusterReport<'_> {
     /// Returns a verdict for each of the store's invariants.
     pub fn invariants(&self) -> impl Iterator<Item = Verdict> {
@@ -25,6 +28,17 @@ impl ClusterReport<'_> {
             let log_verdicts = verdicts.split_off(1);
             verdicts.push(self.log_safety(&log_verdicts));
         }
+        verdicts
+    }
+
+    /// Returns Raft's log invariants and their summary, each under its own id.
+    #[cfg(feature = "files")]
+    pub(super) fn log_invariants(&self) -> Vec<Verdict> {
+        if !self.is_raft() {
+            return Vec::new();
+        }
+        let mut verdicts: Vec<Verdict> = self.invariants().skip(1).collect();
+        verdicts.push(Verdict { id: LOG_SAFETY, ..self.log_safety(&verdicts) });
         verdicts
     }
 
@@ -99,7 +113,7 @@ impl ClusterReport<'_> {
             invariants = attributes(&names)
         );
         let label = tr!("no committed entries conflict");
-        let verdict = Verdict::new("log-safety", label, VerdictStatus::Holds, explanation);
+        let verdict = Verdict::new(LOG_SAFETY, label, VerdictStatus::Holds, explanation);
         if let Some(rivals) = self.rival_leaders() {
             let logs = tr!(
                 "Their logs may differ, but the two leaders have not committed different entries \

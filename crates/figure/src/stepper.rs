@@ -1,0 +1,124 @@
+//! A store's run that a caller advances event by event, and adds interventions to on the way.
+//!
+//! Nothing is recorded, checked or drawn. A link with the same interventions gives the same run.
+
+use machine::{NodeId, NodeSet, Time};
+use sim::{BlockedLinks, Intervention, MsgId, NodeNames};
+
+/// A run without protocol types, which only moves forwards. Its writes must go to idle clients.
+pub trait Stepper {
+    /// Returns the properties that never change during the run.
+    fn layout(&self) -> Layout;
+    /// Returns the present time.
+    fn now(&self) -> Time;
+    /// Processes the next event that is due by `until`. Without one, moves there and returns false.
+    fn step(&mut self, until: Time) -> bool;
+    /// Applies an intervention now, and returns false if it has no effect. All events of this
+    /// instant must have been processed.
+    fn intervene(&mut self, intervention: Intervention) -> bool;
+    /// Returns the events since the previous call, in order.
+    fn take_events(&mut self) -> Vec<StepEvent>;
+    /// Returns the newest leader or lock holder, once that server knows of its role.
+    fn leader(&self) -> Option<NodeId>;
+    /// Returns the links that are cut.
+    fn blocked_links(&self) -> &BlockedLinks;
+    /// Describes the contents of a message that has been sent.
+    fn describe(&self, id: MsgId) -> String;
+}
+
+/// The fixed properties of a store's run.
+#[derive(Clone, Debug)]
+pub struct Layout {
+    /// The servers and the clients.
+    pub names: NodeNames,
+    /// The servers that take requests.
+    pub serving: NodeSet,
+    /// The home of each client.
+    pub homes: Vec<NodeId>,
+    /// The typical one-way delay of the slowest link.
+    pub latency: Time,
+    /// The time at which the store is usually ready for requests.
+    pub begin: Time,
+    /// True if the first client writes the value 1 at `begin`.
+    pub has_initial_write: bool,
+    /// True if the servers have election timers.
+    pub has_election_timers: bool,
+    /// True if the store gets a leader without an intervention.
+    pub elects_by_itself: bool,
+}
+
+/// One part of a step.
+#[derive(Clone, Debug)]
+pub enum StepEvent {
+    /// A message was sent.
+    Sent(Message),
+    /// A message arrived, or was queued for a paused process.
+    Arrived(MsgId),
+    /// A message was lost.
+    Lost(MsgId),
+    /// A hold of its link has stopped a message.
+    Held(MsgId),
+    /// A client began a request.
+    Invoked {
+        /// The client.
+        client: NodeId,
+        /// The written value, or `None` for a read.
+        value: Option<u32>,
+    },
+    /// A client's request ended.
+    Returned {
+        /// The client.
+        client: NodeId,
+        /// The result.
+        reply: Reply,
+    },
+    /// A server began to rely on the lock.
+    AcquiredLock(NodeId),
+}
+
+/// A message at the time of its sending.
+#[derive(Clone, Debug)]
+pub struct Message {
+    /// The number by which interventions name the message.
+    pub id: MsgId,
+    /// The sender.
+    pub from: NodeId,
+    /// The receiver.
+    pub to: NodeId,
+    /// The class, if the message has one.
+    pub class: Option<MessageClass>,
+    /// The time of sending.
+    pub sent: Time,
+    /// The time of arrival without further interventions.
+    pub due: Time,
+    /// True if the message is certain to be lost.
+    pub is_doomed: bool,
+}
+
+/// The classes by which an author selects messages.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MessageClass {
+    /// A write, a new value or new log entries.
+    Update,
+    /// The answer to an update, a heartbeat, a read or a write.
+    Ack,
+    /// The answer to a request for a vote, or to a similar query.
+    Vote,
+    /// A heartbeat.
+    Heartbeat,
+}
+
+/// The result of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Reply {
+    /// The write is acknowledged.
+    Written,
+    /// The read returns this value, which is 0 if the key was never written.
+    Read(u32),
+    /// The read returns several concurrent values.
+    Siblings,
+    /// The request was not executed.
+    Refused,
+    /// The request may have been executed.
+    Unknown,
+}

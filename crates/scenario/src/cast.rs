@@ -1,0 +1,265 @@
+//! Maps an author's words for servers, clients, keys and values to the ids of a run.
+
+use crate::error::{ScenarioError, excerpt, nearest};
+use crate::parse::spelled;
+use crate::statement::{Line, Request, Scenario};
+use figure::Server;
+use figure::names::{LENGTH_MAX, Names};
+use figure::sketch::CLIENTS_MAX;
+use figure::stepper::Layout;
+use i18n::tr;
+use machine::NodeId;
+use params::Link;
+use scene::target::Field;
+use sim::NodeNames;
+
+/// The ids of the keys, in the order of their numbers.
+const KEYS: [&str; 6] = ["x", "y", "z", "u", "v", "w"];
+
+/// The author's words in one scenario.
+pub struct Cast {
+    /// The ids of the servers and the clients.
+    pub ids: NodeNames,
+    /// The names in the scenario's link, together with those that the statements give.
+    pub names: Names,
+    clients: Vec<String>,
+    /// The word for each of the [`KEYS`] that is in use.
+    keys: [Option<String>; KEYS.len()],
+    /// Each written value with its word.
+    values: Vec<(u32, String)>,
+    /// True if the first of the values comes from `stored=on`.
+    has_stored_value: bool,
+}
+
+/// Returns the clients in the order of their first requests.
+pub fn clients(scenario: &Scenario) -> Result<Vec<String>, ScenarioError> {
+    let mut clients: Vec<String> = Vec::new();
+    for (line, Request { client, .. }) in requests(scenario) {
+        if clients.iter().any(|known| known.eq_ignore_ascii_case(client)) {
+            continue;
+        }
+        check_name(line, client)?;
+        if clients.len() == CLIENTS_MAX {
+            let message = tr!("A scenario can have at most {limit} clients.", limit = CLIENTS_MAX);
+            let known = nearest(client, clients.iter().map(String::as_str));
+            return Err(line.wrong_word(message, &spelled(client), &spelled(known)));
+        }
+        clients.push(client.clone());
+    }
+    Ok(clients)
+}
+
+fn requests(scenario: &Scenario) -> impl Iterator<Item = (&Line, &Request)> {
+    scenario.statements.iter().filter_map(|line| Some((line, line.request()?)))
+}
+
+/// Fails unless a link can carry the name unchanged.
+fn check_name(line: &Line, name: &str) -> Result<(), ScenarioError> {
+    let link = Link { names: format!("A:{name}"), ..Link::default() };
+    let read_back = Names::parse(&Link::parse(&link.to_string()).0.names, &mut Vec::new());
+    if read_back.name_of("A") == Some(name) {
+        return Ok(());
+    }
+    let message = tr!(
+        "A link cannot carry \"{name}\". A name or a value has at most {limit} characters, and no \
+         comma or control character.",
+        name = excerpt(name),
+        limit = LENGTH_MAX
+    );
+    let kept = name.chars().filter(|it| !it.is_control() && !",?#".contains(*it));
+    Err(line.wrong_word(message, name, &kept.take(LENGTH_MAX).collect::<String>()))
+}
+
+impl Cast {
+    /// Declares the clients and the keys of a scenario. Without `has_keys`, the store has one key.
+    pub fn new(
+        scenario: &Scenario,
+        clients: Vec<String>,
+        layout: &Layout,
+        has_keys: bool,
+    ) -> Result<Self, ScenarioError> {
+        let servers = layout.names.servers;
+        let ids = NodeNames { servers, nodes: servers + clients.len() as u8 };
+        let mut names = Names::parse(&scenario.link.names, &mut Vec::new());
+        for (client, node) in clients.iter().zip(servers..) {
+            names.rename(&ids.name(NodeId(node)), client);
+        }
+        let has_stored_value = layout.has_initial_write;
+        let stored = has_stored_value.then(|| (1, names.shown("1").to_owned()));
+        let values = Vec::from_iter(stored);
+        let mut cast =
+            Self { ids, names, clients, keys: Default::default(), values, has_stored_value };
+        // The keys that go by their ids come first, so that a named key takes none of those ids.
+        for (_, request) in requests(scenario) {
+            let word = request.key.as_deref().or(request.value.as_ref().map(|_| KEYS[0]));
+            if let Some(index) = word.and_then(|word| cast.find_key(word)) {
+                cast.keys[index] = word.map(str::to_owned);
+            }
+        }
+        for (line, request) in requests(scenario) {
+            let name = &request.client;
+            if cast.find_server(name).is_some() {
+                let message = tr!("{name} is a server. Only a client reads and writes.");
+                let (_, rest) = line.text.split_once(char::is_whitespace).unwrap_or_default();
+                let at =
+                    if request.server.is_none() { format!(" at {name}") } else { String::new() };
+                return Err(line.error(message).suggesting(format!("Alice {rest}{at}")));
+            }
+            cast.declare_key(line, request, if has_keys { KEYS.len() } else { 1 })?;
+        }
+        Ok(cast)
+    }
+
+    fn declare_key(
+        &mut self,
+        line: &Line,
+        request: &Request,
+        limit: usize,
+    ) -> Result<(), ScenarioError> {
+        let Some(name) = &request.key else { return Ok(()) };
+        let client = spelled(&request.client);
+        if self.find_server(name).is_some() && !name.starts_with(char::is_lowercase) {
+            let suggestion = match &request.value {
+                Some(value) => format!("{client} writes {} at {name}", spelled(value)),
+                None => format!("{client} reads at {name}"),
+            };
+            return Err(line
+                .error(tr!("{name} is a server, and not a key."))
+                .suggesting(suggestion));
+        }
+        check_name(line, name)?;
+        let known = self.find_key(name);
+        let is_value = name.parse::<u64>().is_ok();
+        if known.is_none() && request.value.is_none() && is_value {
+            let message = tr!("A read cannot choose its result. Check the result with expect.");
+            let at = request.server.as_ref().map(|it| format!(" at {it}")).unwrap_or_default();
+            return Err(line.error(message).suggesting(format!("{client} reads{at}")));
+        }
+        let index = known.or_else(|| self.keys.iter().position(Option::is_none));
+        let Some(index) = index.filter(|index| *index < limit) else {
+            let message =
+                tr!("This store has only one key." | "This store has only {count} keys." % limit);
+            return Err(line.wrong_word(message, name, self.names.shown(KEYS[0])));
+        };
+        if known.is_none() {
+            self.keys[index] = Some(name.clone());
+            self.names.rename(KEYS[index], name);
+        }
+        Ok(())
+    }
+
+    /// Returns the number of clients.
+    pub fn client_count(&self) -> usize {
+        self.clients.len()
+    }
+
+    /// Returns the number of keys that the store needs.
+    pub fn key_count(&self) -> usize {
+        self.keys.iter().rposition(Option::is_some).unwrap_or(0) + 1
+    }
+
+    fn find_key(&self, word: &str) -> Option<usize> {
+        KEYS.iter().position(|id| id.eq_ignore_ascii_case(word) || self.names.shown(id) == word)
+    }
+
+    /// Returns the number of a request's key.
+    pub fn key(&self, request: &Request) -> u32 {
+        request.key.as_ref().and_then(|word| self.find_key(word)).unwrap_or(0) as u32
+    }
+
+    fn find_server(&self, word: &str) -> Option<NodeId> {
+        let by_letter = Server::read(&word.to_ascii_uppercase()).map(|server| server.0);
+        let by_name = || (0..self.ids.servers).map(NodeId).find(|node| self.name(*node) == word);
+        by_letter.filter(|node| node.0 < self.ids.servers).or_else(by_name)
+    }
+
+    fn find_client(&self, word: &str) -> Option<NodeId> {
+        let index = self.clients.iter().position(|it| it.eq_ignore_ascii_case(word))?;
+        Some(NodeId(self.ids.servers + index as u8))
+    }
+
+    /// Returns the server with this letter, or with this name in the link.
+    pub fn server(&self, line: &Line, word: &str) -> Result<NodeId, ScenarioError> {
+        self.find_server(word).ok_or_else(|| {
+            let all: Vec<_> = (0..self.ids.servers).rev().map(|it| self.name(NodeId(it))).collect();
+            let servers = all.iter().rev().cloned().collect::<Vec<_>>().join(", ");
+            let name = excerpt(word);
+            let message = tr!("\"{name}\" is not a server. The servers are: {servers}.");
+            let near = nearest(word, all.iter().map(String::as_str));
+            line.wrong_word(message, &spelled(word), &spelled(near))
+        })
+    }
+
+    /// Returns the client with this name.
+    pub fn client(&self, line: &Line, word: &str) -> Result<NodeId, ScenarioError> {
+        self.find_client(word).ok_or_else(|| {
+            let message = tr!("No client named \"{name}\" reads or writes.", name = excerpt(word));
+            if self.clients.is_empty() {
+                return line.error(message);
+            }
+            let near = nearest(word, self.clients.iter().map(String::as_str));
+            line.wrong_word(message, &spelled(word), &spelled(near))
+        })
+    }
+
+    /// Returns the client or the server with this name.
+    pub fn process(&self, line: &Line, word: &str) -> Result<NodeId, ScenarioError> {
+        self.find_client(word).map_or_else(|| self.server(line, word), Ok)
+    }
+
+    /// Returns the name that a reader sees for a server or a client.
+    pub fn name(&self, node: NodeId) -> String {
+        self.names.shown(&self.ids.name(node)).to_owned()
+    }
+
+    /// Gives the author's word to a value that the run has just written.
+    pub fn declare_value(
+        &mut self,
+        line: &Line,
+        value: u32,
+        word: &str,
+    ) -> Result<(), ScenarioError> {
+        check_name(line, word)?;
+        let is_used = |word: &str| self.values.iter().any(|(_, known)| known == word);
+        if is_used(word) {
+            let message = tr!(
+                "The store has already been given the value {value}. Each write needs a new value.",
+                value = word
+            );
+            let unused = (value..).map(|it| it.to_string()).find(|it| !is_used(it));
+            return Err(line.wrong_word(message, word, &unused.unwrap_or_default()));
+        }
+        self.values.push((value, word.to_owned()));
+        self.names.rename(&value.to_string(), word);
+        Ok(())
+    }
+
+    /// Returns the value that a word means: by its write, by its name in the link, or by its number
+    /// if no statement has written it.
+    pub fn value(&self, word: &str) -> Option<u32> {
+        let written = self.values.iter().find(|(_, known)| known == word).map(|(value, _)| *value);
+        let mut by_statements = self.values.iter().skip(self.has_stored_value.into());
+        let by_number = word.parse().ok().filter(|it| by_statements.all(|(value, _)| value != it));
+        let mut all = self.values.iter().map(|(value, _)| *value).chain([0]);
+        written.or_else(|| all.find(|it| self.names.shown(&it.to_string()) == word)).or(by_number)
+    }
+
+    /// Returns the value of an event's field with the author's word replaced by its id.
+    pub fn field_id(&self, field: &str, word: &str) -> String {
+        let id = match field {
+            "value" if word == "none" && self.value(word).is_none() => None,
+            // No event has an empty value.
+            "value" => Some(self.value(word).map(|it| it.to_string()).unwrap_or_default()),
+            "key" => self.find_key(word).map(|index| KEYS[index].to_owned()),
+            _ if word.parse::<u64>().is_ok() => None,
+            _ => self.find_client(word).or(self.find_server(word)).map(|it| self.ids.name(it)),
+        };
+        id.unwrap_or_else(|| word.to_owned())
+    }
+
+    /// Returns the value of an event's field with its id replaced by the author's word.
+    pub fn field_word(&self, field: &str, id: &str) -> String {
+        let is_plain_number = field != "value" && id.parse::<u64>().is_ok();
+        if is_plain_number { id } else { self.names.shown(id) }.to_owned()
+    }
+}

@@ -1,0 +1,57 @@
+//! The result of compiling a scenario.
+
+use serde::Serialize;
+
+/// A scenario's link, and the part of the run that belongs to each statement.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Compiled {
+    /// The link, which starts with the diagram's id.
+    pub link: String,
+    /// One item for each statement.
+    pub lines: Vec<CompiledLine>,
+    /// True if the link names messages by number. Other settings give them other numbers.
+    pub uses_message_numbers: bool,
+}
+
+impl Compiled {
+    /// Returns the lines whose expectations are false.
+    pub fn unmet(&self) -> impl Iterator<Item = &CompiledLine> {
+        self.lines.iter().filter(|line| line.expectation.as_ref().is_some_and(|it| !it.is_met))
+    }
+}
+
+/// The part of a run that belongs to one statement.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct CompiledLine {
+    /// The line number, from 1.
+    pub line: usize,
+    /// The time at which the statement starts, in microseconds.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub start_us: u64,
+    /// The time at which the statement has settled or its wait ends, in microseconds.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub end_us: u64,
+    /// The statement's requests, servers and messages, as targets in the picture.
+    pub targets: Vec<String>,
+    /// A sentence about the message or the event that `lose` or `until` has matched.
+    pub matched: Option<String>,
+    /// The result of an `expect`.
+    pub expectation: Option<ExpectationResult>,
+    /// True if the statement has put message numbers into the link.
+    pub uses_message_numbers: bool,
+}
+
+/// The result of an `expect`.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ExpectationResult {
+    /// True if the run meets the expectation.
+    pub is_met: bool,
+    /// A sentence about the actual result.
+    pub message: String,
+}

@@ -1,0 +1,320 @@
+//! Performs a scenario's statements in a run, and so finds the time of each.
+//!
+//! An action *settles* when each message that it has caused, directly or indirectly, has arrived,
+//! has been lost or is held. The next action starts one latency later. A `wait` or an `until` in the
+//! next line replaces the settling. Timers keep running, but nothing waits for them.
+
+mod actions;
+mod run;
+
+use self::run::{DURATION_MAX, EVENTS_MAX, Filter, Limit, Run};
+use crate::cast::Cast;
+use crate::claims;
+use crate::compiled::{Compiled, CompiledLine, ExpectationResult};
+use crate::error::ScenarioError;
+use crate::settings::Settings;
+use crate::statement::{Event, Line, Messages, Scenario, Statement};
+use figure::RunTarget;
+use figure::stepper::{Message, Reply};
+use i18n::tr;
+use machine::{NodeId, Time};
+use scene::Target;
+
+/// The longest time that one line may wait.
+const WAIT_MAX: Time = Time::s(60);
+
+/// The longest time that the first line waits for a leader.
+const ELECTION_MAX: Time = Time::s(10);
+
+type Outcome<T = ()> = Result<T, ScenarioError>;
+
+/// Compiles a parsed scenario.
+pub fn resolve(scenario: &Scenario) -> Outcome<Compiled> {
+    let (settings, cast, stepper) = Settings::prepare(scenario)?;
+    let statements = &scenario.statements[..];
+    let blank = |line: &Line| CompiledLine { line: line.number, ..CompiledLine::default() };
+    let mut resolver = Resolver {
+        statements,
+        settings,
+        cast,
+        run: Run::new(stepper, statements.len()),
+        lines: statements.iter().map(blank).collect(),
+        index: 0,
+        next_action: Time::ZERO,
+    };
+    resolver.start_up()?;
+    while resolver.index < statements.len() {
+        resolver.perform_next()?;
+    }
+    resolver.finish(statements.last().map_or(scenario.link_line, |line| line.number))?;
+    let Resolver { settings, cast, mut lines, .. } = resolver;
+    let link = settings.address(scenario.zoom.as_deref())?;
+    claims::check(&settings, &cast, statements, &mut lines)?;
+    Ok(Compiled {
+        link,
+        uses_message_numbers: lines.iter().any(|it| it.uses_message_numbers),
+        lines,
+    })
+}
+
+struct Resolver<'a> {
+    statements: &'a [Line],
+    settings: Settings,
+    cast: Cast,
+    run: Run,
+    lines: Vec<CompiledLine>,
+    /// The index of the statement that is being performed.
+    index: usize,
+    /// The earliest time for the next action.
+    next_action: Time,
+}
+
+impl Resolver<'_> {
+    /// Waits until the store is ready: it has a leader if it elects one by itself, and its stored value.
+    fn start_up(&mut self) -> Outcome {
+        let layout = self.run.layout.clone();
+        let starts_with_election = self.statements.first().is_some_and(Line::is_timeout);
+        // The stored value is written at a fixed time, and needs a leader by then.
+        if layout.has_initial_write && starts_with_election && self.run.is_silent() {
+            self.perform_next()?;
+        }
+        self.run.advance_to(layout.begin);
+        if layout.elects_by_itself {
+            self.run.advance_until(layout.begin + ELECTION_MAX, |it| it.stepper.leader().is_some());
+            self.run.advance_to(self.run.now() + layout.latency * 2);
+        }
+        if layout.has_initial_write {
+            let reply = |run: &Run| run.operations.first().and_then(|write| write.reply);
+            self.wait_for(|run| run.is_settled() && reply(run).is_some());
+            if reply(&self.run) != Some(Reply::Written) {
+                return Err(self.settings.error(tr!(
+                    "The store was not ready for the value of stored=on. Remove that setting, and \
+                     write the first value with a statement."
+                )));
+            }
+        }
+        self.next_action = self.run.now() + layout.latency;
+        Ok(())
+    }
+
+    fn perform_next(&mut self) -> Outcome {
+        let line = &self.statements[self.index];
+        if matches!(line.statement, Statement::Act(_) | Statement::Hold(_) | Statement::Lose(_)) {
+            self.run.advance_to(self.next_action);
+        }
+        self.check_limits(line.number)?;
+        self.lines[self.index].start_us = self.run.now().as_us();
+        let outcome = self.perform(line);
+        // A limit stops the run, and is then the real reason for any other error.
+        self.check_limits(line.number).and(outcome)?;
+        if line.is_wait() {
+            self.next_action = self.run.now();
+        }
+        self.lines[self.index].end_us = self.run.now().as_us();
+        self.index += 1;
+        Ok(())
+    }
+
+    fn perform(&mut self, line: &Line) -> Outcome {
+        match &line.statement {
+            Statement::Act(action) => {
+                self.run.begin_action();
+                self.act(line, action)?;
+                let settles = !self.statements.get(self.index + 1).is_some_and(Line::is_wait);
+                if settles && !self.wait_for(Run::is_settled) {
+                    return Err(line.error(tr!(
+                        "The messages of this action do not end within {limit} s. Add a line with \
+                         wait or until after it.",
+                        limit = WAIT_MAX
+                    )));
+                }
+                self.next_action = self.run.now() + self.run.layout.latency;
+            }
+            Statement::Hold(messages) => self.hold(line, messages)?,
+            Statement::Lose(messages) => {
+                for filter in self.filters(line, messages)? {
+                    self.run.lose(filter, self.index);
+                }
+            }
+            Statement::Wait(duration) if *duration > WAIT_MAX => {
+                let message = tr!("A line can wait for at most {limit} s.", limit = WAIT_MAX);
+                return Err(line.error(message).suggesting(format!("wait {WAIT_MAX}s")));
+            }
+            Statement::Wait(duration) => self.run.advance_to(self.run.now() + *duration),
+            Statement::Until(event) => {
+                let matched = self.until(line, event)?.ok_or_else(|| {
+                    line.error(tr!(
+                        "This event does not happen within {limit} s.",
+                        limit = WAIT_MAX
+                    ))
+                })?;
+                self.lines[self.index].matched = Some(matched);
+            }
+            Statement::Show => {
+                if self.statements[..self.index].iter().any(|it| it.statement == Statement::Show) {
+                    return Err(line.error(tr!("A scenario can show only one moment.")));
+                }
+                self.settings.link.moment = Some(self.run.now().as_us());
+            }
+            Statement::ExpectRead { client, value } => {
+                let result = self.check_read(self.cast.client(line, client)?, value.as_deref());
+                self.lines[self.index].expectation = Some(result);
+            }
+            // Claims are checked against the finished link.
+            Statement::Expect(_) => {}
+        }
+        Ok(())
+    }
+
+    fn wait_for(&mut self, is_done: impl Fn(&Run) -> bool) -> bool {
+        self.run.advance_until(self.run.now() + WAIT_MAX, is_done)
+    }
+
+    /// Waits for an event, and describes it. A server that already leads needs no wait.
+    fn until(&mut self, line: &Line, event: &Event) -> Outcome<Option<String>> {
+        match event {
+            Event::Leads(name) | Event::AcquiresLock(name) => {
+                let (node, is_lock) = (self.server(line, name)?, !matches!(event, Event::Leads(_)));
+                let has_happened = self.wait_for(|run| {
+                    run.stepper.leader() == Some(node)
+                        && (!is_lock || run.lock_holders.contains(node))
+                });
+                let at = self.run.now();
+                Ok(has_happened.then(|| match is_lock {
+                    true => tr!("{name} holds the lock at {at} s."),
+                    false => tr!("{name} leads at {at} s."),
+                }))
+            }
+            Event::Receives(messages) => {
+                let filters = self.filters(line, messages)?;
+                let matches = |message: &&Message| filters.iter().any(|it| it.matches(message));
+                let arrival = |run: &Run| run.arrivals.iter().find(matches).cloned();
+                self.wait_for(|run| arrival(run).is_some());
+                Ok(arrival(&self.run).map(|message| {
+                    self.mark(RunTarget::Message(message.id.0));
+                    let [contents, from, to] = self.describe(&message);
+                    tr!("{to} receives \"{contents}\" from {from}.")
+                }))
+            }
+        }
+    }
+
+    /// Returns the contents, the sender and the receiver of a message in the author's words.
+    fn describe(&self, message: &Message) -> [String; 3] {
+        let contents = self.cast.names.applied(self.run.stepper.describe(message.id));
+        [contents, self.cast.name(message.from), self.cast.name(message.to)]
+    }
+
+    fn check_read(&mut self, node: NodeId, expected: Option<&str>) -> ExpectationResult {
+        let client = self.cast.name(node);
+        let Some((index, operation)) = self.run.latest_operation(node) else {
+            let message = tr!("{client} has not made a request yet.");
+            return ExpectationResult { is_met: false, message };
+        };
+        let expected = expected.map_or(Some(0), |word| self.cast.value(word));
+        let is_met = expected.is_some_and(|value| operation.reply == Some(Reply::Read(value)));
+        let message = match (operation.value, operation.reply) {
+            (Some(_), _) | (_, Some(Reply::Written)) => {
+                tr!("The latest request of {client} is a write.")
+            }
+            (_, None) => tr!("{client} is still waiting for an answer."),
+            (_, Some(Reply::Read(0))) => tr!("{client} reads nothing."),
+            (_, Some(Reply::Read(value))) => {
+                let id = value.to_string();
+                tr!("{client} reads {value}.", value = self.cast.names.shown(&id))
+            }
+            (_, Some(Reply::Siblings)) => tr!("{client} reads several conflicting values."),
+            (_, Some(Reply::Refused)) => tr!("The store refuses the read of {client}."),
+            (_, Some(Reply::Unknown)) => tr!("The read of {client} ends without a result."),
+        };
+        self.mark(RunTarget::Operation(index));
+        ExpectationResult { is_met, message }
+    }
+
+    /// Runs to the end of the link's run, and completes the link and the lines.
+    fn finish(&mut self, last_line: usize) -> Outcome {
+        self.run.await_all_actions();
+        self.wait_for(Run::is_settled);
+        self.check_limits(last_line)?;
+        self.wait_for(Run::has_lost_all);
+        for (line, effects) in self.statements.iter().zip(&self.run.effects) {
+            if matches!(line.statement, Statement::Lose(_)) && effects.lost.is_none() {
+                return Err(line.error(tr!(
+                    "No such message is sent after this line. Put the line before the action that \
+                     sends the message."
+                )));
+            }
+        }
+        let length = self.settings.fit_length(self.run.now(), self.run.layout.latency)?;
+        // A hold that is never released applies to the rest of the run too.
+        self.run.advance_to(length);
+        self.check_limits(last_line)?;
+        for (index, effects) in std::mem::take(&mut self.run.effects).into_iter().enumerate() {
+            self.index = index;
+            effects.messages.iter().for_each(|id| self.mark(RunTarget::Message(id.0)));
+            self.lines[index].uses_message_numbers = effects.uses_message_numbers;
+            if let Some([contents, from, to]) = effects.lost.map(|it| self.describe(&it)) {
+                let matched = tr!("The message \"{contents}\" from {from} to {to} is lost.");
+                self.lines[index].matched = Some(matched);
+            }
+        }
+        self.settings.link.ev = self.run.layout.names.write_inputs(&self.run.inputs);
+        self.settings.link.names = self.cast.names.to_link_value();
+        Ok(())
+    }
+
+    fn check_limits(&self, line: usize) -> Outcome {
+        let message = match self.run.exceeded_limit() {
+            None => return Ok(()),
+            Some(Limit::Events) => {
+                tr!("The run exceeds {limit} events before this line ends.", limit = EVENTS_MAX)
+            }
+            Some(Limit::Interventions) => tr!(
+                "The link would need more than {limit} interventions. A hold of one kind of \
+                 message needs two for each message.",
+                limit = sim::INPUTS_MAX
+            ),
+            Some(Limit::Duration) => {
+                tr!("A scenario can last at most {limit} s.", limit = DURATION_MAX)
+            }
+        };
+        Err(ScenarioError::new(line, message))
+    }
+
+    /// Adds a target to the present line.
+    fn mark(&mut self, target: RunTarget<'_>) {
+        self.lines[self.index].targets.push(Target::from(target).as_str().to_owned());
+    }
+
+    /// Looks up a server, and makes it a target of the present line.
+    fn server(&mut self, line: &Line, name: &str) -> Outcome<NodeId> {
+        let node = self.cast.server(line, name)?;
+        self.mark(RunTarget::Process(&node.to_string()));
+        Ok(node)
+    }
+
+    /// Looks up a server or a client that exists in the run.
+    fn process(&self, line: &Line, name: &str) -> Outcome<NodeId> {
+        let node = self.cast.process(line, name)?;
+        if node.0 >= self.run.layout.names.nodes {
+            return Err(line.error(tr!("The link's settings leave no client for {name}.")));
+        }
+        Ok(node)
+    }
+
+    /// Returns one filter for each pair of a sender and another receiver.
+    fn filters(&self, line: &Line, messages: &Messages) -> Outcome<Vec<Filter>> {
+        let set = |names: &[String]| -> Outcome<machine::NodeSet> {
+            names.iter().map(|name| self.process(line, name)).collect()
+        };
+        let (class, senders, receivers) =
+            (messages.class, set(&messages.from)?, set(&messages.to)?);
+        let from_one =
+            |from| receivers.without(from).iter().map(move |to| Filter { class, from, to });
+        let filters: Vec<_> = senders.iter().flat_map(from_one).collect();
+        if filters.is_empty() {
+            return Err(line.error(tr!("The sender and the receiver must be different.")));
+        }
+        Ok(filters)
+    }
+}

@@ -1,0 +1,161 @@
+//! Turns actions and holds into interventions. An action without an effect is an error.
+
+use super::run::Filter;
+use super::{Outcome, Resolver};
+use crate::statement::{Action, Line, Messages, Request};
+use figure::{RunTarget, ServerPair};
+use i18n::tr;
+use machine::{NodeId, NodeSet, command};
+use sim::Intervention;
+
+impl Resolver<'_> {
+    pub(super) fn act(&mut self, line: &Line, action: &Action) -> Outcome {
+        let (intervention, obstacle) = match action {
+            Action::Request(request) => return self.request(line, request),
+            Action::Release(messages) => return self.release(line, messages.as_ref()),
+            Action::Partition(groups) => return self.partition(line, groups),
+            Action::Cut { from, to, is_two_way } => return self.cut(line, [from, to], *is_two_way),
+            Action::Heal => {
+                let obstacle = tr!("The network has no partition or cut to heal.");
+                return self.change_network(line, vec![Intervention::Heal], obstacle);
+            }
+            Action::Crash(name) => {
+                (Intervention::Crash(self.server(line, name)?), tr!("{name} has already crashed."))
+            }
+            Action::Restart { server: name, is_empty } => (
+                Intervention::Restart { node: self.server(line, name)?, wiped: *is_empty },
+                tr!("{name} cannot restart, because it has not crashed."),
+            ),
+            Action::Pause(name) => (
+                Intervention::Pause(self.server(line, name)?),
+                tr!("{name} cannot pause, because it is not running."),
+            ),
+            Action::Resume(name) => (
+                Intervention::Resume(self.server(line, name)?),
+                tr!("{name} cannot resume, because it is not paused."),
+            ),
+            Action::TimeOut(name) => {
+                let node = self.server(line, name)?;
+                (Intervention::Timeout(node), self.timeout_obstacle(node, name))
+            }
+        };
+        if self.run.act(intervention, self.index) { Ok(()) } else { Err(line.error(obstacle)) }
+    }
+
+    fn timeout_obstacle(&self, node: NodeId, name: &str) -> String {
+        if !self.run.layout.has_election_timers {
+            tr!("This store has no election timers. Choose one that has, such as cap?mode=cp.")
+                .to_owned()
+        } else if self.run.stepper.leader() == Some(node) {
+            tr!("{name} cannot time out, because it is the leader.")
+        } else {
+            tr!("{name} cannot time out now. It must be a running follower or candidate, and any \
+                 lease that it has granted must have expired.")
+        }
+    }
+
+    fn request(&mut self, line: &Line, request: &Request) -> Outcome {
+        let node = self.process(line, &request.client)?;
+        if self.run.latest_operation(node).is_some_and(|(_, it)| it.reply.is_none()) {
+            return Err(line.error(tr!(
+                "{client} is still waiting for an earlier request. Use another client, or wait \
+                 for the answer.",
+                client = request.client
+            )));
+        }
+        let layout = &self.run.layout;
+        let home = layout.homes[usize::from(node.0 - layout.names.servers)];
+        let server = request.server.as_ref().map_or(Ok(home), |it| self.cast.server(line, it))?;
+        let code = 2 * self.cast.key(request) + u32::from(request.value.is_some());
+        let code = if server == home { code } else { command::addressed(code, server) };
+        let index = self.run.operations.len();
+        self.run.act(Intervention::Command { node, code }, self.index);
+        self.mark(RunTarget::Operation(index));
+        let written = self.run.operations.get(index).and_then(|it| it.value);
+        match written.zip(request.value.as_ref()) {
+            Some((value, word)) => self.cast.declare_value(line, value, word),
+            None => Ok(()),
+        }
+    }
+
+    fn partition(&mut self, line: &Line, names: &[Vec<String>]) -> Outcome {
+        let mut unlisted = NodeSet::first(self.run.layout.names.servers.into());
+        let mut groups = vec![NodeSet::default(); names.len()];
+        for (group, names) in groups.iter_mut().zip(names) {
+            for name in names {
+                let node = self.cast.server(line, name)?;
+                if !unlisted.contains(node) {
+                    return Err(line.error(tr!("The partition lists {name} twice.")));
+                }
+                unlisted.remove(node);
+                group.insert(node);
+            }
+        }
+        // The intervention makes the last group from the servers that it does not list.
+        groups.truncate(groups.len() - usize::from(unlisted.is_empty()));
+        if groups.is_empty() {
+            let message = tr!("A partition needs at least two groups.");
+            return Err(line.error(message).suggesting("partition A | B C"));
+        }
+        // In a link, partitions accumulate.
+        let heal = self.run.stepper.blocked_links().any().then_some(Intervention::Heal);
+        let changes = heal.into_iter().chain([Intervention::Partition(groups)]).collect();
+        self.change_network(line, changes, tr!("The network already has this partition."))
+    }
+
+    fn cut(&mut self, line: &Line, ends: [&String; 2], is_two_way: bool) -> Outcome {
+        let [from, to] = ends.map(|name| vec![name.clone()]);
+        let cut = if is_two_way { Intervention::CutLink } else { Intervention::CutOneWay };
+        let links = self.filters(line, &Messages { class: None, from, to })?;
+        let changes = links.iter().map(|link| cut(link.from, link.to)).collect();
+        self.change_network(line, changes, tr!("This link is already cut."))
+    }
+
+    /// Applies changes of the connectivity, and makes each changed link a target of the line.
+    fn change_network(
+        &mut self,
+        line: &Line,
+        changes: Vec<Intervention>,
+        obstacle: &str,
+    ) -> Outcome {
+        let before = self.run.stepper.blocked_links().clone();
+        for change in changes {
+            self.run.act(change, self.index);
+        }
+        let after = self.run.stepper.blocked_links().clone();
+        let has_changed = |a, b| before.is_blocked(a, b) != after.is_blocked(a, b);
+        for b in (0..self.run.layout.names.servers).map(NodeId) {
+            for a in (0..b.0).map(NodeId).filter(|a| has_changed(*a, b) || has_changed(b, *a)) {
+                self.mark(RunTarget::Link(ServerPair(a, b)));
+            }
+        }
+        if before == after { Err(line.error(obstacle)) } else { Ok(()) }
+    }
+
+    pub(super) fn hold(&mut self, line: &Line, messages: &Messages) -> Outcome {
+        let mut filters = self.filters(line, messages)?;
+        let is_held = |filter: Filter| self.run.holds.iter().any(|(held, _)| *held == filter);
+        filters.retain(|it| !is_held(*it) && !is_held(Filter { class: None, ..*it }));
+        if filters.is_empty() {
+            return Err(line.error(tr!("These messages are already held.")));
+        }
+        filters.into_iter().for_each(|filter| self.run.hold(filter, self.index));
+        Ok(())
+    }
+
+    fn release(&mut self, line: &Line, messages: Option<&Messages>) -> Outcome {
+        let mut links: Vec<_> = self.run.holds.iter().map(|(held, _)| held.link()).collect();
+        if links.is_empty() {
+            return Err(line.error(tr!("No hold is in force, so there is nothing to release.")));
+        }
+        if let Some(messages) = messages {
+            let named = self.filters(line, messages)?;
+            links.retain(|link| named.iter().any(|it| it.link() == *link));
+        }
+        if links.is_empty() {
+            return Err(line.error(tr!("These messages are not held.")).suggesting("release"));
+        }
+        links.into_iter().for_each(|link| self.run.release(link, self.index));
+        Ok(())
+    }
+}

@@ -1,0 +1,198 @@
+//! Completes a scenario's link with the settings that its statements need.
+
+use crate::cast::{self, Cast};
+use crate::error::{ScenarioError, excerpt, nearest};
+use crate::statement::{Line, Scenario};
+use diagrams::ENTRIES;
+use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
+use figure::stepper::{Layout, Stepper};
+use figure::{Entry, Figure};
+use i18n::tr;
+use machine::{NodeId, Time};
+use params::{Link, Spec};
+
+/// The ids of the diagrams that take scenarios.
+pub const DIAGRAMS: [&str; 5] = ["cap", "quorums", "pacelc", "guardian", "evidence"];
+
+/// The settings with which little happens besides the statements. Stored scenarios rely on them.
+const DEFAULTS: [(&str, &str); 8] = [
+    ("pace", "manual"),
+    ("part", "none"),
+    ("jitter", "0"),
+    ("values", "ordered"),
+    ("tries", "1"),
+    ("sloppy", "off"),
+    ("sync", "0"),
+    ("timeout", "60s"),
+];
+
+/// The shortest election timeout in latencies. With less, a slow network keeps deposing its leaders.
+const ELECTION_LATENCIES: u64 = 5;
+
+/// The unit to which the length of a run is rounded up.
+const LENGTH_UNIT: Time = Time::ms(10);
+
+/// A scenario's link while it is being completed. The author's own settings always stay.
+pub struct Settings {
+    /// The link.
+    pub link: Link,
+    entry: &'static Entry,
+    line: usize,
+}
+
+impl Settings {
+    /// Returns the settings of a scenario, its names, and its run at time zero.
+    pub fn prepare(scenario: &Scenario) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
+        let (link, line) = (scenario.link.clone(), scenario.link_line);
+        let mut settings = Self { entry: entry(scenario)?, link, line };
+        settings.link.view.get_or_insert_with(|| SEQUENCE_VIEW.id.to_owned());
+        for (key, value) in DEFAULTS {
+            settings.add(key, value);
+        }
+        if scenario.statements.iter().any(Line::is_timeout) {
+            settings.add("elections", "manual");
+        }
+        // The diagram's own placement applies to each client that names no server.
+        let clients = cast::clients(scenario)?;
+        let mut probe = Self { link: settings.link.clone(), ..settings };
+        probe.add("clients", &clients.len().max(1).to_string());
+        let layout = probe.start()?.layout();
+        let cast = Cast::new(scenario, clients, &layout, settings.spec("keys").is_some())?;
+        settings.add("keys", &cast.key_count().to_string());
+        if let Some(spec) = settings.spec("et").filter(|_| layout.has_election_timers) {
+            let timeout = (layout.latency * ELECTION_LATENCIES).as_us().max(spec.default);
+            settings.add("et", &spec.text(spec.clamp(timeout)));
+        }
+        if !settings.is_set("users") {
+            settings.add("homes", &homes(scenario, &cast, &layout)?);
+        }
+        let stepper = settings.start()?;
+        Ok((settings, cast, stepper))
+    }
+
+    fn spec(&self, key: &str) -> Option<&'static Spec> {
+        self.entry.specs.iter().find(|spec| spec.id == key)
+    }
+
+    fn value(&self, key: &str) -> Option<&str> {
+        let pair = self.link.pairs.iter().find(|(it, _)| it.trim().eq_ignore_ascii_case(key));
+        pair.map(|(_, value)| value.as_str())
+    }
+
+    fn is_set(&self, key: &str) -> bool {
+        self.value(key).is_some()
+    }
+
+    /// Adds a setting, if the diagram has it with another default, and the author has not set it.
+    fn add(&mut self, key: &str, value: &str) {
+        let is_needed = match self.spec(key) {
+            Some(spec) => spec.parse_strict(value).ok() != Some(spec.default),
+            None => self.entry.texts.iter().any(|text| text.id == key),
+        };
+        if is_needed && !self.is_set(key) {
+            self.link.pairs.push((key.to_owned(), value.to_owned()));
+        }
+    }
+
+    /// Returns an error in the link's line.
+    pub fn error(&self, message: impl Into<String>) -> ScenarioError {
+        ScenarioError::new(self.line, message)
+    }
+
+    /// Opens the link, without computing its run. A warning is an error.
+    pub fn open(&self) -> Result<Figure, ScenarioError> {
+        let figure = self.entry.open(&Link { moment: None, ..self.link.clone() });
+        match figure.warnings().first() {
+            Some(warning) => Err(self.error(&warning.message)),
+            None => Ok(figure),
+        }
+    }
+
+    fn start(&self) -> Result<Box<dyn Stepper>, ScenarioError> {
+        let stepper = self.open()?.stepper().expect("each of the DIAGRAMS runs a store");
+        let view = self.entry.view_index(self.link.view.as_deref()).unwrap_or(None);
+        if self.entry.is_sketch(view) && usize::from(stepper.layout().names.servers) > NODES_MAX {
+            return Err(self.error(tr!(
+                "This view draws at most {limit} servers. Use fewer servers, or add view=lanes.",
+                limit = NODES_MAX
+            )));
+        }
+        Ok(stepper)
+    }
+
+    /// Makes the run last for `margin` after the scenario's `end`, and returns the run's length.
+    pub fn fit_length(&mut self, end: Time, margin: Time) -> Result<Time, ScenarioError> {
+        let spec = self.spec("len").expect("each of the DIAGRAMS has a length");
+        let end = end.max(Time::us(self.link.moment.unwrap_or(0)));
+        let fitted = spec.clamp((end + margin).as_us().next_multiple_of(LENGTH_UNIT.as_us()));
+        let length = Time::us(self.value("len").map_or(fitted, |text| spec.parse(text, fitted).0));
+        if length < end {
+            return Err(self.error(tr!(
+                "The scenario lasts {end} s, but the run ends at {length} s. Remove len and t \
+                 from the link."
+            )));
+        }
+        self.add("len", &spec.text(fitted));
+        Ok(length)
+    }
+
+    /// Returns the finished link. The lanes show the whole run, unless the author has set `zoom`.
+    pub fn address(&self, zoom: Option<&str>) -> Result<String, ScenarioError> {
+        let mut link = self.link.clone();
+        let zoom = zoom.or((link.view.as_deref() == Some("lanes")).then_some("all"));
+        link.pairs.extend(zoom.map(|zoom| ("zoom".to_owned(), zoom.to_owned())));
+        let address = link.to_string();
+        if address.len() > params::LENGTH {
+            let size = params::LENGTH / 1024;
+            return Err(self.error(tr!("The scenario's link would be longer than {size} KB.")));
+        }
+        Ok(address)
+    }
+}
+
+/// Returns the scenario's diagram, unless the link names another diagram or an unknown setting.
+fn entry(scenario: &Scenario) -> Result<&'static Entry, ScenarioError> {
+    let mut link = scenario.link.clone();
+    let error = |message, link: &Link| {
+        let suggestion = link.to_string().replacen("?v=1&", "?", 1);
+        ScenarioError::new(scenario.link_line, message).suggesting(suggestion)
+    };
+    let found = ENTRIES.iter().find(|it| it.id == link.diagram && DIAGRAMS.contains(&it.id));
+    let Some(entry) = found else {
+        let (name, diagrams) = (excerpt(&link.diagram), DIAGRAMS.join(", "));
+        link.diagram = nearest(&name, DIAGRAMS).to_owned();
+        let message = tr!("\"{name}\" is not one of the diagrams that take scenarios: {diagrams}.");
+        return Err(error(message, &link));
+    };
+    let keys = || entry.specs.iter().map(|it| it.id).chain(entry.texts.iter().map(|it| it.id));
+    let is_known = |key: &str| keys().any(|it| it.eq_ignore_ascii_case(key.trim()));
+    if let Some((unknown, _)) = link.pairs.iter_mut().find(|(key, _)| !is_known(key)) {
+        let key = excerpt(unknown);
+        nearest(&key, keys()).clone_into(unknown);
+        let message = tr!("The diagram {diagram} has no setting \"{key}\".", diagram = entry.id);
+        return Err(error(message, &link));
+    }
+    Ok(entry)
+}
+
+/// Returns the value of the key `homes`. A client's home is the first server that it names.
+fn homes(scenario: &Scenario, cast: &Cast, layout: &Layout) -> Result<String, ScenarioError> {
+    let mut named = vec![None; cast.client_count().max(1)];
+    for line in &scenario.statements {
+        if let Some(request) = line.request()
+            && let Some(name) = &request.server
+        {
+            let server = cast.server(line, name)?;
+            if !layout.serving.contains(server) {
+                let message = tr!("{name} takes no requests from clients.");
+                let other = layout.serving.iter().next().unwrap_or(server);
+                return Err(line.wrong_word(message, name, &other.to_string()));
+            }
+            let client = cast.client(line, &request.client)?;
+            named[usize::from(client.0 - layout.names.servers)].get_or_insert(server);
+        }
+    }
+    let mut usual = layout.homes.iter().copied().cycle();
+    let homes = named.iter().map(|home| home.or(usual.next()).unwrap_or(NodeId(0)).to_string());
+    Ok(homes.collect::<Vec<_>>().join("."))
+}

@@ -1,0 +1,162 @@
+//! A parsed scenario. All names and values are the author's own words.
+
+use figure::claim::EventPattern;
+use figure::stepper::MessageClass;
+use machine::Time;
+use params::Link;
+
+/// A scenario's link and statements.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Scenario {
+    /// The diagram and its settings.
+    pub link: Link,
+    /// The value of the link's key `zoom`, which only a page reads.
+    pub zoom: Option<String>,
+    /// The number of the link's line, from 1.
+    pub link_line: usize,
+    /// The statements, in order.
+    pub statements: Vec<Line>,
+}
+
+/// A statement with its place in the text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Line {
+    /// The line number, from 1.
+    pub number: usize,
+    /// The text, without a list bullet or a final full stop.
+    pub text: String,
+    /// The meaning of the text.
+    pub statement: Statement,
+}
+
+/// One sentence of a scenario.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Statement {
+    /// An action, whose messages the next line waits for.
+    Act(Action),
+    /// `hold updates from A to B C`
+    Hold(Messages),
+    /// `lose the next ack from B to A`
+    Lose(Messages),
+    /// `wait 100ms`
+    Wait(Time),
+    /// `until A leads`
+    Until(Event),
+    /// `show`
+    Show,
+    /// `expect Bob reads 1`
+    ExpectRead {
+        /// The client whose latest request is checked.
+        client: String,
+        /// The expected value, or `None` for `nothing`.
+        value: Option<String>,
+    },
+    /// `expect linearizable: violated`
+    Expect(Claim),
+}
+
+/// An action of a client, a server or the network.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Action {
+    /// `Alice writes 2 to y at A`, or `Bob reads y at B`
+    Request(Request),
+    /// `A crashes`
+    Crash(String),
+    /// `A restarts`, or `A restarts empty`
+    Restart {
+        /// The server.
+        server: String,
+        /// True if the server has lost its disk.
+        is_empty: bool,
+    },
+    /// `A pauses`
+    Pause(String),
+    /// `A resumes`
+    Resume(String),
+    /// `A times out`
+    TimeOut(String),
+    /// `partition A | B C`. The servers that are in no group form one more group.
+    Partition(Vec<Vec<String>>),
+    /// `cut A to B`, or `cut A and B`
+    Cut {
+        /// The sender.
+        from: String,
+        /// The receiver.
+        to: String,
+        /// True if the opposite direction is cut too.
+        is_two_way: bool,
+    },
+    /// `heal`
+    Heal,
+    /// `release`, or `release A to B`
+    Release(Option<Messages>),
+}
+
+/// A client's read or write.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// The client.
+    pub client: String,
+    /// The value to write, or `None` for a read.
+    pub value: Option<String>,
+    /// The key, if the line names one.
+    pub key: Option<String>,
+    /// The server, if the line names one.
+    pub server: Option<String>,
+}
+
+/// A selection of messages. Servers and clients can both be senders and receivers.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Messages {
+    /// The class, or `None` for all messages.
+    pub class: Option<MessageClass>,
+    /// The senders.
+    pub from: Vec<String>,
+    /// The receivers.
+    pub to: Vec<String>,
+}
+
+/// An event that `until` waits for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Event {
+    /// `A leads`
+    Leads(String),
+    /// `A acquires the lock`
+    AcquiresLock(String),
+    /// `A receives an ack from B`
+    Receives(Messages),
+}
+
+/// A claim about the run up to its line.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Claim {
+    /// `linearizable: violated`
+    Verdict {
+        /// The verdict's id.
+        id: String,
+        /// One of [`figure::claim::STATUSES`].
+        status: &'static str,
+    },
+    /// `event: leader node=B`
+    Event(EventPattern),
+}
+
+impl Line {
+    /// Returns the line's request, if it is one.
+    #[must_use]
+    pub fn request(&self) -> Option<&Request> {
+        match &self.statement {
+            Statement::Act(Action::Request(request)) => Some(request),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_timeout(&self) -> bool {
+        matches!(self.statement, Statement::Act(Action::TimeOut(_)))
+    }
+
+    /// Returns true for `wait` and `until`.
+    pub(crate) fn is_wait(&self) -> bool {
+        matches!(self.statement, Statement::Wait(_) | Statement::Until(_))
+    }
+}

@@ -1,0 +1,68 @@
+//! Seeded property tests of the parser and the compiler.
+
+use crate::replay;
+use proptest::prelude::*;
+use proptest::sample::select;
+use scenario::{FORMS, compile, parse};
+
+/// Returns a statement's example in which one word is replaced.
+fn damaged_line() -> impl Strategy<Value = String> {
+    let word =
+        prop_oneof!["\\PC{0,6}", "[\"“|:#.,= 0-9A-C]{0,4}", select(scenario::vocabulary("").words)];
+    (select(&FORMS[..]), any::<prop::sample::Index>(), word).prop_map(|(form, index, word)| {
+        let mut words: Vec<_> = form.example.split(' ').collect();
+        *index.get_mut(&mut words) = &word;
+        words.join(" ")
+    })
+}
+
+fn statement() -> impl Strategy<Value = String> {
+    prop_oneof![
+        "(Al|Bo|Cy) writes [1-9][0-9]{2} at [ABC]",
+        "(Al|Bo|Cy) reads at [ABC]",
+        "[ABC] (crashes|restarts|pauses|resumes|times out)",
+        "(hold|hold|lose the next) (message|update|ack) from [AB] to [ABC]",
+        "release|heal|partition [ABC]|cut A to [BC]|wait [0-3]?[0-9]ms",
+    ]
+}
+
+proptest! {
+    #[test]
+    fn any_line_parses_or_has_a_valid_suggestion(line in prop_oneof![damaged_line(), "[^\n]{0,30}"]) {
+        let _ = compile(&line);
+        if let Err(error) = parse(&format!("cap\n{line}")) {
+            prop_assert_eq!(error.line, 2);
+            let suggestion = error.suggestion.expect("a suggestion");
+            let repaired = parse(&format!("cap\n{suggestion}"));
+            prop_assert_eq!(repaired.map(|it| it.statements.len()), Ok(1), "{}", suggestion);
+        }
+    }
+
+    #[test]
+    fn decoration_changes_no_statement(line in statement(), bullet in " {0,2}([-*+•] |[1-9][.)] )?", end in "\\.? ?(\r\n){0,2}") {
+        let statement = |text: String| parse(&text).map(|it| it.statements[0].statement.clone());
+        let decorated = statement(format!("\u{feff}cap\r\n{bullet}{line}{end}"))?;
+        prop_assert_eq!(decorated, statement(format!("cap\n{line}"))?);
+    }
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    /// A link whose run differed from the compiler's would miss its messages, and warn of that.
+    #[test]
+    fn every_compiled_link_replays_without_warnings(
+        link in "(cap\\?|cap\\?mode=cp&|quorums\\?|pacelc\\?store=timeline&|evidence\\?)n=3(&jitter=40%)?",
+        mut lines in prop::collection::vec(statement(), 4..16),
+    ) {
+        loop {
+            match compile(&format!("{link}\n{}", lines.join("\n"))) {
+                Ok(compiled) => break drop(replay(&compiled.link)),
+                Err(error) => {
+                    prop_assert!(!error.message.contains("do not end"), "{}", error);
+                    lines.remove(error.line - 2);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+//! The [`Stepper`] of a cluster. It is not compiled into a diagram's page.
+
+use super::config::{self, ClusterConfig, Run};
+use super::store::{self, Cluster, MessageKind, Msg, ObservableStore, Role, World};
+use super::text;
+use figure::FactKind;
+use figure::stepper::{Layout, Message, MessageClass, Reply, StepEvent, Stepper};
+use machine::{NodeId, Time};
+use protocols::store::client::{ClientNote, Note, Op, Outcome};
+use sim::{BlockedLinks, Input, Intervention, MsgId, Observer, Setup, SimEvent};
+
+/// Starts a run again, without its reader's interventions.
+pub fn start<S: ObservableStore>(config: &ClusterConfig<'_, S>, run: &Run<S>) -> Box<dyn Stepper> {
+    let mut setup = Setup { inputs: Vec::new(), ..run.setup().clone() };
+    // The list of ordered writes is not known yet. Counting the writes gives the same values.
+    setup.machine.workload.increasing_values |= config.orders_values();
+    let mut log = Log { events: Vec::new(), payloads: Vec::new(), has_effect: true };
+    let world = World::new(&setup, &mut log);
+    let (names, server) = (config::names(run), &config.server);
+    let (servers, clients) = ((0..names.servers).map(NodeId), names.servers..names.nodes);
+    let mut states = servers.clone().filter_map(|node| store::server(&world, node));
+    let layout = Layout {
+        names,
+        serving: servers.filter(|node| server.serves_clients(*node)).collect(),
+        homes: clients.map(|client| setup.machine.workload.home(NodeId(client))).collect(),
+        latency: config::latency(run),
+        begin: config.begin,
+        has_initial_write: config.has_initial_write,
+        has_election_timers: states.any(|state| server.election_timer_of(state).is_some()),
+        elects_by_itself: server.has_leaders() && !setup.has_manual_elections,
+    };
+    Box::new(ClusterStepper { setup, world, log, layout })
+}
+
+struct ClusterStepper<S: ObservableStore> {
+    setup: Setup<Cluster<S>>,
+    world: World<S>,
+    log: Log<S>,
+    layout: Layout,
+}
+
+impl<S: ObservableStore> Stepper for ClusterStepper<S> {
+    fn layout(&self) -> Layout {
+        self.layout.clone()
+    }
+
+    fn now(&self) -> Time {
+        self.world.now()
+    }
+
+    fn step(&mut self, until: Time) -> bool {
+        self.world.next(&self.setup, until, &mut self.log)
+    }
+
+    fn intervene(&mut self, intervention: Intervention) -> bool {
+        let at = self.now();
+        self.setup.inputs.push(Input { at, intervention });
+        self.log.has_effect = true;
+        self.step(at) && self.log.has_effect
+    }
+
+    fn take_events(&mut self) -> Vec<StepEvent> {
+        std::mem::take(&mut self.log.events)
+    }
+
+    fn leader(&self) -> Option<NodeId> {
+        let state = |node| store::server(&self.world, node);
+        let leader = self.setup.machine.server.leader(&state)?;
+        (S::server_view(state(leader)?).role == Role::Leader).then_some(leader)
+    }
+
+    fn blocked_links(&self) -> &BlockedLinks {
+        self.world.blocked_links()
+    }
+
+    fn describe(&self, id: MsgId) -> String {
+        let index = self.log.payloads.binary_search_by_key(&id, |(id, _)| *id);
+        index.map(|index| text::message::<S>(&self.log.payloads[index].1)).unwrap_or_default()
+    }
+}
+
+struct Log<S: ObservableStore> {
+    events: Vec<StepEvent>,
+    /// The contents of all messages, in the order of their ids.
+    payloads: Vec<(MsgId, Msg<S>)>,
+    /// False if the latest intervention had no effect.
+    has_effect: bool,
+}
+
+impl<S: ObservableStore> Observer<Cluster<S>> for Log<S> {
+    fn on_event(&mut self, _at: Time, event: &SimEvent<'_, Cluster<S>>) {
+        self.has_effect &= !matches!(event, SimEvent::Ineffective(_));
+        self.events.push(match *event {
+            SimEvent::Sent(flight) => {
+                self.payloads.push((flight.id, flight.msg.clone()));
+                StepEvent::Sent(Message {
+                    id: flight.id,
+                    from: flight.from,
+                    to: flight.to,
+                    class: class(store::kind::<S>(&flight.msg)),
+                    sent: flight.sent,
+                    due: flight.due,
+                    is_doomed: flight.loss.is_some(),
+                })
+            }
+            SimEvent::Arrived(flight) => StepEvent::Arrived(flight.id),
+            SimEvent::Lost(flight, _) => StepEvent::Lost(flight.id),
+            SimEvent::Held(flight) => StepEvent::Held(flight.id),
+            SimEvent::Noted(client, &Note::Client(ClientNote::Invoked(_, op))) => {
+                let value = if let Op::Write(_, value) = op { Some(value) } else { None };
+                StepEvent::Invoked { client, value }
+            }
+            SimEvent::Noted(client, &Note::Client(ClientNote::Returned(_, outcome))) => {
+                StepEvent::Returned { client, reply: reply(outcome) }
+            }
+            SimEvent::Noted(node, Note::Server(note))
+                if S::fact(note).is_some_and(|fact| fact.kind == FactKind::LockAcquire) =>
+            {
+                StepEvent::AcquiredLock(node)
+            }
+            _ => return,
+        });
+    }
+}
+
+/// Returns the class of a kind of message. Stored scenarios rely on this mapping.
+fn class(kind: MessageKind) -> Option<MessageClass> {
+    match kind {
+        MessageKind::Write | MessageKind::Append => Some(MessageClass::Update),
+        MessageKind::Response | MessageKind::Ack => Some(MessageClass::Ack),
+        MessageKind::Vote => Some(MessageClass::Vote),
+        MessageKind::Heartbeat => Some(MessageClass::Heartbeat),
+        MessageKind::Read | MessageKind::Query | MessageKind::Gossip => None,
+    }
+}
+
+fn reply(outcome: Outcome) -> Reply {
+    match outcome {
+        Outcome::Written => Reply::Written,
+        Outcome::Read(value, 0 | 1) => Reply::Read(value),
+        Outcome::Read(..) => Reply::Siblings,
+        Outcome::Refused => Reply::Refused,
+        Outcome::Unknown => Reply::Unknown,
+    }
+}
