@@ -40,7 +40,7 @@ pub struct Args {
     #[arg(long, verbatim_doc_comment, value_name = "TIME", value_parser = parsers::duration, allow_hyphen_values = true)]
     at: Option<Time>,
     /// Draw the moment on which a repeating figure rests. This is the default for
-    /// a sketch
+    /// a sketch and a sequence
     #[arg(long, verbatim_doc_comment, conflicts_with = "at")]
     outcome: bool,
     /// The time at which the time axis starts. The default is the view's usual
@@ -63,7 +63,7 @@ includes the address of the site. For two runs, it replays the first.
 
 A GIF opens on the moment that makes the run's point, and then plays the run with its narration as
 captions. It plays the whole run, or the part that starts at --from and ends at --at. A GIF of
-a sketch has no captions, and plays up to the outcome at the speed of a repeating figure.
+a sketch or a sequence has no captions, and plays one loop of a repeating figure.
 
 Examples:
   bivalent render cap --opening --no-link -o cap.png --scale 2
@@ -101,7 +101,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     if let Some(at) = args.at.filter(|at| *at > figure.end()) {
         bail!("--at {at} s is too late: the run ends at {} s", figure.end());
     }
-    open::complete(&mut figure);
+    open::complete_for_view(&mut figure, view);
     let options = args.picture.print_options(view, link);
     let mut rasterizer = rasterizer_for(locale.as_ref());
     let picture = localized(locale.as_ref(), || {
@@ -112,7 +112,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             if let Some(second) = &second {
                 args.pair.add_run(&mut figure, second);
             }
-            image::run_to_end(&mut figure);
+            image::run_for_view(&mut figure, view);
         }
         if is_sketch && let Err(reason) = figure.sheet() {
             bail!("{reason}");
@@ -140,7 +140,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
 }
 
 impl Args {
-    /// Returns the view to draw. With a second run, that is the sketch.
+    /// Returns the view to draw. With a second run, that is the sketch or the sequence.
     fn view(&self, entry: &Entry, first: &Link, second: Option<&Link>) -> Result<Option<usize>> {
         let Some(second) = second else {
             return self.picture.view_index(entry, first.view.as_deref());
@@ -148,12 +148,16 @@ impl Args {
         let (id, other) = (entry.id, &second.diagram);
         ensure!(id == other, "--against: {id} and {other} are different diagrams");
         ensure!(entry.sketch_view().is_some(), "--observer: {id} has no sketch");
-        let view = self.picture.view_index(entry, Some(figure::sketch::VIEW.id))?;
-        ensure!(entry.is_sketch(view), "--observer needs the view sketch; remove --view");
+        let default = figure::sketch::pair_view(first.view.as_deref());
+        let view = self.picture.view_index(entry, Some(default))?;
+        ensure!(
+            entry.is_sketch(view),
+            "--observer needs the view sketch or sequence; remove --view"
+        );
         Ok(view)
     }
 
-    /// Returns true if the image is a sketch that chooses its own height.
+    /// Returns true if the image is a sketch or a sequence that chooses its own height.
     fn fits_sketch(&self, figure: &Figure, options: &PrintOptions) -> bool {
         self.picture.size.is_none() && figure.entry().is_sketch(options.view)
     }
@@ -192,7 +196,7 @@ impl Args {
         let replay_url = options.replay_url(figure, &self.link);
         options.link = (!self.picture.no_link).then(|| replay_url.clone());
         if self.fits_sketch(figure, &options) {
-            options.size = sketch::fitted_size(figure, options.link.as_deref());
+            options.fit_height(figure);
         }
         match png_scale {
             Some(scale) => {
@@ -220,7 +224,10 @@ impl Args {
         let replay_url = options.replay_url(&figure, &self.link);
         let mut gif = Gif::new(&self.picture, (!self.picture.no_link).then_some(&*replay_url))?;
         if self.fits_sketch(&figure, options) {
-            let (width, height) = sketch::fitted_size(&figure, gif.format.link);
+            let mut fitted =
+                PrintOptions { link: gif.format.link.map(str::to_owned), ..options.clone() };
+            fitted.fit_height(&figure);
+            let (width, height) = fitted.size;
             gif.format.size.1 = (height * gif.format.size.0 / width).ceil();
             check_frame_pixels(gif.format.size, self.picture.scale.unwrap_or(1.0))?;
         }

@@ -67,8 +67,10 @@ pub struct Entry {
     pub clock: Clock,
     /// The views, in the order of their tabs and of the menu "Inspect". The first is the main picture.
     pub views: &'static [View],
-    /// The code that draws the view `sketch`, if the diagram offers that view.
+    /// The code that draws the views `sketch` and `sequence`, if the diagram offers them.
     pub sketcher: Option<Sketcher>,
+    /// False if a bare figure that names no view shows the main picture, although there is a sketch.
+    pub bare_shows_sketch: bool,
     /// The ids of views that earlier releases had, each with the id of the view that it now opens.
     pub retired: &'static [(&'static str, &'static str)],
     /// True if clients use registers. Runs then have a history to export, and an imported history
@@ -125,6 +127,7 @@ impl Entry {
             clock: Clock::Time,
             views: &[],
             sketcher: None,
+            bare_shows_sketch: true,
             retired: &[],
             history: false,
             keeps_violations: false,
@@ -173,12 +176,14 @@ impl Entry {
         self.tabs().map(|view| view.id).chain([ALL_VIEWS])
     }
 
-    /// Returns the diagram's own views, followed by "Many runs" if its sliders have curves.
+    /// Returns the diagram's own views, followed by "Many runs" if its sliders have curves, and by
+    /// the sketch and the sequence.
     pub fn tabs(&self) -> impl Iterator<Item = &'static View> + Clone + use<> {
         self.views
             .iter()
             .chain(self.sampler.map(|_| &MANY_RUNS))
             .chain(self.sketcher.map(|_| &sketch::VIEW))
+            .chain(self.sketcher.map(|_| &sketch::SEQUENCE_VIEW))
     }
 
     /// Returns the index of the view `sketch`, if the diagram offers it.
@@ -187,10 +192,22 @@ impl Entry {
         self.sketcher.map(|_| self.views.len() + usize::from(self.sampler.is_some()))
     }
 
-    /// Returns true if `view` is the index of the view `sketch`.
+    /// Returns the index of the view `sequence`, if the diagram offers it.
+    #[must_use]
+    pub fn sequence_view(&self) -> Option<usize> {
+        self.sketch_view().map(|index| index + 1)
+    }
+
+    /// Returns true if `view` is the index of the view `sequence`.
+    #[must_use]
+    pub fn is_sequence(&self, view: Option<usize>) -> bool {
+        view.is_some() && view == self.sequence_view()
+    }
+
+    /// Returns true if `view` draws the run's sketch, as the views `sketch` and `sequence` do.
     #[must_use]
     pub fn is_sketch(&self, view: Option<usize>) -> bool {
-        view.is_some() && view == self.sketch_view()
+        (view.is_some() && view == self.sketch_view()) || self.is_sequence(view)
     }
 
     /// Returns true if a value of [`Frame::view`](crate::Frame::view) means "Many runs".

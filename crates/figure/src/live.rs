@@ -112,7 +112,7 @@ pub struct Figure {
     is_adjusted: bool,
     /// True if the last picture was the view "Many runs".
     shows_curve: bool,
-    /// True if the last picture was the sketch.
+    /// True if the last picture was the sketch or the sequence.
     shows_sketch: bool,
     /// The contents of the sketch, from their first use until a run changes or is checked.
     sheet: OnceCell<Result<Sheet, String>>,

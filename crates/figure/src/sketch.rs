@@ -12,6 +12,8 @@ use crate::knowledge::Observation;
 use i18n::tr;
 use machine::Time;
 use scene::{Scene, Target, Token};
+use std::any::Any;
+use std::cell::OnceCell;
 
 /// The largest number of nodes in a sketch.
 pub const NODES_MAX: usize = 7;
@@ -24,6 +26,18 @@ pub static VIEW: View = View::new("sketch", tr!(const "Sketch")).about(tr!(
     const "Each large circle is a node, and each small circle is a message. Routine messages are \
            hidden."
 ));
+
+/// The view that shows a sketch as a space-time diagram.
+pub static SEQUENCE_VIEW: View = View::new("sequence", tr!(const "Sequence")).about(tr!(
+    const "Each node and each client has a line. An arrow is a message, and a bar is a request. \
+           Events are in order, but not to scale."
+));
+
+/// Returns the id of a pair's view: the sequence if that is requested, and otherwise the sketch.
+#[must_use]
+pub fn pair_view(requested: Option<&str>) -> &'static str {
+    if requested == Some(SEQUENCE_VIEW.id) { SEQUENCE_VIEW.id } else { VIEW.id }
+}
 
 /// The fill of a node or a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -44,12 +58,20 @@ pub struct Value {
     pub text: String,
     /// The circle's fill.
     pub fill: Fill,
+    /// The colour of a pale or solid fill, if it is not blue. Different decisions have different ones.
+    pub tint: Option<Token>,
 }
 
 impl Value {
     /// Creates a value.
     pub fn new(text: impl Into<String>, fill: Fill) -> Self {
-        Self { text: text.into(), fill }
+        Self { text: text.into(), fill, tint: None }
+    }
+
+    /// Returns the colour of a pale or solid fill.
+    #[must_use]
+    pub fn token(&self) -> Token {
+        self.tint.unwrap_or(Token::Blue)
     }
 }
 
@@ -76,6 +98,8 @@ pub struct Look {
     pub status: Status,
     /// The last outcome in at most three words, such as "read 1: stale", with its colour.
     pub remark: Option<(String, Token)>,
+    /// The state on which a node's protocol depends, such as "term 2". It may be empty.
+    pub state: String,
 }
 
 /// A node or a client.
@@ -142,6 +166,37 @@ pub struct Message {
     pub value: Value,
     /// A label beside the message, such as "late" or "m". Most messages have none.
     pub label: String,
+    /// The contents in a few words, such as "accept 1, ballot 3". A client's messages need none,
+    /// because their [`Request`] has the words.
+    pub contents: String,
+}
+
+/// A client's request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Request {
+    /// The target that highlights and menus use.
+    pub target: Target,
+    /// The client's index among the actors.
+    pub client: usize,
+    /// The index of the node that the client asks first.
+    pub server: usize,
+    /// The time of the invocation.
+    pub begun: Time,
+    /// The words while the request is pending, such as "reads" or "writes 2".
+    pub text: String,
+    /// The result, unless the request is still pending at the end of the sketch.
+    pub result: Option<RequestResult>,
+}
+
+/// The end of a request.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct RequestResult {
+    /// The time at which the client gets its answer or gives up.
+    pub at: Time,
+    /// The request and its outcome in words, such as "reads 1: stale".
+    pub text: String,
+    /// The colour, which is red for an anomaly or a failure.
+    pub token: Token,
 }
 
 /// The links between nodes that are cut at one time, each as its sender and its receiver.
@@ -154,6 +209,8 @@ pub struct Sketch {
     pub actors: Vec<Actor>,
     /// The visible messages, in the order of sending.
     pub messages: Vec<Message>,
+    /// The clients' requests, in the order of invocation.
+    pub requests: Vec<Request>,
     /// Each set of cut links with the time at which it begins, in order.
     pub cuts: Vec<(Time, Cuts)>,
     /// The time at which a repeating figure starts.
@@ -187,11 +244,24 @@ pub struct Sheet {
     pub runs: Vec<(String, Sketch)>,
     /// The comparison of two runs for each observer.
     pub observations: Vec<Observation>,
+    /// The time at which the link makes the figure rest, if it names one.
+    pub chosen_time: Option<Time>,
+    /// The layouts that the sequence keeps from one frame to the next.
+    pub layouts: OnceCell<Box<dyn Any>>,
 }
 
-/// The functions that draw a sheet. Only the modules of diagrams with a sketch contain them.
+/// The code that draws a sheet. Only the modules of diagrams with a sketch contain it.
 #[derive(Clone, Copy)]
 pub struct Sketcher {
+    /// The view `sketch`.
+    pub sketch: Drawing,
+    /// The view `sequence`.
+    pub sequence: Drawing,
+}
+
+/// The functions that draw one view of a sheet.
+#[derive(Clone, Copy)]
+pub struct Drawing {
     /// Returns the height that a sheet needs at a width. It does not depend on the playhead.
     pub height: fn(&Sheet, f32) -> f32,
     /// Draws a sheet at a time into an empty scene.

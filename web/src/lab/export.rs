@@ -76,11 +76,14 @@ impl Whole {
         from: Option<f64>,
     ) -> Result<Option<String>, JsError> {
         let figure = &mut self.figure;
-        image::run_to_end(figure);
         let (parsed, _) = params::Link::parse(&self.original_link);
-        figure.seek(parsed.moment.map_or(self.opened_at, Time::us));
         let main_view = Some(0);
         let view = figure.entry().view_index(parsed.view.as_deref()).unwrap_or(main_view);
+        image::run_for_view(figure, view);
+        let is_sequence = figure.entry().is_sequence(view);
+        let default_time =
+            if is_sequence { figure.cycle(view).time_after(u32::MAX) } else { self.opened_at };
+        figure.seek(parsed.moment.map_or(default_time, Time::us));
         self.print_options =
             PrintOptions { legend, ..PrintOptions::for_view(view, &self.original_link) };
         let mut note = None;
@@ -93,6 +96,9 @@ impl Whole {
         }
         self.print_options.link =
             link.then(|| self.print_options.replay_url(figure, &self.original_link));
+        if is_sequence {
+            self.print_options.fit_height(figure);
+        }
         Ok(note)
     }
 

@@ -1,6 +1,6 @@
-//! The player's methods for sketches, pairs of runs and repeating playback.
+//! The player's methods for sketches, sequences, pairs of runs and repeating playback.
 
-use super::{Player, entry};
+use super::{Player, entry, from_micros, to_micros};
 use crate::js::to_js;
 use params::Link;
 use wasm_bindgen::prelude::*;
@@ -57,10 +57,33 @@ impl Player {
         self.figure.sheet().err().map(str::to_owned)
     }
 
-    /// Returns the height that the sketch needs at a width.
+    /// Returns the height that a view needs at a width, if it is the sketch or the sequence.
     #[must_use]
-    pub fn sketch_height(&self, width: f32) -> f32 {
-        self.figure.sketch_height(width)
+    pub fn needed_height(&self, view: usize, width: f32) -> Option<f32> {
+        self.figure.needed_height(Some(view), width)
+    }
+
+    /// Returns the time to which one step leads in a sketch or a sequence, if there is one.
+    #[must_use]
+    pub fn visible_step(&self, view: usize, from: f64, forward: bool) -> Option<f64> {
+        self.figure.visible_step(Some(view), from_micros(from), forward).map(to_micros)
+    }
+
+    /// Returns the time at which the sequence is complete, if the run has one.
+    #[must_use]
+    pub fn sequence_end(&self) -> Option<f64> {
+        self.figure.sheet().ok().map(|sheet| to_micros(sheet.sequence_end()))
+    }
+
+    /// Returns the area of each event time in the last drawn sequence, in order.
+    #[must_use]
+    #[wasm_bindgen(
+        unchecked_return_type = "[at: number, x: number, y: number, w: number, h: number][]"
+    )]
+    pub fn time_bands(&self) -> JsValue {
+        let bands =
+            self.scene.time_bands.iter().map(|(at, it)| (*at as f64, it.x, it.y, it.w, it.h));
+        to_js(&bands.collect::<Vec<_>>())
     }
 
     /// Returns the pace at which a repeating figure plays the present view of its computed run.

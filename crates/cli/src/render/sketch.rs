@@ -1,16 +1,15 @@
-//! The options that add a second run to a sketch, and the size of a sketch's image.
+//! The options that add a second run to a sketch or a sequence.
 
 use crate::open;
 use anyhow::Result;
 use figure::Figure;
-use figure::image::{BOOK_SIZE, PrintedLink};
 use figure::sketch::split_titles;
 use params::Link;
 
 #[derive(clap::Args)]
 pub struct PairArgs {
-    /// Draw a second run below the first, as a sketch. A value that starts with &
-    /// lists only the keys that differ from the first link
+    /// Draw a second run below the first, as a sketch or a sequence. A value that
+    /// starts with & lists only the keys that differ from the first link
     #[arg(long, verbatim_doc_comment, value_name = "LINK", requires = "observer")]
     against: Option<String>,
     /// The nodes whose inputs are compared in the two runs, such as B or B,C
@@ -40,10 +39,4 @@ impl PairArgs {
             [&self.observer, &self.titles].map(|it| it.as_deref().unwrap_or_default());
         figure.pair_with(figure.entry().open(second), observers, titles);
     }
-}
-
-/// Returns the default size of a sketch's image, with room for a link below it.
-pub fn fitted_size(figure: &Figure, link: Option<&str>) -> (f32, f32) {
-    let below = link.map_or(0.0, |link| PrintedLink::new(link, BOOK_SIZE, false).reserved_height());
-    (BOOK_SIZE.0, figure.sketch_height(BOOK_SIZE.0) + below)
 }

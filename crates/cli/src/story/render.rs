@@ -141,6 +141,9 @@ impl Args {
         let mut options =
             PrintOptions { size, has_title, ..self.picture.print_options(view, &step.link) };
         options.link = self.picture.with_link.then(|| options.replay_url(figure, &step.link));
+        if self.picture.size.is_none() && figure.entry().is_sequence(view) {
+            options.fit_height(figure);
+        }
         if !self.png {
             return Ok(rasterizer.svg_file(image::render_print(figure, &options)));
         }

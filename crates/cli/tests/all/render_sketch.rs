@@ -53,3 +53,14 @@ fn the_gif_of_a_sketch_has_only_the_picture_and_one_loop() {
     let delays: Vec<_> = gif.into_iter().map(|frame| frame.expect("a frame").delay).collect();
     assert!(delays.len() > 10 && (500..=1100).contains(&delays.iter().sum::<u16>()), "{delays:?}");
 }
+
+#[test]
+fn a_sequence_is_complete_and_has_the_names_of_its_author() {
+    let link = RUN.replace("view=sketch", "view=sequence&names=c2:Bob,B:Oslo,1:red");
+    let svg = |options| bivalent(&format!("render {link} --no-link {options}")).out;
+    let (one, two) = (svg(""), svg(PAIR));
+    assert!(one.contains("Bob at Oslo: reads red"), "{one}");
+    assert_eq!(one, svg("--outcome"));
+    assert!(svg("--at 1.1").contains("Bob at Oslo: reads (pending)."));
+    assert!(two.contains("Bob at Oslo: reads red: stale") && height(&two) > height(&one), "{two}");
+}

@@ -13,8 +13,9 @@ const HEADER: &str = "\
 
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
- * its subjects have a sketch, each has its own numbers, after the setting that selects it.
- * @type {Record<string, { opening: string, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
+ * its subjects have a sketch, each has its own numbers, after the setting that selects it. With `keepsMainPicture`, a bare
+ * figure shows the sketch only on request.
+ * @type {Record<string, { opening: string, keepsMainPicture?: boolean, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
  */
 // prettier-ignore
 export const SKETCHES = {
@@ -67,7 +68,8 @@ fn the_element_knows_the_sizes_of_sketches() {
     let (mut script, mut links) = (HEADER.to_owned(), CASES.map(str::to_owned).to_vec());
     for entry in ENTRIES.iter().filter(|entry| entry.sketcher.is_some()) {
         let opening = lessons::opening_link(entry.id).to_string();
-        _ = writeln!(script, "  {:?}: {{ opening: {opening:?}, sizes: [", entry.id);
+        let flag = if entry.bare_shows_sketch { "" } else { " keepsMainPicture: true," };
+        _ = writeln!(script, "  {:?}: {{ opening: {opening:?},{flag} sizes: [", entry.id);
         for (setting, nodes, clients) in sizes(entry) {
             _ = writeln!(script, "    [{setting:?}, {nodes}, {clients}],");
             links.push(format!("{}?{setting}", entry.id));

@@ -60,6 +60,13 @@ impl PrintOptions {
         Self { view, size, has_title: true, zoom: zoom_in_link(opened), ..Self::default() }
     }
 
+    /// Gives a sketch or a sequence the height that it needs, with room for the link below it.
+    pub fn fit_height(&mut self, figure: &Figure) {
+        let Some(height) = figure.needed_height(self.view, self.size.0) else { return };
+        let link = self.link.as_deref().map(|link| PrintedLink::new(link, self.size, false));
+        self.size.1 = height + link.map_or(0.0, |link| link.reserved_height());
+    }
+
     /// Returns the [`replay_url`] of the run, with the view and the zoom of this picture.
     #[must_use]
     pub fn replay_url(&self, figure: &Figure, opened: &str) -> String {

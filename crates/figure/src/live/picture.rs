@@ -1,11 +1,11 @@
-//! Draws a figure's views, and keeps the sheet from which its sketch is drawn.
+//! Draws a figure's views, and keeps the sheet from which its sketch and its sequence are drawn.
 
 use super::Figure;
 use crate::curves::draw_chart;
 use crate::highlight::highlight;
 use crate::knowledge::Incomparable;
-use crate::sketch::{CLIENTS_MAX, NODES_MAX, Sheet, Sketch};
-use crate::{Frame, Narration};
+use crate::sketch::{CLIENTS_MAX, Drawing, NODES_MAX, Sheet, Sketch};
+use crate::{Frame, Narration, RunTarget};
 use i18n::tr;
 use machine::Time;
 use scene::{Scene, TextStyle};
@@ -24,9 +24,9 @@ impl Figure {
             self.current_curves();
             return draw_chart(self.sliders.enlarged_curve(), into);
         }
-        if let Some(sketcher) = self.entry.sketcher.filter(|_| self.shows_sketch) {
+        if let Some(drawing) = self.drawing(frame.view) {
             match self.sheet() {
-                Ok(sheet) => (sketcher.draw)(sheet, self.now(), into),
+                Ok(sheet) => (drawing.draw)(sheet, self.now(), into),
                 Err(notice) => {
                     let style = TextStyle::new(14.0).middle().muted();
                     into.fit_text(into.bounds().inset(16.0, 4.0), &[notice], style);
@@ -41,7 +41,13 @@ impl Figure {
         });
     }
 
-    /// Returns the contents of the view `sketch`, with the author's names in all texts.
+    /// Returns the code that draws a view, if that is the sketch or the sequence.
+    fn drawing(&self, view: Option<usize>) -> Option<Drawing> {
+        let sketcher = self.entry.sketcher.filter(|_| self.entry.is_sketch(view))?;
+        Some(if self.entry.is_sequence(view) { sketcher.sequence } else { sketcher.sketch })
+    }
+
+    /// Returns the contents of the sketch and the sequence, with the author's names in all texts.
     ///
     /// # Errors
     /// Returns the sentence that the view shows instead.
@@ -51,18 +57,46 @@ impl Figure {
 
     /// Returns the height that the sketch needs at a width.
     pub fn sketch_height(&self, width: f32) -> f32 {
-        let sheet = self.entry.sketcher.zip(self.sheet().ok());
-        sheet.map_or(NOTICE_HEIGHT, |(sketcher, sheet)| (sketcher.height)(sheet, width).ceil())
+        self.needed_height(self.entry.sketch_view(), width).unwrap_or(NOTICE_HEIGHT)
+    }
+
+    /// Returns the height that a sketch or a sequence needs at a width. Other views fill any height.
+    pub fn needed_height(&self, view: Option<usize>, width: f32) -> Option<f32> {
+        let drawing = self.drawing(view)?;
+        Some(self.sheet().map_or(NOTICE_HEIGHT, |sheet| (drawing.height)(sheet, width).ceil()))
+    }
+
+    /// Returns the time to which one step leads from `from` in a sketch or a sequence. Returns `None`
+    /// in other views, and beyond the ends of the sketch.
+    pub fn visible_step(&self, view: Option<usize>, from: Time, forward: bool) -> Option<Time> {
+        let sheet = self.drawing(view).and_then(|_| self.sheet().ok())?;
+        let stops = if self.entry.is_sequence(view) {
+            sheet.sequence_stops()
+        } else {
+            sheet.sketch_stops()
+        };
+        let mut stops = stops.into_iter();
+        if forward { stops.find(|at| *at > from) } else { stops.rfind(|at| *at < from) }
+    }
+
+    /// Returns the time at which the link makes the figure rest, until the run changes.
+    fn chosen_time(&self) -> Option<Time> {
+        self.link_time.filter(|at| *at > Time::ZERO).map(|at| at.min(self.end()))
     }
 
     /// Returns the pace at which a repeating figure plays a view, from its start to its outcome.
     /// The link's time takes the place of the outcome until the run changes.
     pub fn cycle(&self, view: Option<usize>) -> Narration {
-        let chosen = self.link_time.filter(|at| *at > Time::ZERO).map(|at| at.min(self.end()));
+        let chosen = self.chosen_time();
         if self.entry.is_sketch(view)
             && let Ok(sheet) = self.sheet()
         {
-            let pace = sheet.pace(chosen.unwrap_or_else(|| sheet.outcome_time()));
+            let end = if self.entry.is_sequence(view) {
+                Sheet::sequence_end
+            } else {
+                Sheet::outcome_time
+            };
+            let pace = sheet.pace(chosen.unwrap_or_else(|| end(sheet)));
             return Narration { cues: Vec::new(), pace };
         }
         let outcome = chosen.or_else(|| self.instance.outcome(self.computed_until()).moment());
@@ -71,16 +105,14 @@ impl Figure {
     }
 
     fn new_sheet(&self) -> Result<Sheet, String> {
+        let mut sheet = Sheet { chosen_time: self.chosen_time(), ..Sheet::default() };
         let Some(pair) = &self.pair else {
-            return Ok(Sheet {
-                runs: vec![(String::new(), self.sketch_of(self)?)],
-                ..Sheet::default()
-            });
+            sheet.runs.push((String::new(), self.sketch_of(self)?));
+            return Ok(sheet);
         };
         let observe = |node: &String| self.observe(&pair.figure, node, None);
         let observations: Result<_, Incomparable> = pair.observers.iter().map(observe).collect();
-        let mut sheet =
-            Sheet { runs: Vec::new(), observations: observations.map_err(|it| it.to_string())? };
+        sheet.observations = observations.map_err(|it| it.to_string())?;
         let runs = [(self, tr!("First run")), (&pair.figure, tr!("Second run"))];
         for ((run, default), title) in runs.into_iter().zip(&pair.titles) {
             let title = if title.is_empty() { default } else { title };
@@ -100,12 +132,27 @@ impl Figure {
         }
         for actor in &mut sketch.actors {
             self.names.apply(&mut actor.name);
+            // A default name such as "Storage" contains no id.
+            if let Some(RunTarget::Process(id)) = actor.target.decode()
+                && let Some(name) = self.names.name_of(id)
+            {
+                name.clone_into(&mut actor.name);
+            }
             for (_, look) in &mut actor.looks {
                 self.names.apply(&mut look.value.text);
+                self.names.apply(&mut look.state);
                 look.remark.iter_mut().for_each(|(text, _)| self.names.apply(text));
             }
         }
-        sketch.messages.iter_mut().for_each(|it| self.names.apply(&mut it.value.text));
+        for message in &mut sketch.messages {
+            self.names.apply(&mut message.value.text);
+            self.names.apply(&mut message.label);
+            self.names.apply(&mut message.contents);
+        }
+        for request in &mut sketch.requests {
+            self.names.apply(&mut request.text);
+            request.result.iter_mut().for_each(|result| self.names.apply(&mut result.text));
+        }
         Ok(sketch)
     }
 }

@@ -1,5 +1,6 @@
 //! The speed of a repeating sketch. Each message takes long enough to be followed with the eye,
-//! and the time in which nothing moves is cut to a short pause.
+//! and the time in which nothing moves is cut to a short pause. A reader who steps through a
+//! sketch or a sequence goes from one *stop* to the next.
 
 use super::{Ending, Message, Sheet, Sketch};
 use machine::Time;
@@ -27,7 +28,11 @@ impl Sketch {
     fn event_times(&self) -> impl Iterator<Item = Time> {
         let looks = self.actors.iter().flat_map(|actor| &actor.looks).map(|(at, _)| *at);
         let motions = self.messages.iter().flat_map(Message::motions).flat_map(<[Time; 2]>::from);
-        looks.chain(motions).chain(self.cuts.iter().map(|(at, _)| *at))
+        let requests = self
+            .requests
+            .iter()
+            .flat_map(|it| [it.begun, it.result.as_ref().map_or(it.begun, |result| result.at)]);
+        looks.chain(motions).chain(requests).chain(self.cuts.iter().map(|(at, _)| *at))
     }
 
     /// Returns the time of the last new remark, fault or repair, or else of the last event.
@@ -68,14 +73,51 @@ impl Sheet {
         outcomes.chain(differences).max().unwrap_or(Time::ZERO).min(self.end())
     }
 
+    /// Returns the time at which the sequence is complete, which is its last visible event. Nodes
+    /// without clients may send messages forever, so their sequence ends with its outcome.
+    #[must_use]
+    pub fn sequence_end(&self) -> Time {
+        let end = self.end();
+        let with_clients = self.sketches().filter(|it| it.actors.len() > it.node_count());
+        let events = with_clients.flat_map(Sketch::event_times).filter(|at| *at < end);
+        events.fold(self.outcome_time(), Time::max)
+    }
+
+    /// Returns the start of the sketches, the times of their events up to `end`, and `end`, in order.
+    fn times_until(&self, end: Time) -> Vec<Time> {
+        let start = self.sketches().map(|sketch| sketch.start).fold(end, Time::min);
+        let events = self.sketches().flat_map(Sketch::event_times).chain([start, end]);
+        let mut times: Vec<Time> = events.filter(|at| (start..=end).contains(at)).collect();
+        machine::sort(&mut times);
+        times.dedup();
+        times
+    }
+
+    /// Returns the stops of the sequence: both ends of the recording, and each visible event.
+    pub(crate) fn sequence_stops(&self) -> Vec<Time> {
+        self.times_until(self.end())
+    }
+
+    /// Returns the stops of the sketch. It shows a message only between two events, so each message
+    /// also has a stop near the middle of its way.
+    pub(crate) fn sketch_stops(&self) -> Vec<Time> {
+        let mut stops = self.sequence_stops();
+        for (from, to) in self.sketches().flat_map(|it| &it.messages).flat_map(Message::motions) {
+            let quarter = (to - from) / 4;
+            let index = stops.partition_point(|at| *at < from + quarter);
+            if index > 0 && stops.get(index).is_some_and(|at| *at > to - quarter) {
+                stops.insert(index, from + quarter * 2);
+            }
+        }
+        stops
+    }
+
     /// Returns the [pace](crate::Narration::pace) from the start of the sketches to `end`.
     #[must_use]
     pub fn pace(&self, end: Time) -> Vec<(Time, u32)> {
-        let start = self.sketches().map(|sketch| sketch.start).fold(end, Time::min);
-        let events =
-            self.sketches().flat_map(Sketch::event_times).chain([start, start + Time::us(1), end]);
-        let mut times: Vec<Time> = events.filter(|at| (start..=end).contains(at)).collect();
-        machine::sort(&mut times);
+        let mut times = self.times_until(end);
+        let start = times[0];
+        times.insert(1, end.min(start + Time::us(1)));
         times.dedup();
         let length = |(from, to): (Time, Time)| (to - from).as_us() as f64;
         let messages = || self.sketches().flat_map(|it| &it.messages);

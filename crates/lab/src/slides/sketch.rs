@@ -1,4 +1,4 @@
-//! The animation of a sketch: one loop of a repeating figure, with no text around the picture.
+//! The animation of a sketch or a sequence: one loop of a repeating figure, without captions.
 
 use super::caption::Page;
 use super::layout::Layout;
@@ -16,7 +16,9 @@ impl Slides {
         let mut slides = Self {
             title: String::new(),
             verdicts: None,
-            layout: Layout::bare(format, |width| figure.sketch_height(width)),
+            layout: Layout::bare(format, |width| {
+                figure.needed_height(view, width).unwrap_or_default()
+            }),
             runs: vec![figure],
             frame_ms: format.frame_ms_for(part.duration_ms()),
             frames: Vec::new(),
