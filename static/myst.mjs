@@ -5,7 +5,7 @@ import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
-import { hasOnlyKeys } from "../web/js/element/attributes.js";
+import { defaultsToSketch, hasOnlyKeys, linkIn } from "../web/js/element/attributes.js";
 import { overridden } from "../web/js/element/overrides.js";
 import { formulaTextAfter, gapAfterScript } from "../web/js/story/formula-text.js";
 import { linkedWords } from "./myst-words.mjs";
@@ -267,7 +267,7 @@ const hasSketch = (address) => spawnSync("bivalent", ["render", "--view=sketch",
  * @returns {{ file: string, alt?: string }[] | null} the images with their descriptions, or null if the command is not installed
  */
 function draw({ src, against, observer, titles, bare, repeat, view: views, names, opening, language }, { steps, ...choices }, warn) {
-  const view = idsOf(views ?? "")[0] ?? (bare && !/[?&]view=/.test(src) && hasSketch(src) ? "sketch" : undefined);
+  const view = idsOf(views ?? "")[0] ?? (bare && !/[?&]view=/.test(src) && defaultsToSketch(linkIn(src)) && hasSketch(src) ? "sketch" : undefined);
   const value = names ? encodeURIComponent(names) : /[?&]names=([^&#]*)/.exec(src)?.[1];
   const add = (page) => `${page.replace(/([?&])names=[^&]*/, "$1")}${page.includes("?") ? "&" : "?"}names=${value}`;
   const named = (link) => (value ? link.replace(/^[^#]*/, add) : link);

@@ -9,7 +9,7 @@ const [[, ...widths], ...cases] = table.split("\n").map((line) => line.split("\t
 
 /** Returns the heights that a bare element with these attributes reserves. */
 function reserved(attributes) {
-  const all = { bare: "", ...attributes };
+  const all = { bare: "", view: "sketch", ...attributes };
   const el = { hasAttribute: (name) => name in all, getAttribute: (name) => all[name] ?? null, querySelector: () => null };
   return widths.map((width) => heightAt(el, Number(width)));
 }
@@ -24,4 +24,17 @@ test("the attribute opening reserves the height of the opening's sketch", () => 
 
 test("a diagram without a sketch reserves the height of its main picture", () => {
   assert.deepEqual(reserved({ src: "other" }), reserved({ src: "other", view: "main" }));
+});
+
+test("a sequence reserves the height of its poster, if time runs in the same direction there", () => {
+  const all = { bare: "", view: "sequence", src: Object.keys(SKETCHES)[0] };
+  const poster = { getAttribute: (name) => ({ width: 640, height: 777 })[name] };
+  const el = { hasAttribute: (name) => name in all, getAttribute: (name) => all[name] ?? null, querySelector: () => poster };
+  assert.equal(heightAt(el, 700), 777);
+  assert.equal(heightAt(el, 350), reserved(all)[0]);
+});
+
+test("a bare figure without a view reserves the height of its default view", () => {
+  for (const [src, { keepsMainPicture }] of Object.entries(SKETCHES))
+    assert.deepEqual(reserved({ src, view: null }), reserved({ src, view: keepsMainPicture ? "main" : "sketch" }), src);
 });

@@ -69,6 +69,22 @@ export class Compare {
 }
 
 /**
+ * The compiler of scenarios. It is a class, because a worker calls the methods of one object.
+ */
+export class Compiler {
+    free(): void;
+    [Symbol.dispose](): void;
+    /**
+     * Compiles a scenario, or returns its first error.
+     */
+    compile(text: string): wire.Compiled | wire.ScenarioError;
+    /**
+     * Creates a compiler.
+     */
+    constructor();
+}
+
+/**
  * An incremental search of a model's states, or an incremental count of its executions.
  */
 export class Exploring {
@@ -263,6 +279,10 @@ export class Player {
      */
     narration(): wire.Narration | undefined;
     /**
+     * Returns the height that a view needs at a width, if it is the sketch or the sequence.
+     */
+    needed_height(view: number, width: number): number | undefined;
+    /**
      * Opens a link.
      *
      * # Errors
@@ -348,6 +368,10 @@ export class Player {
      */
     seek(to: number): void;
     /**
+     * Returns the time at which the sequence is complete, if the run has one.
+     */
+    sequence_end(): number | undefined;
+    /**
      * Sets a parameter and recomputes the run. Returns a warning if there is one.
      */
     set(id: string, text: string): wire.Issue | undefined;
@@ -372,10 +396,6 @@ export class Player {
      */
     sketch_error(): string | undefined;
     /**
-     * Returns the height that the sketch needs at a width.
-     */
-    sketch_height(width: number): number;
-    /**
      * Starts to test which faults cause the result at the playhead. Returns false if there is
      * nothing to test.
      */
@@ -397,6 +417,10 @@ export class Player {
      */
     text_alternative(): wire.TextAlternative;
     /**
+     * Returns the area of each event time in the last drawn sequence, in order.
+     */
+    time_bands(): [at: number, x: number, y: number, w: number, h: number][];
+    /**
      * Returns the value of one parameter in link syntax.
      */
     value(id: string): string | undefined;
@@ -404,6 +428,10 @@ export class Player {
      * Returns the values of all parameters, in the schema's order.
      */
     values(): wire.Value[];
+    /**
+     * Returns the time to which one step leads in a sketch or a sequence, if there is one.
+     */
+    visible_step(view: number, from: number, forward: boolean): number | undefined;
     /**
      * Computes about `events` more events, then auxiliary runs. Returns true while work remains.
      */
@@ -624,6 +652,11 @@ export function load_catalogue(records: string): number;
  * Fails if this module does not contain the diagram.
  */
 export function run_hash(link: string): string;
+
+/**
+ * Returns the words that an editor completes in a scenario, which may be unfinished.
+ */
+export function scenario_vocabulary(text: string): wire.Vocabulary;
 
 /**
  * Returns the whole link of a second run. `against` may list only the keys that differ.

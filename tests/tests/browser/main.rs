@@ -61,6 +61,8 @@ mod reading_aids;
 mod reference;
 mod release;
 mod released_pages;
+mod scenario_editor;
+mod sequences;
 mod share;
 mod shrink;
 mod sketches;

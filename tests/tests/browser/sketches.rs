@@ -5,7 +5,7 @@ use suite::browser::{Browser, BrowserConfig, Screen, Theme};
 use suite::site;
 
 /// The settings of a store with two replicas, a writer and a reader.
-const STORE: &str = "nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
+pub const STORE: &str = "nodes=2&stored=on&clients=2&pace=manual&part=none&jitter=0&r=1&sync=0&w=1";
 
 /// Defines the names that the steps below use.
 const HELPERS: &str = "void Object.assign(window, { \
@@ -16,7 +16,7 @@ const HELPERS: &str = "void Object.assign(window, { \
     enter: value => Object.assign(inside('.params [type=text]'), { value }).dispatchEvent(new Event('change')) })";
 
 /// Opens a figure of the store. `rest` continues its link, closes the quote, and adds attributes.
-fn open(screen: Screen, reduced_motion: bool, rest: &str) -> Browser {
+pub fn open(screen: Screen, reduced_motion: bool, rest: &str) -> Browser {
     let config = BrowserConfig { reduced_motion, ..BrowserConfig::new(screen, Theme::Light) };
     let browser = Browser::start_with(&config);
     let page = format!(
@@ -28,7 +28,7 @@ fn open(screen: Screen, reduced_motion: bool, rest: &str) -> Browser {
 }
 
 /// Evaluates an action, and waits for a condition.
-fn step(browser: &Browser, action: &str, condition: &str) {
+pub fn step(browser: &Browser, action: &str, condition: &str) {
     eval_on_figure(browser, &format!("void ({action})"));
     wait_until_true(browser, condition);
 }
@@ -41,7 +41,7 @@ fn a_sketch_repeats_while_it_is_in_view_and_not_paused() {
     wait_until_true(&browser, "live() && seconds(figure) < 1.1 && alt().includes('read 2')");
     wait_until_true(
         &browser,
-        "shown('button,a,input').length === 4 && !shown('.chart-slot,.subtitle,.headline').length",
+        "shown('button,a,input').length === 7 && !shown('.chart-slot,.subtitle,.headline').length",
     );
     wait_until_true(&browser, "seconds(figure) === 1.2 && live().playing");
     wait_until_true(&browser, "seconds(figure) < 1.1");
@@ -75,7 +75,7 @@ fn with_reduced_motion_a_sketch_shows_each_outcome_in_its_reserved_height() {
     step(&browser, "enter('200ms')", "alt().includes('stale') && !live().playing");
     wait_until_true(
         &browser,
-        "live().stage.height === live().call('sketch_height', figure.offsetWidth)",
+        "live().stage.height === live().call('needed_height', live().stage.view, figure.offsetWidth)",
     );
     wait_until_true(&browser, "document.documentElement.scrollWidth <= innerWidth");
     assert_eq!(browser.accessibility_violations(), [""; 0]);

@@ -1,6 +1,6 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
-import { hasTwoFigures, isBare, isObserved, isOn, isSmall } from "./attributes.js";
+import { hasTwoFigures, isBare, isObserved, isOn, isSmall, transportOf, wordsOf } from "./attributes.js";
 import { controlRows, heightAt, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
@@ -14,6 +14,8 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   const illustrated = stepElements(element).some((step) => step.querySelector(STEP_PICTURE));
   classList.toggle("small", isSmall(element));
   classList.toggle("bare", isBare(element));
+  const hasOwnControls = ["params", "actions", "verdicts"].some((name) => wordsOf(element, name)?.length);
+  classList.toggle("time-strip", hasOwnControls && transportOf(element) === "quiet");
   classList.toggle("repeats", isOn(element, "repeat"));
   classList.toggle("observed", isObserved(element));
   classList.toggle("two", hasTwoFigures(element));
@@ -21,7 +23,7 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
   style.setProperty("--rows", String(controlRows(element)));
-  dataset.transport = element.getAttribute("transport") ?? (isBare(element) ? "none" : isOn(element, "compact") ? "play" : "full");
+  dataset.transport = transportOf(element);
 }
 
 /**

@@ -1,7 +1,9 @@
 // The attributes of <bivalent-figure>: their names and their values.
 
 import { keyIn } from "./overrides.js";
+import { SKETCHES } from "./sketch-sizes.js";
 import { withData } from "../figure/fragment.js";
+import { isSketchView } from "../figure/sketch-views.js";
 
 /** The attributes that select parts of a figure. Any one of them makes the figure small. */
 export const PARTS = ["view", "verdicts", "params", "transport", "actions"];
@@ -99,12 +101,33 @@ export const diagramOf = (link) => link.split("?")[0];
 export const keyOf = (link, key) => new URLSearchParams(link.split("?")[1]).get(key);
 
 /**
- * Returns the id of the view that the attribute `view` or else the link selects, if any. An observer implies the
- * sketch, which is also the default of a bare figure.
+ * Returns true if a bare figure that names no view shows the sketch of a link.
+ * @param {string} link
+ */
+export function defaultsToSketch(link) {
+  const known = SKETCHES[diagramOf(link)];
+  return Boolean(known && !known.keepsMainPicture);
+}
+
+/**
+ * Returns the id of the view that the attribute `view` or else the link selects, if any. A pair with an observer is a
+ * sequence or else a sketch.
  * @param {Element} el
  */
-export const viewOf = (el) =>
-  isObserved(el) ? "sketch" : (wordsOf(el, "view")?.[0] ?? keyOf(sourceOf(el), "view") ?? (isOn(el, "bare") ? "sketch" : undefined));
+export function viewOf(el) {
+  const named = wordsOf(el, "view")?.[0] ?? keyOf(sourceOf(el), "view");
+  if (isObserved(el)) return named === "sequence" ? named : "sketch";
+  return named ?? (isOn(el, "bare") && defaultsToSketch(sourceOf(el)) ? "sketch" : undefined);
+}
+
+/**
+ * Returns the attribute `transport`, or its default. `quiet` stands for the time controls of a bare sketch or sequence.
+ * @param {Element} el
+ */
+export function transportOf(el) {
+  const ofBare = isSketchView(viewOf(el)) ? "quiet" : "none";
+  return el.getAttribute("transport") ?? (isBare(el) ? ofBare : isOn(el, "compact") ? "play" : "full");
+}
 
 /**
  * Returns a link in which a key has a new value. The value null removes the key.

@@ -3,12 +3,10 @@
 import { namedActions } from "./actions.js";
 import { wordsOf } from "./attributes.js";
 import { make } from "./markup.js";
-import { selectLanguage, tr } from "../i18n.js";
+import { addTimeSlider } from "./time-slider.js";
+import { selectLanguage } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
-
-/** The number of steps of the time slider. */
-const STEPS = 200;
 
 /** @param {Figure} figure */
 export function makeBare(figure) {
@@ -17,30 +15,6 @@ export function makeBare(figure) {
   figure.enableShortcuts(false);
   addTimeSlider(figure);
   addActions(figure);
-}
-
-/**
- * Adds a slider that spans the cycle. It moves evenly during playback, so that idle time takes no room on it.
- * @param {Figure} figure
- */
-function addTimeSlider(figure) {
-  const { playback, transport, host } = figure;
-  const range = make("input", { type: "range", min: 0, max: STEPS, value: 0 });
-  range.addEventListener("input", () => {
-    figure.pause();
-    figure.seek(Math.round(playback.pace.timeAfter((playback.pace.duration * range.value) / STEPS)));
-  });
-  const follow = () => {
-    if (!wordsOf(host, "transport")?.length) return;
-    const { pace, moment } = playback;
-    // Several positions may round to the same time, and the keyboard must get past them.
-    const isExact = Math.round(pace.timeAfter((pace.duration * range.value) / STEPS)) === moment;
-    if (!isExact) range.value = (STEPS * pace.elapsedAt(moment)) / (pace.duration || 1);
-    range.style.setProperty("--part", range.value / STEPS);
-    if (!figure.playing || !range.ariaValueText) range.ariaValueText = figure.says(moment);
-  };
-  for (const type of ["move", "report"]) figure.addEventListener(type, follow);
-  transport.play.after(make("label", { className: "progress" }, tr("Time"), range));
 }
 
 /**

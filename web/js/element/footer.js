@@ -1,5 +1,6 @@
 // The additions to a figure that is embedded: its CSS parts, and the row of buttons under its caption.
 
+import { withKey } from "./attributes.js";
 import { make } from "./markup.js";
 import { isStandalone } from "../site/addresses.js";
 import { tr } from "../i18n.js";
@@ -38,7 +39,8 @@ export function makeFooter(figure, toggleControls) {
     const storyFragment = figure.guide.steps?.storyFragment ?? "";
     // Without the key `v`, the link of a story in another language would show only that story.
     const storyLink = figure.entry.id + (figure.guide.story?.language ? "?v=1" : "");
-    const href = figure.address(storyFragment ? storyLink : figure.link(moment)) + storyFragment;
+    const link = figure.stage.showsSequence ? withKey(figure.link(moment), "view", "sequence") : figure.link(moment);
+    const href = figure.address(storyFragment ? storyLink : link) + storyFragment;
     if (page.href !== href) page.href = href;
   };
   update(false);

@@ -4,6 +4,7 @@
 import { diagramOf, hasTwoFigures, isObserved, isOn, isSmall, keyOf, sourceOf, viewOf, wordsOf } from "./attributes.js";
 import { withOpening } from "./opening.js";
 import { SKETCHES } from "./sketch-sizes.js";
+import { isSketchView } from "../figure/sketch-views.js";
 
 /** The widths at which the layout of one run changes. Each list of heights below has an entry for each. */
 const LAYOUTS = [0, 480, 620, 760, 860];
@@ -13,6 +14,15 @@ const [SIDE_BY_SIDE, GAP] = [584, 24];
 
 /** The widths from which a sketch has large nodes, its inboxes beside its runs, and both. */
 const [LARGE, BESIDE, LARGE_BESIDE] = [440, 568, 604];
+
+/** The width from which the time of a sequence runs to the right. */
+const LEVEL = 480;
+
+/** @type {Record<string, number | undefined>} the typical length of a request and of an election in a sequence, by their codes */
+const LENGTHS = { i: 100, t: 260 };
+
+/** The typical length of one row of a sequence. A run that needs more than three rows shows one at a time. */
+const ROW_LENGTH = 570;
 
 /** The most nodes and clients of a sketch, and the height of the sentence that replaces a larger one. */
 const [NODES_MAX, CLIENTS_MAX, NOTICE] = [7, 6, 96];
@@ -40,7 +50,8 @@ function actorsOf(el) {
   /** @param {string[]} keys */
   const count = (...keys) => keys.map((key) => Number(keyOf(link, key))).find((value) => value > 0);
   const [, nodes, clients] = defaults;
-  return { nodes: count("nodes", "voters", "n") ?? nodes, clients: count("clients") ?? clients };
+  const homes = keyOf(link, "homes")?.match(/\b[A-Z]\b/g)?.length;
+  return { nodes: count("nodes", "voters", "n") ?? nodes, clients: homes ?? count("clients") ?? clients };
 }
 
 /**
@@ -62,15 +73,35 @@ function sketchHeight(el, width) {
 }
 
 /**
+ * Estimates the height of a sequence from its lanes and its interventions. Only the run has the number of events.
+ * @param {Element} el
+ * @param {number} width
+ */
+function sequenceHeight(el, width) {
+  const actors = actorsOf(el);
+  if (!actors || actors.nodes > NODES_MAX || actors.clients > CLIENTS_MAX) return NOTICE;
+  const [runs, title] = isObserved(el) ? [2, 24] : [1, 0];
+  const codes = keyOf(sourceOf(el), "ev")?.split(",") ?? [];
+  const scripted = codes.reduce((sum, code) => sum + (LENGTHS[code[0]] ?? 0), 0);
+  const length = scripted && scripted <= 3 * ROW_LENGTH ? scripted : ROW_LENGTH / runs;
+  if (width < LEVEL) return runs * (title + 30 + length);
+  const gaps = Math.max(1, actors.nodes + actors.clients - 1);
+  return Math.ceil(length / ROW_LENGTH) * (runs * (title + 68 + Math.min(Math.max(280 / runs, 56 * gaps), 72 * gaps)));
+}
+
+/**
  * Returns the height of a bare figure's picture. A poster has the exact height, but only for its own width.
  * @param {Element} el
  * @param {number} width
  */
 function bareHeight(el, width) {
-  if (viewOf(el) !== "sketch" || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
-  const narrow = width < LARGE ? el.querySelector(":scope>[slot=poster] source[height]") : null;
+  if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
+  const isSequence = viewOf(el) === "sequence";
+  const narrow = width < (isSequence ? LEVEL : LARGE) ? el.querySelector(":scope>[slot=poster] source[height]") : null;
   const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
   const [posterWidth, posterHeight] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)));
+  const hasSameDirection = width < LEVEL ? posterWidth > 0 && posterWidth < LEVEL : !posterWidth || posterWidth >= LEVEL;
+  if (isSequence) return (hasSameDirection && posterHeight) || sequenceHeight(el, width);
   return sketchHeight(el, width) + (posterHeight ? posterHeight - sketchHeight(el, posterWidth || Infinity) : 0);
 }
 
@@ -79,13 +110,22 @@ function bareHeight(el, width) {
  * @param {Element} el
  */
 export function controlRows(el) {
-  if (viewOf(el) === "sketch") return 1;
+  if (isSketchView(viewOf(el) ?? "sketch")) return 1;
   return Math.max(1, (wordsOf(el, "params")?.length ?? 0) + (wordsOf(el, "transport")?.length ? 1 : 0));
 }
 
 /** @param {Element} el @param {number} width */
 function runHeight(el, width) {
   if (isOn(el, "bare")) return bareHeight(el, width);
+  const usual = framedHeight(el, width);
+  if (viewOf(el) !== "sequence") return usual;
+  // A sequence makes the figure higher if it needs more than the usual picture.
+  const picture = isOn(el, "controls") ? at(width, [330, 330, 360, 460, 460]) : isSmall(el) ? 280 : at(width, [360, 360, 360, 360, 490]);
+  return usual + Math.max(0, bareHeight(el, width) - picture);
+}
+
+/** @param {Element} el a figure that is not bare @param {number} width */
+function framedHeight(el, width) {
   const isOpen = isOn(el, "controls");
   if (!isSmall(el)) return at(width, isOpen ? [1255, 1130, 1100, 705, 720] : [624, 624, 466, 466, 600]);
   const plain = at(width, isOpen ? [790, 710, 710, 540, 540] : [el.hasAttribute("params") ? 554 : 484, 440, 440, 440, 440]);

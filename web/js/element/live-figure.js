@@ -56,6 +56,8 @@ export function openFigure(host, { Figure, Player, module, language }, { box, ro
   const deferTexts = isSmall(host) && (Boolean(cycle) || keyOf(link, "t") != null || hasStory(host));
   // The time in the link of a cycle is its outcome, and not the playhead.
   if (cycle && saved) link = withKey(link, "t", saved.isChanged ? null : keyOf(sources[0], "t"));
+  // A sequence opens at its own moment, so the figure must know its view from the start.
+  if (viewOf(host) === "sequence") link = withKey(link, "view", "sequence");
   if (plays && !linkPlays) link += `${link.includes("?") ? "&" : "?"}play`;
   const paired = pairedPlayer(host, Player, sources[1]);
   const second = saved?.second;

@@ -34,6 +34,8 @@ export async function openAt(figure, moment) {
   }
   // A cycle opens at its outcome, which is the poster's moment.
   if (figure.cycle) return void (moment === "start" && !figure.cycle.repeats && !figure.touched && figure.seek(0));
+  // A sequence opens on its complete picture.
+  if (figure.stage.showsSequence) return void (moment === "start" && !figure.playing && !figure.touched && figure.seek(0));
   const isUnmoved = () => figure.player && !figure.playing && !figure.touched && (figure.playback.isDefaultMoment || !figure.moment);
   if (moment !== "poster" || !isUnmoved()) return;
   await figure.texts?.catch(() => {});

@@ -77,8 +77,8 @@ export class Placeholder {
     // If the page has its own image, ours is not even fetched.
     if (this.el.classList.toggle("supplied", this.isSupplied)) return;
     if (isInlined) return this.hideImage();
-    // The site's images show main pictures, which a sketch does not resemble.
-    if (hasStory(host) || isBare(host) || isObserved(host)) {
+    // The site's images show main pictures, which a sketch or a sequence does not resemble.
+    if (hasStory(host) || isBare(host) || isObserved(host) || viewOf(host) === "sequence") {
       // The diagram's title is not the subject of an author's story.
       const first = stepElements(host)[0]?.querySelector("img");
       this.hideImage();

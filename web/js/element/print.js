@@ -34,8 +34,9 @@ export function printImageUntilChanged(host, root, figures) {
   if (!openings.has(host)) openings.set(host, sceneOf(figures));
   const [first] = figures;
   const opening = momentOf(first);
+  const isAtOpening = () => momentOf(first) === opening || (first.stage.showsSequence && first.playback.isPreview);
   const isUnmoved = () =>
-    first.cycle ? first.playing || first.playback.awaitsCycle || first.moment === first.cycle.outcome : momentOf(first) === opening;
+    first.cycle ? first.playing || first.playback.awaitsCycle || first.moment === first.cycle.outcome : isAtOpening();
   /** @param {Event} event */
   const choose = (event) => {
     const printsImage = !hasStory(host) && hasImages(host) && openings.get(host) === sceneOf(figures) && isUnmoved();

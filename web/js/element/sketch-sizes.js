@@ -3,7 +3,7 @@
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
  * its subjects have a sketch, each has its own numbers, after the setting that selects it.
- * @type {Record<string, { opening: string, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
+ * @type {Record<string, { opening: string, keepsMainPicture?: boolean, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
  */
 // prettier-ignore
 export const SKETCHES = {

@@ -1,6 +1,7 @@
-// The view `sketch` in an element: its second run, its height and its errors.
+// A sketch or a sequence in an element: its second run, its height and its errors.
 
 import { hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
+import { followHeight } from "../figure/sketch-views.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -27,26 +28,15 @@ export function pairedPlayer(host, Player, against) {
 }
 
 /**
- * Keeps the CSS property `--sketch` at the height that the sketch needs, and reports why there is no sketch.
+ * Gives a sketch or a sequence its height, and reports why there is no sketch.
  * @param {Figure} figure
  * @param {HTMLElement} root the outermost element of the shadow tree
  */
 export function followSketch(figure, root) {
-  const { stage, until } = figure;
-  let [known, reported] = ["", ""];
-  let [width, height] = [0, 0];
-  const update = () => {
-    const state = `${figure.plain} ${stage.width} ${stage.view}`;
-    if (state === known || !stage.width || figure.loop.isRunPending) return;
-    known = state;
-    const isSketch = stage.tabs.idOf(stage.view) === "sketch";
+  let reported = "";
+  followHeight(figure, root, () => {
+    const isSketch = figure.stage.drawsSketch;
     root.classList.toggle("unsketched", !isSketch);
-    if (isSketch) {
-      // The picture does not shrink after a change, so that a slider below it stays under the pointer.
-      height = Math.max(width === stage.width ? height : 0, figure.call("sketch_height", stage.width));
-      ({ width } = stage);
-      root.style.setProperty("--sketch", `${height}px`);
-    }
     const message = problem(figure, isSketch);
     if (message && message !== reported) {
       // A sketch shows its own error in place of the picture.
@@ -54,15 +44,11 @@ export function followSketch(figure, root) {
       figure.emit("error", { message });
     }
     reported = message;
-  };
-  for (const type of ["cycle", "report"]) figure.addEventListener(type, update);
-  until.signal.addEventListener("abort", () => {
-    root.classList.remove("unsketched");
-    root.style.removeProperty("--sketch");
   });
+  figure.until.signal.addEventListener("abort", () => root.classList.remove("unsketched"));
 }
 
-/** @param {Figure} figure @param {boolean} isSketch true if the figure shows the view `sketch` */
+/** @param {Figure} figure @param {boolean} isSketch true if the figure shows a sketch or a sequence */
 function problem(figure, isSketch) {
   const { host } = figure;
   const missing = isSketch || isObserved(host) ? figure.call("sketch_error") : "";

@@ -21,8 +21,7 @@ export class Cycle {
 
   /** True if nothing shows the results of auxiliary runs. */
   get skipsAuxiliaryRuns() {
-    const { stage } = this.#figure;
-    return this.isBare && stage.tabs.idOf(stage.view) === "sketch";
+    return this.isBare && this.#figure.stage.drawsSketch;
   }
 
   /** The time of the outcome. */
@@ -39,6 +38,9 @@ export class Cycle {
   update() {
     const figure = this.#figure;
     if (this.#view === figure.stage.view || !figure.stage.width) return;
+    // A sequence may be complete only after the outcome of the previous view.
+    if (this.#view != null && !figure.playing && figure.moment === this.#outcome && !figure.guide.isScripted && figure.stage.showsSequence)
+      figure.playback.awaitCycle("setting");
     this.#view = figure.stage.view;
     figure.stage.frame();
     const scene = `${figure.plain} ${figure.call("partner_link")} ${this.#view}`;

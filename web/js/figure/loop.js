@@ -207,7 +207,8 @@ export class Loop {
     if (figure.isChanged) figure.notice.showLimit(figure.call("issues"));
     else figure.notice.showIssues(figure.call("issues"));
     if (!figure.playback.awaitsRepresentativeMoment) return;
-    figure.playback.previewAt(clamp(figure.call("representative_time"), 0, figure.call("end")));
+    const complete = figure.stage.showsSequence ? figure.call("sequence_end") : null;
+    figure.playback.previewAt(clamp(complete ?? figure.call("representative_time"), 0, figure.call("end")));
   }
 
   /** Moves the playhead, and lets the narration and the guide follow it. */

@@ -8,11 +8,14 @@ import { addLoop } from "./loop-switch.js";
  */
 export function openPlayback(figure, query) {
   const hasCycle = Boolean(figure.cycle);
+  // A sequence rests on its complete picture, unless the link asks for playback.
+  const previews = figure.stage.showsSequence && !(query.has("play") && figure.call("plays"));
   figure.playback.open({
-    autoplay: figure.call("plays"),
+    autoplay: figure.call("plays") && !previews,
+    previews,
     reducedMotion: figure.still || figure.stage.isTimeless,
     linkedTime: !hasCycle && figure.call("has_moment") ? Math.round(Number(query.get("t")) * 1e6) : null,
-    explicit: hasCycle || query.has("play") || query.has("why"),
+    explicit: hasCycle || previews || query.has("play") || query.has("why"),
   });
   if (hasCycle) figure.playback.awaitCycle("opening");
   if (figure.cycle?.repeats) addLoop(figure);

@@ -194,13 +194,14 @@ export class Playback {
    * @param {object} link
    * @param {boolean} link.autoplay true if the run plays without being asked
    * @param {boolean} link.reducedMotion true to show a representative moment in place of autoplay
+   * @param {boolean} [link.previews] true to show a representative moment in any case, unless the link names a time
    * @param {number | null} link.linkedTime the time that the link names
    * @param {boolean} link.explicit true if the link asks for playback or an explanation, which no example may replace
    */
-  open({ autoplay, reducedMotion, linkedTime, explicit }) {
+  open({ autoplay, reducedMotion, previews, linkedTime, explicit }) {
     const isLinked = linkedTime != null;
     this.#motion = autoplay && !reducedMotion ? "playing" : "paused";
-    this.#awaited = isLinked ? "linked" : autoplay && reducedMotion ? "representative" : "nothing";
+    this.#awaited = isLinked ? "linked" : previews || (autoplay && reducedMotion) ? "representative" : "nothing";
     this.#origin = isLinked || explicit ? "chosen" : "default";
     this.#linkedTime = linkedTime;
     this.#target = this.#shownTime = this.#shortened = this.#pause = null;

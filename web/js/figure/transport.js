@@ -33,7 +33,16 @@ export class Transport {
       this.makeSteps(),
       this.makeSpeed(),
     );
-    this.el = h("div.bar", { role: "group", "aria-label": tr("Playback") }, this.play, this.track, this.time, more.el);
+    /** The step buttons that a sketch and a sequence have outside the dropdown. */
+    this.stepper = h("div.stepper", {}, ...this.makeStepButtons());
+    this.el = h("div.bar", { role: "group", "aria-label": tr("Playback") }, this.play, this.stepper, this.track, this.time, more.el);
+  }
+
+  makeStepButtons() {
+    return [
+      button(tr("Step back one event"), () => this.figure.step(false), "M10 3L5 8l5 5", "button.line"),
+      button(tr("Step forward one event"), () => this.figure.step(true), "M6 3l5 5-5 5", "button.line"),
+    ];
   }
 
   makeSteps() {
@@ -43,8 +52,7 @@ export class Transport {
       {},
       button(tr("Go to the start"), () => figure.seek(0), "M2 2h2.5v12H2zM14 2v12L5.5 8z"),
       button(tr("Go to the previous moment"), () => this.jump(-1), "M8 3L3 8l5 5M13 3L8 8l5 5", "button.line.jump"),
-      button(tr("Step back one event"), () => figure.step(false), "M10 3L5 8l5 5", "button.line"),
-      button(tr("Step forward one event"), () => figure.step(true), "M6 3l5 5-5 5", "button.line"),
+      ...this.makeStepButtons(),
       button(tr("Go to the next moment"), () => this.jump(1), "M3 3l5 5-5 5M8 3l5 5-5 5", "button.line.jump"),
     );
   }

@@ -1,5 +1,6 @@
 // The links and embed code in the Share dialog.
 
+import { defaultsToSketch } from "../element/attributes.js";
 import { packed } from "../figure/compression.js";
 import { button, h, permalink, show, text } from "../figure/shell.js";
 import { asset } from "../site/addresses.js";
@@ -17,6 +18,9 @@ const SLICE = 5000;
 
 /** The dialog waits this many milliseconds for the fingerprint before it opens without one. */
 const WAIT = 500;
+
+/** The width of an iframe, and the height of its parts other than the picture, in CSS pixels. */
+const [IFRAME_WIDTH, AROUND_PICTURE] = [700, 180];
 
 const tooLarge = () =>
   tr(
@@ -43,7 +47,7 @@ export async function linkSection(figure, closed) {
   const status = h("p.hide", { role: "status" });
   const fields = labels().map((label) => new CopyField(label, status));
   const rows = h("div", {}, ...fields.map(({ el }) => el));
-  const sketch = new CopyField(tr("Embed as a sketch"), status);
+  const sketch = new CopyField(figure.stage.showsSequence ? tr("Embed as a sequence") : tr("Embed as a sketch"), status);
   const pending = h(
     "p",
     { role: "status", hidden: true },
@@ -131,21 +135,22 @@ async function runSnippets(figure, base) {
   const problem = figure.call("fits_in_link") ? "" : tooLarge();
   // An embed without a story cannot carry an author's translation.
   const tag = figure.language?.folder.slice(0, -1);
+  const needed = figure.stage.showsSequence ? figure.call("needed_height", figure.stage.view, IFRAME_WIDTH) : null;
   const values = [
     await sendable(here),
     await sendable(start),
     `${scriptTag(base)}\n<bivalent-figure src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`,
-    iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, 560),
+    iframe(await packed(here.replace("?", "?embed&")), figure.entry.title, Math.max(560, (needed ?? 0) + AROUND_PICTURE)),
     `\`\`\`bivalent\n${run}\n${tag ? `language = "${tag}"\n` : ""}\`\`\``,
   ];
   return { values, problem };
 }
 
 /** @param {URL} base */
-const scriptTag = (base) => `<script type="module" src="${new URL("bivalent.js", base)}"></script>`;
+export const scriptTag = (base) => `<script type="module" src="${new URL("bivalent.js", base)}"></script>`;
 
 /**
- * Returns the code that embeds the run as a sketch, or "" if it has none. Without a moment, the loop rests on the outcome.
+ * Returns the code that embeds the run as a repeating sketch or as a complete sequence, or "" if it has neither.
  * @param {Figure} figure
  * @param {URL} base
  */
@@ -153,9 +158,11 @@ function sketchCode(figure, base) {
   if (!figure.player || figure.stage.tabs.indexOf("sketch") == null || figure.call("sketch_error")) return "";
   const against = figure.call("partner_link");
   const pair = against ? { against, observer: figure.host.getAttribute("observer"), titles: figure.host.getAttribute("titles") } : {};
-  const values = Object.entries({ src: figure.plain, ...pair, language: figure.language?.folder.slice(0, -1) });
+  const { showsSequence } = figure.stage;
+  const view = showsSequence ? "sequence" : defaultsToSketch(figure.plain) ? "" : "sketch";
+  const values = Object.entries({ src: figure.plain, view, ...pair, language: figure.language?.folder.slice(0, -1) });
   const attributes = values.map(([name, value]) => (value ? ` ${name}="${escaped(value)}"` : ""));
-  return `${scriptTag(base)}\n<bivalent-figure bare repeat${attributes.join("")}></bivalent-figure>`;
+  return `${scriptTag(base)}\n<bivalent-figure bare${showsSequence ? "" : " repeat"}${attributes.join("")}></bivalent-figure>`;
 }
 
 /**
@@ -197,7 +204,7 @@ async function storySnippets(figure, story, step, base) {
  * @param {number} height
  */
 const iframe = (address, title, height) =>
-  `<iframe src="${escaped(address)}" sandbox="allow-scripts" width="700" height="${height}" title="${escaped(title)}"></iframe>`;
+  `<iframe src="${escaped(address)}" sandbox="allow-scripts" width="${IFRAME_WIDTH}" height="${height}" title="${escaped(title)}"></iframe>`;
 
 /**
  * A checkbox that points the links at this release's unchanging copy. A site without such a copy has none.
