@@ -1,5 +1,6 @@
 //! Measures how quickly each diagram's page loads and responds, in Chromium, for
-//! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id.
+//! `cargo xtask bench`. Prints one JSON object per line. Arguments select diagrams by id, and the
+//! argument `write` selects the editor of scenarios.
 //!
 //! `--baseline=DIR` also measures the built site in `DIR`, page by page, and prints each ratio to
 //! it. `--language=TAG` instead measures only the loading of the translated pages, and prints each
@@ -71,10 +72,29 @@ fn main() -> io::Result<()> {
             *largest = value.max(*largest);
         }
     }
+    if wanted.is_empty() || wanted.iter().any(|id| id == "write") {
+        measure_typing(&sites[0]);
+    }
     for ((name, unit), value) in worst {
         print(&format!("{name}, worst page"), value, unit);
     }
     fs::remove_dir_all(copies)
+}
+
+/// Prints the time from a keystroke to the new picture, for each example of the page `write/`.
+fn measure_typing(site: &str) {
+    let browser = Browser::start(Screen::DESKTOP, Theme::Light);
+    let mut worst = 0.0;
+    for id in lessons::scenarios::all().map(|example| example.id) {
+        // The query makes the browser load the page again.
+        browser.open(&format!("{site}write/?{id}#example={id}"));
+        browser.wait_for("the picture", "return !!document.querySelector('[aria-busy=false]')");
+        let time = browser.run_async(include_str!("../keystrokes.js"), &[]);
+        let time = time.as_f64().expect("a time");
+        print(&format!("keystroke to picture, {id}"), time, "ms");
+        worst = time.max(worst);
+    }
+    print("keystroke to picture, worst example", worst, "ms");
 }
 
 fn print(name: &str, value: f64, unit: &str) {

@@ -4,6 +4,7 @@
 mod animation;
 mod bitmap;
 mod compare;
+mod compiler;
 mod explore;
 mod export;
 mod shrink;
@@ -11,6 +12,7 @@ mod sweep;
 
 pub use animation::Animation;
 pub use compare::Compare;
+pub use compiler::{Compiler, scenario_vocabulary};
 pub use explore::Exploring;
 pub use export::Whole;
 pub use shrink::Shrink;

@@ -18,7 +18,7 @@ mod player;
 pub use bench::{BareRun, RewindableRun};
 pub use catalogue::{load_catalogue, select_catalogue};
 #[cfg(feature = "lab")]
-pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};
+pub use lab::{Animation, Compare, Compiler, Exploring, Shrink, Sweep, Whole, scenario_vocabulary};
 pub use paint::paint;
 pub use player::{Player, run, run_hash};
 

@@ -36,6 +36,7 @@ export type Lab = {
   Animation: module.Animation;
   Attempt: Attempt;
   Compare: module.Compare;
+  Compiler: module.Compiler;
   Exploring: module.Exploring;
   HistoryCheck: HistoryCheck;
   Player: module.Player;

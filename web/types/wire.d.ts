@@ -1463,6 +1463,140 @@ words: string,
 target: string, };
 
 /**
+ * A scenario's link, and the part of the run that belongs to each statement.
+ */
+export type Compiled = {
+/**
+ * The link, which starts with the diagram's id.
+ */
+link: string,
+/**
+ * One item for each statement.
+ */
+lines: Array<CompiledLine>,
+/**
+ * True if the link names messages by number. Other settings give them other numbers.
+ */
+usesMessageNumbers: boolean, };
+
+/**
+ * The part of a run that belongs to one statement.
+ */
+export type CompiledLine = {
+/**
+ * The line number, from 1.
+ */
+line: number,
+/**
+ * The time at which the statement starts, in microseconds.
+ */
+startUs: number,
+/**
+ * The time at which the statement has settled or its wait ends, in microseconds.
+ */
+endUs: number,
+/**
+ * The statement's requests, servers and messages, as targets in the picture.
+ */
+targets: Array<string>,
+/**
+ * A sentence about the message or the event that `lose` or `until` has matched.
+ */
+matched: string | null,
+/**
+ * The result of an `expect`.
+ */
+expectation: ExpectationResult | null,
+/**
+ * True if the statement has put message numbers into the link.
+ */
+usesMessageNumbers: boolean, };
+
+/**
+ * The result of an `expect`.
+ */
+export type ExpectationResult = {
+/**
+ * True if the run meets the expectation.
+ */
+isMet: boolean,
+/**
+ * A sentence about the actual result.
+ */
+message: string, };
+
+/**
+ * A line that is invalid, or that cannot happen in the run.
+ */
+export type ScenarioError = {
+/**
+ * The line number, from 1.
+ */
+line: number,
+/**
+ * The problem, in whole sentences.
+ */
+message: string,
+/**
+ * The nearest valid form, which can replace the whole line.
+ */
+suggestion: string | null, };
+
+/**
+ * The fixed words of scenarios, and the names in one text.
+ */
+export type Vocabulary = {
+/**
+ * The forms of the statements.
+ */
+forms: Array<FormHelp>,
+/**
+ * The words that identify statements, such as `writes`.
+ */
+keywords: Array<string>,
+/**
+ * The other fixed words, such as `at` and `updates`.
+ */
+words: Array<string>,
+/**
+ * The ids of the diagrams that take scenarios.
+ */
+diagrams: Array<string>,
+/**
+ * The letters of the link's servers.
+ */
+servers: Array<string>,
+/**
+ * The text's clients.
+ */
+clients: Array<string>,
+/**
+ * The text's keys.
+ */
+keys: Array<string>,
+/**
+ * The text's written values.
+ */
+values: Array<string>, };
+
+/**
+ * A statement's form with its translated description.
+ */
+export type FormHelp = {
+/**
+ * The syntax, with placeholders in capitals and optional parts in brackets.
+ */
+syntax: string,
+/**
+ * A valid line.
+ */
+example: string,
+/**
+ * The description.
+ */
+help: string, };
+
+/**
  * A problem that a reader solves with a script.
  */
 export type ChallengeText = {

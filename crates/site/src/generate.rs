@@ -334,6 +334,7 @@ impl<'a> Builder<'a> {
         self.write(&pages::reference::PAGE.file(), pages::reference::render(site)?)?;
         self.write(&pages::tours::PAGE.file(), pages::tours::render(site)?)?;
         self.write(&pages::attempt::PAGE.file(), pages::attempt::render(site)?)?;
+        self.write(&pages::write::PAGE.file(), pages::write::render(site)?)?;
         self.write(&pages::check::PAGE.file(), pages::check::render(site)?)?;
         self.write(&pages::compare::PAGE.file(), pages::compare::render(site)?)?;
         for (path, bytes) in manual::files(site)? {

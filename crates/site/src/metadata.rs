@@ -1,6 +1,6 @@
 //! Files for other programs: the oEmbed responses and the sitemap.
 
-use crate::pages::{Site, attempt, check, incidents, manual, read, reference, tours};
+use crate::pages::{Site, attempt, check, incidents, manual, read, reference, tours, write};
 use crate::{social_card, versions};
 use anyhow::Result;
 use diagrams::ENTRIES;
@@ -61,6 +61,7 @@ pub fn sitemap(site: &Site<'_>, base: &str) -> Result<String> {
         tours::PAGE.path,
         check::PAGE.path,
         attempt::PAGE.path,
+        write::PAGE.path,
     ]
     .map(str::to_owned);
     let diagrams = ENTRIES.iter().map(|entry| format!("{}/", entry.id));

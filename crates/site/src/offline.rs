@@ -21,6 +21,9 @@ const HEADER_PREFIX: &str = "const VERSION=";
 /// The number of characters of the lists' digest that serve as the worker's version.
 const VERSION_LEN: usize = 12;
 
+/// The scripts of the pages with a code editor, which is large.
+const EDITORS: [&str; 2] = ["try-page.js", "write-page.js"];
+
 /// The digest of each file, by its path within the site.
 type Files = BTreeMap<String, String>;
 
@@ -41,12 +44,14 @@ pub fn write_lists(dir: &Path, assets: &Assets) -> Result<()> {
     let Ok(script) = fs::read_to_string(&path) else { return Ok(()) };
     let [mut files, mut extras, mut on_demand]: [Files; 3] = Default::default();
     let mut translations: BTreeMap<&str, Files> = BTreeMap::new();
+    let editors: Vec<_> = editor_scripts(&assets.imports()?).map(|it| assets.path(it)).collect();
     for file in files_below(dir, "")? {
         if let Some(stored) = when_stored(&file, &assets.path("")) {
             let bytes = fs::read(dir.join(&file)).with_context(|| file.clone())?;
             // Browsers request a page by its folder.
             let address = file.strip_suffix("index.html").unwrap_or(&file).to_owned();
             let list = match stored {
+                _ if editors.contains(&file) => &mut on_demand,
                 Stored::AtInstallation => &mut files,
                 Stored::AfterInstallation => &mut extras,
                 Stored::OnDemand => &mut on_demand,
@@ -91,6 +96,17 @@ fn when_stored(file: &str, build_folder: &str) -> Option<Stored> {
     Some(if is_on_demand { Stored::OnDemand } else { Stored::WithLanguage(tag) })
 }
 
+/// Returns the scripts that only the pages with a code editor load, given each script's imports.
+fn editor_scripts(imports: &BTreeMap<String, Vec<String>>) -> impl Iterator<Item = &str> {
+    let is_exclusive = move |chunk: &&String| {
+        imports
+            .iter()
+            .all(|(script, all)| EDITORS.contains(&script.as_str()) || !all.contains(chunk))
+    };
+    let chunks = EDITORS.into_iter().filter_map(|it| imports.get(it)).flatten();
+    chunks.filter(is_exclusive).map(String::as_str).chain(EDITORS)
+}
+
 /// Returns true for a file of a module that few readers need.
 fn is_large_module(name: &str) -> bool {
     [modules::LAB, modules::CHALLENGE].iter().any(|module| name.starts_with(module))
@@ -102,8 +118,6 @@ fn when_stored_in_english(file: &str, build_folder: &str) -> Option<Stored> {
         return match asset.strip_prefix(modules::FOLDER) {
             Some(name) if is_large_module(name) => Some(Stored::OnDemand),
             Some(_) => Some(Stored::AfterInstallation),
-            // The editor and the interpreter are large, and only the page `try/` needs them.
-            None if asset == "try-page.js" => Some(Stored::OnDemand),
             None if asset.starts_with("standalone/") => Some(Stored::OnDemand),
             None => (asset != assets::IMPORTS_FILE).then_some(Stored::AtInstallation),
         };
@@ -154,6 +168,14 @@ mod tests {
     use super::*;
 
     #[test]
+    fn a_script_that_only_the_editors_import_is_stored_on_demand() {
+        let imports = r#"{"write-page.js": ["editor.js", "dom.js"], "page.js": ["dom.js"]}"#;
+        let imports = serde_json::from_str(imports).expect("JSON");
+        let scripts: Vec<_> = editor_scripts(&imports).collect();
+        assert_eq!(scripts, ["editor.js", "try-page.js", "write-page.js"]);
+    }
+
+    #[test]
     fn only_the_files_that_pages_load_are_stored() {
         let cases = [
             ("incidents/kafka-2013/index.html", Some(Stored::AtInstallation)),
@@ -163,7 +185,6 @@ mod tests {
             ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/new/modules/challenge_bg.wasm", Some(Stored::OnDemand)),
-            ("assets/new/try-page.js", Some(Stored::OnDemand)),
             ("zh-Hans/cap/index.html", Some(Stored::WithLanguage("zh-Hans"))),
             ("zh-Hans/read/stills/1.svg", Some(Stored::WithLanguage("zh-Hans"))),
             ("zh-Hans/incidents/a/stills/fix-1.svg", Some(Stored::WithLanguage("zh-Hans"))),

@@ -12,6 +12,7 @@ pub mod read;
 pub mod reference;
 pub mod tours;
 mod variables;
+pub mod write;
 
 use crate::assets::Assets;
 use crate::modules;

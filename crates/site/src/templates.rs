@@ -42,6 +42,7 @@ const SOURCES: &[(&str, &str)] = embed![
     "step_macros.html",
     "text_page.html",
     "tours.html",
+    "write.html",
 ];
 
 /// The compiled templates. They escape every value, and an undefined variable is an error.
@@ -152,7 +153,7 @@ mod tests {
     fn no_text_of_a_translated_page_bypasses_the_catalogue() {
         const NAMES: [&str; 3] = ["Bivalent", "LearningResource", "WebSite"];
         let layouts = ["base", "figure_page", "text_page"];
-        let pages = ["diagram", "gallery", "incident", "incidents", "read", "try"];
+        let pages = ["diagram", "gallery", "incident", "incidents", "read", "try", "write"];
         for name in layouts.into_iter().chain(pages).map(|name| format!("{name}.html")) {
             let (_, source) = SOURCES.iter().find(|it| it.0 == name).expect("a template");
             let without_comments = source.split("{#").filter_map(|it| it.rsplit("#}").next());

@@ -32,7 +32,8 @@ pub fn folder(language: Option<&Language>) -> String {
 #[must_use]
 pub fn is_translated(address: &str) -> bool {
     let page = address.split(['/', '?', '#']).next().unwrap_or_default();
-    ["", "incidents", "read", "try"].contains(&page) || ENTRIES.iter().any(|entry| entry.id == page)
+    ["", "incidents", "read", "try", "write"].contains(&page)
+        || ENTRIES.iter().any(|entry| entry.id == page)
 }
 
 /// Returns all versions of the English page at `path`, or nothing if it has no translation.

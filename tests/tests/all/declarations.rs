@@ -139,6 +139,12 @@ fn worker_types() -> String {
         declared::<compare::Interpolation>(),
         declared::<why::CausalPast>(),
         declared::<why::Cause>(),
+        declared::<scenario::Compiled>(),
+        declared::<scenario::CompiledLine>(),
+        declared::<scenario::ExpectationResult>(),
+        declared::<scenario::ScenarioError>(),
+        declared::<scenario::Vocabulary>(),
+        declared::<scenario::FormHelp>(),
     ]
     .concat()
 }

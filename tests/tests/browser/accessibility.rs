@@ -15,11 +15,12 @@ const BATCH: usize = 10;
 const LONG_PAGES: [&str; 2] = ["read/", "chapter/"];
 
 /// Every other kind of page, with a selector for its last part to load.
-const PAGES: [(&str, &str); 11] = [
+const PAGES: [(&str, &str); 12] = [
     ("", ".front .hits button"),
     ("incidents/", "h1"),
     ("incidents/kafka-2013/", ".narrated"),
     ("try/", "#starts option"),
+    ("write/", "#picture[aria-busy=false]"),
     ("check/", ".findings section"),
     ("compare/", ".differs td"),
     ("tours/", "h1"),

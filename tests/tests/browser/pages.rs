@@ -198,6 +198,7 @@ fn every_kind_of_page_declares_the_content_security_policy() {
         "tours/",
         "check/",
         "try/",
+        "write/",
         "compare/",
         "docs/",
         "docs/links/",

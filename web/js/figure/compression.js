@@ -1,4 +1,4 @@
-// Compresses long settings, stories and histories for the fragment of an address.
+// Compresses long settings, stories, scenarios and histories for the fragment of an address.
 
 import { PAIR_MAX } from "./shell.js";
 
@@ -29,4 +29,36 @@ export async function compressed(text, format, filler) {
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
   const data = base64.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
   return /[-_]$/.test(data) ? compressed(text + filler, format, filler) : data;
+}
+
+/**
+ * Decompresses data whose final `-` or `_` may be punctuation that a chat program has added to the link.
+ * @param {string} data
+ * @param {number} bytesMax
+ * @param {number} [spare] the number of characters that may still be dropped
+ * @returns {Promise<string | null>} null if the text is too large
+ */
+export const decompressed = (data, bytesMax, spare = 3) =>
+  inflated(data, bytesMax).catch((error) =>
+    spare && /[-_]$/.test(data) ? decompressed(data.slice(0, -1), bytesMax, spare - 1) : Promise.reject(error),
+  );
+
+/**
+ * Decompresses a text, and stops as soon as it exceeds the limit.
+ * @param {string} data
+ * @param {number} bytesMax
+ * @returns {Promise<string | null>} null if the text is too large
+ */
+async function inflated(data, bytesMax) {
+  if (data.length > 2 * bytesMax) return null;
+  const bytes = Uint8Array.from(atob(data.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
+  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")).getReader();
+  const chunks = [];
+  let size = 0;
+  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+    chunks.push(chunk.value);
+    size += chunk.value.length;
+    if (size > bytesMax) return reader.cancel().then(() => null);
+  }
+  return new Blob(chunks).text();
 }

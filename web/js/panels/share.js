@@ -22,7 +22,7 @@ export async function share(figure) {
   // Asked for twice, or of a figure that has stopped meanwhile.
   if (!figure.player || isOpen()) return closed.abort();
   figure.useLanguage();
-  const files = origin === "null" ? null : new Files(figure);
+  const files = origin === "null" ? null : new Files(figure, figure.address(permalink(figure, true)), !figure.entry.clock);
   /** @type {(() => void) | null} */
   let next = null;
   const own = figure.page && figure.entry.history && checkerSection(figure.base);
@@ -50,7 +50,8 @@ export async function share(figure) {
       next = () => figure.later("editor");
       dialog.close();
     });
-  const sections = [links.el, story, room, files && files.el, files && exportSection(figure), own, more].filter(Boolean);
+  const scenario = figure.page && scenarioSection(new URL(`${figure.language?.folder ?? ""}write/`, figure.base));
+  const sections = [links.el, story, scenario, room, files && files.el, files && exportSection(figure), own, more].filter(Boolean);
   const dialog = openDialog(host, figure.guide.story ? tr("Share this story") : tr("Share this run"), ...sections);
   dialog.classList.add("share");
   dialog.addEventListener("close", () => {
@@ -91,11 +92,16 @@ function exportSection(figure) {
 }
 
 /** What can be kept as a file. The whole run is computed once, in a worker, when the first is asked for. */
-class Files {
-  constructor(figure) {
+export class Files {
+  /**
+   * @param {Pick<import("../figure/figure.js").Figure, "entry" | "language">} figure
+   * @param {string} address the run, with the time and the view of its picture
+   * @param {boolean} hasTimeAxis
+   */
+  constructor(figure, address, hasTimeAxis) {
     this.figure = figure;
     this.id = figure.entry.id;
-    this.address = figure.address(permalink(figure, true));
+    this.address = address;
     this.status = h("p", { role: "status" });
     this.stop = button(tr("Cancel"), () => this.cancel());
     this.stop.hidden = true;
@@ -118,7 +124,7 @@ class Files {
         button("SVG", () => this.picture("svg")),
         button("PNG", () => this.picture("png")),
       ),
-      this.pictureOptions(),
+      this.pictureOptions(hasTimeAxis),
       figure.entry.history
         ? row(
             tr("History"),
@@ -139,7 +145,7 @@ class Files {
   }
 
   /** The options of a picture, which match those of `bivalent render`. */
-  pictureOptions() {
+  pictureOptions(hasTimeAxis) {
     const choice = (box, label) => h("label.pinned", {}, box, label);
     const from = h("label.pinned", {}, ...tr("Start the time axis at {field} s", { field: this.from }));
     return h(
@@ -148,7 +154,7 @@ class Files {
       choice(this.legend, tr("Add a legend")),
       choice(this.link, tr("Print the link")),
       choice(this.dark, tr("Use dark colours")),
-      this.figure.entry.clock ? null : from,
+      hasTimeAxis ? from : null,
     );
   }
 
@@ -259,6 +265,14 @@ const storySection = (open) =>
     tr("Your own story"),
     h("p", {}, tr("Lead your readers through a run with your own steps, captions, names and questions.")),
     button(tr("Make a story"), open),
+  );
+
+/** @param {URL} href the address of the scenario editor */
+const scenarioSection = (href) =>
+  section(
+    tr("Your own scenario"),
+    h("p", {}, tr("Describe a run in a few sentences, and get its sequence diagram.")),
+    h("p", {}, h("a", { href }, tr("Write a scenario"))),
   );
 
 /**

@@ -1,7 +1,7 @@
 // The form of a story in a link: JSON, compressed with zlib and written in base64url. Shared links
 // store this form, so it must stay readable.
 
-import { compressed } from "../figure/compression.js";
+import { compressed, decompressed } from "../figure/compression.js";
 import { storyKeys } from "../figure/shell.js";
 import { isTag, isTranslation } from "../language/translation.js";
 import { tr } from "../i18n.js";
@@ -48,7 +48,7 @@ export const storyAddress = async (story, page, step = 1) => `${page}#${storyKey
 export async function decodeStory(data) {
   let json;
   try {
-    json = await unpacked(data);
+    json = await decompressed(data, BYTES_MAX);
   } catch (error) {
     throw new Error(damaged(), { cause: error });
   }
@@ -61,34 +61,6 @@ export async function decodeStory(data) {
   if (steps.length > STEPS_MAX) throw new Error(tooLarge());
   const choice = { language: language ?? translation?.language, translation: translation ?? undefined };
   return { title, verdicts: verdicts ?? undefined, controls: controls ?? undefined, ...choice, steps };
-}
-
-/**
- * Decompresses data whose final `-` or `_` may be punctuation that a chat program has added to the link.
- * @param {string} data
- * @param {number} [spare] the number of characters that may still be dropped
- * @returns {Promise<string | null>} null if the text is too large
- */
-const unpacked = (data, spare = 3) =>
-  inflated(data).catch((error) => (spare && /[-_]$/.test(data) ? unpacked(data.slice(0, -1), spare - 1) : Promise.reject(error)));
-
-/**
- * Decompresses a text, and stops as soon as it exceeds the limit.
- * @param {string} data
- * @returns {Promise<string | null>} null if the text is too large
- */
-async function inflated(data) {
-  if (data.length > 2 * BYTES_MAX) return null;
-  const bytes = Uint8Array.from(atob(data.replaceAll("-", "+").replaceAll("_", "/")), (letter) => letter.charCodeAt(0));
-  const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate")).getReader();
-  const chunks = [];
-  let size = 0;
-  for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
-    chunks.push(chunk.value);
-    size += chunk.value.length;
-    if (size > BYTES_MAX) return reader.cancel().then(() => null);
-  }
-  return new Blob(chunks).text();
 }
 
 /**

@@ -1,4 +1,4 @@
-// The editor of a script. CodeMirror runs in a shadow root, where its styles need no inline style sheet.
+// The editor of a script or a scenario. CodeMirror runs in a shadow root, where its styles need no inline style sheet.
 
 import { defaultKeymap, history, historyKeymap } from "@codemirror/commands";
 import { HighlightStyle, StreamLanguage, bracketMatching, indentOnInput, indentUnit, syntaxHighlighting } from "@codemirror/language";
@@ -31,7 +31,7 @@ const THEME = EditorView.theme({
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-2px" },
   ".cm-scroller": { fontFamily: 'ui-monospace, "Liberation Mono", monospace', lineHeight: "1.5" },
   ".cm-content": { caretColor: "var(--ink)" },
-  ".cm-gutters": { background: "var(--surface)", color: "var(--muted)", border: "0", paddingInline: "6px" },
+  ".cm-gutters": { background: "none", color: "var(--muted)", border: "0", paddingInline: "6px" },
   ".active": { background: "color-mix(in srgb, var(--yellow) 25%, transparent)" },
   // The syntax colours have too little contrast on a highlighted line.
   ".active span, .blamed span": { color: "var(--ink)" },
@@ -62,25 +62,42 @@ function replacesAll({ changes, startState }) {
   return isWhole;
 }
 
+const scriptLanguage = () => [
+  [StreamLanguage.define(RHAI), syntaxHighlighting(COLOURS), bracketMatching(), indentOnInput(), indentUnit.of("    ")],
+  EditorView.contentAttributes.of({ "aria-label": tr("Script") }),
+];
+
+/**
+ * @typedef {object} EditorOptions
+ * @property {(isReplaced: boolean) => void} onChange
+ * @property {() => void} onRun
+ * @property {unknown[]} [language] CodeMirror's extensions for a language other than Rhai
+ */
+
 export class CodeEditor {
   #view;
   #extensions;
 
   /**
    * @param {HTMLElement} host
-   * @param {{ onChange: (isReplaced: boolean) => void, onRun: () => void }} listeners
+   * @param {EditorOptions} options
    */
-  constructor(host, { onChange, onRun }) {
+  constructor(host, { onChange, onRun, language = scriptLanguage() }) {
     const run = () => (onRun(), true);
     this.#extensions = [
-      [lineNumbers(), history(), bracketMatching(), indentOnInput(), indentUnit.of("    "), EditorView.lineWrapping],
-      [StreamLanguage.define(RHAI), syntaxHighlighting(COLOURS), THEME, markedLines(setMarks), markedLines(setWarnings)],
+      [lineNumbers(), history(), EditorView.lineWrapping, THEME, markedLines(setMarks), markedLines(setWarnings)],
       keymap.of([{ key: "Mod-Enter", run }, ...defaultKeymap, ...historyKeymap]),
-      EditorView.contentAttributes.of({ "aria-label": tr("Script"), tabindex: "0" }),
+      EditorView.contentAttributes.of({ tabindex: "0" }),
       EditorView.updateListener.of((update) => update.docChanged && onChange(replacesAll(update))),
+      language,
     ];
     const root = host.attachShadow({ mode: "open" });
     this.#view = new EditorView({ parent: root, root });
+  }
+
+  /** CodeMirror's view, for the extensions of a language. */
+  get view() {
+    return this.#view;
   }
 
   /** @returns {string} */
@@ -105,14 +122,27 @@ export class CodeEditor {
   }
 
   /**
+   * Replaces one line in an edit that can be undone, and puts the cursor at its end.
+   * @param {number} number
+   * @param {string} insert
+   */
+  replaceLine(number, insert) {
+    const { doc } = this.#view.state;
+    const { from, to } = doc.line(Math.min(number, doc.lines));
+    this.#view.dispatch({ changes: { from, to, insert }, selection: { anchor: from + insert.length }, scrollIntoView: true });
+    this.#view.focus();
+  }
+
+  /**
    * Highlights lines, and scrolls the editor, but not the page, to the last.
    * @param {number[]} numbers
    * @param {"active" | "blamed"} kind
+   * @param {boolean} [scrolls] false to leave the editor where it is
    */
-  mark(numbers, kind) {
+  mark(numbers, kind, scrolls = true) {
     const { scrollDOM } = this.#view;
     const starts = this.#decorate(numbers, kind, setMarks);
-    if (!starts.length) return;
+    if (!starts.length || !scrolls) return;
     const { top, bottom } = this.#view.lineBlockAt(starts.at(-1));
     const isVisible = top >= scrollDOM.scrollTop && bottom <= scrollDOM.scrollTop + scrollDOM.clientHeight;
     if (!isVisible) scrollDOM.scrollTop = top - scrollDOM.clientHeight / 2;

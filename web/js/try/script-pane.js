@@ -6,7 +6,20 @@ import { Drafts } from "./drafts.js";
 import { keepingFocus, part } from "./parts.js";
 import { tr } from "../i18n.js";
 
-/** @import { Entry } from "./challenges.js" */
+/**
+ * The texts that differ between the pages `try/` and `write/`.
+ * @typedef {object} Labels
+ * @property {(title?: string) => string} list the list's heading, given the starting point that the editor shows unchanged
+ * @property {() => string} linked
+ * @property {() => string} unsaved
+ */
+
+/** @type {Labels} */
+const SCRIPT_LABELS = {
+  list: () => tr("Start from…"),
+  linked: () => tr("This script is from a link."),
+  unsaved: () => tr("This browser's storage is full or blocked. Copy a link to keep the script."),
+};
 
 /** The keys with which a closed list would select another entry at once. */
 const SELECTING_KEY = /^(Arrow\w+|Page\w+|Home|End|\S)$/;
@@ -29,14 +42,16 @@ export class ScriptPane {
    */
   #source = "mirrored";
   #isMirroring = false;
+  #labels;
 
-  /** @param {{ onChange: () => void, onRun: () => void }} listeners */
-  constructor({ onChange, onRun }) {
+  /** @param {import("./code-editor.js").EditorOptions & { labels?: Labels }} options */
+  constructor({ onChange, labels = SCRIPT_LABELS, ...options }) {
+    this.#labels = labels;
     this.editor = new CodeEditor(part("editor"), {
-      onRun,
+      ...options,
       onChange: (isReplaced) => {
         this.#edited(isReplaced);
-        onChange();
+        onChange(isReplaced);
       },
     });
     const starts = part("starts");
@@ -57,7 +72,7 @@ export class ScriptPane {
 
   /**
    * Opens a script from a link, or else the challenge's draft.
-   * @param {Entry} entry
+   * @param {{ challenge: { starts: { title: string, script: string }[], solution?: string | null }, key: string }} entry
    * @param {string} [script]
    */
   open({ challenge: { starts, solution }, key }, script) {
@@ -106,8 +121,8 @@ export class ScriptPane {
 
   #showStatus() {
     const status = part("saved");
-    if (this.#source === "link") text(status, tr("This script is from a link."));
-    else if (!this.#drafts.isSaved) text(status, tr("This browser's storage is full or blocked. Copy a link to keep the script."));
+    if (this.#source === "link") text(status, this.#labels.linked());
+    else if (!this.#drafts.isSaved) text(status, this.#labels.unsaved());
     else text(status, this.#drafts.present == null ? "" : tr("Saved in this browser"));
   }
 
@@ -120,7 +135,7 @@ export class ScriptPane {
     });
     this.#choices = [...this.#starts, ...drafts].map(({ script }) => script);
     part("starts").replaceChildren(
-      h("option", { value: "" }, tr("Start from…")),
+      h("option", { value: "" }, this.#labels.list(this.#starts.find(({ script }) => script === this.editor.text)?.title)),
       ...this.#starts.map(({ title }) => h("option", {}, title)),
       ...(drafts.length ? [h("optgroup", { label: tr("Your drafts") }, ...options)] : []),
     );

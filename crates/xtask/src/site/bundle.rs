@@ -39,6 +39,7 @@ const ENTRY_POINTS: &[&str] = &[
     "try/try-page",
     "workers/job",
     "workers/worker",
+    "write/write-page",
 ];
 
 /// The browsers in which a script must run far enough to report that the browser is too old.

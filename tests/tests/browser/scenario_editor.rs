@@ -1,0 +1,188 @@
+//! The page `write/`, where an author types a scenario and sees its picture.
+
+use crate::reader::Reader;
+use crate::share::CAPTURE_DOWNLOADS;
+use serde_json::{Value, json};
+use suite::browser::{BrowserConfig, Screen, Theme, key};
+use suite::site;
+
+const EDITOR: &str = "document.getElementById('editor').shadowRoot";
+
+/// Returns a field of the record of the editor's stored formats.
+fn recorded(field: &str) -> Value {
+    let file = xtask::root().join("tests/compatibility/scenario-editor-0.6.0.json");
+    let record = std::fs::read_to_string(file).expect("the record");
+    serde_json::from_str::<Value>(&record).expect("JSON")[field].take()
+}
+
+fn recorded_text(field: &str) -> String {
+    recorded(field).as_str().expect("a text").to_owned()
+}
+
+fn open(screen: Screen, theme: Theme, page: &str) -> Reader {
+    let reader = Reader::blank(&BrowserConfig::new(screen, theme));
+    reader.open(&format!("{}{page}", site::url()));
+    wait_until_drawn(&reader);
+    reader
+}
+
+fn wait_until_drawn(reader: &Reader) {
+    reader.wait_for("the picture", "return !!document.querySelector('#picture[aria-busy=false]')");
+}
+
+fn wait_in_editor(reader: &Reader, css: &str, text: &str) {
+    let found = format!("[...{EDITOR}?.querySelectorAll('{css}') ?? []]");
+    let script = format!("return {found}.some((it) => it.textContent.includes({}))", json!(text));
+    reader.wait_for(&format!("{text} in {css}"), &script);
+}
+
+/// Returns the window coordinates of the centre of the element that a script expression gives.
+fn centre(reader: &Reader, element: &str) -> (f64, f64) {
+    let script = format!(
+        "const el = {element}; el?.scrollIntoView({{ block: 'nearest' }}); \
+         const box = el?.getBoundingClientRect(); \
+         return box && [box.x + box.width / 2, box.y + box.height / 2]"
+    );
+    serde_json::from_value(reader.wait_for(element, &script)).expect("a point")
+}
+
+/// Puts the cursor at the end of a line. A negative index counts from the last line.
+fn click_line(reader: &Reader, index: i32) {
+    let line = format!("[...{EDITOR}.querySelectorAll('.cm-line')].at({index})");
+    reader.drag(&[centre(reader, &line)]);
+    reader.press(key::END);
+}
+
+fn type_text(reader: &Reader, text: &str) {
+    text.chars().for_each(|it| reader.press(if it == '\n' { key::ENTER } else { it }));
+}
+
+/// Returns the text of a field in the dialog "Share or embed".
+fn shared(reader: &Reader, label: &str) -> String {
+    reader.press_named("Share or embed");
+    let field = format!("return document.querySelector('dialog [aria-label={label:?}]')?.value");
+    let value = reader.wait_for(label, &field);
+    reader.press(key::ESCAPE);
+    reader.wait_for("the closed dialog", "return !document.querySelector('dialog')");
+    value.as_str().expect("a text").to_owned()
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_released_link_and_draft_open_and_the_picture_follows_the_typing() {
+    let reader = open(Screen::DESKTOP, Theme::Light, &recorded_text("link"));
+    wait_in_editor(&reader, ".cm-line", "小明 reads at B");
+    let run = recorded_text("run").replace('&', "&amp;");
+    assert!(shared(&reader, "HTML element").contains(&format!("src=\"{run}\"")));
+    reader.run("Object.assign(localStorage, arguments[0])", &[recorded("storage")]);
+
+    let before = reader.picture_hash();
+    click_line(&reader, -1);
+    type_text(&reader, "Alice reads at A\nexpect Alice reads 1");
+    wait_in_editor(&reader, ".unmet", "expect Alice reads 1");
+    wait_in_editor(&reader, ".met", "expect 小明 reads 1");
+    reader.wait_for_text("#feedback .problem", "Line 8:");
+    type_text(&reader, "\n");
+    wait_until_drawn(&reader);
+    let valid = reader.picture_hash();
+    assert_ne!(valid, before);
+
+    type_text(&reader, "B crahses");
+    reader.wait_for_text("#feedback button", "B crashes");
+    wait_in_editor(&reader, ".blamed", "B crahses");
+    assert_eq!(reader.picture_hash(), valid);
+    reader.assert_no_errors("with an error");
+    reader.click("#feedback button");
+    reader.wait_for_picture_change(&valid);
+
+    reader.reload();
+    wait_in_editor(&reader, ".cm-line", "B crashes");
+    assert_eq!(reader.count("#starts optgroup option"), 2, "both stored drafts remain");
+    reader.press_named("Restore the previous draft");
+    wait_in_editor(&reader, ".met", "expect Dora reads 7");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_line_and_its_part_highlight_each_other_and_the_run_plays() {
+    for (screen, theme) in [(Screen::DESKTOP, Theme::Light), (Screen::PHONE, Theme::Dark)] {
+        let reader = open(screen, theme, &recorded_text("link"));
+        // An edit replaces the link's run with that of the present compiler.
+        click_line(&reader, -1);
+        type_text(&reader, " ");
+        wait_until_drawn(&reader);
+        click_line(&reader, 4);
+        wait_in_editor(&reader, ".active", "小明 reads at B");
+        let band = centre(&reader, "document.querySelector('#bands div')");
+        let scrolled = reader.number("return scrollY");
+        click_line(&reader, 1);
+        wait_in_editor(&reader, ".active", "Alice writes 1");
+        reader.run("scrollTo(0, arguments[0])", &[json!(scrolled)]);
+        reader.drag(&[band]);
+        wait_in_editor(&reader, ".active", "小明 reads at B");
+        reader.assert_no_errors("with a highlight");
+
+        let is_at_end = "(({ value, max }) => value === max)(document.getElementById('time'))";
+        reader.press_named("Step back one event");
+        reader.wait_for("an earlier time", &format!("return !{is_at_end}"));
+        reader.press_named("Play");
+        reader.wait_for("the end", &format!("return {is_at_end}"));
+        let sequence = reader.picture_hash();
+        reader.press_named("Sketch");
+        reader.wait_for_picture_change(&sequence);
+    }
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn every_example_meets_its_expectations_and_words_are_completed() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "write/#scenario=damaged");
+    reader.wait_for_text("#link-problem", "incomplete or damaged");
+    for example in lessons::scenarios::all() {
+        reader.run("location.hash = `example=${arguments[0]}`", &[json!(example.id)]);
+        wait_in_editor(&reader, ".cm-line", example.title);
+        wait_until_drawn(&reader);
+        reader.wait_for_text("#feedback", " met.");
+    }
+    click_line(&reader, -1);
+    type_text(&reader, "Al");
+    wait_in_editor(&reader, "[role=option]", "Alice");
+    type_text(&reader, "ice wr");
+    wait_in_editor(&reader, "[role=option]", "writes");
+    reader.assert_no_errors("with completions");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "write/");
+    let text = "# --> --!> <b> ```\ncap?n=3\nAlice writes 1 at A\n";
+    let open_link = "const zlib = new Blob([arguments[0]]).stream().pipeThrough(new CompressionStream('deflate')); \
+        const data = btoa(String.fromCharCode(...new Uint8Array(await new Response(zlib).arrayBuffer()))); \
+        location.hash = 'scenario=' + data.replaceAll('+', '-').replaceAll('/', '_')";
+    let linked = json!({ "v": 1, "text": text, "run": recorded("run") });
+    reader.run_async(open_link, &[linked.to_string().into()]);
+    reader.wait_for_text("#feedback", "saved in the link");
+    let saved = reader.picture_hash();
+    click_line(&reader, -1);
+    type_text(&reader, " ");
+    reader.wait_for_picture_change(&saved);
+
+    let element = shared(&reader, "HTML element");
+    assert!(element.matches("--").count() == 2 && !element.contains("<b>"), "{element}");
+    assert_eq!(shared(&reader, "mdBook block"), format!("````bivalent\n{text}bare\n````"));
+    let link = shared(&reader, "Link");
+    reader.run("localStorage.clear()", &[]);
+    reader.open(&link);
+    reader.wait_for_text("#saved", "from a link");
+    wait_in_editor(&reader, ".cm-line", "--> --!> <b>");
+
+    reader.run(CAPTURE_DOWNLOADS, &[]);
+    reader.press_named("Share or embed");
+    reader.wait_for_text("dialog", "Save as a file");
+    reader.press_named("SVG");
+    assert!(reader.wait_for_download("cap.svg").contains(">Alice<"));
+    reader.press_named("PNG");
+    assert!(reader.wait_for_download("cap.png").contains("IHDR"));
+    reader.assert_no_errors("with the dialog open");
+}

@@ -1,0 +1,88 @@
+// Finds the words that can continue a line of a scenario, from the syntax of the compiler's forms.
+//
+// A *pattern* is one way to write a form, as a list of fixed words and placeholders for names.
+
+/** @import { Vocabulary } from "../../types/page.d.ts" */
+/** @typedef {{ label: string, apply: string, detail?: string }} Completion */
+
+/* eslint-disable messages/no-bare-text -- These are the words of scenarios, which are the same in every language. */
+/** @type {Record<string, string[]>} the placeholders that stand for several phrases */
+const PHRASES = {
+  KIND: ["message", "update", "ack", "vote", "heartbeat"],
+  KINDS: ["messages", "updates", "acks", "votes", "heartbeats"],
+  EVENT: ["SERVER leads", "SERVER acquires the lock", "SERVER receives a|an KIND from SERVER"],
+  CLAIM: ["VERDICT holds|violated"],
+};
+/* eslint-enable messages/no-bare-text */
+
+/** @param {string} part */
+const isPlaceholder = (part) => /^[A-Z]+$/.test(part);
+
+/**
+ * @param {string} syntax
+ * @returns {string[][]}
+ */
+function patternsOf(syntax) {
+  const [, optional, part, rest] = /^\s*(?:\[(.*?)\]|(\S+))(.*)/.exec(syntax) ?? [];
+  if (rest == null) return [[]];
+  const choices = optional ? ["", optional] : /\w\|\w/.test(part) ? part.split("|") : PHRASES[part];
+  return choices ? choices.flatMap((choice) => patternsOf(choice + rest)) : patternsOf(rest).map((others) => [part, ...others]);
+}
+
+/**
+ * Returns the possible remainders of a pattern after some words.
+ * @param {string[]} pattern
+ * @param {string[]} words
+ * @param {Vocabulary} vocabulary
+ * @returns {string[][]}
+ */
+function remainders(pattern, words, vocabulary) {
+  if (!words.length) return [pattern];
+  const [[part, ...rest], [word, ...later]] = [pattern, words];
+  if (!part || !fits(part, word, vocabulary)) return [];
+  return (part === "SERVERS" ? [pattern, rest] : [rest]).flatMap((next) => remainders(next, later, vocabulary));
+}
+
+/** @param {string} part @param {string} word @param {Vocabulary} vocabulary */
+function fits(part, word, { servers, keywords, words }) {
+  if (!isPlaceholder(part)) return part === word.toLowerCase();
+  const isServer = servers.includes(word.toUpperCase());
+  if (part.startsWith("SERVER")) return isServer;
+  if (part === "VERDICT") return word.endsWith(":");
+  if (part === "CLIENT" && (isServer || word.endsWith(":"))) return false;
+  return part === "VALUE" || ![...keywords, ...words].includes(word.toLowerCase());
+}
+
+/**
+ * Returns the unfinished word before the cursor, and its completions.
+ * @param {string} before the line up to the cursor
+ * @param {Vocabulary} vocabulary
+ * @param {{ isLink?: boolean, isRequested?: boolean }} options `isRequested` is false while the author merely types
+ * @returns {{ typed: string, options: Completion[] }}
+ */
+export function completions(before, vocabulary, { isLink = false, isRequested = false } = {}) {
+  /** @type {string[]} */
+  const words = before.replace(/^\s*(?:[-*+•]|\d+[.)])\s/, "").match(/"[^"]*"?|\S+/g) ?? [];
+  const typed = before.endsWith(words.at(-1) ?? "\n") ? (words.pop() ?? "") : "";
+  if (/^\s*#/.test(before)) return { typed, options: [] };
+  const { clients, servers, keys, values, diagrams } = vocabulary;
+  // A written value must be new, so only an expectation repeats one.
+  const expected = words[0]?.toLowerCase() === "expect" ? values : [];
+  const names = { CLIENT: clients, SERVER: servers, SERVERS: servers, KEY: keys, VALUE: expected, DIAGRAM: diagrams };
+  /** @type {Map<string, Completion>} */
+  const found = new Map();
+  let canEnd = !words.length;
+  for (const { syntax, example } of isLink ? [{ syntax: "DIAGRAM", example: "" }] : vocabulary.forms) {
+    for (const [part, ...rest] of patternsOf(syntax).flatMap((pattern) => remainders(pattern, words, vocabulary))) {
+      canEnd ||= !part;
+      const detail = part === syntax.match(/[a-z]+/)?.[0] && example !== part ? example : undefined;
+      for (const label of !part ? [] : isPlaceholder(part) ? (names[part] ?? []) : [part]) {
+        const isMatch = [label, label.replace('"', "")].some((it) => it.toLowerCase().startsWith(typed.toLowerCase()));
+        if (isMatch && !found.has(label)) found.set(label, { label, apply: rest.length ? `${label} ` : label, detail });
+      }
+    }
+  }
+  // Enter must start a new line after a complete statement or word, and not accept a completion.
+  const isComplete = typed ? [...found.keys()].some((label) => label.toLowerCase() === typed.toLowerCase()) : canEnd;
+  return { typed, options: isComplete && !isRequested ? [] : [...found.values()] };
+}

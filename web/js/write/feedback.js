@@ -1,0 +1,35 @@
+// The messages under the editor: an error, or the results of the expectations.
+
+import { button, content, h } from "../figure/shell.js";
+import { part } from "../try/parts.js";
+import { tr } from "../i18n.js";
+
+/** @import { CompiledLine, ScenarioError } from "../../types/page.d.ts" */
+
+/**
+ * @param {ScenarioError} error its line is 0 if no line is at fault
+ * @param {(line: number, text: string) => void} replaceLine
+ */
+export function showError({ line, message, suggestion }, replaceLine) {
+  const fix = suggestion ? button("", () => replaceLine(line, suggestion)) : null;
+  fix?.append(...tr("Change the line to {text}", { text: h("code", {}, suggestion) }));
+  content(part("feedback"), h("div.problem", {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix));
+}
+
+/** @param {CompiledLine[]} lines */
+export function showResults(lines) {
+  const expected = lines.flatMap(({ line, expectation }) => (expectation ? [{ line, ...expectation }] : []));
+  const unmet = expected.filter(({ isMet }) => !isMet);
+  const count = unmet.length ? 0 : expected.length;
+  content(
+    part("feedback"),
+    ...unmet.map(({ line, message }) => h("p.problem", {}, tr("Line {line}: {message}", { line, message }))),
+    count ? h("p", {}, tr(["The expectation is met.", "All {count} expectations are met."], { count })) : "",
+    ...lines.flatMap(({ line, matched }) => (matched ? [h("p", {}, tr("Line {line}: {message}", { line, message: matched }))] : [])),
+  );
+}
+
+/** Explains why the lines have no marks while a link's own run is shown. */
+export function showSavedRunNote() {
+  content(part("feedback"), h("p", {}, tr("The picture shows the run that was saved in the link. Edit the text to compile it again.")));
+}

@@ -1,0 +1,69 @@
+// The forms in which a scenario leaves the editor: its link, its embed code and its mdBook block.
+//
+// The link is `write/#scenario=DATA`. DATA is JSON, compressed with zlib and written in base64url. Shared links store
+// this form, so it must stay readable.
+
+import { compressed, decompressed } from "../figure/compression.js";
+import { escaped } from "../story/story-html.js";
+import { parsed } from "../story/story-link.js";
+import { tr } from "../i18n.js";
+
+/** @typedef {{ text: string, run?: string }} LinkedScenario `run` is the compiled link, which an invalid text lacks. */
+
+const VERSION = 1;
+
+/** The largest size of the JSON. It holds the longest valid text, even if JSON escapes every character, and its run. */
+const BYTES_MAX = 512 * 1024;
+
+/**
+ * Returns the fragment that opens a scenario, or "" if the text is too large.
+ * @param {LinkedScenario} scenario
+ */
+export async function fragmentOf({ text, run }) {
+  const json = JSON.stringify({ v: VERSION, text, run });
+  return new Blob([json]).size > BYTES_MAX ? "" : `#scenario=${await compressed(json, "deflate", " ")}`;
+}
+
+/**
+ * Reads the scenario that a fragment holds or names.
+ * @param {string} hash
+ * @param {{ id: string, script: string }[]} examples
+ * @returns {Promise<LinkedScenario | null>} null if the fragment is not about a scenario
+ * @throws {Error} if the link is damaged
+ */
+export async function scenarioIn(hash, examples) {
+  // Chat programs append text to a link, and some encode its `=`.
+  const [, key, data] = /^#(scenario|example)(?:=|%3[Dd])([\w-]*)/.exec(hash) ?? [];
+  if (!key) return null;
+  if (key === "example") {
+    const example = examples.find(({ id }) => id === data);
+    if (!example) throw new Error(tr("The link names an example that does not exist."));
+    return { text: example.script };
+  }
+  const { v, text, run } = parsed((await decompressed(data, BYTES_MAX).catch(() => null)) ?? "") ?? {};
+  if (v > VERSION) throw new Error(tr("The link was made with a newer version of Bivalent."));
+  if (v !== VERSION || typeof text !== "string") throw new Error(tr("The link is incomplete or damaged. Ask for it again."));
+  return { text, run: typeof run === "string" ? run : undefined };
+}
+
+/**
+ * Returns the element that shows a run, with the scenario's text in a comment.
+ * @param {Required<LinkedScenario>} scenario
+ * @param {string} [tag] the figure's language, unless it is English
+ */
+export function elementCode({ text, run }, tag) {
+  // XML forbids two hyphens in a comment. An `&` stays, so that the first line can be pasted back.
+  const comment = text.trim().replace(/[<>]|-(?=-)/g, (char) => `&#${char.charCodeAt(0)};`);
+  return `<!--\n${comment}\n-->\n<bivalent-figure bare src="${escaped(run)}"${tag ? ` language="${tag}"` : ""}></bivalent-figure>`;
+}
+
+/**
+ * Returns the mdBook block of a scenario.
+ * @param {string} text
+ * @param {Record<string, string | undefined>} options
+ */
+export function bookBlock(text, options) {
+  const fence = (text.match(/`{3,}/g) ?? []).reduce((longest, run) => (run.length < longest.length ? longest : `${run}\``), "```");
+  const lines = Object.entries(options).flatMap(([key, value]) => (value ? [`${key} = "${value}"`] : []));
+  return [`${fence}bivalent`, text.trim(), "bare", ...lines, fence].join("\n");
+}

@@ -1,0 +1,52 @@
+// The dialog "Share or embed" of the page `write/`.
+
+import { keyOf, withKey } from "../element/attributes.js";
+import { search } from "../figure/address.js";
+import { openDialog } from "../figure/menu.js";
+import { h } from "../figure/shell.js";
+import { Files } from "../panels/share.js";
+import { CopyField, scriptTag } from "../panels/share-links.js";
+import { site } from "../site/addresses.js";
+import { bookBlock, elementCode, fragmentOf } from "./scenario-link.js";
+import { currentLanguage, tr } from "../i18n.js";
+
+/**
+ * @param {import("./scenario-link.js").LinkedScenario} scenario
+ * @param {import("./run-player.js").RunPlayer} player the player that shows the scenario's run, if it has one
+ * @param {boolean} hasUnmet true if an expectation is false
+ */
+export async function openShareDialog({ text, run }, player, hasUnmet) {
+  const { view, entry, moment } = player;
+  const [language, status] = [currentLanguage, h("p.hide", { role: "status" })];
+  const shown = run && withKey(run, "view", view);
+  const fragment = await fragmentOf({ text, run: shown });
+  if (document.querySelector("dialog")) return;
+  /** @param {string} label @param {string} value */
+  const field = (label, value) => {
+    const made = new CopyField(label, status);
+    made.show(value);
+    return made.el;
+  };
+  const copy = h("section", {}, h("h3", {}, tr("Copy", {}, "heading")), status);
+  copy.append(
+    fragment ? field(tr("Link"), new URL(fragment, location.href).href) : h("p.failed", {}, tr("The text is too long for a link.")),
+  );
+  const dialog = openDialog(document.body, tr("Share this scenario"), copy);
+  dialog.classList.add("share");
+  if (!run || !shown || !entry) return copy.append(h("p.failed", {}, tr("Correct the error in the text to get embed code and pictures.")));
+  const tag = language?.folder.slice(0, -1);
+  /** @param {string} link */
+  const address = (link) => new URL(`${language?.folder ?? ""}${entry.id}/${search(link)}`, site).href;
+  const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
+  copy.append(
+    field(tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text, run: shown }, tag)}`),
+    field(tr("mdBook block"), bookBlock(text, { view: isDefaultView ? undefined : view, language: tag })),
+    hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
+    h("p", {}, h("a", { href: address(shown), target: "_blank" }, tr("Open this run on the diagram's page"))),
+  );
+  const files = new Files({ entry, language }, address(withKey(shown, "t", (moment / 1e6).toFixed(6))), false);
+  // A compiled link would take several lines under the picture.
+  files.link.checked = false;
+  copy.after(files.el);
+  dialog.addEventListener("close", () => files.cancel());
+}

@@ -1,0 +1,33 @@
+//! Bindings for the editor of scenarios.
+
+use crate::js::to_js;
+use wasm_bindgen::prelude::*;
+
+/// The compiler of scenarios. It is a class, because a worker calls the methods of one object.
+#[wasm_bindgen]
+#[derive(Default)]
+pub struct Compiler;
+
+#[wasm_bindgen]
+impl Compiler {
+    /// Creates a compiler.
+    #[must_use]
+    #[wasm_bindgen(constructor)]
+    pub fn new() -> Compiler {
+        Self
+    }
+
+    /// Compiles a scenario, or returns its first error.
+    #[must_use]
+    #[wasm_bindgen(unchecked_return_type = "wire.Compiled | wire.ScenarioError")]
+    pub fn compile(&self, text: &str) -> JsValue {
+        scenario::compile(text).map_or_else(|error| to_js(&error), |compiled| to_js(&compiled))
+    }
+}
+
+/// Returns the words that an editor completes in a scenario, which may be unfinished.
+#[must_use]
+#[wasm_bindgen(unchecked_return_type = "wire.Vocabulary")]
+pub fn scenario_vocabulary(text: &str) -> JsValue {
+    to_js(&scenario::vocabulary(text))
+}
