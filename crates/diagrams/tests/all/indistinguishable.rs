@@ -15,6 +15,15 @@ const LINKS: &[&str] = &[
     "cap?mode=ap&n=4&part=none&jitter=0&len=1s&clients=2",
     "quorums?pace=manual&values=ordered&jitter=0&len=1s&ev=ic1-1@0.05,ic2-1@0.3,ic3-0@0.6",
     "quorums?system=masking&liars=1&pace=manual&jitter=0&len=1s&ev=ic1-1@0.05,ic2-0@0.3",
+    "pacelc?store=timeline&n=3&part=none&pace=manual&jitter=0&len=2s&ev=ic1-1@0.6,ic2-0@0.9",
+    "pacelc?store=spanner&n=3&part=none&pace=manual&jitter=0&len=2s&ev=ic1-1@0.6,ic2-0@0.9",
+    "pacelc?store=wall-clock&n=3&part=none&pace=manual&jitter=0&len=2s&ev=ic1-1@0.6,ic2-0@0.9",
+    "pacelc?store=kafka&n=3&part=none&pace=manual&jitter=0&len=2s&ev=ic1-1@0.6,ic2-0@0.9",
+    "guardian?guard=commit-wait&on=on&n=3&pace=manual&jitter=0&len=1s&ev=ic1-1@0.5,ic2-0@0.7",
+    "guardian?guard=fencing&n=3&pace=manual&jitter=0&len=1s&ev=ic1-1@0.5,ic2-0@0.7",
+    "evidence?check=storage&clock=monotonic&n=3&pace=manual&jitter=0&len=1s&ev=ic1-1@0.5,ic2-0@0.7",
+    "evidence?check=leader&n=3&pace=manual&jitter=0&len=1s&ev=ic1-1@0.5,ic2-0@0.7",
+    "guardian?guard=pbft&n=4&jitter=0&len=1s",
     "partitions?nodes=2&det=fixed&hb=200ms&p99=5ms&at=0.5s&len=2s",
     "partitions?n=3&raft=on&hbto=ring&hb=300ms&p99=5ms&at=0.8s&len=2s",
     "flp-triangle?len=300ms",
@@ -203,7 +212,6 @@ fn an_observer_acts_the_same_in_runs_that_compare_equal() {
             }
         }
         println!("{}: {} pairs differ but compare equal", entry.id, witnesses.len());
-        // Six diagrams give at least 120 pairs.
         if witnesses.len() < 20 {
             problems.push(format!("{}: only {} pairs", entry.id, witnesses.len()));
         }
@@ -245,7 +253,7 @@ fn difference(link: &str, changes: [&str; 2], node: &str) -> Option<InputKind> {
     Some(second.expect("an input").kind)
 }
 
-/// No link of these diagrams reads a clock, so a unit test of the recorder covers clock readings.
+/// A unit test of the recorder covers clock readings.
 #[test]
 fn a_change_to_each_kind_of_input_is_reported() {
     use InputKind::{Choice, Crash, Message, Request, Restart, Start, Timeout};

@@ -102,8 +102,11 @@ fn commit_wait_shows_clocks_timestamps_and_durations() {
         "guardian?guard=commit-wait&on=on&n=3&{MANUAL}&len=1s&ev=kAB@0.05,ic1-1@0.1,ic2-1@0.19"
     ));
     assert_eq!([0, 1].map(|it| state(&sketch, it, 0)), ["clock 40 ms fast", "clock 40 ms slow"]);
-    assert_eq!([0, 1].map(|it| state(&sketch, it, 195)), ["timestamp 182", "timestamp 192"]);
-    assert_eq!(requests(&sketch), ["writes 1 in 84 ms", "writes 2 in 84 ms"]);
+    assert_eq!(
+        [0, 1].map(|it| state(&sketch, it, 195)),
+        ["timestamp 182\u{a0}ms", "timestamp 192\u{a0}ms"]
+    );
+    assert_eq!(requests(&sketch), ["writes 1 in 84\u{a0}ms", "writes 2 in 84\u{a0}ms"]);
 }
 
 #[test]
@@ -116,10 +119,12 @@ fn fencing_shows_tokens_but_no_renewals() {
     assert_eq!(
         contents(&sketch).join("; "),
         "AC lock?; CA granted, token 1; AD read, token 1; DA empty; \
-         BC lock?; CB granted, token 2; BD read, token 2; DB empty; \
-         BD write 2, token 2; DB ack; AD write 1, token 1; DA refused: old token"
+         CB granted, token 2; BD read, token 2; DB empty; \
+         BD write 2, token 2; DB ack; AD write 1, token 1; DA refused"
     );
-    assert!(has_remark(&sketch, 2, "lease expired"));
+    assert!(
+        has_remark(&sketch, 2, "old lease expired") && has_remark(&sketch, 3, "refuses token 1")
+    );
     assert_eq!(requests(&sketch), ["writes 1: refused", "writes 2"]);
 }
 
@@ -130,13 +135,13 @@ fn figure_8_shows_the_log_of_a_crashed_server_and_the_overwritten_entry() {
          pE@0.802,xE@0.812,rA@0.812,h@1.122,pAB@1.122,rE@1.122"
     ));
     assert_eq!(sketch.actors[4].look(Time::s(1)).expect("a look").status, Status::Crashed);
-    assert_eq!(state(&sketch, 4, 1_000), "term 2, log t1 t2");
+    assert_eq!(state(&sketch, 4, 1_000), "log t2");
     assert!(has_remark(&sketch, 2, "1 overwritten"));
 }
 
 #[test]
 fn different_decisions_have_different_colours() {
-    let sketch = sketch("guardian?guard=pbft&n=4&len=1s");
+    let sketch = sketch("guardian?guard=pbft&n=4&q=2&jitter=0&len=1s");
     let values = sketch.actors.iter().filter_map(|it| it.look(sketch.end)).map(|it| &it.value);
     let decisions: Vec<_> = values.filter(|it| !it.text.is_empty()).collect();
     assert!(decisions.iter().any(|it| it.text != decisions[0].text));

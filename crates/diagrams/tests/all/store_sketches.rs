@@ -132,16 +132,13 @@ fn waiting_for_a_replica_costs_a_round_trip() {
     };
     assert_eq!(at(1, 1_020), "[2]|1|wrote 2|");
     assert_eq!(at(2, 1_200), "(2) not confirmed|[2]|still waiting…|");
-    assert_eq!(at(2, 1_220), "[2]|[2]|wrote 2 in 220 ms|");
+    assert_eq!(at(2, 1_220), "[2]|[2]|wrote 2 in 220\u{a0}ms|");
 }
 
 #[test]
 fn raft_shows_its_election_and_its_write_but_no_heartbeats() {
     let figure = scene("mode=cp&n=3&clients=1&stored=off&ev=ic1-1@1");
-    assert_eq!(
-        messages(&figure),
-        "vote? vote? yes yes no-op no-op [1] [1] [1] [1] ok ok ok ok commit commit"
-    );
+    assert_eq!(messages(&figure), "vote? vote? yes yes [1] [1] [1] [1] ok ok ok ok commit commit");
     assert_eq!(picture(sketch(&figure), Time::ms(1_030)), "–|(1) leader|–|still waiting…");
     assert_eq!(outcome(&figure), "[1]|[1] leader|[1]|wrote 1");
 }

@@ -57,11 +57,13 @@ impl NodeState {
         })
     }
 
-    /// Lists the term of each of the last entries: `log t1 t1 t3`.
+    /// Lists the term of each of the last entries: `log t1 t3`. The empty entry with which every
+    /// log begins is left out.
     fn log_text(&self) -> Option<String> {
-        let log = self.log.as_ref().filter(|log| self.shows_log && log.last > 0)?;
-        let shown = &log.entries[log.entries.len().saturating_sub(ENTRIES_SHOWN)..];
-        let omission = (log.last as usize > shown.len()).then(|| "…".to_owned());
+        let log = self.log.as_ref().filter(|_| self.shows_log)?;
+        let count = log.entries.len().min(log.last.saturating_sub(1) as usize).min(ENTRIES_SHOWN);
+        let shown = &log.entries[log.entries.len() - count..];
+        let omission = (shown.first()?.index > 2).then(|| "…".to_owned());
         let terms = shown.iter().map(|entry| format!("t{}", entry.term));
         Some(tr!(
             "log {entries}",
@@ -72,11 +74,14 @@ impl NodeState {
 
 /// An event that a server's remark reports.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Incident {
+pub enum Incident {
     /// A leader has removed this value from the server's log.
     Overwritten(Value),
     /// The lock service has let a lease expire.
     LeaseExpired,
+    /// The storage has rejected this fencing token.
+    Fenced(u32),
+    SteppedDown,
 }
 
 /// All that determines the look of one server.
@@ -85,40 +90,47 @@ pub struct Node {
     state: NodeState,
     /// The values that clients have asked the server to write, and that it has not confirmed.
     pub unconfirmed: Vec<Value>,
-    /// The last incident, until the server's value or tag changes.
+    /// The last incident, until the server's role, tag or value changes.
     incident: Option<Incident>,
     is_down: bool,
 }
 
 impl Node {
-    /// Records the state after a step.
-    pub fn update(&mut self, state: NodeState) {
-        let summary = |it: &NodeState| (it.tag, it.uncommitted().or(it.values.first().copied()));
+    /// Records the state after a step, and the incident that the server has noted in it.
+    pub fn update(&mut self, state: NodeState, noted: Option<Incident>) {
+        let summary =
+            |it: &NodeState| (it.role, it.tag, it.uncommitted().or(it.values.first().copied()));
         if summary(&state) != summary(&self.state) {
             self.incident = None;
         }
-        if let Some(value) = state.overwritten(&self.state).filter(|_| !self.is_down) {
-            self.incident = Some(Incident::Overwritten(value));
-        }
+        let overwritten = state.overwritten(&self.state).filter(|_| !self.is_down);
+        let steps_down = self.state.role == Some(LEADER) && state.role.is_none();
+        let noted = noted.or(overwritten.map(Incident::Overwritten));
+        self.incident = noted.or(steps_down.then_some(Incident::SteppedDown)).or(self.incident);
         (self.state, self.is_down) = (state, false);
     }
 
-    /// Records a crash. A server with a log on its disk keeps showing that log and its term.
+    /// Records a crash. A server with a log on its disk keeps showing that log.
     pub fn crash(&mut self, log: Option<LogView>) {
         let state = match log {
             Some(log) => {
                 // The disk does not record which entries are committed.
                 let commit = self.state.log.as_ref().map_or(0, |it| it.commit);
-                NodeState { role: None, log: Some(LogView { commit, ..log }), ..self.state.clone() }
+                NodeState {
+                    role: None,
+                    tag: None,
+                    log: Some(LogView { commit, ..log }),
+                    ..self.state.clone()
+                }
             }
             None => NodeState::default(),
         };
         *self = Self { state, is_down: true, ..Self::default() };
     }
 
-    pub fn expire_lease(&mut self) {
-        self.state.tag = None;
-        self.incident = Some(Incident::LeaseExpired);
+    /// Returns the timestamp of the server's value.
+    pub fn timestamp(&self) -> Option<Tag> {
+        self.state.tag.filter(|tag| matches!(tag, Tag::Timestamp(_) | Tag::Lamport(..)))
     }
 
     fn awaits_confirmation(&self) -> bool {
@@ -149,7 +161,11 @@ impl Node {
             (Some(Incident::Overwritten(value)), _) => {
                 Some((tr!("{value} overwritten", value = values.word(value)), Token::Red))
             }
-            (Some(Incident::LeaseExpired), _) => Some((tr!("lease expired").into(), Token::Ink)),
+            (Some(Incident::LeaseExpired), _) => {
+                Some((tr!("old lease expired").into(), Token::Ink))
+            }
+            (Some(Incident::Fenced(epoch)), _) => Some((tr!("refuses token {epoch}"), Token::Red)),
+            (Some(Incident::SteppedDown), _) => Some((tr!("stepped down").into(), Token::Ink)),
             (None, Some((role, token))) => Some((translate(role).into(), token)),
             _ => self.awaits_confirmation().then(|| (tr!("not confirmed").into(), Token::Muted)),
         };

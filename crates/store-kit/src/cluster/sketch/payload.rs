@@ -122,7 +122,7 @@ impl Tag {
             Self::View(view) => tr!("view {view}"),
             Self::Token(epoch) => tr!("token {epoch}"),
             Self::Holder(node) => tr!("leased to {node}", node = text::server(node.0)),
-            Self::Timestamp(time) => tr!("timestamp {stamp}", stamp = time.as_us() / 1000),
+            Self::Timestamp(time) => tr!("timestamp {stamp}\u{a0}ms", stamp = time.as_us() / 1000),
             Self::Lamport(count, node) => {
                 tr!("timestamp ({count}, {node})", node = text::server(node.0))
             }

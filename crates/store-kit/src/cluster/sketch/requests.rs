@@ -102,7 +102,8 @@ impl Wording<'_> {
 
     fn duration(&self, operation: &ClientOperation) -> Option<String> {
         let ended = operation.ended.filter(|_| self.shows_durations)?;
-        Some(number::duration((ended - operation.invoked).as_us()))
+        // A remark that wraps keeps the number with its unit.
+        Some(number::duration((ended - operation.invoked).as_us()).replace(' ', "\u{a0}"))
     }
 
     /// Returns the colour of the words about a value. The other tints are too light for text.

@@ -1,7 +1,7 @@
 //! A first replay of a store's run, which records each message's cause and effect, and each
 //! server's looks. A sketch needs these before it can decide which messages to show.
 
-use super::nodes::Node;
+use super::nodes::{Incident, Node};
 use super::payload::Kind;
 use super::stores::{self, SketchedStore};
 use super::traffic::{Traffic, Transmission};
@@ -62,7 +62,15 @@ impl<'a> Survey<'a> {
     ) -> Self {
         let (setup, operations) = (replay.setup, operations.iter());
         let survey = Self { processes: vec![Past::default(); setup.nodes], ..Self::default() };
-        let mut surveyor = Surveyor { setup, values, operations, survey, input: None };
+        let mut surveyor = Surveyor {
+            setup,
+            values,
+            operations,
+            survey,
+            input: None,
+            incident: None,
+            step_start: 0,
+        };
         let mut world = World::new(setup, &mut surveyor);
         while world.events() < EVENTS_MAX && world.next(setup, replay.until, &mut surveyor) {}
         surveyor.survey
@@ -109,6 +117,10 @@ struct Surveyor<'a, 'b, S: SketchedStore> {
     survey: Survey<'a>,
     /// The index of the message that the current step handles.
     input: Option<usize>,
+    /// The incident that the current step has noted.
+    incident: Option<Incident>,
+    /// The index of the first message that the current step sends.
+    step_start: usize,
 }
 
 impl<S: SketchedStore> Surveyor<'_, '_, S> {
@@ -157,11 +169,13 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
                 }
             }
             SimEvent::Noted(node, Note::Client(note)) => self.on_client_note(at, node, *note),
-            SimEvent::Noted(node, Note::Server(note)) => {
-                if let Some(evidence::Event::Ended(_)) = S::evidence(node, note) {
-                    self.survey.processes[node.index()].node.expire_lease();
+            SimEvent::Noted(node, Note::Server(note)) => match S::evidence(node, note) {
+                Some(evidence::Event::Ended(_)) => self.incident = Some(Incident::LeaseExpired),
+                Some(evidence::Event::Refused(token)) => {
+                    self.incident = Some(Incident::Fenced(token))
                 }
-            }
+                _ => {}
+            },
             SimEvent::Crashed(node) => {
                 let past = &mut self.survey.processes[node.index()];
                 past.inbox.clear();
@@ -191,10 +205,16 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
 
     fn on_step(&mut self, world: &World<S>, node: NodeId) {
         let (store, input) = (&self.setup.machine.server, self.input.take());
+        let step_start =
+            std::mem::replace(&mut self.step_start, self.survey.traffic.messages.len());
         let past = &mut self.survey.processes[node.index()];
         match world.process_state(node) {
             ProcessState::Up(Process::Server(state)) => {
-                past.node.update(store.node_state(node, state));
+                past.node.update(store.node_state(node, state), self.incident.take());
+                // A message need not repeat the timestamp that its sender shows.
+                for message in &mut self.survey.traffic.messages[step_start..] {
+                    message.payload.tag.take_if(|tag| Some(*tag) == past.node.timestamp());
+                }
             }
             ProcessState::Down(ProcessDisk::Server(disk)) => past.node.crash(S::stored_log(disk)),
             _ => return,

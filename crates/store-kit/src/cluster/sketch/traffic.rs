@@ -3,7 +3,8 @@
 //! - An essential message is visible, unless it is a retransmission or answers a hidden message.
 //! - Any message with an *effect* is visible. It changes its receiver's look, brings it a new
 //!   value, or ends a request. A node therefore never changes through a hidden message.
-//! - The *cause* of a visible message, whose arrival made its sender send it, is visible too.
+//! - The *cause* of a visible message, whose arrival made its sender send it, is visible too,
+//!   if it [`explains`] that message.
 
 use super::payload::{Kind, Payload};
 use crate::cluster::store::NEVER_WRITTEN;
@@ -15,6 +16,15 @@ use std::collections::BTreeSet;
 
 /// The longest chain of messages that are visible only as causes. It covers one round trip.
 const CAUSES_MAX: u8 = 2;
+
+/// Returns false if a cause only tells its receiver which data another replica lacks.
+fn explains(cause: Kind, consequence: Kind) -> bool {
+    match cause {
+        Kind::Gossip | Kind::Repair(_) => false,
+        Kind::Ack | Kind::Fetch | Kind::Rejection(_) => matches!(consequence, Kind::Response(_)),
+        _ => true,
+    }
+}
 
 /// One sent message.
 pub struct Transmission {
@@ -91,14 +101,14 @@ impl Traffic {
                 // An isolated candidate repeats its request in ever higher terms.
                 Kind::Ballot if it.is_lost => is_first(it.payload.tagged(None), None),
                 // A batch of entries names no request, and the value identifies the write anyway.
-                Kind::Copy(_) => is_first(it.payload, None),
+                Kind::Copy(_) => is_first(it.payload.tagged(None), None),
                 _ => is_first(it.payload, it.operation),
             };
             reach.push((is_needed || it.has_effect).then_some(CAUSES_MAX));
         }
         for (index, it) in self.messages.iter().enumerate().rev() {
             if let (Some(cause), Some(further @ 1..)) = (it.cause, reach[index])
-                && !matches!(self.messages[cause].payload.kind, Kind::Gossip | Kind::Repair(_))
+                && explains(self.messages[cause].payload.kind, it.payload.kind)
             {
                 reach[cause] = reach[cause].max(Some(further - 1));
             }

@@ -40,7 +40,7 @@ impl SketchedStore for Lock {
                 with_token(Kind::Control(tr!(const "valid?")).essential(), epoch)
             }
             PeerMessage::Done(..) => Kind::Ack.essential(),
-            PeerMessage::Fenced(..) => Kind::Rejection(tr!(const "refused: old token")).essential(),
+            PeerMessage::Fenced(..) => Kind::Rejection(tr!(const "refused")).essential(),
             PeerMessage::Forward(_, op) => Kind::from(op).essential(),
             PeerMessage::Outcome(_, outcome) => Kind::Response(outcome).essential(),
         }

@@ -63,8 +63,11 @@ impl SketchedStore for Raft {
             (_, Membership::NonMember) => Some((tr!(const "non-member"), Token::Muted)),
             _ => None,
         };
-        let (tag, log) =
-            ((state.term() > 0).then(|| Tag::Term(state.term())), self.log_view(state));
+        // A follower only adopts the term that a message states.
+        let (tag, log) = (
+            (state.role() != Role::Follower).then(|| Tag::Term(state.term())),
+            self.log_view(state),
+        );
         NodeState { role, tag, log, shows_log: true, ..replica(&|key| state.value(key)) }
     }
 }
@@ -117,6 +120,7 @@ impl SketchedStore for IsrLog {
         if state.is_controller {
             return NodeState { tag, ..NodeState::default() };
         }
+        let tag = tag.filter(|_| state.is_leader());
         let (role, log) = (state.is_leader().then_some(LEADER), self.log_view(state));
         NodeState { role, tag, log, ..replica(&|key| disk.log.value(key, disk.high_watermark)) }
     }
