@@ -35,7 +35,12 @@ pub fn with_suggestion(
 /// Computes and checks the whole run. Prints and returns the warnings that this reveals, such as an
 /// intervention without effect.
 pub fn complete(figure: &mut Figure) -> Vec<Warning> {
-    let limit_warning = image::run_to_end(figure);
+    complete_for_view(figure, None)
+}
+
+/// Like [`complete`], but computes the auxiliary runs only if `view` can show their results.
+pub fn complete_for_view(figure: &mut Figure, view: Option<usize>) -> Vec<Warning> {
+    let limit_warning = image::run_for_view(figure, view);
     let warnings: Vec<Warning> = limit_warning.into_iter().chain(figure.take_warnings()).collect();
     warnings.iter().for_each(print_warning);
     warnings

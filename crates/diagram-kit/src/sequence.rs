@@ -4,10 +4,9 @@
 //! Time runs to the right, and each arrow grows with the playhead. A *hit* is a region that the
 //! reader can point at.
 
-use super::lanes::{self, HAIRLINE, LOST, MessageStyle, SpaceTime};
+use super::lanes::{self, HAIRLINE, LOSS_GAP, LOST, MessageStyle, SpaceTime};
 use super::parts::label::try_fit;
 use super::parts::pill::pill;
-use super::parts::symbols;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -31,10 +30,6 @@ const NAME_HEIGHT: f32 = 15.0;
 const OUTLINED_HALF_HEIGHT: f32 = 9.0;
 /// The smallest lane height that has room for three rows of labels.
 const TALL_LANE: f32 = 80.0;
-/// The length above which an arrow gets a head.
-const ARROW_LENGTH_MIN: f32 = 6.0;
-/// The distance between a lost message's cross and its receiver, in lane heights.
-const LOSS_GAP: f32 = 0.36;
 
 /// A message in a sequence diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -126,11 +121,8 @@ impl Sequence {
                 scene.line(arrow.from, arrow.tip, arrow.message.style.line);
             }
             for arrow in &arrows {
-                if self.has_been_lost(arrow.message) {
-                    symbols::lost_at(arrow.tip, scene);
-                } else if arrow.from.distance(arrow.tip) > ARROW_LENGTH_MIN {
-                    arrow.message.style.draw_tip(scene, arrow.from, arrow.tip);
-                }
+                let (style, is_lost) = (arrow.message.style, self.has_been_lost(arrow.message));
+                lanes::draw_arrow_end(scene, (arrow.from, arrow.tip), style.line, is_lost);
             }
         });
         self.draw_bands(scene);
@@ -141,12 +133,13 @@ impl Sequence {
 
     /// Labels the latest messages, once for each broadcast. `label` returns a message's text, which
     /// is empty if it needs no label. Labels avoid all earlier text and the `occupied` rectangles.
+    /// Returns those rectangles with the new labels.
     pub fn draw_labels(
         &self,
         scene: &mut Scene,
         mut occupied: Vec<Rect>,
         label: &dyn Fn(&Message) -> String,
-    ) {
+    ) -> Vec<Rect> {
         let (rect, mut arrows) = (self.plot.lanes.rect, self.arrows());
         machine::sort_by_key(&mut arrows, |arrow| arrow.message.id);
         let crosses = arrows.iter().filter(|arrow| self.has_been_lost(arrow.message));
@@ -156,7 +149,11 @@ impl Sequence {
         // In a crowded picture, the newest messages are labelled first.
         let labels_max = (rect.w * rect.h / AREA_PER_LABEL) as usize + 2;
         let is_crowded = arrows.len() > 2 * labels_max;
-        for index in 0..arrows.len() {
+        // A label that has no room in the middle of its arrow may start or end there.
+        let sides: &[f32] = if is_crowded { &[0.0] } else { &[0.0, 1.0, -1.0] };
+        for (side, index) in
+            sides.iter().flat_map(|it| (0..arrows.len()).map(move |index| (it, index)))
+        {
             let arrow = &arrows[if is_crowded { arrows.len() - 1 - index } else { index }];
             let text = label(arrow.message);
             let repeats = labelled.iter().any(|(other, other_text)| {
@@ -168,6 +165,7 @@ impl Sequence {
             let half_width = metrics::text_width(&text, TEXT.bold().font) / 2.0 + 9.0;
             let token = arrow.message.style.line.stroke.unwrap_or(Token::Ink);
             let drawn = self.label_positions(arrow, arrows).into_iter().find_map(|at| {
+                let at = at.offset(side * (half_width - 8.0), 0.0);
                 let at =
                     Point::new(at.x.min(rect.right() - half_width).max(rect.x + half_width), at.y);
                 let bounds = Rect::around(at, half_width, 11.0);
@@ -185,6 +183,7 @@ impl Sequence {
                 break;
             }
         }
+        occupied
     }
 
     /// Notes above the lanes how many messages are not drawn. `routine` counts the heartbeats and

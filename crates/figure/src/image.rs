@@ -24,7 +24,14 @@ pub const SLICE: u32 = 65_536;
 /// Computes and checks the whole run, including auxiliary runs. Returns a warning if a limit ends
 /// the run early.
 pub fn run_to_end(figure: &mut Figure) -> Option<Warning> {
-    while figure.work(SLICE) || figure.work_auxiliary(SLICE) {}
+    run_for_view(figure, None)
+}
+
+/// Like [`run_to_end`], but skips the auxiliary runs for a sketch or a sequence, which shows none
+/// of their results.
+pub fn run_for_view(figure: &mut Figure, view: Option<usize>) -> Option<Warning> {
+    let needs_auxiliary = !figure.entry().is_sketch(view);
+    while figure.work(SLICE) || (needs_auxiliary && figure.work_auxiliary(SLICE)) {}
     let (computed, end, events) = (figure.computed_until(), figure.end(), figure.event_count());
     (computed < end).then(|| Warning {
         key: "len".to_owned(),

@@ -1,6 +1,7 @@
 //! Store configurations that are modelled on real products, for diagrams that compare them.
 
 use crate::geography::Sites;
+use figure::{FaultKind, FaultSetting};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Warning, choice, ms, params, secs};
@@ -9,6 +10,7 @@ use protocols::store::dynamo::{self, Completion, Dynamo, Timestamps};
 use protocols::store::isr::{self, IsrLog};
 use protocols::store::levels::{Level, Levels, WriteConcern};
 use protocols::store::pnuts::{Pnuts, ReadMode};
+use sim::Clock;
 
 choice! {
     /// A store configuration. A PACELC class belongs to a configuration, not to a product.
@@ -21,7 +23,7 @@ choice! {
         Session "session" => "majority writes, session reads",
         /// The leader serves reads, and acknowledges a write before replicating it, as in MongoDB with w:1.
         Leader "leader" => "leader only (w:1)",
-        /// Each record has one master, which replicates it asynchronously, as in PNUTS. [Cooper 2008]
+        /// Each record has one master, which replicates it asynchronously, as in PNUTS. At first, A is the master of x, and B of y. A record moves after three consecutive writes through another replica. Replicas also exchange versions with each other. [Cooper 2008]
         Timeline "timeline" => "one master per record",
         /// A request needs 2 of the key's 3 replicas. The highest Lamport timestamp wins, so a write can lose to a much earlier write.
         Strict "strict" => "strict quorum, Lamport clock",
@@ -31,9 +33,9 @@ choice! {
         One "one" => "one replica, Lamport clock",
         /// Writes wait for a majority. The leader holds a lease and serves reads alone, like a leaseholder in CockroachDB.
         Lease "lease" => "leaseholder reads",
-        /// A request needs 2 of the key's 3 replicas, with wall-clock timestamps and blocking read repair, as in Cassandra at QUORUM. The simulated clocks have no skew.
+        /// A request needs 2 of the key's 3 replicas, with wall-clock timestamps and blocking read repair, as in Cassandra at QUORUM. A coordinator stamps a write above every timestamp that it has seen.
         CassandraQuorum "cassandra-quorum" => "strict quorum, wall clock",
-        /// The nearest replica answers alone, and the latest wall-clock timestamp wins, as in Cassandra at ONE.
+        /// The nearest replica answers alone, and the latest wall-clock timestamp wins, as in Cassandra at ONE. A coordinator stamps a write above every timestamp that it has seen, so clock skew loses only the writes of a coordinator that has missed the earlier value.
         CassandraOne "cassandra-one" => "one replica, wall clock",
         /// A request needs any 2 replicas, and concurrent writes are kept as siblings, as in Dynamo and Riak. [DeCandia 2007]
         Dynamo "dynamo" => "sloppy quorum, siblings",
@@ -47,6 +49,8 @@ choice! {
         Kafka "kafka" => "in-sync replica set",
         /// The leader holds a lease and serves reads alone. A write waits for a majority, and until its timestamp has certainly passed (commit wait), as in Spanner. [Corbett 2012]
         Spanner "spanner" => "lease and commit wait",
+        /// The nearest replica answers alone, and stamps a write with its own clock, whatever timestamps it has seen. The highest timestamp wins, so clock skew can make a later write lose.
+        WallClock "wall-clock" => "one replica, plain wall clock",
     }
 }
 
@@ -135,17 +139,31 @@ pub fn dynamo(sites: &Sites, timeout: Time, (owners, quorum): (u8, u8), sloppy: 
     }
 }
 
+/// The settings that inject faults into a store with [`skewed_clocks`].
+pub const FAULTS_WITH_SKEW: &[FaultSetting] = &[
+    FaultSetting::PARTITION,
+    FaultSetting::LOSS,
+    FaultSetting::CRASHES,
+    FaultSetting::new(FaultKind::ClockError, "skew", "0ms"),
+];
+
+/// Returns the clocks of a cluster in which the first replica's clock is ahead by `skew`.
+pub fn skewed_clocks(skew: Time) -> Vec<Clock> {
+    let ahead = Clock { offset_us: skew.as_us().cast_signed(), ..Clock::default() };
+    Vec::from_iter((skew > Time::ZERO).then_some(ahead))
+}
+
 /// Returns `store` with wall-clock timestamps, and with timers that stay realistic on a fast
 /// network. `timeout` is the clients' request timeout.
-fn with_wall_clock(store: &Dynamo, timeout: Time, completion: Completion) -> AnyStore {
-    Second(Dynamo {
+fn with_wall_clock(store: &Dynamo, timeout: Time, completion: Completion) -> Dynamo {
+    Dynamo {
         timestamps: Timestamps::WallClock,
         completion,
         handoff: store.handoff.max(Some(Time::ms(50))),
         anti_entropy: store.anti_entropy.max(Some(Time::ms(200))),
         suspect_after: store.suspect_after.max(Time::ms(20).min(timeout / 3)),
         ..store.clone()
-    })
+    }
 }
 
 /// Returns a log with an in-sync replica set at `sites`. Its one controller represents Kafka's
@@ -184,7 +202,7 @@ impl Setup {
         let levels = |level, write_concern| First(levels(sites, level, write_concern));
         let strict = |owners, quorum| dynamo(sites, timeout, (owners, quorum), false);
         let sloppy = |owners, quorum| dynamo(sites, timeout, (owners, quorum), true);
-        let wall_clock = |store, completion| with_wall_clock(&store, timeout, completion);
+        let wall_clock = |store, completion| Second(with_wall_clock(&store, timeout, completion));
         match self {
             Self::Log => levels(Level::ReadIndex, WriteConcern::ByMajority),
             Self::Follower => levels(Level::Eventual, WriteConcern::ByMajority),
@@ -198,6 +216,10 @@ impl Setup {
             Self::Lease => levels(Level::Lease, WriteConcern::ByMajority),
             Self::CassandraQuorum => wall_clock(strict(3, 2), Completion::BlockingRepair),
             Self::CassandraOne => wall_clock(strict(servers, 1), Completion::Replies),
+            Self::WallClock => Second(Dynamo {
+                timestamps: Timestamps::PlainWallClock,
+                ..with_wall_clock(&strict(servers, 1), timeout, Completion::Replies)
+            }),
             Self::Dynamo => {
                 let conflict = dynamo::ConflictResolution::Siblings;
                 wall_clock(Dynamo { conflict, ..sloppy(3, 2) }, Completion::Replies)

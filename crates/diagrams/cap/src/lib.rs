@@ -25,6 +25,7 @@ pub static ENTRY: Entry = Entry {
     charted: Some("lat"),
     controls: &["mode", "lat", "loss", "crash"],
     views: VIEWS,
+    faults: store_kit::setups::FAULTS_WITH_SKEW,
     sketcher: Some(diagram_kit::sketch::SKETCHER),
     retired: &[("history", "cluster")],
     ..base_entry!(cluster::entry::<diagram::Cap>("cap", 3))

@@ -129,6 +129,8 @@ impl Auxiliary {
                 self.of(store).is_none()
                     && class::listed(self.params.values.store).any(|listed| listed == store)
             }
+            // A repetition has no interventions, so it would lack the requests of a script.
+            None if self.params.values.is_scripted() => false,
             None => self.repeated[*item].0 != Some(self.repetitions_stamp),
         };
         (0..LEAVES.len() + Setup::ALL.len()).filter(is_pending).collect()

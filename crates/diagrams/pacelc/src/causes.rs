@@ -1,7 +1,7 @@
 //! Puts the recorded causes of single requests into words: the path of a read, and the reason for
 //! a failure or an old value.
 //!
-//! A client's *home* is the replica in its region.
+//! A request's *home* is the replica to which its client sent it.
 
 use super::diagram::discards_writes;
 use super::followed::is_read;
@@ -39,9 +39,14 @@ pub struct Causes<'a> {
 }
 
 impl Causes<'_> {
+    /// Returns the node from whose region a request started.
+    pub fn origin(self, request: &ClientOperation) -> NodeId {
+        self.params.texts.sites().request_origin(request.id.client, self.report.receiver(request))
+    }
+
     /// Returns the recorded path of a read that has returned a value.
     pub fn path(self, read: &ClientOperation) -> Option<ReadPath> {
-        let (origin, home) = (self.report.origin(read)?, self.report.home(read.id.client));
+        let (origin, home) = (self.report.origin(read)?, self.report.receiver(read));
         Some(match origin.source {
             // This store's leader reports a value only after the round of confirmation.
             _ if self.params.values.store == Setup::Log && self.report.servers() > 1 => {
@@ -63,8 +68,8 @@ impl Causes<'_> {
     fn awaited_commit(self, read: &ClientOperation, leader: NodeId, served: Time) -> bool {
         let (settings, sites) = (&self.params.values, self.params.texts.sites());
         let arrival = |request: &ClientOperation| {
-            let route = [request.id.client, self.report.home(request.id.client), leader];
-            let hops = route.windows(2).filter(|hop| hop[0] != hop[1]);
+            let route = [self.origin(request), self.report.receiver(request), leader];
+            let hops = route.windows(2).take(if route[1] == leader { 1 } else { 2 });
             let delay = hops.fold(Time::ZERO, |sum, hop| {
                 sum + sites.one_way(sites.region_of(hop[0]), sites.region_of(hop[1]))
             });
@@ -85,7 +90,8 @@ impl Causes<'_> {
         if report.deletion_at(at).is_some() {
             return None;
         }
-        let home = report.name(report.home(write.client));
+        let request = report.operations().iter().find(|it| it.id == write)?;
+        let home = report.name(report.receiver(request));
         let fact = Fact::new(FactKind::WriteLost).with("value", value).with("at", at);
         if discards_writes(self.params) {
             let sentence = tr!(
@@ -106,7 +112,7 @@ impl Causes<'_> {
     /// Returns the path of a read as the cause of its latency.
     pub fn of_latency(self, read: &ClientOperation) -> Option<Cause> {
         let (report, at) = (self.report, self.report.origin(read)?.at);
-        let home = report.home(read.id.client);
+        let home = report.receiver(read);
         let name = report.name(home);
         let only = |server| NodeSet::from_iter([server]);
         let (kind, peers, sentence) = match self.path(read)? {

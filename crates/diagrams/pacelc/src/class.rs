@@ -60,7 +60,9 @@ pub fn intended(store: Setup) -> PacelcClass {
         | Setup::Cosmos
         | Setup::Strict => PC_EL,
         Setup::Downgrade | Setup::Leader => PA_EC,
-        Setup::CassandraOne | Setup::Dynamo | Setup::Sloppy | Setup::One => PA_EL,
+        Setup::CassandraOne | Setup::Dynamo | Setup::Sloppy | Setup::One | Setup::WallClock => {
+            PA_EL
+        }
     }
 }
 
@@ -76,8 +78,12 @@ pub fn representative(class: PacelcClass) -> Setup {
 
 /// Returns the stores in the table. Variants that match no product appear only while selected.
 pub fn listed(selected: Setup) -> impl Iterator<Item = Setup> {
-    let is_variant =
-        |store| matches!(store, Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One);
+    let is_variant = |store| {
+        matches!(
+            store,
+            Setup::Session | Setup::Strict | Setup::Sloppy | Setup::One | Setup::WallClock
+        )
+    };
     Setup::ALL.iter().copied().filter(move |&store| store == selected || !is_variant(store))
 }
 
@@ -115,6 +121,7 @@ pub fn store_names(store: Setup) -> [&'static str; 2] {
         Setup::Session => (tr!("Session reads"), tr!("store" => "Session")),
         Setup::Strict => (tr!("Strict quorum"), tr!("store" => "Strict")),
         Setup::Sloppy => (tr!("Sloppy quorum"), tr!("store" => "Sloppy")),
+        Setup::WallClock => (tr!("Plain wall clock"), tr!("store" => "Clock")),
         _ => (product(store).unwrap_or(tr!("One replica")), tr!("store" => "One")),
     };
     [name, product(store).unwrap_or(short)]

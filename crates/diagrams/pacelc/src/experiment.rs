@@ -124,6 +124,7 @@ impl Experiment {
             Settings { clients: shown.clients.clone(), seed: shown.seed, ..Settings::default() };
         (settings.spread, settings.jitter) = (shown.spread, shown.jitter);
         (settings.in_sync, settings.uncertainty) = (shown.in_sync.clone(), shown.uncertainty);
+        settings.homes = shown.homes;
         settings.network.scale = shown.network.scale;
         settings.clients.pace = Pace::Closed;
         settings.clients.rate = settings.clients.rate.min(params::rate(RATE_MAX));
@@ -132,14 +133,9 @@ impl Experiment {
         let minority = around_leader(sites, NodeSet::first(servers), (servers - 1) / 2);
         let half = (setups::heartbeat(sites) * 20).max(Time::s(2));
         let start = setups::client_start_time(sites) + half;
-        Self {
-            settings,
-            sites: sites.without_loss(),
-            minority,
-            start,
-            half,
-            staged_controller: None,
-        }
+        let mut sites = sites.without_loss();
+        sites.elections = settings.elections;
+        Self { settings, sites, minority, start, half, staged_controller: None }
     }
 
     /// Returns the test in two stages, if `store` has an in-sync replica set that can shrink. Every
@@ -332,6 +328,8 @@ impl Experiment {
         };
         let shares = |from: Time, until: Time| {
             let within = own().filter(|op| (from..until).contains(&op.invoked));
+            // Fewer than three replicas have no minority, so their test has no partition.
+            let within = within.filter(|_| !self.minority.is_empty());
             Shares::mean(&within.map(outcome).collect::<Vec<_>>())
         };
         let middle = self.start + self.half;

@@ -13,7 +13,7 @@ use protocols::store::reason::Obstacle;
 use std::cell::OnceCell;
 use std::cmp::Reverse;
 use store_kit::cluster::explanation::explain_failure;
-use store_kit::cluster::{Circumstance, ClientOperation, ClusterAt, ClusterReport};
+use store_kit::cluster::{Circumstance, ClientOperation, ClusterAt, ClusterReport, StoreFinding};
 
 /// The number of requests that are searched for a cause, which bounds the work in a long run.
 const CANDIDATES_MAX: usize = 20;
@@ -37,12 +37,24 @@ pub enum Finding {
     ReadLatency(Time),
     /// No read has returned outside a partition.
     NoReads,
+    /// One request of a scenario is the result, as in any other store diagram.
+    Request(StoreFinding),
 }
 
 impl Finding {
     /// Decides the result. It is the first finding in the list that applies.
     /// Also returns the numbers on the two chosen cards: without a partition, and during one.
     pub fn of(params: &Params, report: &ClusterReport<'_>, phases: &Phases) -> (Self, [Tally; 2]) {
+        Self::decide(params, report, phases, params.values.is_scenario())
+    }
+
+    /// Decides the result, which can be a single request if `by_request` is true.
+    fn decide(
+        params: &Params,
+        report: &ClusterReport<'_>,
+        phases: &Phases,
+        by_request: bool,
+    ) -> (Self, [Tally; 2]) {
         let requests = phases.requests(report.record, report.operations());
         let [healthy, partitioned] =
             [false, true].map(|it| Tally::of(&requests, it, report.now, &params.values.clients));
@@ -54,8 +66,13 @@ impl Finding {
         let anomaly = report.linearizability_violation().filter(|_| healthy.stale == 0);
         // A store that discards writes by design reports the price of its choices first.
         let has_price = fails_in(Phase::Partitioned) || partitioned.stale > 0 || is_only_el;
+        // A script has too few requests for shares, and it may send them during a recovery.
+        let script = by_request.then(|| StoreFinding::of(report));
+        let request =
+            |is_wanted: fn(&StoreFinding) -> bool| script.filter(is_wanted).map(Self::Request);
         let findings = [
             (lost > 0 && !(discards_writes(params) && has_price)).then_some(Self::LostWrites(lost)),
+            request(|it| matches!(it, StoreFinding::NotLinearizable { .. })),
             (!failures.is_empty() && report.has_never_elected(report.now))
                 .then_some(Self::NoLeader),
             fails_in(Phase::Partitioned).then_some(Self::Failures(Phase::Partitioned)),
@@ -63,7 +80,9 @@ impl Finding {
             anomaly.map(|it| Self::NotLinearizable(it.violated_at)),
             fails_in(Phase::Healthy).then_some(Self::Failures(Phase::Healthy)),
             (partitioned.failed > 0).then_some(Self::Unanswered),
+            request(|it| matches!(it, StoreFinding::NotAvailable(_))),
             healthy.median_read.map(Self::ReadLatency),
+            request(|it| it.request().is_some()),
         ];
         let finding = findings.into_iter().flatten().next().unwrap_or(Self::NoReads);
         (finding, [healthy, partitioned])
@@ -80,7 +99,8 @@ pub struct PacelcOutcome<'a> {
     pub tallies: [Tally; 2],
     /// The first half of the store's class.
     pub choice: DuringPartition,
-    phases: Phases,
+    /// The healthy, partitioned and recovering periods of the run.
+    pub phases: Phases,
     /// The request that shows the finding. It is chosen on demand, because playback needs none.
     request: OnceCell<Option<ClientOperation>>,
 }
@@ -113,6 +133,7 @@ impl<'a> PacelcOutcome<'a> {
                 .or_else(|| self.requests(Phase::Partitioned).rfind(|it| has_failed(it))),
             Finding::StaleReads => self.example(Phase::Partitioned, |read| read.stale.is_some()),
             Finding::ReadLatency(_) => typical_read(self.requests(Phase::Healthy)),
+            Finding::Request(finding) => Some(&report.operations()[finding.request()?]),
             Finding::LostWrites(_) | Finding::NotLinearizable(_) | Finding::NoReads => None,
         }
     }
@@ -154,14 +175,19 @@ impl<'a> PacelcOutcome<'a> {
     /// Returns true if a request began at a replica on a minority side of a partition.
     pub fn is_cut_off(&self, request: &ClientOperation) -> bool {
         let report = &self.at.report;
-        2 * report.side_of(report.home(request.id.client), request.invoked).len()
-            <= report.servers()
+        2 * report.side_of(report.receiver(request), request.invoked).len() <= report.servers()
     }
 }
 
 impl Outcome for PacelcOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding)
+        // A script becomes a scenario when its scheduled partition is removed. That alone must not
+        // change the kind, or the partition would be blamed for every result.
+        let ClusterAt { params, report, .. } = &self.at;
+        match Finding::decide(params, report, &self.phases, params.values.is_scripted()).0 {
+            Finding::Request(finding) => OutcomeKind::of(&finding).with("request"),
+            finding => OutcomeKind::of(&finding),
+        }
     }
 
     fn headline(&self) -> Headline {
@@ -178,6 +204,9 @@ impl Outcome for PacelcOutcome<'_> {
             Finding::of(self.at.params, &report, &self.phases).0
         };
         let last = finding_at(end);
+        if let Finding::Request(finding) = last {
+            return finding.moment(&self.at.report);
+        }
         let is_price = matches!(
             last,
             Finding::Failures(Phase::Partitioned) | Finding::StaleReads | Finding::Unanswered

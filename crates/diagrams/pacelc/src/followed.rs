@@ -101,6 +101,7 @@ pub fn outcome(request: &ClientOperation, now: Time) -> (String, Token) {
         Some(Outcome::Refused) => (tr!("refused").to_owned(), Token::Red),
         Some(Outcome::Unknown) => (tr!("timed out").to_owned(), Token::Red),
         Some(_) if request.stale.is_some() => (tr!("stale").to_owned(), Token::Red),
+        Some(_) if request.inversion.is_some() => (tr!("older").to_owned(), Token::Red),
         Some(_) => (number::duration(latency(request).as_us()), Token::Ink),
     }
 }

@@ -61,16 +61,27 @@ pub fn headline(outcome: &PacelcOutcome<'_>) -> Headline {
             );
         }
         Finding::ReadLatency(median) => return read_latency(median, healthy),
-        Finding::NoReads if report.now >= outcome.at.params.values.length => {
-            let sentence = tr!("No read has returned outside a partition.");
-            return Headline::new(Tone::Measured, tr!("Too few data"), sentence);
-        }
-        Finding::NoReads => {
-            let sentence = tr!("No read has returned outside a partition yet.");
-            return Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence);
-        }
+        Finding::Request(finding) => return finding.headline(report),
+        Finding::NoReads => return no_reads(outcome),
     };
     Headline::new(Tone::Violated, title, sentence).explained_by(verdict)
+}
+
+fn no_reads(outcome: &PacelcOutcome<'_>) -> Headline {
+    let (settings, report) = (&outcome.at.params.values, &outcome.at.report);
+    let requests = report.operations().len();
+    let answered = report.operations().iter().filter(|it| it.answered_by(report.now)).count();
+    if report.now < settings.length {
+        let sentence = tr!("No read has returned outside a partition yet.");
+        Headline::new(Tone::Waiting, tr!("Waiting for reads"), sentence)
+    } else if settings.is_scenario() && requests > 0 {
+        let sentence = tr!("The store answered {answered} of {count} request."
+            | "The store answered {answered} of {count} requests." % requests);
+        Headline::new(Tone::Measured, tr!("No value was read"), sentence)
+    } else {
+        let sentence = tr!("No read has returned outside a partition.");
+        Headline::new(Tone::Measured, tr!("Too few data"), sentence)
+    }
 }
 
 fn partition_failures(partitioned: Tally) -> String {
@@ -119,7 +130,7 @@ pub fn cut_off(outcome: &PacelcOutcome<'_>) -> Option<String> {
     let report = &outcome.at.report;
     let failed =
         outcome.requests(Phase::Partitioned).filter(|it| has_failed(it) && outcome.is_cut_off(it));
-    let homes: NodeSet = failed.map(|it| report.home(it.id.client)).collect();
+    let homes: NodeSet = failed.map(|it| report.receiver(it)).collect();
     let replicas = (!homes.is_empty()).then(|| report.group(homes))?;
     Some(tr!("The partition cuts off {replicas}, so requests fail there."))
 }
@@ -140,6 +151,7 @@ pub fn caption(outcome: &PacelcOutcome<'_>) -> String {
         Finding::LostWrites(_) if let Some(cause) = outcome.causes().of_lost_write() => {
             return cause.sentence;
         }
+        Finding::Request(finding) => return finding.caption(&outcome.at.report),
         _ => return headline(outcome).sentence,
     };
     let [healthy, partitioned] = outcome.tallies;

@@ -105,6 +105,8 @@ pub enum Source {
     Repetition,
     /// A repetition with earlier settings, or none, while the present one is being computed.
     Outdated,
+    /// No run, because the requests of a script go only to the chosen store.
+    NotRun,
 }
 
 impl Card {
@@ -120,6 +122,7 @@ impl Card {
                 UNCHOSEN,
                 tr!("Measured in the same run with the other choice, without your interventions."),
             ),
+            Source::NotRun => (UNCHOSEN, tr!("Manual requests go only to the chosen store.")),
             Source::Outdated => (UNCHOSEN, tr!("Still measuring with the present settings.")),
         };
         scene.rect(area, 8.0, outline.filled(Token::Surface));
@@ -148,10 +151,10 @@ impl Card {
             false => meters.rows([Share(1.0), Fixed(20.0)], 2.0),
         };
         if tally.requests == 0 {
-            let note = if source == Source::Outdated {
-                tr!("Measuring")
-            } else {
-                tr!("No requests so far")
+            let note = match source {
+                Source::Outdated => tr!("Measuring"),
+                Source::NotRun => tr!("Not chosen"),
+                Source::MainRun | Source::Repetition => tr!("No requests so far"),
             };
             scene.fit_text(meters[0].union(meters[1]), &[note], TextStyle::new(13.0).muted());
         } else {

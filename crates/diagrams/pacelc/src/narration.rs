@@ -11,11 +11,14 @@ use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeSet, Ratio, Time};
 use protocols::store::client::{Op, Outcome};
-use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, ids};
+use store_kit::cluster::{ClientOperation, ClusterReport, Narrator, ids, text};
 use store_kit::setups::Setup;
 
 /// Returns the cues of a run.
 pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    if params.values.is_scenario() {
+        return narrate_scenario(narrator, report);
+    }
     let (phases, mut cues) = (Phases::of(report.record), Vec::new());
     if phases.at(Time::ZERO) == Phase::Healthy {
         let text = match params.values.network.loss {
@@ -33,9 +36,10 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     // The first election is part of the configuration.
     let elections = narrator.elections().into_iter().skip(1);
     cues.extend(elections.filter(|cue| cue.kind != CueKind::Candidacy).map(Cue::optional));
+    cues.extend(narrator.read_repairs());
     let causes = Causes { params, report };
     for request in followed::select(narrator, report, &phases) {
-        let region = params.texts.sites().region_name_of(request.id.client);
+        let region = params.texts.sites().region_name_of(causes.origin(request));
         cues.extend(narrate_request(causes, request, region));
     }
     if let Some(&(at, id, _)) = report.record.lost_writes.first() {
@@ -46,10 +50,24 @@ pub fn narrate(params: &Params, narrator: &Narrator<'_>, report: &ClusterReport<
     cues
 }
 
+/// Returns the cues of a run that has only its author's requests and partitions. They name clients
+/// and values instead of regions and latencies.
+fn narrate_scenario(narrator: &Narrator<'_>, report: &ClusterReport<'_>) -> Vec<Cue> {
+    let mut cues = narrator.all();
+    cues.extend(narrator.notes().into_iter().filter(|cue| cue.kind == CueKind::NewMaster));
+    for &(at, id, value) in &report.record.lost_writes {
+        let Some(write) = report.operations().iter().find(|it| it.id == id) else { continue };
+        let value = text::assignment(write.op.key(), value);
+        let text = tr!("The store has lost the acknowledged write {value}.");
+        cues.push(Cue::new(CueKind::WriteLost, at, text).named(tr!("write lost")));
+    }
+    cues
+}
+
 /// Returns the running servers that a request can reach, if a partition confines it to them for as
 /// long as it lasts.
 fn confinement(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<NodeSet> {
-    let (home, start) = (report.home(request.id.client), request.invoked);
+    let (home, start) = (report.receiver(request), request.invoked);
     let end = request.ended.unwrap_or(start);
     let network = report.record.connectivity_changes.iter().rfind(|change| change.at <= end)?;
     let reachable = report.reachable_servers(home, start);
@@ -121,7 +139,7 @@ fn opening(
     confinement: Option<NodeSet>,
 ) -> Cue {
     let (report, is_read) = (causes.report, is_read(request));
-    let node = report.home(request.id.client);
+    let node = report.receiver(request);
     let (home, path) = (report.name(node), causes.path(request));
     let mut cue =
         Cue::new(if is_read { CueKind::Read } else { CueKind::Write }, request.invoked, "");

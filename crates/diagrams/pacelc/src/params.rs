@@ -6,11 +6,21 @@
 use super::class::{self, DuringPartition, Otherwise, PacelcClass};
 use i18n::tr;
 use machine::{Ratio, Time};
-use params::{Parameters, Spec, Warning, WithTexts, ms, params, percent, rate, secs};
+use params::{Parameters, Spec, Warning, WithTexts, choice, ms, params, percent, rate, secs};
 use std::ops::{Deref, DerefMut};
-use store_kit::cluster::param_groups::{Clients, Faults};
+use store_kit::cluster::param_groups::{Clients, Elections, Faults, Pace, Partition};
 use store_kit::geography::{Conditions, Regions, Sites, Spread};
 use store_kit::setups::{Acks, AnyStore, InSync, Setup};
+
+choice! {
+    /// The rule that places the clients.
+    pub enum Homes {
+        /// Each region with a replica has one client, unless `users` names other regions.
+        Regions "regions" => "one in each region",
+        /// All clients are in the region of the initial leader.
+        Leader "leader" => "beside the initial leader",
+    }
+}
 
 params! {
     /// The store, its network, its workload and the prices of its faults.
@@ -31,8 +41,8 @@ params! {
         "jitter" jitter: Share = percent(5), in 0..=percent(50), label "jitter";
         /// The latency and the message loss.
         network: Group(Conditions);
-        /// The faults. The partition isolates a minority of the replicas with their clients.
-        faults: Group(Faults) { "part" = 1, hide; "at" = secs(4); "for" = secs(4); };
+        /// The faults. By default, the partition isolates a minority of the replicas with their clients.
+        faults: Group(Faults) { "at" = secs(4); "for" = secs(4); };
         /// Every store faces the same random crashes, and a higher rate only adds to them.
         "fixed-crashes" has_fixed_crashes: Switch = false, label "fixed crash schedule";
         /// The clients, one in each region with a replica.
@@ -43,7 +53,7 @@ params! {
             "reads" = percent(60);
             "keys" = 2;
             "timeout" = secs(1);
-            "tries" = 1, hide;
+            "tries" = 1;
         };
         /// The yearly revenue of the service, in million dollars. Illustrative.
         "revenue" revenue: Rate("M$") = rate(100), in rate(1)..=rate(100_000), log, label "yearly revenue", group "Your costs";
@@ -65,6 +75,16 @@ params! {
         "len" length: Duration = secs(12), in secs(2)..=secs(60), link secs(600), log, label "run length", group "Run";
         /// The seed of all random choices in the run.
         "seed" seed: Seed = 7, label "seed", group "Run";
+        /// The number of replicas, which take the first regions. With 0, every selected region has a replica.
+        "n" replicas: Count("replicas") = 0, in 0..=7, label "replicas", group "Run";
+        /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
+        "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
+        /// The time by which A's clock is ahead of the other clocks.
+        "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("store", "cassandra-one|wall-clock"), group "Faults";
+        /// The regions of the clients. A list such as `A.B.A` puts each client beside a replica, and sets the number of clients.
+        "homes" homes: ChoiceOrServers(Homes) = Homes::Regions, label "client placement", group "Run";
+        /// With manual elections, a Raft replica's election timer expires only when you fire it. The initial leader is still elected.
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", group "Run";
     }
 }
 
@@ -75,6 +95,16 @@ impl Settings {
     /// Returns the class that the two switches show.
     pub fn switches(&self) -> PacelcClass {
         (self.partitioned, self.otherwise)
+    }
+
+    /// Returns true if every request is an intervention.
+    pub fn is_scripted(&self) -> bool {
+        self.clients.pace == Pace::Manual
+    }
+
+    /// Returns true if every request and every partition is an intervention, as in a scenario.
+    pub fn is_scenario(&self) -> bool {
+        self.is_scripted() && self.faults.partition == Partition::None
     }
 
     /// Returns the selected store, with replicas at `sites`.

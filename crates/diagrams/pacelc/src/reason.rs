@@ -15,7 +15,7 @@ use store_kit::cluster::ClientOperation;
 /// Returns the reason for a finding, and highlights the leaf that shows it.
 pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
     let (report, causes) = (&outcome.at.report, outcome.causes());
-    let home = |request: &ClientOperation| report.name(report.home(request.id.client));
+    let home = |request: &ClientOperation| report.name(report.receiver(request));
     let failed = |request| failure(request, &home(request)).because(causes.of_outcome(request));
     let (phase, mut reason) = match outcome.finding {
         Finding::LostWrites(_) => {
@@ -69,6 +69,13 @@ pub fn reason(outcome: &PacelcOutcome<'_>) -> Option<Reason> {
                 None => ("read-latency", tr!("A typical read, at {home}, took {took}.")),
             };
             (Phase::Healthy, Reason::new(kind, text, Vec::new()).because(causes.of_latency(read)))
+        }
+        Finding::Request(finding) => {
+            let reason = finding.reason(report)?;
+            match outcome.phases.at(outcome.request()?.invoked) {
+                Phase::Recovering => return Some(reason),
+                phase => (phase, reason),
+            }
         }
         // An anomaly that no leaf counts has no leaf to highlight.
         Finding::NotLinearizable(_) | Finding::NoReads => return None,

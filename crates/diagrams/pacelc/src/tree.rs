@@ -170,6 +170,7 @@ impl Tree<'_> {
         let class = leaf.applied_to(self.settings.switches());
         let (requests, source) = match self.auxiliary.repeated(class) {
             _ if class == self.settings.switches() => (main_requests, Source::MainRun),
+            _ if self.settings.is_scripted() => (&[][..], Source::NotRun),
             (requests, true) => (requests, Source::Repetition),
             (requests, false) => (requests, Source::Outdated),
         };
@@ -207,7 +208,9 @@ impl Tree<'_> {
         else {
             return;
         };
-        let region = self.network.sites.region_name_of(request.id.client);
+        let Network { sites, run, monitor, .. } = self.network;
+        let receiver = monitor.report(run, self.now).receiver(request);
+        let region = sites.region_name_of(sites.request_origin(request.id.client, receiver));
         let (outcome, token) = followed::outcome(request, self.now);
         let name = followed::name(request, region);
         let mut rect = meter;

@@ -101,6 +101,9 @@ pub enum Timestamps {
     /// The coordinator's clock in microseconds, as in Cassandra. A clock that lags behind a
     /// timestamp that the coordinator has seen is treated as if it had just passed that timestamp.
     WallClock,
+    /// The coordinator's clock in microseconds, whatever other clocks have stamped. A write through
+    /// a slow clock can therefore lose to a value that its coordinator already stores.
+    PlainWallClock,
 }
 
 /// The rule for when a coordinator has enough replies to answer a client.
@@ -172,6 +175,13 @@ impl Dynamo {
             };
             state.hints().is_empty() && state.keys().all(agreed)
         })
+    }
+
+    /// Returns true if [`Timestamps::PlainWallClock`] decides between writes.
+    #[must_use]
+    pub fn has_plain_clock(&self) -> bool {
+        self.conflict == ConflictResolution::LastWriterWins
+            && self.timestamps == Timestamps::PlainWallClock
     }
 
     /// Returns the number of replicas of each key: N, limited to the number of servers.

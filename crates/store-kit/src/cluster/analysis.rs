@@ -4,6 +4,7 @@
 //! that one read returns together. As in Jepsen, an operation ends with `ok`, with `fail` if it had
 //! no effect, or with `info` if its effect is unknown.
 
+mod inversions;
 mod tally;
 
 use super::record::{Connectivity, Record};
@@ -40,9 +41,17 @@ pub struct ClientOperation {
     pub lost_in_network: bool,
     /// The staleness of the value that a read returned, if a newer write had been acknowledged.
     pub stale: Option<ReadStaleness>,
+    /// The index of a read that had returned a newer value before this read began, which is a
+    /// *new-old inversion*. A stale read has none.
+    pub inversion: Option<usize>,
 }
 
 impl ClientOperation {
+    /// Returns true if the operation is a stale read, or the later read of a new-old inversion.
+    pub fn is_old_read(&self) -> bool {
+        self.stale.is_some() || self.inversion.is_some()
+    }
+
     /// Returns the outcome if the operation had ended by `now`.
     pub fn ended_by(&self, now: Time) -> Option<Outcome> {
         self.outcome.filter(|_| self.ended.is_some_and(|ended| ended <= now))
@@ -291,6 +300,7 @@ impl HistoryAnalysis {
                     outcome: None,
                     lost_in_network: false,
                     stale: None,
+                    inversion: None,
                 });
             }
             ClientNote::Returned(id, Outcome::Read(value, siblings)) if siblings > 1 => {
@@ -368,6 +378,7 @@ impl HistoryAnalysis {
             self.points[point.op as usize] = Some(point.at);
         }
         self.mark_stale_reads(record);
+        self.mark_inversions(record);
     }
 
     /// Marks the stale reads afresh, because a write that seemed aborted may have been committed.

@@ -32,7 +32,7 @@ pub fn latest_operation(
 pub fn operation_token(operation: &ClientOperation, newest: Option<Value>, now: Time) -> Token {
     match (operation.op, operation.ended_by(now)) {
         (_, Some(Outcome::Refused | Outcome::Unknown)) => Token::Red,
-        (_, Some(_)) if operation.stale.is_some() => Token::Red,
+        (_, Some(_)) if operation.is_old_read() => Token::Red,
         (Op::Write(SHOWN_KEY, value), _) | (Op::Read(SHOWN_KEY), Some(Outcome::Read(value, _)))
             if Some(value) == newest =>
         {

@@ -21,7 +21,7 @@ pub fn at(operations: &[ClientOperation], now: Time) -> Vec<ColoredValue> {
         if !clients.contains(operation.id.client)
             && let (Op::Read(SHOWN_KEY), Some(Outcome::Read(value, ..))) =
                 (operation.op, operation.ended_by(now))
-            && operation.stale.is_some()
+            && operation.is_old_read()
             && Some(value) != newest
         {
             values.push(colored(value, ValueRole::Stale));

@@ -5,6 +5,7 @@
 
 mod elections;
 mod faults;
+mod repairs;
 
 use super::analysis::{ClientOperation, connectivity_at};
 use super::config::Run;
@@ -41,7 +42,14 @@ impl<'a> Narrator<'a> {
         // Without leaders, the notes are only the failure detector's suspicions.
         let notes = if self.report.has_leaders { self.notes() } else { Vec::new() };
         let votes = if self.is_scripted { self.refused_votes() } else { Vec::new() };
-        let parts = [self.faults(), self.elections(), votes, notes, self.request_cues(true)];
+        let parts = [
+            self.faults(),
+            self.elections(),
+            votes,
+            notes,
+            self.request_cues(true),
+            self.read_repairs(),
+        ];
         [self.introduction()].into_iter().chain(parts.into_iter().flatten()).collect()
     }
 

@@ -114,6 +114,11 @@ pub trait ObservableStore: Server + Traced + 'static {
         let _ = state;
         None
     }
+    /// Returns the end of the log on the disk of a server that is down, if it has a log.
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        let _ = disk;
+        None
+    }
     /// Returns the concurrent values of the first register, if a server can hold several.
     fn sibling_values(state: &Self::State) -> Vec<Value> {
         let _ = state;

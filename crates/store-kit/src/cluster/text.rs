@@ -54,6 +54,10 @@ pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
             let value = assignment(name, value);
             [tr!("stale read: {value}"), tr!("stale: {value}"), tr!("stale").to_owned()]
         }
+        (Op::Read(name), Some(Outcome::Read(value, _))) if operation.inversion.is_some() => {
+            let value = assignment(name, value);
+            [tr!("read older {value}"), tr!("older: {value}"), tr!("older").to_owned()]
+        }
         (Op::Read(name), Some(Outcome::Read(value, _))) => {
             let label = |value| tr!("result" => "read {value}");
             [label(assignment(name, value)), label(self::value(value)), read.to_owned()]
@@ -216,7 +220,12 @@ pub fn describe_operation(client: &str, operation: &ClientOperation, now: Time) 
     };
     let text =
         tr!("{request}: {result}, from {begun} s to {end} s ({latency}).", end = seconds(ended));
-    let note =
-        if operation.stale.is_some() { tr!("A newer value had been acknowledged.") } else { "" };
+    let note = if operation.stale.is_some() {
+        tr!("A newer value had been acknowledged.")
+    } else if operation.inversion.is_some() {
+        tr!("An earlier read had returned a newer value (a new-old inversion).")
+    } else {
+        ""
+    };
     sentences(&text, note)
 }

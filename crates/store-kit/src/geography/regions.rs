@@ -2,6 +2,7 @@
 
 use super::conditions::Conditions;
 use super::sites::{SERVERS_MAX, Sites};
+use crate::cluster::param_groups::Elections;
 use figure::page_text;
 use geo::{Matrix, Topology};
 use i18n::tr;
@@ -185,9 +186,51 @@ impl Regions {
         warnings
     }
 
+    /// Selects `count` regions for the replicas: first the selected ones, and then other available
+    /// ones. Call this before [`Regions::normalize`].
+    pub fn set_replica_count(&mut self, spread: Spread, count: usize) {
+        let matrix = self.matrix(spread).unwrap_or_else(|| Topology::Planet.matrix());
+        let Sites { matrix, servers: defaults, .. } = Sites::default_placement(matrix);
+        let names = self.region_ids[slot(REPLICAS)].split('.').filter(|name| !name.is_empty());
+        let selected = names.clone().filter_map(|name| matrix.find(name));
+        let mut ids = Vec::new();
+        for region in selected.chain(defaults).chain(0..matrix.regions().len()) {
+            let id = matrix.regions()[region].id.as_str();
+            if ids.len() < count && !ids.contains(&id) {
+                ids.push(id);
+            }
+        }
+        // Unknown names stay, so that they get their warning.
+        ids.extend(names.filter(|name| matrix.find(name).is_none()));
+        self.region_ids[slot(REPLICAS)] = ids.join(".");
+    }
+
+    /// Returns the ids of the regions that are selected for the replicas, as a link writes them.
+    pub fn replica_regions(&self) -> &str {
+        &self.region_ids[slot(REPLICAS)]
+    }
+
+    /// Forgets the regions that are selected for the replicas.
+    pub fn reset_replica_regions(&mut self) {
+        self.region_ids[slot(REPLICAS)].clear();
+    }
+
     /// Applies the latency and message loss sliders. Call this after [`Regions::normalize`].
     pub fn set_conditions(&mut self, conditions: &Conditions) {
         (self.sites.scale, self.sites.loss) = (conditions.scale, conditions.loss);
+    }
+
+    /// Replaces the clients with one beside each of these replicas, of which the last is the
+    /// reader's. Call this after [`Regions::normalize`].
+    pub fn set_homes(&mut self, homes: &[usize]) {
+        let sites = &mut self.sites;
+        sites.clients = homes.iter().map(|home| sites.servers[*home]).collect();
+        (sites.own_client_index, sites.has_fixed_clients) = (homes.len() - 1, true);
+    }
+
+    /// Sets the rule by which elections start. Call this after [`Regions::normalize`].
+    pub fn set_elections(&mut self, elections: Elections) {
+        self.sites.elections = elections;
     }
 
     fn matrix(&self, spread: Spread) -> Option<Matrix> {

@@ -6,6 +6,7 @@
 use super::ClientPlacement;
 use super::conditions::UNSCALED;
 use crate::cluster::NetworkModel;
+use crate::cluster::param_groups::Elections;
 use diagram_kit::target::MapTarget;
 use figure::{Action, MenuItem, RunTarget};
 use geo::{Matrix, Medium};
@@ -48,6 +49,10 @@ pub struct Sites {
     pub(super) scale: u64,
     /// The share of messages that are lost.
     pub(super) loss: Ratio,
+    /// The rule by which elections start.
+    pub elections: Elections,
+    /// True if each client is tied to a replica, so that the reader cannot move it.
+    pub(super) has_fixed_clients: bool,
 }
 
 impl Sites {
@@ -78,6 +83,8 @@ impl Sites {
             jitter,
             scale: UNSCALED,
             loss: Ratio::ZERO,
+            elections: Elections::Automatic,
+            has_fixed_clients: false,
         }
     }
 
@@ -182,6 +189,12 @@ impl Sites {
     pub fn region_of(&self, node: NodeId) -> usize {
         let client = || self.clients[node.index() - self.servers.len()];
         self.servers.get(node.index()).copied().unwrap_or_else(client)
+    }
+
+    /// Returns the node from whose region a client's request starts. A client that has `named` a
+    /// replica other than its home visits that replica's region.
+    pub fn request_origin(&self, client: NodeId, named: NodeId) -> NodeId {
+        if named == self.home(client.index() - self.servers.len()) { client } else { named }
     }
 
     /// Returns true if two nodes are in different regions.
@@ -308,7 +321,7 @@ impl Sites {
         if server.is_some_and(|server| server != self.leader) {
             items.push(item(format!("lead={id}"), tr!("Move the leader to {name}")));
         }
-        if self.clients[self.own_client_index] != region {
+        if self.clients[self.own_client_index] != region && !self.has_fixed_clients {
             items.push(item(format!("from={id}"), tr!("Move your client to {name}")));
         }
         if let Some(query) = self.toggle_replica_query(region) {
@@ -340,6 +353,10 @@ impl NetworkModel for Sites {
 
     fn homes(&self) -> Vec<NodeId> {
         (0..self.clients.len()).map(|client| self.home(client)).collect()
+    }
+
+    fn elections(&self) -> Elections {
+        self.elections
     }
 
     fn network(&self, servers: usize, clients: usize) -> Network {

@@ -59,6 +59,8 @@ pub struct Trip<'a> {
     monitor: &'a ClusterMonitor,
     /// The request, unless it took a link that has been cut since.
     request: Option<ClientOperation>,
+    /// The node from whose region the request started.
+    origin: NodeId,
     /// The legs of the request, in the order of their first messages.
     pub legs: Vec<Leg>,
     /// True if the critical path reaches back to the client, so that it explains all waiting.
@@ -68,6 +70,18 @@ pub struct Trip<'a> {
     /// True if the request failed during the present partition, at a replica that lost a message
     /// on a cut link or that had no leader.
     is_cut_off: bool,
+}
+
+/// Returns the server that the intervention behind a request has named, if any.
+fn named_server<S: ObservableStore>(run: &Run<S>, request: &ClientOperation) -> Option<NodeId> {
+    run.setup().inputs.iter().find_map(|input| match input.intervention {
+        sim::Intervention::Command { node, code }
+            if (input.at, node) == (request.invoked, request.id.client) =>
+        {
+            machine::command::split(code).1
+        }
+        _ => None,
+    })
 }
 
 impl<'a> Trip<'a> {
@@ -108,6 +122,9 @@ impl<'a> Trip<'a> {
             let asked = report.record.latest_receiver(client, failure.at);
             lacks_leader && failure.at >= network.at && Some(failure.node) == asked
         });
+        let named = request.and_then(|request| named_server(run, request));
+        let origin = named.map_or(client, |server| sites.request_origin(client, server));
+        path.retain(|it| origin == client || (it.ends.0 != client && it.ends.1 != client));
         let mut legs: Vec<Leg> = Vec::new();
         for first in path.into_iter().filter(|it| sites.is_between_regions(it.ends)) {
             let time = first.ended - first.sent;
@@ -123,6 +140,7 @@ impl<'a> Trip<'a> {
             sites,
             monitor,
             request: request.cloned(),
+            origin,
             legs,
             is_complete,
             has_same_leader,
@@ -155,7 +173,7 @@ impl<'a> Trip<'a> {
 
     /// Returns the label of the request, with its outcome. That is the total time if `is_timed`.
     pub fn label(&self, is_timed: bool) -> String {
-        let region = self.sites.own_region_name();
+        let region = self.sites.region_name_of(self.origin);
         let Some(request) = &self.request else { return tr!("You are in {region}") };
         let name = match request.op {
             Op::Read(_) => tr!("Read from {region}"),

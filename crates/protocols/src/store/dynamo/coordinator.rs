@@ -131,9 +131,10 @@ impl StepContext<'_> {
     /// minutes), which leaves room for later writes.
     fn earliest_timestamp(&self) -> u32 {
         match (self.server.conflict, self.server.timestamps) {
-            (ConflictResolution::LastWriterWins, Timestamps::WallClock) => {
-                self.out.clock().time.as_us().min((u32::MAX / 2).into()) as u32
-            }
+            (
+                ConflictResolution::LastWriterWins,
+                Timestamps::WallClock | Timestamps::PlainWallClock,
+            ) => self.out.clock().time.as_us().min((u32::MAX / 2).into()) as u32,
             _ => 0,
         }
     }
@@ -169,16 +170,26 @@ impl StepContext<'_> {
         let owns = self.server.owns(me, key);
         let replaced = versions.siblings().len();
         let slot = if owns { disk.replicas.slot(key) } else { disk.seen.slot(key) };
-        let last_counter = slot.counter(me).max(versions.counter(me));
+        let is_plain = self.server.has_plain_clock();
+        let last_counter = if is_plain {
+            // Two writes through one coordinator keep their order even within a microsecond.
+            versions.siblings().iter().find(|it| it.dot.node == me).map_or(0, |it| it.dot.counter)
+        } else {
+            slot.counter(me).max(versions.counter(me))
+        };
         let counter = (last_counter + 1).max(earliest);
-        debug_assert!(versions.counter(me) < counter, "a dot is assigned once");
+        debug_assert!(is_plain || versions.counter(me) < counter, "a dot is assigned once");
         versions.write(Dot { node: me, counter }, value, conflict);
         debug_assert_eq!(
             versions.siblings().len(),
             1,
             "a write replaces all versions that its coordinator has seen"
         );
-        slot.versions = versions.clone();
+        if is_plain {
+            slot.versions.join(&versions, conflict);
+        } else {
+            slot.versions = versions.clone();
+        }
         if let Some(session) = self.session(op) {
             session.write = Some(versions.clone());
         }

@@ -74,6 +74,14 @@ impl State {
         self.suspected
     }
 
+    /// Returns the writes that this server is coordinating.
+    pub fn writes_in_progress(&self) -> impl Iterator<Item = (Key, &Versions)> {
+        self.pending.iter().filter_map(|pending| match &pending.kind {
+            RequestKind::Write(versions) => Some((pending.key, versions)),
+            _ => None,
+        })
+    }
+
     /// Returns the number of requests in progress, including those that only await late replies.
     #[must_use]
     pub fn in_progress(&self) -> usize {

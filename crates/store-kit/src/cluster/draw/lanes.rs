@@ -7,7 +7,7 @@
 use super::strip::bar_symbol;
 use super::{ViewInput, message_style};
 use crate::cluster::record::EventKind;
-use crate::cluster::text;
+use crate::cluster::{MessageKind, text};
 use diagram_kit::lanes::{self, SpaceTime};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::{name, replica};
@@ -44,7 +44,7 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     let height = area.h - margin_top - AXIS_HEIGHT;
     let rect = Rect::new(area.x + MARGIN_LEFT, area.y + margin_top, area.w - MARGINS, height);
     super::draw_heading(scene, area, tr!("MESSAGES"));
-    let (snapshot, order) = (input.snapshot, lane_order(input));
+    let (snapshot, order) = (input.snapshot, lane_order(input, scene.print));
     let mut lane_of = vec![None; snapshot.nodes.len()];
     for (lane, node) in order.iter().enumerate() {
         lane_of[node.index()] = Some(lane);
@@ -75,22 +75,37 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     }
     sequence.draw_arrows_and_bands(scene);
     sequence.draw_omissions(scene, routine.len());
+    // A repair follows the messages of its read closely, so their labels would leave it no room.
+    let comes_first = |message: &Message| {
+        input.is_scripted
+            && !snapshot.has_logs
+            && message.style == message_style(MessageKind::Append)
+    };
     // The band of a client's request already describes its two messages.
-    sequence.draw_labels(scene, Vec::new(), &|message| {
+    let label = |message: &Message, is_first: bool| {
         let (sender, receiver) = message.ends;
         let is_between_servers =
             sender.index() < snapshot.servers && receiver.index() < snapshot.servers;
-        if is_between_servers { (input.label)(message.id) } else { String::new() }
-    });
+        let is_due = is_between_servers && comes_first(message) == is_first;
+        if is_due { (input.label)(message.id) } else { String::new() }
+    };
+    let occupied = sequence.draw_labels(scene, Vec::new(), &|message| label(message, true));
+    sequence.draw_labels(scene, occupied, &|message| label(message, false));
 }
 
 /// Returns the process of each lane. Clients are above or below the replicas, whichever is closer
 /// to their home replica, so that the messages between replicas cross no client's lane.
-fn lane_order(input: &ViewInput<'_>) -> Vec<NodeId> {
+fn lane_order(input: &ViewInput<'_>, is_print: bool) -> Vec<NodeId> {
+    // The lane of a client that a script never uses is only there to be clicked.
+    let is_shown = |client: &usize| {
+        let mut operations = input.analysis.operations().iter();
+        !(is_print && input.is_scripted) || operations.any(|it| it.id.client.index() == *client)
+    };
     let (nodes, servers) = (&input.snapshot.nodes, input.snapshot.servers);
     let shown = if nodes.len() <= LANES_MAX { nodes.len() } else { servers };
-    let (above, below): (Vec<usize>, Vec<usize>) =
-        (servers..shown).partition(|&client| nodes[client].home.index() < servers / 2);
+    let (above, below): (Vec<usize>, Vec<usize>) = (servers..shown)
+        .filter(is_shown)
+        .partition(|&client| nodes[client].home.index() < servers / 2);
     above.into_iter().chain(0..servers).chain(below).map(|index| NodeId(index as u8)).collect()
 }
 
@@ -213,7 +228,7 @@ fn request_bands(input: &ViewInput<'_>, (from, to): (Time, Time)) -> Vec<Band> {
         let outline = match outcome {
             None => Style::stroke(Token::Cyan, 1.25).dashed(),
             Some(Outcome::Refused | Outcome::Unknown) => Style::stroke(Token::Red, 2.0),
-            Some(_) if op.stale.is_some() => Style::stroke(Token::Red, 2.0),
+            Some(_) if op.is_old_read() => Style::stroke(Token::Red, 2.0),
             Some(_) => Style::stroke(Token::Cyan, 1.25),
         };
         let hit = Hit::pointer_only(RunTarget::Operation(index), &texts[0], Rect::default());

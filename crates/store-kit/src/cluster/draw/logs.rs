@@ -8,7 +8,7 @@ use super::entries::{describe_log, draw_entry_box, entry_labels, term_label};
 use super::{ViewInput, server, state_symbol, target};
 use crate::cluster::record::EventKind;
 use crate::cluster::snapshot::{ProcessStatus, ProcessView};
-use crate::cluster::store::{LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
+use crate::cluster::store::{LogEntry, LogView, NEVER_WRITTEN, Role, SHOWN_KEY};
 use crate::cluster::text;
 use crate::cluster::text_alternative::role_name;
 use diagram_kit::lanes::HAIRLINE;
@@ -102,6 +102,11 @@ pub fn draw(input: &ViewInput<'_>, area: Rect, scene: &mut Scene) {
     }
 }
 
+/// Returns the log of a replica, whether it is running or has crashed.
+fn any_log(node: &ProcessView) -> Option<&LogView> {
+    node.log.as_ref().or(node.stored_log.as_ref())
+}
+
 /// The kinds of cell in a table: the message key of the meaning, the colour, and true for a filled
 /// cell.
 type Legend = &'static [(&'static str, Token, bool)];
@@ -157,7 +162,7 @@ impl Table<'_> {
             },
             _ => role_name(true, node),
         };
-        let term = node.log.as_ref().map(|log| term_label(log, log.term));
+        let term = any_log(node).map(|log| term_label(log, log.term));
         let sides = self.input.sides;
         // The first side is the largest.
         let is_cut_off = sides.len() > 1 && !sides[0].side.contains(id);
@@ -215,7 +220,7 @@ impl Table<'_> {
     /// Draws a column for each of the last indices of the longest log.
     fn draw_logs(&self, scene: &mut Scene) -> Legend {
         let nodes = &self.input.snapshot.nodes;
-        let last = nodes.iter().filter_map(|node| Some(node.log.as_ref()?.last)).max().unwrap_or(0);
+        let last = nodes.iter().filter_map(|node| Some(any_log(node)?.last)).max().unwrap_or(0);
         let first = last.saturating_sub(self.columns as u32) + 1;
         for (column, index) in (first..).take(self.columns).enumerate() {
             let texts = [&*tr!("entry {index}"), &*index.to_string()];
@@ -227,7 +232,7 @@ impl Table<'_> {
         for row in 0..self.rows.len() {
             match &self.node(row).log {
                 Some(log) => has_conflict |= self.draw_log(scene, (row, first), log, leader),
-                None => self.draw_placeholder(scene, row, &[]),
+                None => self.draw_stored_log(scene, row, first),
             }
         }
         let legend: Legend = &[
@@ -269,13 +274,7 @@ impl Table<'_> {
             has_conflict |= conflicts;
             let token = if conflicts { Token::Red } else { Token::Blue };
             draw_entry_box(scene, rect, token, entry.index <= log.commit);
-            let [long, short] = entry_labels(self.input.names, entry.content);
-            let term = term_label(log, entry.term);
-            let lines: [(&[&str], TextStyle); 2] =
-                [(&[&long, &short], SMALL.bold().middle()), (&[&term], SMALL.middle())];
-            Self::draw_lines(scene, rect, rect.center(), lines);
-            let title =
-                tr!("Entry {index}, {term}: {content}.", index = entry.index, content = long);
+            let title = self.draw_entry_text(scene, rect, (log, entry), SMALL);
             let label = sentences(&title, &describe_log(log));
             scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
             if entry.index == log.commit {
@@ -295,6 +294,37 @@ impl Table<'_> {
             [(&[&commit], SMALL), (&[&truncated], SMALL.token(Token::Red))],
         );
         has_conflict
+    }
+
+    /// Draws the log on a crashed replica's disk from the index `first`, in grey.
+    fn draw_stored_log(&self, scene: &mut Scene, row: usize, first: u32) {
+        let Some(log) = self.node(row).stored_log.as_ref().filter(|log| log.last >= first) else {
+            return self.draw_placeholder(scene, row, &[]);
+        };
+        for entry in log.entries.iter().filter(|entry| entry.index >= first) {
+            let rect = self.cell(row, (entry.index - first) as usize);
+            scene.rect(rect, 3.0, Style::stroke(Token::Gray, 1.25).dotted());
+            let title = self.draw_entry_text(scene, rect, (log, entry), SMALL.muted());
+            let label = sentences(&title, tr!("This entry is on the disk of a crashed replica."));
+            scene.add_hit(Hit::pointer_only(ClusterTarget::Log, label, rect).symbol("log"));
+        }
+        self.draw_remark(scene, row, [(&[tr!("kept on disk")], SMALL.muted()), (&[], SMALL)]);
+    }
+
+    /// Writes the content and the term of an entry, and returns them as a sentence.
+    fn draw_entry_text(
+        &self,
+        scene: &mut Scene,
+        rect: Rect,
+        (log, entry): (&LogView, &LogEntry),
+        style: TextStyle,
+    ) -> String {
+        let [long, short] = entry_labels(self.input.names, entry.content);
+        let term = term_label(log, entry.term);
+        let lines: [(&[&str], TextStyle); 2] =
+            [(&[&long, &short], style.bold().middle()), (&[&term], style.middle())];
+        Self::draw_lines(scene, rect, rect.center(), lines);
+        tr!("Entry {index}, {term}: {content}.", index = entry.index, content = long)
     }
 
     /// Describes the last time that a replica removed entries from its log.

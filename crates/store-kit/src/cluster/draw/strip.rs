@@ -449,7 +449,7 @@ impl Strip<'_> {
 
 /// Returns the labels of an operation without the word "stale".
 fn plain_labels(op: &ClientOperation, now: Time) -> [String; 3] {
-    text::operation_labels(&ClientOperation { stale: None, ..op.clone() }, now)
+    text::operation_labels(&ClientOperation { stale: None, inversion: None, ..op.clone() }, now)
 }
 
 /// Returns the style of the label of an operation with this colour.

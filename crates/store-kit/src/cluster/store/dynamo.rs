@@ -15,8 +15,8 @@ use i18n::tr;
 use machine::{NodeId, NodeSet};
 use protocols::store::client::{Key, Op, OpId, Value};
 use protocols::store::dynamo::{
-    Completion, ConflictResolution, Disk, Dot, Dynamo, Note, PeerMessage, State, Timestamps,
-    VersionVector, Versions,
+    Completion, ConflictResolution, Disk, Dot, Dynamo, Note, PeerMessage, Sibling, State,
+    Timestamps, VersionVector, Versions,
 };
 
 /// The history variables that detect lost writes: the dot of each write, and the value that the
@@ -221,6 +221,18 @@ impl ObservableStore for Dynamo {
             let mut joined = versions.clone();
             duplicates.for_each(|(_, more)| _ = joined.join(more, self.conflict));
             ghost.observe(node, key, &joined);
+        }
+        // A write with a low timestamp replaces nothing, and may never be stored at all.
+        for (key, versions) in state.writes_in_progress().filter(|_| self.has_plain_clock()) {
+            for &Sibling { dot, value } in versions.siblings() {
+                ghost.add(WriteOrigin {
+                    value,
+                    key,
+                    dot,
+                    replaced: NEVER_WRITTEN,
+                    is_ordered: false,
+                });
+            }
         }
         Vec::new()
     }

@@ -135,6 +135,12 @@ macro_rules! impl_observable_store {
                 }
             }
 
+            fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+                match disk {
+                    $($wrapper::$variant(disk) => $store_type::stored_log(disk),)+
+                }
+            }
+
             fn log_view(&self, state: &Self::State) -> Option<LogView> {
                 match (self, state) {
                     $((Self::$variant(store), $wrapper::$variant(state)) => store.log_view(state),)+

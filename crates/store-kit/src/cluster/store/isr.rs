@@ -121,7 +121,11 @@ impl ObservableStore for IsrLog {
     }
 
     fn log_view(&self, state: &State) -> Option<LogView> {
-        let (disk, last) = (&state.disk, state.disk.log.end().offset);
+        Self::stored_log(&state.disk).filter(|_| !state.is_controller)
+    }
+
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        let last = disk.log.end().offset;
         let skipped = last.saturating_sub(LogView::ENTRIES_MAX);
         let latest = disk.log.entries()[skipped as usize..].iter().zip(skipped + 1..);
         let entries = latest.map(|(entry, index)| LogEntry {
@@ -129,7 +133,7 @@ impl ObservableStore for IsrLog {
             term: entry.epoch,
             content: EntryContent::Write(entry.key, entry.value),
         });
-        (!state.is_controller).then(|| LogView {
+        Some(LogView {
             term_name: tr!("epoch"),
             term: disk.metadata.epoch,
             last,

@@ -70,6 +70,10 @@ impl ObservableStore for Levels {
         true
     }
 
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        Raft::stored_log(disk.raft())
+    }
+
     fn log_view(&self, state: &Self::State) -> Option<LogView> {
         self.raft.log_view(state.raft())
     }

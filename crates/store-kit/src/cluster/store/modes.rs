@@ -76,6 +76,10 @@ impl<S: ObservableStore + CatchUp> ObservableStore for Modes<S> {
         self.store.has_logs()
     }
 
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        S::stored_log(disk.store())
+    }
+
     fn log_view(&self, state: &Self::State) -> Option<LogView> {
         self.store.log_view(state.store())
     }

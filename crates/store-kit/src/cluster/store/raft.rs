@@ -226,9 +226,15 @@ impl ObservableStore for Raft {
     }
 
     fn log_view(&self, state: &State) -> Option<LogView> {
-        let last = state.last_index();
+        let (commit, quorum) = (state.commit_index(), self.awaited_quorum(state));
+        Some(LogView { commit, quorum, ..Self::stored_log(state.disk())? })
+    }
+
+    /// The commit index is not stored, so only the entries of the snapshot count as committed.
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        let last = disk.log().last_index();
         let entry = |index| {
-            let entry = state.log().entry(index)?;
+            let entry = disk.log().entry(index)?;
             let content = match (entry.command, entry.change) {
                 (Some(write), _) => EntryContent::Write(write.key, write.value),
                 (None, Some(change)) => EntryContent::Membership(change.server),
@@ -239,11 +245,11 @@ impl ObservableStore for Raft {
         let latest = last.saturating_sub(LogView::ENTRIES_MAX) + 1..=last;
         Some(LogView {
             term_name: tr!("term"),
-            term: state.term(),
+            term: disk.term(),
             last,
-            commit: state.commit_index(),
+            commit: disk.log().base(),
             entries: latest.filter_map(entry).collect(),
-            quorum: self.awaited_quorum(state),
+            quorum: None,
         })
     }
 

@@ -150,6 +150,10 @@ impl ObservableStore for Services {
         true
     }
 
+    fn stored_log(disk: &Self::Disk) -> Option<LogView> {
+        disk.first().and_then(|(disk, _)| Levels::stored_log(disk))
+    }
+
     fn log_view(&self, state: &Self::State) -> Option<LogView> {
         self.stores[0].log_view(state.store(0))
     }
