@@ -1,6 +1,7 @@
 //! The layout of horizontal lanes over a window of time, with their axis and playhead.
 
 use super::parts::label::try_fit;
+use super::parts::symbols;
 use figure::RunTarget;
 use i18n::tr;
 use machine::{NodeId, Time};
@@ -26,15 +27,24 @@ impl MessageStyle {
     pub fn sample(self, scene: &mut Scene) {
         let (from, to) = (Point::new(2.0, 4.0), Point::new(24.0, 13.0));
         scene.line(from, to, self.line);
-        self.draw_tip(scene, from, to);
+        draw_arrow_end(scene, (from, to), self.line, false);
         let (shape, size, style) = self.head;
         scene.mark(from.lerp(to, 0.15), shape, size, style);
     }
+}
 
-    /// Draws the arrowhead of a message that travels from `from` to `tip`.
-    pub fn draw_tip(self, scene: &mut Scene, from: Point, tip: Point) {
-        let style = Style::fill(self.line.stroke.unwrap_or(Token::Ink)).alpha(self.line.alpha);
-        scene.arrow_head(from, tip, 3.0 + self.line.width / 2.0, style);
+/// The length above which an arrow gets a head.
+const ARROW_LENGTH_MIN: f32 = 6.0;
+/// The distance between a lost message's cross and its receiver, in lane heights.
+pub(crate) const LOSS_GAP: f32 = 0.36;
+
+/// Draws the end of a message's `line`: a cross if the message is lost, and otherwise an arrowhead.
+pub fn draw_arrow_end(scene: &mut Scene, (from, tip): (Point, Point), line: Style, is_lost: bool) {
+    if is_lost {
+        symbols::lost_at(tip, scene);
+    } else if from.distance(tip) > ARROW_LENGTH_MIN {
+        let style = Style::fill(line.stroke.unwrap_or(Token::Ink)).alpha(line.alpha);
+        scene.arrow_head(from, tip, 3.0 + line.width / 2.0, style);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The view `sketch`: one run, or two stacked runs with their observers' inboxes.
 //!
 //! [`Replay`] records a simulated run as a [`Sketch`], with a diagram's [`Labels`]. The other
-//! modules draw any sketch, and know no protocol.
+//! modules draw any sketch, also as the view `sequence`, and know no protocol.
 
 mod actors;
 mod inbox;
@@ -10,10 +10,14 @@ mod layout;
 mod links;
 mod messages;
 mod replay;
+mod route;
+mod sequence;
+mod space;
+mod visibility;
 
-pub use replay::{Labels, Replay};
+pub use replay::{EVENTS_MAX, Labels, Replay};
 
-use figure::sketch::{Sheet, Sketch, Sketcher};
+use figure::sketch::{Drawing, Sheet, Sketch, Sketcher};
 use i18n::tr;
 use layout::Layout;
 use machine::Time;
@@ -21,7 +25,10 @@ use scene::layout::Span;
 use scene::{Rect, Scene, TextStyle};
 
 /// The value of [`figure::Entry::sketcher`] for a diagram with a sketch.
-pub const SKETCHER: Sketcher = Sketcher { height, draw };
+pub const SKETCHER: Sketcher = Sketcher {
+    sketch: Drawing { height, draw },
+    sequence: Drawing { height: sequence::height, draw: sequence::draw },
+};
 
 const TITLE: TextStyle = TextStyle::new(15.0).bold();
 const LABEL: TextStyle = TextStyle::new(13.0).middle().muted();
@@ -105,15 +112,19 @@ fn draw(sheet: &Sheet, now: Time, scene: &mut Scene) {
 
 fn draw_run(scene: &mut Scene, area: Rect, (sheet, sketch): (&Sheet, &Sketch), now: Time) {
     let layout = Layout::new(sketch, area);
-    let visible = messages::visible(sketch, now);
+    let visible = visibility::visible(sketch, now);
     let mut texts = Vec::new();
     for (index, actor) in sketch.actors.iter().enumerate() {
         let mut records = sheet.observations.iter().map(|it| &it.records[0]);
         let is_observer = records.any(|it| it.target == actor.target);
         texts.extend(actors::draw(scene, &layout, index, now, is_observer));
     }
-    let barriers = links::draw(scene, &layout, &visible, &texts, now);
+    let links = links::Links::new(&layout, &visible, now);
+    let mut space = links.space(texts);
+    actors::draw_long_states(scene, &mut space, now);
+    let traffic = messages::Traffic::place(&mut space, &visible, now);
+    traffic.draw_labels(scene, &mut space, now);
+    links.draw(scene, &space.texts);
     // An action applies to both runs of a pair, but a message's id belongs to only one.
-    let has_targets = sheet.runs.len() == 1;
-    messages::Traffic { layout: &layout, barriers, now, has_targets }.draw(scene, &visible);
+    traffic.draw(scene, sketch, sheet.runs.len() == 1);
 }

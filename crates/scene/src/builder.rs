@@ -26,6 +26,7 @@ impl Scene {
         self.hits.clear();
         self.is_provisional = false;
         self.time_axis = None;
+        self.time_bands.clear();
         self.unfitted.clear();
         self.text_rooms.clear();
         self.abbreviations.clear();

@@ -1,0 +1,138 @@
+//! The arrows of a panel's messages, and their words.
+
+use super::barriers::Barrier;
+use super::labels::{Label, Line, Placer, Subject};
+use super::panel::Builder;
+use crate::lanes::LOSS_GAP;
+use figure::sketch::{Ending, Fill, Message};
+use i18n::tr;
+use scene::{Point, Rect, Style, TEXT, Token};
+
+/// The distance between a crashed node's lane and the cross of a message to it.
+const UNDELIVERABLE_GAP: f32 = 9.0;
+/// The largest number of arrows that enter a row from an earlier one. The newest are drawn.
+const ENTERING_MAX: usize = 40;
+
+/// The part of a message that is in a row.
+pub struct Arrow {
+    /// The message's index in its sketch.
+    pub message: usize,
+    pub line: Line,
+    /// True if the message arrives or is lost in the row.
+    pub ends: bool,
+    pub style: Style,
+}
+
+impl Builder<'_> {
+    /// Returns the arrows, which begin and end at the edges of `solids`.
+    pub fn arrows(&self, solids: &[Rect], barriers: &[Barrier]) -> Vec<Arrow> {
+        let (mut arrows, mut entering) = (Vec::new(), 0);
+        for (index, message) in self.sketch.messages.iter().enumerate().rev() {
+            if !self.axis.shows(message.sent, message.ended) {
+                continue;
+            }
+            let [sent, ended] = [message.sent, message.ended].map(|at| self.axis.x(at));
+            entering += usize::from(sent.is_none());
+            if entering > ENTERING_MAX {
+                break;
+            }
+            let (start, goal) = (self.y(message.from), self.y(message.to));
+            let short_by = |distance: f32| goal - distance.copysign(goal - start);
+            let waiting = short_by(LOSS_GAP * self.grid.pitch);
+            let end = match message.ending {
+                Ending::Delivered | Ending::Ignored => goal,
+                Ending::Undeliverable => short_by(UNDELIVERABLE_GAP),
+                Ending::Lost => self.stopping_barrier(message, barriers).unwrap_or(waiting),
+            };
+            let passing =
+                if message.ending == Ending::Lost { start.midpoint(end) } else { waiting };
+            let from = sent.map_or(Point::new(0.0, passing), |x| Point::new(x, start));
+            let to = ended.map_or(Point::new(self.length, passing), |x| Point::new(x, end));
+            let line = (leave(solids, from, to), leave(solids, to, from));
+            let style = self.arrow_style(message);
+            arrows.push(Arrow { message: index, line, ends: ended.is_some(), style });
+        }
+        arrows.reverse();
+        arrows
+    }
+
+    fn arrow_style(&self, message: &Message) -> Style {
+        let requests = self.sketch.requests.iter().filter(|request| request.client == message.to);
+        let result = requests.filter_map(|it| it.result.as_ref()).find(|it| it.at == message.ended);
+        let token = match result {
+            Some(result) if result.token == Token::Red => Token::Red,
+            _ if message.value.fill == Fill::Hollow => Token::Muted,
+            _ => message.value.token(),
+        };
+        let style = Style::stroke(token, 1.5);
+        if self.is_held(message) { style.dashed() } else { style }
+    }
+
+    /// Returns true if a message is held back. Under a scheduler every message waits for its turn,
+    /// so only one with a label counts, or one that never arrives.
+    fn is_held(&self, message: &Message) -> bool {
+        message.held.is_some() && (!message.label.is_empty() || message.ended > self.sketch.end)
+    }
+
+    /// Labels the arrows. Equal messages share a label if they are in flight together, and have the
+    /// same sender or the same receiver.
+    pub fn label_arrows(&self, arrows: &[Arrow], placer: &mut Placer<'_>) {
+        let mut groups: Vec<(String, &Arrow, Vec<Line>)> = Vec::new();
+        for arrow in arrows {
+            let message = &self.sketch.messages[arrow.message];
+            let text = self.words(message);
+            let is_like = |other: &Message| {
+                message.sent < other.ended && (message.from == other.from || message.to == other.to)
+            };
+            let mut equal = groups.iter_mut().filter(|(other, ..)| *other == text);
+            match equal.rfind(|(_, first, _)| is_like(&self.sketch.messages[first.message])) {
+                Some((.., lines)) => lines.push(arrow.line),
+                None if text.is_empty() => {}
+                None => groups.push((text, arrow, vec![arrow.line])),
+            }
+        }
+        for (text, arrow, lines) in groups {
+            let message = &self.sketch.messages[arrow.message];
+            let is_blue = arrow.style.stroke == Some(Token::Blue);
+            let style = if is_blue { TEXT.token(Token::Blue) } else { TEXT.muted() };
+            let label = Label::new(&text, style, self.times(message.sent, message.ended));
+            placer.place(label, &Subject::Lines(&lines));
+        }
+    }
+
+    fn words(&self, message: &Message) -> String {
+        let has_bar = !self.sketch.requests.is_empty()
+            && [message.from, message.to].iter().any(|it| self.sketch.actors[*it].home.is_some());
+        let has_contents = has_bar || !message.contents.is_empty();
+        let contents = if has_contents { &message.contents } else { &message.value.text };
+        let is_ignored = message.ending == Ending::Ignored;
+        let label = match &*message.label {
+            "" if is_ignored => tr!("ignored").to_owned(),
+            "" if self.is_held(message) => tr!("held").to_owned(),
+            label if is_ignored => tr!("{label}: ignored"),
+            label => label.to_owned(),
+        };
+        match (contents.is_empty(), label.is_empty()) {
+            (true, _) => label,
+            (false, true) => contents.clone(),
+            (false, false) => tr!("{contents} ({label})"),
+        }
+    }
+}
+
+/// Returns the point at which a line from `at` towards `goal` leaves the symbols around `at`.
+fn leave(solids: &[Rect], at: Point, goal: Point) -> Point {
+    let around = solids.iter().filter(|solid| solid.contains(at));
+    let mut distance = 0.0;
+    for solid in around {
+        // Every symbol has round ends, so it is the area within a radius of its middle line.
+        let radius = solid.w.min(solid.h) / 2.0;
+        let middle = solid.inset(radius, radius);
+        while distance < at.distance(goal) / 2.0
+            && middle.distance(at.toward(goal, distance)) <= radius
+        {
+            distance += 1.0;
+        }
+    }
+    at.toward(goal, distance)
+}

@@ -1,0 +1,129 @@
+//! The direction of time, and the sizes that all panels of a sequence share.
+
+use super::TITLE;
+use super::story::Story;
+use figure::sketch::{Sheet, Value};
+use scene::metrics::text_width;
+use scene::{Point, TEXT, TextStyle};
+
+/// The style of an actor's name and of a value.
+pub const NAME: TextStyle = TEXT.bold().middle();
+
+/// The width below which time runs downwards.
+const UPRIGHT_BELOW: f32 = 480.0;
+/// The largest width of a name.
+const NAME_WIDTH_MAX: f32 = 104.0;
+/// The distance between level lanes that leaves room for labels, and the one that fits only names.
+const PITCH_LABELLED: f32 = 44.0;
+const PITCH_MIN: f32 = 17.0;
+/// The smallest useful length of upright lanes.
+const LENGTH_MIN: f32 = 90.0;
+/// The space outside the first and the last level lane.
+const LEVEL_MARGIN: f32 = 34.0;
+/// The radius of a value's circle.
+const RADIUS: f32 = 12.0;
+
+/// The geometry of a panel.
+#[derive(Clone, Copy, PartialEq)]
+pub struct Grid {
+    /// True if time runs downwards.
+    pub is_upright: bool,
+    /// The height of a run's title.
+    pub title: f32,
+    /// The length of the area with the names, which comes before the lanes.
+    pub header: f32,
+    /// The number of lines over which the names of upright lanes are staggered.
+    pub name_lines: usize,
+    /// The largest length of the lanes.
+    pub length: f32,
+    /// The distance between two lanes.
+    pub pitch: f32,
+    margin: f32,
+    gaps: f32,
+    runs: f32,
+}
+
+impl Grid {
+    /// Returns the grid for a width, if the height is free.
+    pub fn new(sheet: &Sheet, stories: &[Story], width: f32) -> Self {
+        let (mut title, mut name, mut lanes) = (0.0_f32, 0.0_f32, 2.0_f32);
+        for ((text, sketch), story) in sheet.runs.iter().zip(stories) {
+            if !text.is_empty() {
+                title = title.max(TITLE.font.wrapped_height(text, width) + 6.0);
+            }
+            let names =
+                story.lanes.iter().map(|it| text_width(&sketch.actors[*it].name, NAME.font));
+            name = names.fold(name, f32::max).min(NAME_WIDTH_MAX);
+            lanes = lanes.max(story.lanes.len() as f32);
+        }
+        let (gaps, runs, header) = (lanes - 1.0, stories.len() as f32, name + 14.0);
+        let level = Self {
+            is_upright: false,
+            title,
+            header,
+            name_lines: 1,
+            length: width - header - 4.0,
+            pitch: (280.0 / gaps / runs).clamp(56.0, 72.0),
+            margin: LEVEL_MARGIN,
+            gaps,
+            runs,
+        };
+        if width >= UPRIGHT_BELOW {
+            return level;
+        }
+        let margin = (width / lanes / 2.0).max(name / 2.0 + 3.0).min(width / 4.0);
+        let pitch = (width - 2.0 * margin) / gaps;
+        let lines = ((name + 5.0) / pitch).ceil().min(4.0);
+        let (header, name_lines) = (lines * NAME.font.line_height() + 8.0, lines as usize);
+        Self { is_upright: true, header, name_lines, length: f32::MAX, pitch, margin, ..level }
+    }
+
+    /// Returns the grid that fits as many of `rows` as possible into a height, if one row fits.
+    pub fn within(self, height: f32, rows: usize) -> Option<Self> {
+        if self.is_upright {
+            let length = height / self.runs - self.title - self.header;
+            return (length >= LENGTH_MIN).then_some(Self { length, ..self });
+        }
+        let with_rows = |count: usize| {
+            let breadth = height / count as f32 / self.runs - self.title;
+            let margin = (0.7 * breadth / (self.gaps + 1.4)).min(self.margin);
+            Self { margin, pitch: ((breadth - 2.0 * margin) / self.gaps).min(self.pitch), ..self }
+        };
+        let several = (2..=rows).rev().map(with_rows).find(|it| it.pitch >= PITCH_LABELLED);
+        several.or_else(|| Some(with_rows(1)).filter(|it| it.pitch >= PITCH_MIN))
+    }
+
+    /// Returns the position of a lane.
+    pub fn y(&self, lane: usize) -> f32 {
+        self.margin + self.pitch * lane as f32
+    }
+
+    /// Returns the size of a panel across its lanes.
+    pub fn breadth(&self) -> f32 {
+        2.0 * self.margin + self.gaps * self.pitch
+    }
+
+    /// Returns the height of a panel with its title, if its lanes have this length.
+    pub fn panel_height(&self, length: f32) -> f32 {
+        self.title + if self.is_upright { self.header + length } else { self.breadth() }
+    }
+
+    /// Returns the height of a row, if its lanes have this length.
+    pub fn row_height(&self, length: f32) -> f32 {
+        self.runs * self.panel_height(length)
+    }
+
+    /// Converts a point or a size between the axes of the scene and those of a panel.
+    pub fn turn(&self, point: Point) -> Point {
+        if self.is_upright { Point::new(point.y, point.x) } else { point }
+    }
+
+    /// Returns half the size of a value's circle, and false if its text does not fit into it.
+    pub fn disc(&self, value: &Value) -> (Point, bool) {
+        let radius = RADIUS.min(self.pitch / 2.0);
+        let half_width = (text_width(&value.text, NAME.font) / 2.0 + 5.0).max(radius);
+        let half_width_max = if self.is_upright { self.margin.min(self.pitch / 2.0) } else { 60.0 };
+        let fits = half_width <= half_width_max;
+        (self.turn(Point::new(if fits { half_width } else { radius }, radius)), fits)
+    }
+}

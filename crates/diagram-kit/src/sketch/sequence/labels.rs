@@ -1,0 +1,244 @@
+//! Finds a place for each label of a panel, beside the thing that it names.
+//!
+//! A label never overlaps a symbol or another label. It avoids lines as far as it can, and the
+//! painter leaves a gap in any line that still crosses it.
+
+use super::arrows::Arrow;
+use super::barriers::Barrier;
+use super::grid::Grid;
+use super::panel::Builder;
+use figure::sketch::RequestResult;
+use machine::Time;
+use scene::metrics::{text_width, wrap};
+use scene::{Point, Rect, TextStyle};
+
+/// The two ends of a straight line.
+pub type Line = (Point, Point);
+
+/// The height of a line of a label.
+pub const LINE_HEIGHT: f32 = 15.0;
+/// The space that a label keeps to its left and right.
+const PADDING: f32 = 3.0;
+/// The largest width of a label.
+const WIDTH_MAX: f32 = 210.0;
+/// The cost of a place for each line that crosses it, and for a text that is wrapped.
+const CROSSING: f32 = 10.0;
+const WRAPPING: f32 = 2.5;
+/// The shares of a line at which its label may be, best first.
+const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+
+/// A text in a panel.
+pub struct Label {
+    pub text: String,
+    pub style: TextStyle,
+    /// The result that replaces the text of a request.
+    pub result: Option<RequestResult>,
+    /// The times of the columns between which the label belongs.
+    pub times: [Time; 2],
+    /// The label appears when the playhead has reached both this time and `from_x`.
+    pub since: Time,
+    pub from_x: f32,
+    /// The width to which the text is wrapped.
+    pub wrap_width: f32,
+    /// The label's place, if it has found one.
+    pub rect: Option<Rect>,
+    /// True if the label has a place that no other arrow or barrier crosses.
+    pub is_clear: bool,
+}
+
+impl Label {
+    pub fn new(text: &str, style: TextStyle, times: [Time; 2]) -> Self {
+        Self {
+            text: text.to_owned(),
+            style,
+            result: None,
+            times,
+            since: times[0],
+            from_x: 0.0,
+            wrap_width: WIDTH_MAX,
+            rect: None,
+            is_clear: false,
+        }
+    }
+
+    /// Returns half the size in the scene that the label's texts need if they are wrapped.
+    fn half_size(&self, width: f32) -> Point {
+        let mut size = Point::default();
+        for text in self.result.iter().map(|result| &result.text).chain([&self.text]) {
+            let lines = wrap(text, self.style.font, width);
+            size.x = lines.iter().map(|it| text_width(it, self.style.font)).fold(size.x, f32::max);
+            size.y = size.y.max(lines.len() as f32 * LINE_HEIGHT);
+        }
+        Point::new(size.x / 2.0 + PADDING, size.y / 2.0)
+    }
+}
+
+/// The thing that a label names.
+pub enum Subject<'a> {
+    /// A symbol or a bar on a lane.
+    Symbol(Rect),
+    /// Equal arrows or barriers.
+    Lines(&'a [Line]),
+}
+
+/// A possible place for a label.
+struct Spot {
+    center: Point,
+    /// The cost of the place if no line crosses it.
+    cost: f32,
+    from_x: f32,
+}
+
+/// The obstacles of a panel, and the labels so far.
+pub struct Placer<'a> {
+    grid: &'a Grid,
+    bounds: Rect,
+    lanes: usize,
+    solids: Vec<Rect>,
+    /// Each arrow and barrier, with the distance that a label keeps from it.
+    lines: Vec<(Line, f32)>,
+    pub labels: Vec<Label>,
+}
+
+impl<'a> Placer<'a> {
+    pub fn new(
+        builder: &Builder<'a>,
+        mut solids: Vec<Rect>,
+        arrows: &[Arrow],
+        barriers: &[Barrier],
+    ) -> Self {
+        let heads = arrows.iter().filter(|it| it.ends).map(|it| it.line.1.toward(it.line.0, 2.0));
+        solids.extend(heads.map(|at| Rect::around(at, 5.0, 5.0)));
+        let lines = arrows.iter().map(|it| (it.line, 0.0));
+        let lines = lines.chain(barriers.iter().map(|it| (it.line, 3.0))).collect();
+        let (grid, lanes) = (builder.grid, builder.story.lanes.len());
+        let bounds = Rect::new(0.0, 0.0, builder.length, grid.breadth());
+        Self { grid, bounds, lanes, solids, lines, labels: Vec::new() }
+    }
+
+    /// Gives a label the cheapest free place, if there is one.
+    pub fn place(&mut self, mut label: Label, subject: &Subject<'_>) {
+        let own = if let Subject::Lines(lines) = subject { *lines } else { &[] };
+        let narrow = (1.3 * label.half_size(WIDTH_MAX).x).max(46.0);
+        let mut best = f32::MAX;
+        for (width, base) in [(WIDTH_MAX, 0.0), (narrow, WRAPPING)] {
+            let half = self.grid.turn(label.half_size(width));
+            let spots = match subject {
+                Subject::Symbol(rect) => self.beside_symbol(*rect, half),
+                Subject::Lines(lines) => beside_lines(lines, half),
+            };
+            let centers = self.bounds.inset(half.x, half.y);
+            for spot in spots {
+                let center = centers.nearest(spot.center);
+                let rect = Rect::around(center, half.x, half.y);
+                let cost = base + spot.cost + center.distance(spot.center) / 40.0;
+                if cost >= best || !self.is_free(rect) {
+                    continue;
+                }
+                let (extra, is_clear) = self.crossings(rect, own);
+                if cost + extra < best {
+                    best = cost + extra;
+                    (label.rect, label.is_clear) = (Some(rect), is_clear);
+                    (label.wrap_width, label.from_x) = (width, spot.from_x);
+                }
+            }
+        }
+        self.solids.extend(label.rect);
+        self.labels.push(label);
+    }
+
+    fn is_free(&self, rect: Rect) -> bool {
+        let rect = rect.inset(0.1, 0.1);
+        self.bounds.covers(rect) && !self.solids.iter().any(|solid| solid.overlaps(rect))
+    }
+
+    /// Returns the cost of the lines through a rectangle, and true if only lanes and `own` cross it.
+    fn crossings(&self, rect: Rect, own: &[Line]) -> (f32, bool) {
+        let lanes = (0..self.lanes).map(|lane| self.grid.y(lane));
+        let lanes = lanes.filter(|y| (rect.y - 1.0..rect.bottom() + 1.0).contains(y)).count();
+        // Most labels are wider than the space between two upright lanes.
+        let mut cost = lanes as f32 * if self.grid.is_upright { 2.0 } else { 0.8 * CROSSING };
+        let mut is_clear = true;
+        for (line, distance) in &self.lines {
+            if inside(*line, rect.inset(-distance, -distance)).is_some() {
+                let is_own = own.contains(line);
+                cost += if is_own { 0.4 * CROSSING } else { CROSSING };
+                is_clear &= is_own;
+            } else if !own.is_empty() && !own.contains(line) {
+                // The label could be mistaken for that of an arrow close by.
+                cost += inside(*line, rect.inset(-9.0, -9.0)).map_or(0.0, |_| 3.0);
+            }
+        }
+        (cost, is_clear)
+    }
+
+    /// Returns the places around a symbol, and on its lane before and after it.
+    fn beside_symbol(&self, rect: Rect, half: Point) -> Vec<Spot> {
+        let (center, mut spots) = (rect.center(), Vec::new());
+        let outward = if center.y > self.bounds.center().y + 1.0 { 1.0 } else { -1.0 };
+        let (along, across) = (rect.w / 2.0 + half.x + 1.0, rect.h / 2.0 + half.y + 1.5);
+        let mut add = |dx: f32, dy: f32, cost: f32| {
+            let at = center.offset(dx, dy);
+            // A label must be nearer to its own lane than to any other.
+            let is_outside = !(self.grid.y(0)..=self.grid.y(self.lanes - 1)).contains(&at.y);
+            if is_outside || dy.abs() <= self.grid.pitch / 2.0 + 1.0 {
+                spots.push(Spot { center: at, cost, from_x: 0.0 });
+            }
+        };
+        for (side, base) in [(outward, 0.0), (-outward, 1.0)] {
+            for share in [0.0_f32, 0.4, -0.4, 0.75, -0.75, 1.0, -1.0] {
+                let cost = base + 2.0 * share.abs();
+                add(share * along, side * across, cost);
+                add(share * along, side * (across + LINE_HEIGHT), cost + 5.0);
+            }
+            for (direction, cost) in [(1.0, base + 1.5), (-1.0, base + 2.5)] {
+                for step in [0.0, 0.4, 1.0, 1.4, 2.0, 3.0] {
+                    let dx = direction * (along + step * LINE_HEIGHT);
+                    add(dx, side * (half.y + 2.0), cost + 4.0 * step);
+                    add(dx, side * half.y / 2.0, cost + 4.0 * step + 0.5);
+                    add(dx, 0.0, cost + 4.0 * step);
+                }
+            }
+        }
+        spots
+    }
+}
+
+/// Returns the places on both sides of some lines, and on them.
+fn beside_lines(lines: &[Line], half: Point) -> Vec<Spot> {
+    let mut spots = Vec::new();
+    for share in SHARES {
+        for &(from, to) in lines {
+            let (at, length) = (from.lerp(to, share), from.distance(to).max(1.0));
+            let normal = Point::new((to.y - from.y) / length, (from.x - to.x) / length);
+            let reach = half.x * normal.x.abs() + half.y * normal.y.abs();
+            // The label moves along one axis only, so that it stays level with the point.
+            let shift = if normal.x.abs() > normal.y.abs() {
+                Point::new((reach + 1.0) / normal.x, 0.0)
+            } else {
+                Point::new(0.0, (reach + 3.5) / normal.y.min(-0.5))
+            };
+            for side in [1.0, -1.0, 0.0] {
+                let center = at.offset(side * shift.x, side * shift.y);
+                spots.push(Spot { center, cost: 4.0 * (share - 0.5).abs(), from_x: at.x });
+            }
+        }
+    }
+    spots
+}
+
+/// Returns the shares of a line between which it is inside a rectangle (Liang and Barsky 1984).
+pub fn inside((from, to): Line, rect: Rect) -> Option<(f32, f32)> {
+    let (mut enter, mut exit) = (0.0_f32, 1.0_f32);
+    let axes = [(from.x, to.x, rect.x, rect.right()), (from.y, to.y, rect.y, rect.bottom())];
+    for (start, end, low, high) in axes {
+        if (start < low && end < low) || (start > high && end > high) {
+            return None;
+        }
+        if (end - start).abs() > f32::EPSILON {
+            let (a, b) = ((low - start) / (end - start), (high - start) / (end - start));
+            (enter, exit) = (enter.max(a.min(b)), exit.min(a.max(b)));
+        }
+    }
+    (enter < exit).then_some((enter, exit))
+}

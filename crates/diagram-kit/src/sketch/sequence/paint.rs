@@ -1,0 +1,243 @@
+//! Draws a panel as far as the playhead has come.
+
+use super::arrows::Arrow;
+use super::grid::{Grid, NAME};
+use super::labels::{LINE_HEIGHT, Label, Line, inside};
+use super::panel::{BAR, Panel};
+use super::story::{Change, Story, Symbol};
+use crate::lanes::{HAIRLINE, draw_arrow_end};
+use crate::sketch::actors::draw_disc;
+use crate::target::ClusterTarget;
+use figure::sketch::{Ending, Fill, Sketch, Status};
+use i18n::tr;
+use machine::Time;
+use scene::metrics::wrap;
+use scene::{Hit, Point, Rect, Scene, Shape, Style, Token};
+
+/// The length of one stroke of a zigzag along its line, and its distance from that line.
+const TOOTH: (f32, f32) = (7.0, 3.0);
+
+/// One panel at one time.
+pub struct Painter<'a> {
+    pub sketch: &'a Sketch,
+    pub story: &'a Story,
+    pub grid: &'a Grid,
+    pub panel: &'a Panel,
+    /// The top left corner of the names in the scene.
+    pub corner: Point,
+    pub now: Time,
+    /// False in a pair. An action applies to both runs, but a message's id belongs to only one.
+    pub is_single: bool,
+}
+
+impl Painter<'_> {
+    pub fn draw(&self, scene: &mut Scene) {
+        let (panel, head) = (self.panel, self.head());
+        let has_begun = self.now >= panel.axis.since || panel.axis.since == self.sketch.start;
+        let is_shown = |it: &&Label| has_begun && it.since <= self.now && it.from_x <= head;
+        let labels = panel.labels.iter().filter(is_shown);
+        let gaps: Vec<Rect> = labels.clone().filter_map(|label| label.rect).collect();
+        for lane in 0..self.story.lanes.len() {
+            self.draw_name(scene, lane);
+            self.draw_lane(scene, lane, &gaps);
+        }
+        panel.barriers.iter().for_each(|it| self.draw_barrier(scene, it.line, &gaps));
+        panel.arrows.iter().for_each(|arrow| self.draw_arrow(scene, arrow, &gaps));
+        if has_begun {
+            panel.bars.iter().for_each(|(index, bar)| self.draw_bar(scene, *index, *bar));
+            for (change, rect) in panel.changes.iter().filter(|(it, _)| it.at <= self.now) {
+                self.draw_change(scene, change, self.rect(*rect));
+            }
+        }
+        labels.for_each(|label| self.draw_label(scene, label));
+        self.add_time_bands(scene);
+    }
+
+    /// Returns the x of the playhead. The last event of a row completes the row.
+    fn head(&self) -> f32 {
+        let Panel { axis, length, .. } = self.panel;
+        if self.now >= axis.until() { *length } else { axis.interpolate(self.now, *length) }
+    }
+
+    /// Converts a point of the panel to the scene.
+    fn point(&self, at: Point) -> Point {
+        self.grid.turn(at.offset(self.grid.header, 0.0)).offset(self.corner.x, self.corner.y)
+    }
+
+    fn rect(&self, rect: Rect) -> Rect {
+        let half = self.grid.turn(Point::new(rect.w / 2.0, rect.h / 2.0));
+        Rect::around(self.point(rect.center()), half.x, half.y)
+    }
+
+    /// Draws the parts of a line that are outside all `gaps`.
+    fn line(&self, scene: &mut Scene, line @ (from, to): Line, style: Style, gaps: &[Rect]) {
+        let mut crossed = gaps.iter().enumerate();
+        match crossed.find_map(|(index, gap)| Some((index, inside(line, *gap)?))) {
+            _ if from.distance(to) < 1.0 => {}
+            None => scene.line(self.point(from), self.point(to), style),
+            Some((index, (enter, exit))) => {
+                for part in [(from, from.lerp(to, enter)), (from.lerp(to, exit), to)] {
+                    self.line(scene, part, style, &gaps[index + 1..]);
+                }
+            }
+        }
+    }
+
+    fn draw_name(&self, scene: &mut Scene, lane: usize) {
+        let (grid, actor) = (self.grid, &self.sketch.actors[self.story.lanes[lane]]);
+        let (y, line) = (grid.y(lane), NAME.font.line_height());
+        let reach = (grid.name_lines as f32 * grid.pitch / 2.0).min(y).min(grid.breadth() - y);
+        let (room, style) = if grid.is_upright {
+            let x = -4.0 - line * ((lane % grid.name_lines) as f32 + 0.5);
+            (Rect::around(Point::new(x, y), line / 2.0, reach - 1.5), NAME)
+        } else {
+            let center = Point::new(-grid.header / 2.0 - 3.0, y);
+            (Rect::around(center, grid.header / 2.0 - 5.0, reach.min(line)), NAME.end())
+        };
+        let room = self.rect(room);
+        scene.fit_text(room, &[&actor.name], style);
+        let frame =
+            if grid.is_upright { room.inset(0.0, -3.0) } else { Rect { w: room.w + 5.0, ..room } };
+        // An actor has one stop for the keyboard, however many rows show it.
+        let focusable = scene.hits.iter().all(|hit| hit.target != actor.target);
+        let hit = Hit::new(actor.target.clone(), actor.description(self.now), frame);
+        scene.add_hit(Hit { focusable, ..hit });
+    }
+
+    fn draw_lane(&self, scene: &mut Scene, lane: usize, gaps: &[Rect]) {
+        let (Panel { axis, length, .. }, head) = (self.panel, self.head());
+        let (index, y) = (self.story.lanes[lane], self.grid.y(lane));
+        let mut stroke = |from: f32, to: f32, style| {
+            self.line(scene, (Point::new(from, y), Point::new(to, y)), style, gaps);
+        };
+        if self.story.observers.contains(&index) {
+            stroke(0.0, *length, Style::stroke(Token::Yellow, 11.0).alpha(170));
+        }
+        let looks = &self.sketch.actors[index].looks;
+        let first = looks.partition_point(|(at, _)| *at <= axis.since).saturating_sub(1);
+        let mut from = 0.0;
+        for (index, (_, look)) in looks.iter().enumerate().skip(first) {
+            let next = looks.get(index + 1).map(|(at, _)| axis.interpolate(*at, *length));
+            let to = next.unwrap_or(head).min(head);
+            let style = match (look.status, look.value.fill) {
+                (Status::Crashed, _) => HAIRLINE.dashed(),
+                (Status::Paused, _) => Style::stroke(Token::Red, 3.0).dotted(),
+                (_, Fill::Solid) => Style::stroke(look.value.token(), 3.0),
+                (_, Fill::Pale) => Style::stroke(look.value.token(), 3.0).alpha(80),
+                (_, Fill::Hollow) => HAIRLINE,
+            };
+            stroke(from, to, style);
+            from = to;
+            if from >= head {
+                break;
+            }
+        }
+        stroke(from, *length, HAIRLINE);
+    }
+
+    fn draw_barrier(&self, scene: &mut Scene, (from, to): Line, gaps: &[Rect]) {
+        let (head, teeth) = (self.head(), ((to.x - from.x) / TOOTH.0).max(2.0) as u16);
+        if head < from.x || head <= 0.0 {
+            return;
+        }
+        let corner = |index: u16| {
+            let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
+            from.lerp(to, f32::from(index) / f32::from(teeth)).offset(0.0, side)
+        };
+        let reach = head.max(from.x + 2.0 * TOOTH.0) + 0.5;
+        let corners: Vec<Point> = (0..=teeth).map(corner).filter(|at| at.x <= reach).collect();
+        for part in corners.split(|at| gaps.iter().any(|gap| gap.contains(*at))) {
+            let points = part.iter().map(|at| self.point(*at));
+            scene.path().polyline(points).draw(Style::stroke(Token::Red, 2.0));
+        }
+        let rect = Rect::new(from.x, from.y - 4.0, to.x.min(reach) - from.x, 8.0);
+        scene.add_hit(Hit::pointer_only(
+            ClusterTarget::Partition,
+            tr!("Partition"),
+            self.rect(rect),
+        ));
+    }
+
+    fn draw_arrow(&self, scene: &mut Scene, arrow: &Arrow, gaps: &[Rect]) {
+        let (message, (from, to)) = (&self.sketch.messages[arrow.message], arrow.line);
+        let share = (self.head() - from.x) / (to.x - from.x).max(0.01);
+        let share = if message.ended <= self.now { 1.0 } else { share.min(1.0) };
+        if share <= 0.0 {
+            return;
+        }
+        let tip = from.lerp(to, share);
+        self.line(scene, (from, tip), arrow.style, gaps);
+        let is_covered = gaps.iter().any(|gap| gap.inset(-6.0, -6.0).contains(tip));
+        let has_ended = arrow.ends && share >= 1.0;
+        let (start, tip) = (self.point(from), self.point(tip));
+        if has_ended || !is_covered {
+            let is_lost = matches!(message.ending, Ending::Lost | Ending::Undeliverable);
+            draw_arrow_end(scene, (start, tip), arrow.style, is_lost && has_ended);
+        }
+        if self.is_single {
+            let [from, to] = [message.from, message.to].map(|it| &self.sketch.actors[it].name);
+            let (label, middle) = (tr!("Message from {from} to {to}"), start.lerp(tip, 0.5));
+            let hit =
+                Hit::pointer_only(message.target.clone(), label, Rect::around(middle, 3.0, 3.0));
+            scene.add_hit(hit.along(start, tip));
+        }
+    }
+
+    fn draw_bar(&self, scene: &mut Scene, index: usize, bar: Rect) {
+        let request = &self.sketch.requests[index];
+        if request.begun > self.now {
+            return;
+        }
+        let rect = self.rect(Rect { w: bar.w.min(self.head() + BAR - bar.x), ..bar });
+        let (text, style) = match request.result.as_ref().filter(|result| result.at <= self.now) {
+            Some(result) => (&result.text, Style::fill(result.token)),
+            None => (&request.text, Style::stroke(Token::Muted, 1.5).filled(Token::Surface)),
+        };
+        scene.rect(rect, BAR, style);
+        if self.is_single {
+            scene.add_hit(Hit::pointer_only(request.target.clone(), text, rect));
+        }
+    }
+
+    fn draw_change(&self, scene: &mut Scene, change: &Change, rect: Rect) {
+        let center = rect.center();
+        match &change.symbol {
+            Symbol::Dot => scene.circle(center, rect.w / 2.0, Style::fill(Token::Ink)),
+            Symbol::Crash => scene.mark(center, Shape::Cross, 6.0, Style::stroke(Token::Red, 3.0)),
+            Symbol::Value(value) => {
+                let ink = draw_disc(scene, rect, value);
+                if !value.text.is_empty() && self.grid.disc(value).1 {
+                    scene.text_middle(center, &value.text, NAME.token(ink));
+                }
+            }
+        }
+    }
+
+    fn draw_label(&self, scene: &mut Scene, label: &Label) {
+        let (text, style) = match label.result.as_ref().filter(|result| result.at <= self.now) {
+            Some(result) => (&result.text, label.style.token(result.token)),
+            None => (&label.text, label.style),
+        };
+        let Some(rect) = label.rect else { return scene.report_dropped(&[text]) };
+        let lines = wrap(text, style.font, label.wrap_width);
+        let mut at = self.point(rect.center());
+        at.y -= (lines.len() as f32 - 1.0) * LINE_HEIGHT / 2.0 + 0.5;
+        for line in lines {
+            scene.text_middle(at, line, style.middle());
+            at.y += LINE_HEIGHT;
+        }
+    }
+
+    /// Reports the area of each event, which extends halfway to its neighbours.
+    fn add_time_bands(&self, scene: &mut Scene) {
+        const EDGE: f32 = 18.0;
+        let stops = &self.panel.axis.stops;
+        for (index, &(at, x)) in stops.iter().enumerate() {
+            let left = stops[..index].last().map_or(x - EDGE, |(_, other)| other.midpoint(x));
+            let right = stops.get(index + 1).map_or(x + EDGE, |(_, other)| other.midpoint(x));
+            let (left, right) = (left.max(0.0), right.min(self.panel.length));
+            let band = Rect::new(left, 0.0, right - left, self.grid.breadth());
+            scene.time_bands.push((at.as_us(), self.rect(band)));
+        }
+    }
+}

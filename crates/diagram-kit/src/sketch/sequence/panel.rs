@@ -1,0 +1,125 @@
+//! The positions of everything that one run shows in one row.
+
+use super::arrows::Arrow;
+use super::barriers::Barrier;
+use super::columns::Axis;
+use super::grid::{Grid, NAME};
+use super::labels::{Label, Placer, Subject};
+use super::story::{Change, Story, Symbol};
+use figure::sketch::Sketch;
+use machine::Time;
+use scene::{Point, Rect, TEXT, Token};
+
+/// Half the thickness of a request's bar.
+pub const BAR: f32 = 4.5;
+
+/// The layout of one run in one row.
+pub struct Panel {
+    pub axis: Axis,
+    /// The length of the lanes.
+    pub length: f32,
+    pub changes: Vec<(Change, Rect)>,
+    /// The index of each request in its sketch, with its bar.
+    pub bars: Vec<(usize, Rect)>,
+    pub barriers: Vec<Barrier>,
+    pub arrows: Vec<Arrow>,
+    pub labels: Vec<Label>,
+}
+
+/// The inputs of a panel's layout.
+pub struct Builder<'a> {
+    pub sketch: &'a Sketch,
+    pub story: &'a Story,
+    pub grid: &'a Grid,
+    pub axis: Axis,
+    /// The length of the lanes that shows the initial states.
+    pub lead: f32,
+    pub length: f32,
+}
+
+/// Returns half the size of a symbol.
+pub fn symbol_size(grid: &Grid, symbol: &Symbol) -> Point {
+    match symbol {
+        Symbol::Value(value) => grid.disc(value).0,
+        Symbol::Crash => Point::new(7.0, 7.0),
+        Symbol::Dot => Point::new(3.0, 3.0),
+    }
+}
+
+impl Builder<'_> {
+    pub fn build(self) -> Panel {
+        let (changes, bars, barriers) = (self.changes(), self.bars(), self.barriers());
+        let solids = changes.iter().map(|it| it.1).chain(bars.iter().map(|it| it.1));
+        let solids: Vec<Rect> = solids.collect();
+        let arrows = self.arrows(&solids, &barriers);
+        let mut placer = Placer::new(&self, solids, &arrows, &barriers);
+        // The most important labels come first, and get the best places.
+        for &(index, bar) in &bars {
+            placer.place(self.request_label(index), &Subject::Symbol(bar));
+        }
+        for (change, rect) in &changes {
+            let overflow = match &change.symbol {
+                Symbol::Value(it) if !self.grid.disc(it).1 => Some((it.text.clone(), NAME)),
+                _ => None,
+            };
+            // An initial state gets more room from the first column.
+            let at = self.axis.stops.first().map_or(change.at, |(first, _)| change.at.max(*first));
+            for (text, style) in overflow.iter().chain(&change.notes) {
+                let label = Label { since: change.at, ..Label::new(text, *style, [at; 2]) };
+                placer.place(label, &Subject::Symbol(*rect));
+            }
+        }
+        self.label_arrows(&arrows, &mut placer);
+        Self::label_barriers(&barriers, &mut placer);
+        let labels = placer.labels;
+        Panel { axis: self.axis, length: self.length, changes, bars, barriers, arrows, labels }
+    }
+
+    /// Returns the position of an actor's lane.
+    pub fn y(&self, actor: usize) -> f32 {
+        self.grid.y(self.story.lane(actor))
+    }
+
+    /// Returns the times of the first and the last event of a period that are in the row.
+    pub fn times(&self, from: Time, to: Time) -> [Time; 2] {
+        [self.axis.stops.first().map_or(from, |it| it.0.max(from)), to.min(self.axis.until())]
+    }
+
+    fn changes(&self) -> Vec<(Change, Rect)> {
+        let nodes = 0..self.sketch.node_count();
+        let initial = nodes.filter_map(|it| Change::initial(self.sketch, it, self.axis.since));
+        let all = &self.story.changes;
+        let later = all[all.partition_point(|it| it.at < self.axis.since)..].iter();
+        let later = later.take_while(|it| it.at <= self.axis.until());
+        let later = later.filter_map(|it| Some((self.axis.x(it.at)?, it.clone())));
+        let with_rect = |(x, change): (f32, Change)| {
+            let half = symbol_size(self.grid, &change.symbol);
+            let rect = Rect::around(Point::new(x, self.y(change.actor)), half.x, half.y);
+            (change, rect)
+        };
+        initial.map(|it| (self.lead / 2.0, it)).chain(later).map(with_rect).collect()
+    }
+
+    fn bars(&self) -> Vec<(usize, Rect)> {
+        let mut bars = Vec::new();
+        for (index, request) in self.sketch.requests.iter().enumerate() {
+            let ended = request.result.as_ref().map_or(Time::MAX, |result| result.at);
+            if self.axis.shows(request.begun, ended) {
+                let left = self.axis.x(request.begun).map_or(0.0, |x| x - BAR);
+                let right = self.axis.x(ended).map_or(self.length, |x| x + BAR);
+                let top = self.y(request.client) - BAR;
+                bars.push((index, Rect::new(left, top, right - left, 2.0 * BAR)));
+            }
+        }
+        bars
+    }
+
+    fn request_label(&self, index: usize) -> Label {
+        let request = &self.sketch.requests[index];
+        let result = request.result.as_ref().filter(|result| result.at <= self.axis.until());
+        let times = self.times(request.begun, result.map_or(Time::MAX, |result| result.at));
+        let mut label = Label::new(&request.text, TEXT.bold().token(Token::Muted), times);
+        label.result = result.cloned();
+        label
+    }
+}

@@ -1,0 +1,142 @@
+//! The lanes of one run, and the changes that each lane shows.
+
+use figure::sketch::{Actor, Fill, Look, Sheet, Sketch, Status, Value};
+use i18n::tr;
+use machine::Time;
+use scene::{TEXT, TextStyle, Token};
+
+/// The symbol of a change on a lane.
+#[derive(Clone, PartialEq)]
+pub enum Symbol {
+    Value(Value),
+    Crash,
+    /// The place to which the notes of any other change refer.
+    Dot,
+}
+
+/// A visible change of an actor.
+#[derive(Clone)]
+pub struct Change {
+    pub at: Time,
+    pub actor: usize,
+    pub symbol: Symbol,
+    pub notes: Vec<(String, TextStyle)>,
+}
+
+/// The contents of one run, apart from its messages, requests and partitions.
+pub struct Story {
+    /// The actor of each lane.
+    pub lanes: Vec<usize>,
+    /// The actors for which a pair is compared.
+    pub observers: Vec<usize>,
+    /// The changes after the start of the sketch, in order.
+    pub changes: Vec<Change>,
+}
+
+impl Story {
+    pub fn new(sheet: &Sheet, run: usize) -> Self {
+        let sketch = &sheet.runs[run].1;
+        let (mut observers, mut changes) = (Vec::new(), Vec::new());
+        for observation in &sheet.observations {
+            let record = &observation.records[run];
+            let actor = sketch.actors.iter().position(|it| it.target == record.target);
+            observers.extend(actor);
+            let input = observation.difference.as_ref().and_then(|it| record.inputs.get(it.index));
+            if let Some((actor, input)) = actor.zip(input) {
+                let note = (tr!("first difference: {input}", input = input.text), TEXT.bold());
+                let at = input.at.max(sketch.start);
+                changes.push(Change { at, actor, symbol: Symbol::Dot, notes: vec![note] });
+            }
+        }
+        let mut lanes = Vec::from_iter(0..sketch.node_count());
+        for (index, actor) in sketch.actors.iter().enumerate().skip(lanes.len()) {
+            if observers.contains(&index) || sheet.runs.iter().any(|(_, it)| is_active(it, actor)) {
+                lanes.insert(client_position(sheet, &lanes, actor.home.unwrap_or(0)), index);
+            }
+        }
+        for &actor in &lanes {
+            let steps = sketch.actors[actor].looks.array_windows();
+            for [(_, old), (at, new)] in steps.filter(|[_, (at, _)]| *at > sketch.start) {
+                changes.extend(Change::between(sketch, actor, *at, [old, new]));
+            }
+        }
+        machine::sort_by_key(&mut changes, |change| change.at);
+        Self { lanes, observers, changes }
+    }
+
+    /// Returns the lane of an actor that takes part in the run.
+    pub fn lane(&self, actor: usize) -> usize {
+        self.lanes.iter().position(|it| *it == actor).unwrap_or(0)
+    }
+}
+
+impl Change {
+    /// Returns the difference between two looks, if a lane shows it.
+    fn between(sketch: &Sketch, actor: usize, at: Time, [old, new]: [&Look; 2]) -> Option<Self> {
+        let fault = TEXT.bold().token(Token::Red);
+        let status = match (old.status, new.status) {
+            (Status::Crashed, Status::Crashed) => return None,
+            (old, new) if old == new => None,
+            (_, Status::Crashed) => Some((tr!("crashes"), fault)),
+            (Status::Crashed, _) => Some((tr!("restarts"), TEXT.bold())),
+            (_, Status::Paused) => Some((tr!("paused"), fault)),
+            (Status::Paused, _) => Some((tr!("resumes"), TEXT.bold())),
+            (_, Status::Byzantine) => Some((tr!("Byzantine"), fault)),
+            (_, Status::Running) => None,
+        };
+        let mut notes = Vec::from_iter(status.map(|(text, style)| (text.to_owned(), style)));
+        if new.status == Status::Crashed {
+            return Some(Self { at, actor, symbol: Symbol::Crash, notes });
+        }
+        // The bars of a client's requests already show its outcomes.
+        let has_bars = sketch.actors[actor].home.is_some() && !sketch.requests.is_empty();
+        let remark = new.remark.clone().filter(|_| new.remark != old.remark && !has_bars);
+        notes.extend(remark.map(|(text, token)| (text, TEXT.bold().token(token))));
+        notes.extend((new.state != old.state).then(|| (new.state.clone(), TEXT)));
+        notes.retain(|(text, _)| !text.is_empty());
+        let is_new = old.value != new.value && new.value.fill != Fill::Hollow;
+        let symbol = if is_new || old.value.text != new.value.text {
+            Symbol::Value(new.value.clone())
+        } else {
+            Symbol::Dot
+        };
+        (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self { at, actor, symbol, notes })
+    }
+
+    /// Returns the state with which a node's lane begins in a row, if there is any to show.
+    pub fn initial(sketch: &Sketch, actor: usize, at: Time) -> Option<Self> {
+        let mut look = sketch.actors[actor].look(at)?.clone();
+        if at > sketch.start {
+            // A remark describes an event, which an earlier row has shown.
+            look.remark = None;
+        }
+        if look.status == Status::Crashed {
+            (look.status, look.remark) = (Status::Running, Some((tr!("down").into(), Token::Red)));
+        }
+        Self::between(sketch, actor, Time::ZERO, [&Look::default(), &look])
+    }
+}
+
+/// Returns true if a client has a request or a message in a sketch.
+fn is_active(sketch: &Sketch, client: &Actor) -> bool {
+    let is_client = |index: usize| sketch.actors[index].target == client.target;
+    let mut messages = sketch.messages.iter().filter(|it| it.ended > sketch.start);
+    let mut requests = sketch.requests.iter().filter(|it| is_client(it.client));
+    requests.any(|it| it.result.as_ref().is_none_or(|result| result.at > sketch.start))
+        || messages.any(|it| is_client(it.from) || is_client(it.to))
+}
+
+/// Returns the position of a client's lane. It is outside the nodes' lanes, so that their messages
+/// do not cross it, unless it would then be on the wrong side of a partition.
+fn client_position(sheet: &Sheet, lanes: &[usize], home: usize) -> usize {
+    let last = sheet.runs[0].1.node_count().saturating_sub(1);
+    let cuts = || sheet.runs.iter().flat_map(|(_, sketch)| &sketch.cuts);
+    let reaches = |node| cuts().all(|(_, links)| !links.contains(&(home, node)));
+    let lane = |node| lanes.iter().position(|it| *it == node).unwrap_or(0);
+    let prefers_first = 2 * home < last.max(1) && (lane(0) == 0 || (home == 0 && last > 0));
+    match (reaches(0), reaches(last)) {
+        (true, reaches_last) if prefers_first || !reaches_last => lane(0),
+        (_, true) => lanes.len(),
+        _ => lane(home) + 1,
+    }
+}

@@ -1,0 +1,163 @@
+//! The layout of the view `sequence`.
+
+use crate::first_screen::draw;
+use crate::helpers::{assert_none, finish, open, run};
+use figure::{Figure, second_link};
+use machine::Time;
+use scene::{Dash, Item, Point, Rect, Scene, Shape, Token};
+
+const STORE: &str = "cap?n=3&stored=on&pace=manual&part=none&jitter=0&r=1&w=1&sync=0&repair=off";
+
+fn store(script: &str) -> Figure {
+    run(&format!("{STORE}&sloppy=off&len=9s&ev={script}"))
+}
+
+fn pair(first: &str, second: &str) -> Figure {
+    let link = format!("{STORE}&len=5s&ev={first}");
+    let mut figure = open(&link);
+    figure.pair_with(open(&second_link(&link, &format!("&ev={second}"))), "C", "");
+    finish(&mut figure);
+    figure
+}
+
+/// Returns the picture after some twelfths of a loop.
+fn frame(figure: &mut Figure, width: f32, twelfths: u32) -> Scene {
+    let view = figure.entry().sequence_view();
+    let cycle = figure.cycle(view);
+    figure.seek(cycle.time_after(cycle.duration_ms() * twelfths / 12));
+    let height = figure.needed_height(view, width).unwrap();
+    draw(figure, view.unwrap(), (width, height))
+}
+
+fn texts(scene: &Scene) -> Vec<(&str, Point)> {
+    let texts = scene.items.iter().filter_map(|item| match item {
+        Item::Text { text, at, .. } => Some((&**text, *at)),
+        _ => None,
+    });
+    texts.collect()
+}
+
+fn hit(scene: &Scene, target: &str) -> Option<Rect> {
+    scene.hits.iter().find(|hit| hit.target.as_str() == target).map(|hit| hit.rect)
+}
+
+fn problems(scene: &Scene) -> Vec<String> {
+    let invalid = Vec::from_iter(scene.validate().err());
+    [scene.illegible_texts(13.0), scene.covered_texts(), invalid].concat()
+}
+
+#[test]
+fn a_short_run_has_all_its_labels_at_every_width() {
+    let links = [
+        "partitions?nodes=2&by=2&det=fixed&hb=300ms&to=750ms&len=4s&ev=xA@0.6",
+        "flp-triangle?same=on",
+        "bivalence?inputs=110&order=C:silent,rest",
+        "layers?show=commit&down=1&when=2",
+    ];
+    let stores = [
+        store("pB@0.9,ic1-1@1,ic2-0@1.2,h@1.5,xC@1.6,ic1-1@2,rC@2.5,ic3-0@3"),
+        pair("pC@0.9,ic3-0@1.1", "pC@0.9,ic1-1@1,ic3-0@1.1"),
+    ];
+    for mut figure in links.map(run).into_iter().chain(stores) {
+        for width in [320.0, 480.0, 700.0] {
+            for twelfths in 0..=12 {
+                let (scene, link) = (frame(&mut figure, width, twelfths), figure.link(false));
+                assert_eq!(problems(&scene), [""; 0], "{link} at {width} px");
+                assert_eq!(scene.unfitted, [], "{link} at {width} px");
+            }
+        }
+    }
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn a_long_run_shows_the_part_around_the_playhead() {
+    for link in ["cap?len=3s", "cap?mode=cp&n=7&len=3s", "partitions?n=5&len=10s"] {
+        let mut figure = run(link);
+        let view = figure.entry().sequence_view().unwrap();
+        for size in [(320.0, 400.0), (860.0, 450.0)] {
+            let starts = [1, 2, 3].map(|seconds| {
+                figure.seek(Time::s(seconds));
+                let scene = draw(&mut figure, view, size);
+                assert_none(&problems(&scene));
+                assert!(texts(&scene)[0].0.starts_with("Part of the run"), "{link}");
+                assert!(scene.time_bands[0].0 <= figure.now().as_us(), "{link}");
+                scene.time_bands[0].0
+            });
+            assert!(starts[0] < starts[2], "{link}: {starts:?}");
+        }
+    }
+}
+
+#[test]
+fn idle_time_and_idle_clients_take_no_room() {
+    let [soon, late] =
+        ["1.5", "8"].map(|at| frame(&mut store(&format!("ic1-1@1,ic2-0@{at}")), 700.0, 12));
+    assert_eq!(texts(&soon), texts(&late));
+    assert_eq!(["n:c1", "n:c2", "n:c3"].map(|it| hit(&soon, it).is_some()), [true, true, false]);
+}
+
+#[test]
+fn time_runs_to_the_right_and_on_a_phone_downwards() {
+    let mut figure = store("ic1-1@1,ic1-0@1.5");
+    let mut step = |width| {
+        let scene = frame(&mut figure, width, 12);
+        let [write, read] = ["o:1", "o:2"].map(|it| hit(&scene, it).unwrap().center());
+        (read.x - write.x > 20.0, read.y - write.y > 20.0)
+    };
+    assert_eq!([step(700.0), step(360.0)], [(true, false), (false, true)]);
+}
+
+#[test]
+fn playback_adds_to_the_picture_and_moves_nothing() {
+    let mut figure = store("oAC@0.9,ic1-1@1,ic2-0@1.2,ic3-0@1.4");
+    let frames: Vec<Scene> = (0..=12).map(|it| frame(&mut figure, 700.0, it)).collect();
+    let complete = texts(&frames[12]);
+    assert!(frames.is_sorted_by_key(|scene| texts(scene).len()));
+    assert!(texts(&frames[6]).iter().all(|(text, _)| !text.contains("stale")));
+    assert!(complete.iter().any(|(text, _)| text.contains("stale")));
+    for (text, at) in frames.iter().flat_map(texts) {
+        assert!(complete.iter().any(|(_, other)| *other == at), "{text}");
+    }
+}
+
+#[test]
+fn a_held_message_is_dashed_and_a_lost_one_ends_in_a_cross() {
+    let marks = |script| {
+        let items = frame(&mut store(script), 700.0, 12).items;
+        let is_dashed =
+            |it: &Item| matches!(it, Item::Line { style, .. } if style.dash == Dash::Dashed);
+        let is_cross = |it: &Item| matches!(it, Item::Mark { shape: Shape::Cross, .. });
+        (items.iter().any(is_dashed), items.iter().any(is_cross))
+    };
+    assert_eq!(marks("ic1-1@1"), (false, false));
+    assert_eq!(marks("qAC@0.9,ic1-1@1,uAC@1.1"), (true, false));
+    assert_eq!(marks("oAC@0.9,ic1-1@1"), (false, true));
+}
+
+#[test]
+fn a_client_is_on_its_own_side_of_a_partition() {
+    let scene = frame(&mut store("pB@0.9,ic2-0@1"), 700.0, 12);
+    let lanes = ["n:A", "n:B", "n:c2", "n:C"].map(|it| hit(&scene, it).unwrap().y);
+    assert!(lanes.is_sorted(), "{lanes:?}");
+}
+
+#[test]
+fn an_observer_has_its_events_at_the_same_places_in_both_runs() {
+    let mut figure = pair("pC@0.9,ic3-0@1", "pC@0.9,ic1-1@1,ic3-0@2");
+    let scene = frame(&mut figure, 700.0, 12);
+    let bands = scene.items.iter().filter_map(|item| match item {
+        Item::Line { from, style, .. } if style.stroke == Some(Token::Yellow) => Some(from.y),
+        _ => None,
+    });
+    let arrivals = |y: f32| -> Vec<f32> {
+        let ends = scene.items.iter().filter_map(|item| match item {
+            Item::Line { from, to, .. } if (to.y - y).abs() < 1.0 && from.y > y + 9.0 => Some(to.x),
+            _ => None,
+        });
+        ends.collect()
+    };
+    let arrivals: Vec<_> = bands.map(arrivals).collect();
+    assert_eq!((arrivals.len(), arrivals[0].len()), (2, 1));
+    assert_eq!(arrivals[0], arrivals[1]);
+}
