@@ -70,9 +70,24 @@ fn a_short_run_has_all_its_labels_at_every_width() {
 }
 
 #[test]
+fn no_label_of_an_example_scenario_overlaps_another_or_is_missing() {
+    for example in lessons::scenarios::all() {
+        let mut figure = run(&scenario::compile(example.text).expect(example.id).link);
+        for width in [320.0, 360.0, 700.0] {
+            for twelfths in 0..=12 {
+                let (scene, id) = (frame(&mut figure, width, twelfths), example.id);
+                assert_eq!(problems(&scene), [""; 0], "{id} at {width} px");
+                assert_eq!(scene.unfitted, [], "{id} at {width} px");
+                assert!(!texts(&scene)[0].0.starts_with("Part of"), "{id} at {width} px");
+            }
+        }
+    }
+}
+
+#[test]
 #[ignore = "slow: cargo xtask test"]
 fn a_long_run_shows_the_part_around_the_playhead() {
-    for link in ["cap?len=3s", "cap?mode=cp&n=7&len=3s", "partitions?n=5&len=10s"] {
+    for link in ["cap?len=3s", "cap?mode=cp&n=7&len=3s", "quorums?len=3s"] {
         let mut figure = run(link);
         let view = figure.entry().sequence_view().unwrap();
         for size in [(320.0, 400.0), (860.0, 450.0)] {

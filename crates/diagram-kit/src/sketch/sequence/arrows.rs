@@ -32,6 +32,14 @@ impl Builder<'_> {
                 continue;
             }
             let [sent, ended] = [message.sent, message.ended].map(|at| self.axis.x(at));
+            // A message that only passes through the row, or begins the next round, would be clutter.
+            let is_passing = sent.is_none() && self.sketch.requests.is_empty();
+            let begins_round = self.is_last
+                && self.sketch.requests.is_empty()
+                && message.sent == self.axis.until();
+            if ended.is_none() && (is_passing || begins_round) {
+                continue;
+            }
             entering += usize::from(sent.is_none());
             if entering > ENTERING_MAX {
                 break;
@@ -65,13 +73,8 @@ impl Builder<'_> {
             _ => message.value.token(),
         };
         let style = Style::stroke(token, 1.5);
-        if self.is_held(message) { style.dashed() } else { style }
-    }
-
-    /// Returns true if a message is held back. Under a scheduler every message waits for its turn,
-    /// so only one with a label counts, or one that never arrives.
-    fn is_held(&self, message: &Message) -> bool {
-        message.held.is_some() && (!message.label.is_empty() || message.ended > self.sketch.end)
+        // Under a scheduler every message waits for its turn, so only one with a label is held back.
+        if message.held.is_some() && !message.label.is_empty() { style.dashed() } else { style }
     }
 
     /// Labels the arrows. Equal messages share a label if they are in flight together, and have the
@@ -80,7 +83,7 @@ impl Builder<'_> {
         let mut groups: Vec<(String, &Arrow, Vec<Line>)> = Vec::new();
         for arrow in arrows {
             let message = &self.sketch.messages[arrow.message];
-            let text = self.words(message);
+            let text = self.words(message, arrows);
             let is_like = |other: &Message| {
                 message.sent < other.ended && (message.from == other.from || message.to == other.to)
             };
@@ -100,21 +103,32 @@ impl Builder<'_> {
         }
     }
 
-    fn words(&self, message: &Message) -> String {
+    /// Returns a message's label. It omits contents that a bar or another arrow already shows.
+    fn words(&self, message: &Message, arrows: &[Arrow]) -> String {
         let has_bar = !self.sketch.requests.is_empty()
             && [message.from, message.to].iter().any(|it| self.sketch.actors[*it].home.is_some());
-        let has_contents = has_bar || !message.contents.is_empty();
-        let contents = if has_contents { &message.contents } else { &message.value.text };
+        let is_prompt_copy = |other: &Message| {
+            (other.from, other.sent, &other.contents)
+                == (message.from, message.sent, &message.contents)
+                && other.label.is_empty()
+                && !message.label.is_empty()
+        };
+        let has_copy = arrows.iter().any(|it| is_prompt_copy(&self.sketch.messages[it.message]));
+        let contents = match &*message.contents {
+            _ if has_bar || has_copy => "",
+            "" => &message.value.text,
+            contents => contents,
+        };
         let is_ignored = message.ending == Ending::Ignored;
         let label = match &*message.label {
             "" if is_ignored => tr!("ignored").to_owned(),
-            "" if self.is_held(message) => tr!("held").to_owned(),
+
             label if is_ignored => tr!("{label}: ignored"),
             label => label.to_owned(),
         };
         match (contents.is_empty(), label.is_empty()) {
             (true, _) => label,
-            (false, true) => contents.clone(),
+            (false, true) => contents.to_owned(),
             (false, false) => tr!("{contents} ({label})"),
         }
     }

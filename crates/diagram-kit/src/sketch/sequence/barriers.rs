@@ -93,7 +93,11 @@ impl Builder<'_> {
                 _ if cuts.contains(&(b, a)) => tr!("cut between {from} and {to}"),
                 _ => tr!("cut from {from} to {to}"),
             };
-            (before(if a < b { b } else { b + 1 }), text)
+            // The barrier is as near to the sender as its working links allow.
+            let works = |node: &usize| !cuts.contains(&(a, *node));
+            let next =
+                if a < b { (a..b).rfind(works).map(|it| it + 1) } else { (b..=a).find(works) };
+            (before(next.unwrap_or(b)), text)
         };
         links().map(border).collect()
     }

@@ -20,6 +20,8 @@ const PITCH_MIN: f32 = 17.0;
 const LENGTH_MIN: f32 = 90.0;
 /// The space outside the first and the last level lane.
 const LEVEL_MARGIN: f32 = 34.0;
+/// The largest number of messages in a run that is not busy.
+const FEW_MESSAGES: usize = 12;
 /// The radius of a value's circle.
 const RADIUS: f32 = 12.0;
 
@@ -57,13 +59,17 @@ impl Grid {
             lanes = lanes.max(story.lanes.len() as f32);
         }
         let (gaps, runs, header) = (lanes - 1.0, stories.len() as f32, name + 14.0);
+        let is_busy = sheet.runs.iter().any(|(_, sketch)| sketch.messages.len() > FEW_MESSAGES);
+        let has_requests = sheet.runs.iter().any(|(_, sketch)| !sketch.requests.is_empty());
+        // Rounds in which every node sends to every other need room for more labels.
+        let pitch_max = if is_busy && !has_requests { 124.0 } else { 72.0 };
         let level = Self {
             is_upright: false,
             title,
             header,
             name_lines: 1,
             length: width - header - 4.0,
-            pitch: (280.0 / gaps / runs).clamp(56.0, 72.0),
+            pitch: (280.0 / gaps / runs).clamp(56.0, pitch_max),
             margin: LEVEL_MARGIN,
             gaps,
             runs,

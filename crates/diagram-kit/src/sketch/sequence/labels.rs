@@ -25,7 +25,11 @@ const WIDTH_MAX: f32 = 210.0;
 const CROSSING: f32 = 10.0;
 const WRAPPING: f32 = 2.5;
 /// The shares of a line at which its label may be, best first.
-const SHARES: [f32; 11] = [0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.1, 0.9];
+const SHARES: [f32; 9] = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
+/// The cost of a place beside another symbol or arrow, which the label might seem to name.
+const AMBIGUITY: f32 = 3.0;
+/// The cost from which a place is not clear.
+const UNCLEAR: f32 = 6.0;
 
 /// A text in a panel.
 pub struct Label {
@@ -42,7 +46,7 @@ pub struct Label {
     pub wrap_width: f32,
     /// The label's place, if it has found one.
     pub rect: Option<Rect>,
-    /// True if the label has a place that no other arrow or barrier crosses.
+    /// True if the label has a place close to its subject, which no other line crosses.
     pub is_clear: bool,
 }
 
@@ -95,6 +99,8 @@ pub struct Placer<'a> {
     bounds: Rect,
     lanes: usize,
     solids: Vec<Rect>,
+    /// The number of symbols and bars, which are the first of the solids.
+    symbols: usize,
     /// Each arrow and barrier, with the distance that a label keeps from it.
     lines: Vec<(Line, f32)>,
     pub labels: Vec<Label>,
@@ -107,13 +113,14 @@ impl<'a> Placer<'a> {
         arrows: &[Arrow],
         barriers: &[Barrier],
     ) -> Self {
+        let symbols = solids.len();
         let heads = arrows.iter().filter(|it| it.ends).map(|it| it.line.1.toward(it.line.0, 2.0));
         solids.extend(heads.map(|at| Rect::around(at, 5.0, 5.0)));
         let lines = arrows.iter().map(|it| (it.line, 0.0));
         let lines = lines.chain(barriers.iter().map(|it| (it.line, 3.0))).collect();
         let (grid, lanes) = (builder.grid, builder.story.lanes.len());
         let bounds = Rect::new(0.0, 0.0, builder.length, grid.breadth());
-        Self { grid, bounds, lanes, solids, lines, labels: Vec::new() }
+        Self { grid, bounds, lanes, solids, symbols, lines, labels: Vec::new() }
     }
 
     /// Gives a label the cheapest free place, if there is one.
@@ -135,16 +142,27 @@ impl<'a> Placer<'a> {
                 if cost >= best || !self.is_free(rect) {
                     continue;
                 }
-                let (extra, is_clear) = self.crossings(rect, own);
+                let (lines, is_uncrossed) = self.crossings(rect, own);
+                let extra = lines + self.ambiguity(rect, subject);
                 if cost + extra < best {
                     best = cost + extra;
-                    (label.rect, label.is_clear) = (Some(rect), is_clear);
+                    label.rect = Some(rect);
+                    // Upright labels always cross some lanes.
+                    let doubt = best - base - if self.grid.is_upright { lines } else { 0.0 };
+                    label.is_clear = is_uncrossed && doubt < UNCLEAR;
                     (label.wrap_width, label.from_x) = (width, spot.from_x);
                 }
             }
         }
         self.solids.extend(label.rect);
         self.labels.push(label);
+    }
+
+    /// Returns the cost of a place for the other symbols next to it.
+    fn ambiguity(&self, rect: Rect, subject: &Subject<'_>) -> f32 {
+        let is_own = |it: &Rect| matches!(subject, Subject::Symbol(own) if own == it);
+        let mut others = self.solids[..self.symbols].iter().filter(|it| !is_own(it));
+        if others.any(|it| it.overlaps(rect.inset(0.0, -8.0))) { AMBIGUITY } else { 0.0 }
     }
 
     fn is_free(&self, rect: Rect) -> bool {
@@ -166,7 +184,7 @@ impl<'a> Placer<'a> {
                 is_clear &= is_own;
             } else if !own.is_empty() && !own.contains(line) {
                 // The label could be mistaken for that of an arrow close by.
-                cost += inside(*line, rect.inset(-9.0, -9.0)).map_or(0.0, |_| 3.0);
+                cost += inside(*line, rect.inset(-9.0, -9.0)).map_or(0.0, |_| AMBIGUITY);
             }
         }
         (cost, is_clear)
@@ -204,23 +222,21 @@ impl<'a> Placer<'a> {
     }
 }
 
-/// Returns the places on both sides of some lines, and on them.
+/// Returns the places that touch one of some lines with a side or a corner, and those on the lines.
 fn beside_lines(lines: &[Line], half: Point) -> Vec<Spot> {
     let mut spots = Vec::new();
     for share in SHARES {
         for &(from, to) in lines {
-            let (at, length) = (from.lerp(to, share), from.distance(to).max(1.0));
-            let normal = Point::new((to.y - from.y) / length, (from.x - to.x) / length);
-            let reach = half.x * normal.x.abs() + half.y * normal.y.abs();
-            // The label moves along one axis only, so that it stays level with the point.
-            let shift = if normal.x.abs() > normal.y.abs() {
-                Point::new((reach + 1.0) / normal.x, 0.0)
-            } else {
-                Point::new(0.0, (reach + 3.5) / normal.y.min(-0.5))
-            };
-            for side in [1.0, -1.0, 0.0] {
-                let center = at.offset(side * shift.x, side * shift.y);
-                spots.push(Spot { center, cost: 4.0 * (share - 0.5).abs(), from_x: at.x });
+            let at = from.lerp(to, share);
+            for dy in [-1.0, 1.0, 0.0] {
+                for dx in [0.0, 1.0, -1.0] {
+                    let gap = if (from.y - to.y).abs() < 1.0 { 4.0 } else { 0.5 };
+                    let center = at.offset(dx * (half.x + 0.5), dy * (half.y + gap));
+                    // Beyond the ends of an arrow, a label seems to belong to a lane.
+                    let overhang = (center.y - from.y.max(to.y)).max(from.y.min(to.y) - center.y);
+                    let cost = 4.0 * (share - 0.5).abs() + if overhang > 0.0 { 2.0 } else { 0.0 };
+                    spots.push(Spot { center, cost, from_x: at.x });
+                }
             }
         }
     }

@@ -35,6 +35,8 @@ pub struct Builder<'a> {
     /// The length of the lanes that shows the initial states.
     pub lead: f32,
     pub length: f32,
+    /// True if the figure rests at the end of the row.
+    pub is_last: bool,
 }
 
 /// Returns half the size of a symbol.

@@ -3,10 +3,10 @@
 //! Each column first gets the room that its symbols and arrows need. The columns near a label that
 //! finds no clear place then get more, and the layout is repeated. The best attempt is kept.
 
-use super::Layouts;
 use super::grid::Grid;
 use super::panel::{Builder, Panel, symbol_size};
 use super::story::Change;
+use super::{HEIGHT_MAX, Layouts};
 use figure::sketch::Sheet;
 use machine::Time;
 use std::ops::Range;
@@ -24,7 +24,9 @@ const WIDENING: f32 = 4.5;
 const ATTEMPTS: usize = 14;
 const ATTEMPTS_FOR_PART: usize = 5;
 /// The largest factor by which a level row is stretched to fill its width.
-const STRETCH_MAX: f32 = 3.0;
+const STRETCH_MAX: f32 = 7.0;
+/// The number of unclear labels that are as bad as one more row.
+const LABELS_PER_ROW: usize = 4;
 /// The unused length that is worth one arrow fewer across the end of a row.
 const LENGTH_PER_CUT_ARROW: f32 = 70.0;
 
@@ -47,7 +49,7 @@ pub struct Plan {
 impl Plan {
     pub fn new(sheet: &Sheet, layouts: &Layouts, grid: Grid, part: Range<usize>) -> Self {
         let mut spacing = Spacing::new(sheet, layouts, &grid, part.clone());
-        let mut best = ([usize::MAX; 3], Vec::new());
+        let mut best = ([usize::MAX; 2], Vec::new());
         for _ in 0..if part.start == 0 { ATTEMPTS } else { ATTEMPTS_FOR_PART } {
             let rows = spacing.rows();
             let (mut dropped, mut crossed) = (Vec::new(), Vec::new());
@@ -57,13 +59,16 @@ impl Plan {
                     if label.rect.is_some() { &mut crossed } else { &mut dropped }.push(columns);
                 }
             }
-            let faults = [dropped.len(), rows.len(), crossed.len()];
-            let is_longer = best.0[0] == 0 && faults[1] > best.0[1];
+            let faults = [dropped.len(), rows.len() * LABELS_PER_ROW + crossed.len()];
+            let height: f32 = rows.iter().map(|row| grid.row_height(row.length)).sum();
+            if best.0[0] == 0 && (height > HEIGHT_MAX || rows.len() * LABELS_PER_ROW >= best.0[1]) {
+                break;
+            }
             if faults < best.0 {
                 best = (faults, rows);
             }
             let crowded = if dropped.is_empty() { crossed } else { dropped };
-            if crowded.is_empty() || is_longer {
+            if crowded.is_empty() {
                 break;
             }
             for (index, column) in spacing.columns.iter_mut().enumerate() {
@@ -228,7 +233,8 @@ impl<'a> Spacing<'a> {
         let panel = |run: usize| {
             let (sketch, story) = (&self.sheet.runs[run].1, &self.layouts.stories[run]);
             let axis = self.layouts.columns.axis(run, sketch, start, &xs);
-            Builder { sketch, story, grid: self.grid, axis, lead, length }.build()
+            let is_last = start + count == self.layouts.columns.resting_part().end;
+            Builder { sketch, story, grid: self.grid, axis, lead, length, is_last }.build()
         };
         let panels = (0..self.sheet.runs.len()).map(panel).collect();
         Row { columns: start..start + count, length, panels }

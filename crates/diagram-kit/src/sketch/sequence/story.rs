@@ -1,6 +1,6 @@
 //! The lanes of one run, and the changes that each lane shows.
 
-use figure::sketch::{Actor, Fill, Look, Sheet, Sketch, Status, Value};
+use figure::sketch::{Actor, Look, Sheet, Sketch, Status, Value};
 use i18n::tr;
 use machine::Time;
 use scene::{TEXT, TextStyle, Token};
@@ -94,12 +94,8 @@ impl Change {
         notes.extend(remark.map(|(text, token)| (text, TEXT.bold().token(token))));
         notes.extend((new.state != old.state).then(|| (new.state.clone(), TEXT)));
         notes.retain(|(text, _)| !text.is_empty());
-        let is_new = old.value != new.value && new.value.fill != Fill::Hollow;
-        let symbol = if is_new || old.value.text != new.value.text {
-            Symbol::Value(new.value.clone())
-        } else {
-            Symbol::Dot
-        };
+        let is_new = old.value != new.value && new.value != Value::default();
+        let symbol = if is_new { Symbol::Value(new.value.clone()) } else { Symbol::Dot };
         (symbol != Symbol::Dot || !notes.is_empty()).then_some(Self { at, actor, symbol, notes })
     }
 
