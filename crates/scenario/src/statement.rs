@@ -81,8 +81,8 @@ pub enum Action {
     Cut {
         /// The sender.
         from: String,
-        /// The receiver.
-        to: String,
+        /// The receivers.
+        to: Vec<String>,
         /// True if the opposite direction is cut too.
         is_two_way: bool,
     },

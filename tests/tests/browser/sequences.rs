@@ -79,7 +79,7 @@ fn a_reader_steps_and_drags_in_both_directions() {
         wait_until_true(&browser, "live() && /reads? 2/.test(alt())");
         let is_at_end = "live().moment === live().cycle.outcome";
         let press = |child| {
-            browser.drag(&movement(&browser, &format!(".stepper>:{child}-child"), (0.0, 0.0)))
+            browser.drag(&movement(&browser, &format!(".stepper>:{child}-child"), (0.0, 0.0)));
         };
         press("first");
         wait_until_true(&browser, "!/reads? 2/.test(alt())");

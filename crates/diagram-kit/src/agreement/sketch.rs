@@ -139,7 +139,7 @@ impl<P: SketchedConsensus> ConsensusLabels<'_, P> {
     fn track_votes(&mut self, event: &SimEvent<'_, P>) {
         match *event {
             SimEvent::Sent(it) => {
-                self.notes[it.from.index()].has_counted |= P::vote(&it.msg).is_none()
+                self.notes[it.from.index()].has_counted |= P::vote(&it.msg).is_none();
             }
             SimEvent::Arrived(it) if it.from != it.to => {
                 let notes = &mut self.notes[it.to.index()];

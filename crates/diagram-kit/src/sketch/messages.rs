@@ -129,7 +129,7 @@ impl<'a> Placed<'a> {
         match self.stage {
             Stage::Ignored => {}
             Stage::Waiting => {
-                scene.arrow_head(at, self.ahead(half + 7.0), 5.0, Style::fill(token).alpha(127))
+                scene.arrow_head(at, self.ahead(half + 7.0), 5.0, Style::fill(token).alpha(127));
             }
             _ => scene.line(at, self.ahead(-TAIL - half), Style::stroke(token, 7.0).alpha(64)),
         }

@@ -117,7 +117,7 @@ impl ReportInput<'_> {
                 look.state = tr!("ballot {number}", number = state.promised());
             }
             (State::FloodSet(state), _) => {
-                look.value = Value::new(digits(*state.inner()), Fill::Hollow)
+                look.value = Value::new(digits(*state.inner()), Fill::Hollow);
             }
             _ => {}
         }

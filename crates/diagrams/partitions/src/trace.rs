@@ -28,7 +28,7 @@ impl Observer<Cluster> for Tracer<'_> {
                 convert(flight.msg.to_string())
             }
             // Skip timers, because the detectors tick thirty times per heartbeat.
-            SimEvent::TimedOut(..) => return,
+            SimEvent::TimedOut(..) | SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Noted(_, Note::Detector(note)) if note.method != self.method => return,
             SimEvent::Noted(by, &Note::Detector(note)) => {
                 let verb = if note.suspects { "suspects" } else { "trusts" };
@@ -51,7 +51,6 @@ impl Observer<Cluster> for Tracer<'_> {
             SimEvent::ConnectivityChanged(blocked) => convert("links changed manually".to_owned())
                 .with_details([facts::network(self.names, blocked)]),
             SimEvent::HoldChanged { .. } => convert(String::new()),
-            SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Ineffective(missed) => {
                 let intervention = common::intervention_in_trace(self.names, missed);
                 convert(format!("not possible then: {intervention}"))

@@ -165,3 +165,12 @@ fn only_a_connected_observer_notices_a_write() {
         assert!(differs("B") && !differs("C"), "{store}");
     }
 }
+
+#[test]
+fn a_hint_names_its_owner_and_is_handed_off() {
+    let text = "cap?n=4&w=3&sloppy=on\nB crashes\nAl writes 1 at A\nwait 1s\nB restarts\nwait 2s";
+    let messages = contents(&sketch(&scenario::compile(text).expect(text).link));
+    for expected in ["AD write 1, hint for B", "DB hand off 1"] {
+        assert!(messages.iter().any(|it| it == expected), "{messages:?}");
+    }
+}

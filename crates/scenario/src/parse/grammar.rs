@@ -64,7 +64,7 @@ impl Words<'_> {
             }
             "cut" => {
                 let (from, is_two_way) = (self.name()?, self.skip("and"));
-                let to = if is_two_way { self.name()? } else { self.after("to")?.name()? };
+                let to = if is_two_way { vec![self.name()?] } else { self.after("to")?.names()? };
                 Statement::Act(Action::Cut { from, to, is_two_way })
             }
             "heal" => Statement::Act(Action::Heal),

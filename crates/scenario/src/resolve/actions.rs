@@ -14,7 +14,7 @@ impl Resolver<'_> {
             Action::Request(request) => return self.request(line, request),
             Action::Release(messages) => return self.release(line, messages.as_ref()),
             Action::Partition(groups) => return self.partition(line, groups),
-            Action::Cut { from, to, is_two_way } => return self.cut(line, [from, to], *is_two_way),
+            Action::Cut { from, to, is_two_way } => return self.cut(line, from, to, *is_two_way),
             Action::Heal => {
                 let obstacle = tr!("The network has no partition or cut to heal.");
                 return self.change_network(line, vec![Intervention::Heal], obstacle);
@@ -103,8 +103,8 @@ impl Resolver<'_> {
         self.change_network(line, changes, tr!("The network already has this partition."))
     }
 
-    fn cut(&mut self, line: &Line, ends: [&String; 2], is_two_way: bool) -> Outcome {
-        let [from, to] = ends.map(|name| vec![name.clone()]);
+    fn cut(&mut self, line: &Line, from: &str, to: &[String], is_two_way: bool) -> Outcome {
+        let (from, to) = (vec![from.to_owned()], to.to_vec());
         let cut = if is_two_way { Intervention::CutLink } else { Intervention::CutOneWay };
         let links = self.filters(line, &Messages { class: None, from, to })?;
         let changes = links.iter().map(|link| cut(link.from, link.to)).collect();

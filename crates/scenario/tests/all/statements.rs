@@ -18,6 +18,7 @@ fn each_action_has_its_code_and_starts_one_latency_after_the_last_has_settled() 
         ("A pauses; show; A resumes", "zA@0.02,aA@0.04"),
         ("partition A | B C; partition A|B|C; heal", "pA@0.02,h@0.04,pA.B@0.04,h@0.06"),
         ("cut A to B; cut B and C", "oAB@0.02,kBC@0.04"),
+        ("cut A to B C", "oAB@0.02,oAC@0.02"),
         (
             "hold messages from A to B C; Al writes 1; release A to C; release",
             "qAB@0.02,qAC@0.02,ic1-1@0.02,uAC@0.044,uAB@0.09",
@@ -148,4 +149,10 @@ fn a_false_expectation_says_what_happened() {
         let result = compiled.unmet().next().and_then(|it| it.expectation.as_ref());
         assert!(result.is_some_and(|it| it.message.contains(message)), "{statements}: {result:?}");
     }
+}
+
+#[test]
+fn votes_include_their_requests_and_other_answers_are_acks() {
+    assert!(met("cap?mode=cp&n=3; hold votes from A to C; A times out").uses_message_numbers);
+    met("quorums?n=3&r=2&w=2&wb=never; lose the next ack from B to A; Al reads at A");
 }

@@ -60,7 +60,14 @@ impl<S: ObservableStore> Stepper for ClusterStepper<S> {
     }
 
     fn take_events(&mut self) -> Vec<StepEvent> {
-        std::mem::take(&mut self.log.events)
+        let mut events = std::mem::take(&mut self.log.events);
+        for event in &mut events {
+            if let StepEvent::Sent(message) = event {
+                let kind = self.log.payload(message.id).map(store::kind::<S>);
+                message.class = kind.and_then(|it| class(it, self.layout.has_election_timers));
+            }
+        }
+        events
     }
 
     fn leader(&self) -> Option<NodeId> {
@@ -74,8 +81,7 @@ impl<S: ObservableStore> Stepper for ClusterStepper<S> {
     }
 
     fn describe(&self, id: MsgId) -> String {
-        let index = self.log.payloads.binary_search_by_key(&id, |(id, _)| *id);
-        index.map(|index| text::message::<S>(&self.log.payloads[index].1)).unwrap_or_default()
+        self.log.payload(id).map(text::message::<S>).unwrap_or_default()
     }
 }
 
@@ -85,6 +91,13 @@ struct Log<S: ObservableStore> {
     payloads: Vec<(MsgId, Msg<S>)>,
     /// False if the latest intervention had no effect.
     has_effect: bool,
+}
+
+impl<S: ObservableStore> Log<S> {
+    fn payload(&self, id: MsgId) -> Option<&Msg<S>> {
+        let index = self.payloads.binary_search_by_key(&id, |(id, _)| *id).ok()?;
+        Some(&self.payloads[index].1)
+    }
 }
 
 impl<S: ObservableStore> Observer<Cluster<S>> for Log<S> {
@@ -97,7 +110,8 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Log<S> {
                     id: flight.id,
                     from: flight.from,
                     to: flight.to,
-                    class: class(store::kind::<S>(&flight.msg)),
+                    // `take_events` sets the class, which depends on the store's layout.
+                    class: None,
                     sent: flight.sent,
                     due: flight.due,
                     is_doomed: flight.loss.is_some(),
@@ -124,11 +138,12 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Log<S> {
 }
 
 /// Returns the class of a kind of message. Stored scenarios rely on this mapping.
-fn class(kind: MessageKind) -> Option<MessageClass> {
+/// A store without elections uses the kinds `Query` and `Vote` for other questions and answers.
+fn class(kind: MessageKind, has_elections: bool) -> Option<MessageClass> {
     match kind {
         MessageKind::Write | MessageKind::Append => Some(MessageClass::Update),
-        MessageKind::Response | MessageKind::Ack => Some(MessageClass::Ack),
-        MessageKind::Vote => Some(MessageClass::Vote),
+        MessageKind::Query | MessageKind::Vote if has_elections => Some(MessageClass::Vote),
+        MessageKind::Response | MessageKind::Ack | MessageKind::Vote => Some(MessageClass::Ack),
         MessageKind::Heartbeat => Some(MessageClass::Heartbeat),
         MessageKind::Read | MessageKind::Query | MessageKind::Gossip => None,
     }

@@ -51,7 +51,9 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
                 let Some(text) = S::trace_note(node, note) else { return };
                 convert(text).with_header("server ").with_details(S::fact(note))
             }
-            SimEvent::Noted(_, client::Note::Reason(_)) => return,
+            SimEvent::Noted(_, client::Note::Reason(_))
+            | SimEvent::Held(_)
+            | SimEvent::Released(_) => return,
             SimEvent::Crashed(node) => convert(format!("crash {}", name(node))),
             SimEvent::Restarted(node, wiped) => {
                 let disk = if wiped { " (disk lost)" } else { "" };
@@ -64,7 +66,6 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Tracer<'_> {
                 convert(text.to_owned()).with_details([facts::network(self.names, blocked)])
             }
             SimEvent::HoldChanged { .. } => convert(String::new()),
-            SimEvent::Held(_) | SimEvent::Released(_) => return,
             SimEvent::Ineffective(missed) => {
                 convert(format!("not possible: {}", self.names.write(missed)))
             }

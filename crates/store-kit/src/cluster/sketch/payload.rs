@@ -28,6 +28,8 @@ pub enum Kind {
     WriteBack(Value),
     /// A value for a replica that may have missed it.
     Repair(Value),
+    /// A value that a fallback replica has kept for its owner.
+    Handoff(Value),
     /// An acknowledgement.
     Ack,
     /// A follower's request for entries, which acknowledges the earlier ones.
@@ -74,6 +76,7 @@ impl Kind {
             | Self::Copy(value)
             | Self::WriteBack(value)
             | Self::Repair(value)
+            | Self::Handoff(value)
             | Self::Response(Outcome::Read(value, _)) => Some(value),
             _ => None,
         }
@@ -108,6 +111,8 @@ pub enum Tag {
     Token(u32),
     /// The holder of a lock.
     Holder(NodeId),
+    /// The owner for which a fallback replica keeps a write.
+    Hint(NodeId),
     /// A reading of a clock.
     Timestamp(Time),
     /// A Lamport timestamp, whose node breaks ties.
@@ -122,6 +127,7 @@ impl Tag {
             Self::View(view) => tr!("view {view}"),
             Self::Token(epoch) => tr!("token {epoch}"),
             Self::Holder(node) => tr!("leased to {node}", node = text::server(node.0)),
+            Self::Hint(node) => tr!("hint for {node}", node = text::server(node.0)),
             Self::Timestamp(time) => tr!("timestamp {stamp}\u{a0}ms", stamp = time.as_us() / 1000),
             Self::Lamport(count, node) => {
                 tr!("timestamp ({count}, {node})", node = text::server(node.0))
@@ -180,6 +186,7 @@ impl Payload {
             Kind::Write(_) | Kind::Copy(_) => tr!("write {value}"),
             Kind::WriteBack(_) => tr!("write back {value}"),
             Kind::Repair(_) => tr!("repair: {value}"),
+            Kind::Handoff(_) => tr!("hand off {value}"),
             Kind::Ack => tr!("ack").into(),
             Kind::Fetch => tr!("fetch").into(),
             Kind::Response(Outcome::Written) => tr!("message" => "ok").into(),

@@ -84,7 +84,7 @@ impl Wording<'_> {
                 let written = all.iter().copied().filter(|it| *it != NEVER_WRITTEN);
                 self.values.siblings(&written.collect::<Vec<_>>())
             }
-            (_, SHOWN_KEY) => self.values.word(result),
+            (_, SHOWN_KEY) if !self.values.has_other_keys() => self.values.word(result),
             (_, key) => text::register(key, result),
         };
         if self.values.is_forged(result) {

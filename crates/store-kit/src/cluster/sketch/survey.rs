@@ -172,7 +172,7 @@ impl<S: SketchedStore> Observer<Cluster<S>> for Surveyor<'_, '_, S> {
             SimEvent::Noted(node, Note::Server(note)) => match S::evidence(node, note) {
                 Some(evidence::Event::Ended(_)) => self.incident = Some(Incident::LeaseExpired),
                 Some(evidence::Event::Refused(token)) => {
-                    self.incident = Some(Incident::Fenced(token))
+                    self.incident = Some(Incident::Fenced(token));
                 }
                 _ => {}
             },

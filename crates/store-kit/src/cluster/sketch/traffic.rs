@@ -20,7 +20,7 @@ const CAUSES_MAX: u8 = 2;
 /// Returns false if a cause only tells its receiver which data another replica lacks.
 fn explains(cause: Kind, consequence: Kind) -> bool {
     match cause {
-        Kind::Gossip | Kind::Repair(_) => false,
+        Kind::Gossip | Kind::Repair(_) | Kind::Handoff(_) => false,
         Kind::Ack | Kind::Fetch | Kind::Rejection(_) => matches!(consequence, Kind::Response(_)),
         _ => true,
     }
@@ -78,6 +78,7 @@ impl Traffic {
         if let Kind::Write(value)
         | Kind::Copy(value)
         | Kind::WriteBack(value)
+        | Kind::Handoff(value)
         | Kind::Repair(value) = message.payload.kind
         {
             message.has_effect |=

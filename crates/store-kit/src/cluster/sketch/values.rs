@@ -47,6 +47,11 @@ impl Values {
         value != NEVER_WRITTEN && !self.positions.contains_key(&value)
     }
 
+    /// Returns true if a client writes to a register that the circles do not show.
+    pub fn has_other_keys(&self) -> bool {
+        self.counts[usize::from(SHOWN_KEY)] < self.positions.len()
+    }
+
     /// Returns a value for a label: `2`, `y=2` or `empty`.
     pub fn word(&self, value: Value) -> String {
         match self.positions.get(&value) {

@@ -21,7 +21,7 @@ fn timestamp(store: &Dynamo, versions: &Versions) -> Option<Tag> {
 
 impl SketchedStore for Dynamo {
     fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
-        use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, Put, PutAck, Repair};
+        use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, HandoffAck, Put, PutAck, Repair};
         // A coordinator that is a quorum by itself has answered before any reply arrives.
         let for_quorum = |kind: Kind, coordinator, quorum| {
             let waits = quorum > 1 || !self.owns(coordinator, SHOWN_KEY);
@@ -30,13 +30,16 @@ impl SketchedStore for Dynamo {
         let repair =
             |it: &Versions| Kind::Repair(it.read().0).routine().tagged(timestamp(self, it));
         match message {
-            Put { versions, .. } => {
-                Kind::Copy(versions.read().0).essential().tagged(timestamp(self, versions))
+            Put { versions, owner, .. } => {
+                let tag = owner.map(Tag::Hint).or_else(|| timestamp(self, versions));
+                Kind::Copy(versions.read().0).essential().tagged(tag)
             }
             PutAck { .. } => for_quorum(Kind::Ack, to, self.w),
             Get { .. } => for_quorum(Kind::Query, from, self.r),
             Got { versions, .. } => for_quorum(Kind::Found(versions.read().0), to, self.r),
-            Repair { versions, .. } | Handoff { versions, .. } => repair(versions),
+            Repair { versions, .. } => repair(versions),
+            Handoff { versions, .. } => Kind::Handoff(versions.read().0).routine(),
+            HandoffAck { .. } => Kind::Ack.routine(),
             Exchange { entries, .. } if !entries.is_empty() => repair(&entries[0].1),
             _ => Kind::Gossip.routine(),
         }
