@@ -2,7 +2,8 @@
 
 /**
  * For each diagram with a sketch: the link of its opening, and its default numbers of nodes and clients. If only some of
- * its subjects have a sketch, each has its own numbers, after the setting that selects it.
+ * its subjects have a sketch, each has its own numbers, after the setting that selects it. With `keepsMainPicture`, a bare
+ * figure shows the sketch only on request.
  * @type {Record<string, { opening: string, keepsMainPicture?: boolean, sizes: [setting: string, nodes: number, clients: number][] } | undefined>}
  */
 // prettier-ignore
@@ -14,6 +15,15 @@ export const SKETCHES = {
     ["", 3, 0],
   ] },
   "cap": { opening: "cap?v=1&mode=ap&copies=5&r=1&w=1&tries=5&timeout=200ms&pace=manual&values=ordered&clients=2&part=none&sync=0&lat=40ms&len=3s&homes=ends&ev=ic1-1@0.6,pDE@0.85,ic1-1@0.95,ic2-0@1.25,h@2.2&t=1.42", sizes: [
+    ["", 5, 3],
+  ] },
+  "pacelc": { opening: "pacelc?v=1&store=log&jitter=0%25&down=3s&fixed-crashes=on&rate=8&reads=85%25&keys=1&pace=rate&values=increasing&t=7.9", keepsMainPicture: true, sizes: [
+    ["", 5, 5],
+  ] },
+  "evidence": { opening: "evidence?v=1&clock=monotonic&buffer=250ms&resend=on&pause=2s&renew=100ms&down=100ms&pace=manual&values=ordered&jitter=0%25&timeout=100ms&tries=5&len=4s&seed=5&ev=ic1-1@0.56,ic3-1@2&t=3.4", keepsMainPicture: true, sizes: [
+    ["", 5, 3],
+  ] },
+  "guardian": { opening: "guardian?v=1&seed=6&clients=2&pace=manual&values=ordered&jitter=0%25&timeout=200ms&tries=5&len=2500ms&ev=ic1-1@0.6,pAB@0.8,ic1-1@1.6,ic2-0@1.9&t=2.05", keepsMainPicture: true, sizes: [
     ["", 5, 3],
   ] },
   "quorums": { opening: "quorums?v=1&wb=never&clients=2&pace=manual&values=ordered&jitter=0%25&thrifty=on&timeout=2200ms&tries=10&len=5s&ev=ic1-1@0.05,ic2-1@0.4,ic1-0@1&t=1.3", sizes: [
