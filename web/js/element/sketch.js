@@ -1,7 +1,7 @@
 // A sketch or a sequence in an element: its second run, its height and its errors.
 
 import { hasOnlyKeys, isObserved, keyOf, linkIn, withKey } from "./attributes.js";
-import { followHeight } from "../figure/sketch-views.js";
+import { drawsSketch, followHeight } from "../figure/sketch-views.js";
 import { selectLanguage, tr } from "../i18n.js";
 
 /** @import { Figure } from "../figure/figure.js" */
@@ -35,7 +35,7 @@ export function pairedPlayer(host, Player, against) {
 export function followSketch(figure, root) {
   let reported = "";
   followHeight(figure, root, () => {
-    const isSketch = figure.stage.drawsSketch;
+    const isSketch = drawsSketch(figure.stage);
     root.classList.toggle("unsketched", !isSketch);
     const message = problem(figure, isSketch);
     if (message && message !== reported) {

@@ -3,6 +3,7 @@
 import { transportOf } from "./attributes.js";
 import { make } from "./markup.js";
 import { tr } from "../i18n.js";
+import { drawsSketch } from "../figure/sketch-views.js";
 
 /** @import { Figure } from "../figure/figure.js" */
 
@@ -43,7 +44,7 @@ export function addTimeSlider(figure) {
   const isUndecided = followTouch(range, () => pauseAt(figure, range.value / STEPS));
   range.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
     const forward = IS_FORWARD[event.key];
-    if (forward == null || !stage.drawsSketch || event.shiftKey || event.altKey || event.metaKey) return;
+    if (forward == null || !drawsSketch(stage) || event.shiftKey || event.altKey || event.metaKey) return;
     event.preventDefault();
     figure.step(forward);
   });
@@ -94,7 +95,7 @@ function dragPicture(figure) {
   /** @type {Point & { share?: number } | null} */
   let start = null;
   el.addEventListener("pointerdown", ({ target, button, isPrimary, x, y }) => {
-    start = target === el && !button && isPrimary && stage.drawsSketch && transportOf(host) !== "none" ? { x, y } : null;
+    start = target === el && !button && isPrimary && drawsSketch(stage) && transportOf(host) !== "none" ? { x, y } : null;
   });
   el.addEventListener("pointermove", ({ pointerId, x, y }) => {
     if (!start) return;

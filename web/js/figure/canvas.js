@@ -4,7 +4,7 @@
 
 import { AltText } from "./alt-text.js";
 import { button, clamp, h, list, s, show, text, wheeled, zoomButtons } from "./dom.js";
-import { isSketchView } from "./sketch-views.js";
+import { drawsSketch } from "./sketch-views.js";
 import { ALL_VIEWS, Tabs } from "./tabs.js";
 import { tr } from "../i18n.js";
 
@@ -122,11 +122,6 @@ export class Stage {
     return this.figure.entry.curves && this.tabs.idOf(this.view) === "runs";
   }
 
-  /** True if the picture is the sketch or the sequence. */
-  get drawsSketch() {
-    return isSketchView(this.tabs.idOf(this.view));
-  }
-
   get showsSequence() {
     return this.tabs.idOf(this.view) === "sequence";
   }
@@ -157,8 +152,8 @@ export class Stage {
     this.point(null);
     this.view = view;
     // A sketch has no gestures.
-    this.part.disabled = this.drawsSketch;
-    this.figure.root.classList.toggle("sketched", this.drawsSketch);
+    this.part.disabled = drawsSketch(this);
+    this.figure.root.classList.toggle("sketched", drawsSketch(this));
     this.area.classList.toggle("sequence", this.showsSequence);
     this.figure.controls.followView(view === 0 || view === ALL_VIEWS);
     this.figure.transport.setTimeless(this.isTimeless);

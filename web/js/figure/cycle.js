@@ -1,6 +1,8 @@
 // The *cycle* of a bare, paired or repeating figure: the part of its run from the first event to the outcome, played without
 // idle time. This script gets the cycle from the module, and playback.js follows it.
 
+import { drawsSketch } from "./sketch-views.js";
+
 /** @import { Figure } from "./figure.js" */
 /** @typedef {{ repeats: boolean, isBare: boolean }} CycleOptions */
 
@@ -21,7 +23,7 @@ export class Cycle {
 
   /** True if nothing shows the results of auxiliary runs. */
   get skipsAuxiliaryRuns() {
-    return this.isBare && this.#figure.stage.drawsSketch;
+    return this.isBare && drawsSketch(this.#figure.stage);
   }
 
   /** The time of the outcome. */

@@ -19,7 +19,7 @@ import { Panel } from "./panel.js";
 import { pinOnPhone } from "./pin.js";
 import { Playback } from "./playback.js";
 import { Results } from "./results.js";
-import { followHeight } from "./sketch-views.js";
+import { followHeight, stepThroughSketch } from "./sketch-views.js";
 import { follow, stillness } from "./surroundings.js";
 import { loadTexts, requestPrecomputed, startTexts } from "./texts.js";
 import { failureAlert, momentText } from "./wording.js";
@@ -433,16 +433,7 @@ export class Figure extends EventTarget {
 
   /** @param {boolean} forward the direction of the next event. A sketch and a sequence skip the events that they hide. */
   step(forward) {
-    const { stage, cycle, moment } = this;
-    const stop = stage.drawsSketch ? this.call("visible_step", stage.view, moment, forward) : null;
-    const staysInCycle = cycle?.isBare && stage.drawsSketch;
-    if (stop != null || staysInCycle) {
-      if (this.playback.awaitsCycle) return;
-      this.pause();
-      this.seek(Math.min(stop ?? moment, staysInCycle ? Math.max(cycle.outcome, moment) : Infinity));
-      this.loop.catchUp();
-      return this.voice.reportStep();
-    }
+    if (stepThroughSketch(this, forward)) return;
     this.#takeOver();
     this.playback.beginStep();
     this.loop.reportSoon();

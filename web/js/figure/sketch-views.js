@@ -1,10 +1,34 @@
-// The two views that draw a run's sketch, and the height that they need.
+// The two views that draw a run's sketch, their steps, and the height that they need.
 
 /**
  * Returns true for the ids of the sketch and the sequence.
  * @param {string | null | undefined} id
  */
 export const isSketchView = (id) => id === "sketch" || id === "sequence";
+
+/**
+ * Returns true if the picture is the sketch or the sequence.
+ * @param {import("./canvas.js").Stage} stage
+ */
+export const drawsSketch = (stage) => isSketchView(stage.tabs.idOf(stage.view));
+
+/**
+ * Moves the playhead to the next visible event. Returns false if the figure must take an ordinary step instead.
+ * @param {import("./figure.js").Figure} figure
+ * @param {boolean} forward
+ */
+export function stepThroughSketch(figure, forward) {
+  const { stage, cycle, moment } = figure;
+  if (!drawsSketch(stage)) return false;
+  const stop = figure.call("visible_step", stage.view, moment, forward);
+  if (stop == null && !cycle?.isBare) return false;
+  if (figure.playback.awaitsCycle) return true;
+  figure.pause();
+  figure.seek(Math.min(stop ?? moment, cycle?.isBare ? Math.max(cycle.outcome, moment) : Infinity));
+  figure.loop.catchUp();
+  figure.voice.reportStep();
+  return true;
+}
 
 /**
  * Keeps the CSS property `--sketch` at the height that the sketch or the sequence needs.
@@ -18,7 +42,7 @@ export function followHeight(figure, root, onChange) {
   const update = () => {
     const [run, frame] = [`${figure.plain} ${figure.call("partner_link")}`, `${stage.width} ${stage.view}`];
     if ((run === knownRun && frame === knownFrame) || !stage.width || figure.loop.isRunPending) return;
-    if (stage.drawsSketch) {
+    if (drawsSketch(stage)) {
       // The picture does not shrink after a change, so that a slider below it stays under the pointer.
       height = Math.max(frame === knownFrame ? height : 0, figure.call("needed_height", stage.view, stage.width) ?? 0);
       root.style.setProperty("--sketch", `${height}px`);
