@@ -26,8 +26,8 @@ use scene::{Rect, Scene, TextStyle};
 
 /// The value of [`figure::Entry::sketcher`] for a diagram with a sketch.
 pub const SKETCHER: Sketcher = Sketcher {
-    sketch: Drawing { height, draw },
-    sequence: Drawing { height: sequence::height, draw: sequence::draw },
+    sketch: Drawing::sketch(height, draw),
+    sequence: Drawing::sequence(sequence::height, sequence::draw),
 };
 
 const TITLE: TextStyle = TextStyle::new(15.0).bold();

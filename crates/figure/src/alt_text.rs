@@ -1,6 +1,6 @@
 //! The alt text of a picture: a few sentences that describe the run at the playhead.
 
-use crate::sketch::Sheet;
+use crate::sketch::Drawing;
 use crate::{Clock, Figure, sentences};
 use i18n::tr;
 
@@ -9,9 +9,7 @@ use i18n::tr;
 #[must_use]
 pub fn alt_text(figure: &Figure, view: Option<usize>, with_result: bool) -> String {
     let entry = figure.entry();
-    if entry.is_sketch(view) {
-        let describe =
-            if entry.is_sequence(view) { Sheet::sequence_description } else { Sheet::description };
+    if let Some(Drawing { describe, .. }) = figure.drawing(view) {
         return figure.sheet().map_or_else(str::to_owned, |sheet| describe(sheet, figure.now()));
     }
     let is_timeless = entry.clock == Clock::Static

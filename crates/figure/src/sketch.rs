@@ -259,11 +259,47 @@ pub struct Sketcher {
     pub sequence: Drawing,
 }
 
-/// The functions that draw one view of a sheet.
+/// Returns the height that a sheet needs at a width. It does not depend on the playhead.
+pub type Measure = fn(&Sheet, f32) -> f32;
+
+/// Draws a sheet at a time into an empty scene.
+pub type Draw = fn(&Sheet, Time, &mut Scene);
+
+type Pace = Vec<(Time, u32)>;
+
+/// The functions that draw, describe and play one view of a sheet.
 #[derive(Clone, Copy)]
 pub struct Drawing {
-    /// Returns the height that a sheet needs at a width. It does not depend on the playhead.
-    pub height: fn(&Sheet, f32) -> f32,
-    /// Draws a sheet at a time into an empty scene.
-    pub draw: fn(&Sheet, Time, &mut Scene),
+    pub(crate) height: Measure,
+    pub(crate) draw: Draw,
+    pub(crate) describe: fn(&Sheet, Time) -> String,
+    pub(crate) stops: fn(&Sheet) -> Vec<Time>,
+    /// Returns the pace up to the link's time, or else up to the view's own end.
+    pub(crate) pace: fn(&Sheet, Option<Time>) -> Pace,
+}
+
+impl Drawing {
+    /// Creates the view `sketch`.
+    #[must_use]
+    pub const fn sketch(height: Measure, draw: Draw) -> Self {
+        Self {
+            height,
+            draw,
+            describe: Sheet::description,
+            stops: Sheet::sketch_stops,
+            pace: |sheet, end| sheet.pace(end.unwrap_or_else(|| sheet.outcome_time())),
+        }
+    }
+
+    /// Creates the view `sequence`.
+    #[must_use]
+    pub const fn sequence(height: Measure, draw: Draw) -> Self {
+        Self {
+            height,
+            draw,
+            describe: Sheet::sequence_description,
+            stops: Sheet::sequence_stops,
+            pace: |sheet, end| sheet.pace(end.unwrap_or_else(|| sheet.sequence_end())),
+        }
+    }
 }

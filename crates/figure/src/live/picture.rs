@@ -42,7 +42,7 @@ impl Figure {
     }
 
     /// Returns the code that draws a view, if that is the sketch or the sequence.
-    fn drawing(&self, view: Option<usize>) -> Option<Drawing> {
+    pub(crate) fn drawing(&self, view: Option<usize>) -> Option<Drawing> {
         let sketcher = self.entry.sketcher.filter(|_| self.entry.is_sketch(view))?;
         Some(if self.entry.is_sequence(view) { sketcher.sequence } else { sketcher.sketch })
     }
@@ -69,13 +69,7 @@ impl Figure {
     /// Returns the time to which one step leads from `from` in a sketch or a sequence. Returns `None`
     /// in other views, and beyond the ends of the sketch.
     pub fn visible_step(&self, view: Option<usize>, from: Time, forward: bool) -> Option<Time> {
-        let sheet = self.drawing(view).and_then(|_| self.sheet().ok())?;
-        let stops = if self.entry.is_sequence(view) {
-            sheet.sequence_stops()
-        } else {
-            sheet.sketch_stops()
-        };
-        let mut stops = stops.into_iter();
+        let mut stops = (self.drawing(view)?.stops)(self.sheet().ok()?).into_iter();
         if forward { stops.find(|at| *at > from) } else { stops.rfind(|at| *at < from) }
     }
 
@@ -88,16 +82,10 @@ impl Figure {
     /// The link's time takes the place of the outcome until the run changes.
     pub fn cycle(&self, view: Option<usize>) -> Narration {
         let chosen = self.chosen_time();
-        if self.entry.is_sketch(view)
+        if let Some(drawing) = self.drawing(view)
             && let Ok(sheet) = self.sheet()
         {
-            let end = if self.entry.is_sequence(view) {
-                Sheet::sequence_end
-            } else {
-                Sheet::outcome_time
-            };
-            let pace = sheet.pace(chosen.unwrap_or_else(|| end(sheet)));
-            return Narration { cues: Vec::new(), pace };
+            return Narration { cues: Vec::new(), pace: (drawing.pace)(sheet, chosen) };
         }
         let outcome = chosen.or_else(|| self.instance.outcome(self.computed_until()).moment());
         let end = outcome.filter(|at| *at > Time::ZERO).unwrap_or_else(|| self.end());
