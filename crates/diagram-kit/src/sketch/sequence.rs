@@ -18,7 +18,7 @@ mod panel;
 mod plan;
 mod story;
 
-use super::{LABEL, TITLE};
+use super::{LABEL, MARGIN, TITLE};
 use columns::Columns;
 use figure::sketch::Sheet;
 use grid::Grid;
@@ -117,7 +117,11 @@ pub fn draw(sheet: &Sheet, playhead: Time, scene: &mut Scene) {
         for (run, panel) in row.panels.iter().enumerate() {
             let ((title, sketch), story) = (&sheet.runs[run], &layouts.stories[run]);
             if !title.is_empty() {
-                scene.fit_text(Rect { y, h: grid.title, ..area }, &[title], TITLE);
+                scene.fit_text(
+                    Rect { y, h: grid.title, ..area }.inset(MARGIN, 0.0),
+                    &[title],
+                    TITLE,
+                );
             }
             let (corner, is_single) = (Point::new(area.x, y + grid.title), sheet.runs.len() == 1);
             Painter { sketch, story, grid, panel, corner, now, is_single }.draw(scene);

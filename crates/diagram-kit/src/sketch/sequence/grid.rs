@@ -1,7 +1,7 @@
 //! The direction of time, and the sizes that all panels of a sequence share.
 
-use super::TITLE;
 use super::story::Story;
+use super::{MARGIN, TITLE};
 use figure::sketch::{Sheet, Value};
 use scene::metrics::text_width;
 use scene::{Point, TEXT, TextStyle};
@@ -51,7 +51,7 @@ impl Grid {
         let (mut title, mut name, mut lanes) = (0.0_f32, 0.0_f32, 2.0_f32);
         for ((text, sketch), story) in sheet.runs.iter().zip(stories) {
             if !text.is_empty() {
-                title = title.max(TITLE.font.wrapped_height(text, width) + 6.0);
+                title = title.max(TITLE.font.wrapped_height(text, width - 2.0 * MARGIN) + 6.0);
             }
             let names =
                 story.lanes.iter().map(|it| text_width(&sketch.actors[*it].name, NAME.font));

@@ -243,7 +243,7 @@ fn beside_lines(lines: &[Line], half: Point) -> Vec<Spot> {
     spots
 }
 
-/// Returns the shares of a line between which it is inside a rectangle (Liang and Barsky 1984).
+/// Returns the shares of a line between which it is inside a rectangle.
 pub fn inside((from, to): Line, rect: Rect) -> Option<(f32, f32)> {
     let (mut enter, mut exit) = (0.0_f32, 1.0_f32);
     let axes = [(from.x, to.x, rect.x, rect.right()), (from.y, to.y, rect.y, rect.bottom())];

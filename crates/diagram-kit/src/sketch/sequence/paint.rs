@@ -111,7 +111,7 @@ impl Painter<'_> {
             self.line(scene, (Point::new(from, y), Point::new(to, y)), style, gaps);
         };
         if self.story.observers.contains(&index) {
-            stroke(0.0, *length, Style::stroke(Token::Yellow, 11.0).alpha(170));
+            stroke(0.0, *length, Style::stroke(Token::Yellow, 11.0).alpha(125));
         }
         let looks = &self.sketch.actors[index].looks;
         let first = looks.partition_point(|(at, _)| *at <= axis.since).saturating_sub(1);
@@ -136,16 +136,18 @@ impl Painter<'_> {
     }
 
     fn draw_barrier(&self, scene: &mut Scene, (from, to): Line, gaps: &[Rect]) {
-        let (head, teeth) = (self.head(), ((to.x - from.x) / TOOTH.0).max(2.0) as u16);
+        let head = self.head();
         if head < from.x || head <= 0.0 {
             return;
         }
         let corner = |index: u16| {
             let side = if index.is_multiple_of(2) { TOOTH.1 } else { -TOOTH.1 };
-            from.lerp(to, f32::from(index) / f32::from(teeth)).offset(0.0, side)
+            Point::new(f32::from(index) * TOOTH.0, from.y + side)
         };
         let reach = head.max(from.x + 2.0 * TOOTH.0) + 0.5;
-        let corners: Vec<Point> = (0..=teeth).map(corner).filter(|at| at.x <= reach).collect();
+        // All barriers have their teeth at the same places, so two in one gap look like one.
+        let teeth = (from.x / TOOTH.0) as u16..=(to.x / TOOTH.0) as u16;
+        let corners: Vec<Point> = teeth.map(corner).filter(|at| at.x <= reach).collect();
         for part in corners.split(|at| gaps.iter().any(|gap| gap.contains(*at))) {
             let points = part.iter().map(|at| self.point(*at));
             scene.path().polyline(points).draw(Style::stroke(Token::Red, 2.0));
