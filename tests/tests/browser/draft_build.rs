@@ -53,6 +53,8 @@ impl Visit {
         self.open("check/", ".headline[data-tone=violated]");
         self.open("try/", "#starts option");
         self.press("Find a run that breaks it", "#picture svg");
+        self.open("write/", "#picture[aria-busy=false]");
+        self.press("Share or embed", "dialog[open]");
         self.open("compare/", "canvas");
         self.open("incidents/kafka-2013/", ".narrated");
         for page in ["incidents/", "tours/", "chapter/", "docs/", "docs/links/", "read/"] {
