@@ -67,6 +67,12 @@ pub trait Diagram: Sized + 'static {
         let _ = (before, after);
     }
 
+    /// Completes a change that a reader made with a control, after [`Diagram::normalize`]. It does not
+    /// apply to an author's phrase or script, whose settings must keep selecting the same run.
+    fn follow_control(before: &Self::Params, after: &mut Self::Params) {
+        let _ = (before, after);
+    }
+
     /// Checks that an intervention is valid at all in a run with these parameters.
     ///
     /// # Errors

@@ -253,7 +253,7 @@ impl Figure {
     /// Sets one parameter as a reader's control does. Unlike [`Figure::set_param`], it keeps the
     /// scene: the steps of a script wait for each other, and the playhead follows the outcome.
     pub fn adjust(&mut self, id: &str, text: &str) -> Adjustment {
-        self.adjust_settings(&[(id.to_owned(), text.to_owned())])
+        self.adjust_settings(&[(id.to_owned(), text.to_owned())], adjust::ChangeSource::Control)
     }
 
     /// Returns the curve of the selected slider for the present settings. Returns `None` if the diagram
@@ -433,7 +433,9 @@ impl Figure {
                 // An empty `ev=` removes all interventions, but parses like a missing one.
                 let replaces_inputs = query.split('&').any(|pair| pair.starts_with("ev="));
                 if !replaces_inputs {
-                    return self.adjust_settings(&link.pairs).warning.map_or(Ok(()), Err);
+                    let adjustment =
+                        self.adjust_settings(&link.pairs, adjust::ChangeSource::Action);
+                    return adjustment.warning.map_or(Ok(()), Err);
                 }
                 self.forget_script();
                 let result = self.change(&link.pairs, Some(link.ev));

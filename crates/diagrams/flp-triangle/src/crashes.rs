@@ -39,14 +39,20 @@ pub fn follow_change(before: &Params, after: &mut Params) {
     let is_new_protocol = Witness::of(before) != Witness::of(after);
     let keeps_total =
         is_new_protocol && before.extra_crashes > 0 && after.extra_crashes == before.extra_crashes;
-    // A run without crashes must not gain the new example's own crash.
-    let stays_at_zero = is_new_protocol
-        && before.crashes == 0
-        && (after.victim, after.extra_crashes) == (before.victim, 0);
-    if after.crashes != before.crashes || keeps_total || stays_at_zero {
+    if after.crashes != before.crashes || keeps_total {
         schedule(after, after.crashes);
     }
     after.crashes = count(after);
+}
+
+/// Keeps a run without crashes from gaining the own crash of the protocol that a reader has chosen.
+pub fn keep_at_zero(before: &Params, after: &mut Params) {
+    let is_new_protocol = Witness::of(before) != Witness::of(after);
+    let has_same_crashes = (after.victim, after.extra_crashes) == (before.victim, 0);
+    if is_new_protocol && before.crashes == 0 && has_same_crashes {
+        schedule(after, 0);
+        after.crashes = 0;
+    }
 }
 
 /// Adds the crashes that a link asks for, and then counts them all.

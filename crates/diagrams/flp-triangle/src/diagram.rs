@@ -116,6 +116,10 @@ impl Diagram for Triangle {
         crashes::follow_change(before, after);
     }
 
+    fn follow_control(before: &Params, after: &mut Params) {
+        crashes::keep_at_zero(before, after);
+    }
+
     /// The reader can only crash and restart processes.
     fn check_intervention(params: &Params, input: &Input) -> Result<(), String> {
         match input.intervention {
@@ -292,6 +296,7 @@ fn make_steady(params: &mut Params, inputs: &[Input]) {
 fn set(params: &Params, change: impl FnOnce(&mut Params)) -> Action {
     let mut changed = params.clone();
     change(&mut changed);
+    crashes::keep_at_zero(params, &mut changed);
     Action::Set(changed.diff_query(params))
 }
 

@@ -127,9 +127,22 @@ fn a_schedule_that_does_not_need_the_disabled_rule_keeps_agreement() {
 fn giving_up_a_property_adds_no_crash() {
     let mut figure = run("flp-triangle?len=200ms");
     for property in ["async", "det", "none", "safe"] {
-        figure.set_param("give", property).expect("a property");
+        assert!(figure.adjust("give", property).warning.is_none(), "{property}");
         let replayed = run(&figure.link(false).to_string());
         assert_eq!(replayed.param_value("crashes").as_deref(), Some("0"), "{property}");
+    }
+}
+
+#[test]
+fn an_authors_phrase_or_script_gives_up_a_property_as_a_link_does() {
+    let [mut by_phrase, mut by_script] = ["flp-triangle"; 2].map(run);
+    by_phrase.apply_action(&figure::Action::Set("give=async".into())).expect("a property");
+    by_script.set_param("give", "async").expect("a property");
+    for figure in [by_phrase, by_script, run("flp-triangle?give=async")] {
+        assert_eq!(
+            figure.link(false).to_string(),
+            "flp-triangle?v=1&async=off&give=async&crashes=1"
+        );
     }
 }
 

@@ -32,9 +32,21 @@ pub struct Playhead {
     shown: Time,
 }
 
+/// The way in which a reader has changed the settings.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum ChangeSource {
+    Control,
+    /// A menu item, a gesture or an author's phrase.
+    Action,
+}
+
 impl Figure {
     /// Applies a reader's change of settings. See [`Figure::adjust`].
-    pub(super) fn adjust_settings(&mut self, pairs: &[(String, String)]) -> Adjustment {
+    pub(super) fn adjust_settings(
+        &mut self,
+        pairs: &[(String, String)],
+        source: ChangeSource,
+    ) -> Adjustment {
         // The runs of a pair share a clock, so neither may stretch its script.
         if self.pair.is_some() {
             self.forget_script();
@@ -47,7 +59,10 @@ impl Figure {
             let (params, ev) = self.reader_scenario();
             Origin { ids, params: params.clone(), ev }
         });
-        let (params, warning) = Self::params_after(&origin.params, pairs);
+        let (mut params, warning) = Self::params_after(&origin.params, pairs);
+        if source == ChangeSource::Control {
+            params.follow_control(&*origin.params);
+        }
         let count = self.instance.input_count();
         if self.adjust_script(&params).is_none() {
             self.forget_script();

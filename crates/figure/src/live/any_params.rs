@@ -30,6 +30,7 @@ pub trait AnyParams: Any {
     fn read_pairs(&self, pairs: &[(String, String)]) -> (Params, Vec<Warning>);
     fn normalize(&mut self) -> Vec<Warning>;
     fn propagate_change(&mut self, before: &dyn AnyParams);
+    fn follow_control(&mut self, before: &dyn AnyParams);
     fn preserved_since(&self, before: &dyn AnyParams) -> Preserved;
     fn is_scripted(&self) -> bool;
     fn depends_on_inputs(&self) -> bool;
@@ -127,6 +128,10 @@ impl<D: Diagram> AnyParams for TypedParams<D> {
 
     fn propagate_change(&mut self, before: &dyn AnyParams) {
         D::propagate_change(Self::of(before), &mut self.0);
+    }
+
+    fn follow_control(&mut self, before: &dyn AnyParams) {
+        D::follow_control(Self::of(before), &mut self.0);
     }
 
     fn preserved_since(&self, before: &dyn AnyParams) -> Preserved {
