@@ -2,6 +2,9 @@
 //!
 //! A sample is *application-limited* if the sender did not try to fill the link. Such a sample may
 //! be below the link's bandwidth.
+//!
+//! The method is that of Linux's `tcp_rate.c`, with two differences. A timeout restarts the sampling
+//! interval, and TCP counts as application-limited once it has sent all new data, even during a repair.
 
 use super::TICK;
 use machine::Time;
