@@ -2,7 +2,6 @@
 
 use crate::reader::strings;
 use flate2::{Compression, read::GzEncoder};
-use seeds::cases;
 use std::path::Path;
 use std::{fs, io};
 use suite::book::LOAD_ALL_FIGURES;
@@ -68,16 +67,21 @@ fn the_page_loads_its_figures_on_demand_within_its_budget_and_resizes_them() {
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_text_stays_in_place_when_the_figures_load() {
-    for (screen, theme) in cases([(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)], 0)
-    {
+    for (screen, theme) in [(Screen::DESKTOP, Theme::Dark), (Screen::PHONE, Theme::Light)] {
         let browser = open(&BrowserConfig::new(screen, theme));
         let moved = format!(
             "await customElements.whenDefined('bivalent-figure');
              const figures = [...document.querySelectorAll('bivalent-figure')];
              const before = figures.map((it) => it.offsetHeight);
+             const moved = new Set();
+             const compare = () => figures
+                 .filter((it, at) => Math.abs(it.offsetHeight - before[at]) > 2)
+                 .forEach((it) => moved.add(it.src));
+             const sizes = new ResizeObserver(compare);
+             figures.forEach((it) => sizes.observe(it));
              {LOAD_ALL_FIGURES}
-             return figures.filter((it, at) => Math.abs(it.offsetHeight - before[at]) > 2)
-                 .map((it) => it.src)"
+             compare();
+             return [...moved]"
         );
         assert_eq!(strings(&browser.run_async(&moved, &[])), [""; 0], "{screen:?}");
         let overflow = "return document.documentElement.scrollWidth - innerWidth";

@@ -1,7 +1,7 @@
 // Sets the classes and the attributes inside the element by which its style sheets select.
 
 import { hasTwoFigures, isBare, isObserved, isOn, isSmall, transportOf, wordsOf } from "./attributes.js";
-import { controlRows, heightAt, WIDTHS } from "./heights.js";
+import { controlRows, heightAt, narrowPoster, WIDTHS } from "./heights.js";
 import { STEP_PICTURE } from "./markup.js";
 import { hasStory, stepElements } from "./story-source.js";
 import { isOnDark } from "./surroundings.js";
@@ -23,6 +23,8 @@ export function applyLayoutClasses(element, { classList, dataset, style }) {
   classList.toggle("illustrated", illustrated);
   for (const width of WIDTHS) style.setProperty(`--high-${width}`, `${heightAt(element, width)}px`);
   style.setProperty("--rows", String(controlRows(element)));
+  const posterWidth = Number(narrowPoster(element)?.getAttribute("width"));
+  style.setProperty("--narrow-poster", posterWidth ? `${posterWidth}px` : "none");
   dataset.transport = transportOf(element);
 }
 

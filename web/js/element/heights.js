@@ -90,6 +90,12 @@ function sequenceHeight(el, width) {
 }
 
 /**
+ * Returns the `<source>` of an element's poster for phones, if it has one.
+ * @param {Element} el
+ */
+export const narrowPoster = (el) => el.querySelector(":scope>[slot=poster] source[height]");
+
+/**
  * Returns the height of a bare figure's picture. A poster has the exact height, but only for its own width.
  * @param {Element} el
  * @param {number} width
@@ -97,7 +103,7 @@ function sequenceHeight(el, width) {
 function bareHeight(el, width) {
   if (!isSketchView(viewOf(el)) || !SKETCHES[diagramOf(sourceOf(el))]) return BARE_PICTURE;
   const isSequence = viewOf(el) === "sequence";
-  const narrow = width < (isSequence ? LEVEL : LARGE) ? el.querySelector(":scope>[slot=poster] source[height]") : null;
+  const narrow = width < (isSequence ? LEVEL : LARGE) ? narrowPoster(el) : null;
   const poster = narrow ?? el.querySelector(":scope>img[slot=poster],:scope>[slot=poster] img");
   const [posterWidth, posterHeight] = ["width", "height"].map((name) => Number(poster?.getAttribute(name)));
   const hasSameDirection = width < LEVEL ? posterWidth > 0 && posterWidth < LEVEL : !posterWidth || posterWidth >= LEVEL;

@@ -42,7 +42,7 @@ const BASE_STYLE = [
   ":host{display:block;container-type:inline-size;height:var(--bivalent-height,auto)}",
   ":host([hidden]),[hidden]{display:none!important}",
   ".root{--zero:calc(0*var(--bivalent-height));--full:calc(var(--zero) + 100%);--foot:64px;--guide:0px;",
-  "margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
+  "box-sizing:border-box;margin:0;height:var(--full,auto);display:grid;grid-template:1fr/minmax(0,1fr) auto}",
   ".root>*{grid-column:1/-1}.body{display:flex;flex-direction:column;text-align:start}",
   ".root[data-theme=dark]{color-scheme:dark}.root[data-theme=light]{color-scheme:light}",
   // site/images.js explains this property.
