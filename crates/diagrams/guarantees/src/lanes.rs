@@ -167,15 +167,18 @@ impl Lanes<'_> {
         // A phone reports only a violation that the bands do not already predict.
         let is_kept = axis.at_most(composition.offered[axis], composition.vector[axis]);
         let has_note = violated && (is_kept || !scene.is_narrow());
-        let (note, red) = (tr!("this run: {brief}"), SMALL.token(Token::Red));
+        // In the dark theme, red is illegible on a weakened band.
+        let state = Preservation::of(composition.offered[axis], composition.vector[axis], axis);
+        let colour = if let Preservation::Degraded = state { Token::Ink } else { Token::Red };
+        let (note, style) = (tr!("this run: {brief}"), SMALL.token(colour));
         let last_stage = layout.column(layout.stages.len() - 1);
         let note_width =
-            (text_width(&note, red.font) + 20.0).min(lane.right() - last_stage.x - 30.0);
+            (text_width(&note, style.font) + 20.0).min(lane.right() - last_stage.x - 30.0);
         let label_end = lane.right() - if has_note { note_width } else { 0.0 };
         self.draw_bands(layout, (axis, first_label), (lane, label_end), scene);
         if has_note {
             let room = Rect { x: label_end, w: (note_width - 18.0).max(0.0), ..lane };
-            scene.fit_text(room, &[&note, &brief], red.end());
+            scene.fit_text(room, &[&note, &brief], style.end());
         }
     }
 
