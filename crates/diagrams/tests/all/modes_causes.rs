@@ -20,6 +20,7 @@ fn the_trace_confirms_every_cause() {
     let extra = [
         ONE_WAY,
         "modes?wait=5s",
+        "modes?part=none&pace=manual&n=3&wait=1s&ev=pC@1,xC@1.7",
         "modes?callers=1&trips=1&part=none&n=3&clients=1&timeout=50ms&len=2s",
         "modes?callers=1&trips=1&part=none&n=3&clients=1&pace=manual&ev=ic1-0@0.01,ic1-0@1",
         "modes?lat=500ms",
@@ -191,6 +192,8 @@ fn heard<'a>(claim: &Claim<'a>, node: &'a str, at: Time) -> [BTreeSet<&'a str>; 
         (latest.clone(), vec![], false, None);
     for event in whole.until(at).0.iter().filter(|it| is_at(it, node)) {
         match event.kind {
+            // A claim about the moment of a crash concerns what the replica had heard until then.
+            Crash if event.at == at => earlier.clear(),
             Crash => (latest, earlier, backlog, is_paused) = Default::default(),
             Pause => is_paused = true,
             Resume => (is_paused, resumed) = (false, Some(event.at)),
