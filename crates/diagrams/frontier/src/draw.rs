@@ -63,6 +63,19 @@ const POINTER: Style = Style::stroke(Token::Muted, 1.0);
 
 /// The distance up to which a tied design is too close to another to be selected.
 const MARK_SPACING: f32 = 6.0;
+/// The distance between the points at which a label's line is checked for other texts.
+const POINTER_STEP: f32 = 4.0;
+/// The offsets in which a label looks for a gap, if other labels surround its mark.
+const FAR_OFFSETS: [(f32, f32); 8] = [
+    (8.0, -24.0),
+    (-8.0, -24.0),
+    (22.0, -12.0),
+    (-22.0, -12.0),
+    (25.0, -5.0),
+    (-25.0, -5.0),
+    (25.0, -2.0),
+    (-25.0, -2.0),
+];
 /// The largest number of tick intervals on an axis.
 const TICK_STEPS_MAX: f64 = 6.0;
 
@@ -201,7 +214,9 @@ impl Canvas<'_> {
     /// anchor.
     fn label(&mut self, wordings: &[&str], token: Token, anchors: &[Point], toward: Point) {
         self.plot.has_backdrops = true;
-        if !wordings.iter().any(|text| self.try_label((text, token), anchors, toward)) {
+        let mut fits =
+            |toward| wordings.iter().any(|text| self.try_label((text, token), anchors, toward));
+        if !fits(toward) && !FAR_OFFSETS.iter().any(|&(x, y)| fits(Point::new(x, y))) {
             self.scene.report_dropped(wordings);
         }
         self.plot.has_backdrops = false;
@@ -216,7 +231,10 @@ impl Canvas<'_> {
                     continue;
                 };
                 let (start, end) = (at.toward(rect.nearest(*at), 3.0), rect.nearest(*at));
-                let mut pointer = (0..9_u8).map(|step| start.lerp(end, f32::from(step) / 12.0));
+                // The last step is left out, because it touches the label itself.
+                let steps = (start.distance(end) / POINTER_STEP) as u16;
+                let mut pointer =
+                    (0..steps).map(|step| start.toward(end, f32::from(step) * POINTER_STEP));
                 if pointer.all(|at| is_free(self.scene, Rect::around(at, 0.5, 0.5))) {
                     self.plot.draw_line(self.scene, &[start, end], POINTER);
                     return true;
