@@ -58,8 +58,13 @@ fn lost_write(claim: &Claim<'_>) -> Option<bool> {
             .any(|it| it.field("value") == Some(value));
         // In Raft, the leader's entries replace the last copy. Kafka's controller records its choice.
         let truncation = past.0.iter().rposition(|it| it.text.contains("truncates its log"));
-        let append =
-            truncation.and_then(|index| past.0[..index].iter().rfind(|it| it.kind == Arrived));
+        let append = truncation.and_then(|index| {
+            // A server that was paused handles the entries after other messages have arrived.
+            let arrivals = Past(&past.0[..index]).of_kind(Arrived);
+            arrivals
+                .filter(|it| it.process == past.0[index].process)
+                .rfind(|it| says(it, &["append"]))
+        });
         let recorded = past.0.iter().rev().find_map(|it| fact(it, "leader")?.field("node"));
         let leader = recorded.or(append.map(|it| ends(it).0));
         past.write_of(value).is_some() && !is_read && leader == claim.cause.field("leader")
@@ -223,6 +228,10 @@ fn the_trace_confirms_every_cause() {
     let links = stores.map(|store| format!("pacelc?store={store}&crash=20&len=8s"));
     let mut extra = vec![ACKS_1, INHERITED, "pacelc?store=kafka&min-isr=1&unclean=on&lead=iad"];
     extra.push("pacelc?store=spanner&eps=100ms&rate=8&keys=1");
+    extra.push(
+        "pacelc?db=mongodb&mongo-w=1&mongo-from=nearest&for=17s&crash=2&rate=4&values=increasing&\
+         len=25s&seed=941&ev=zA@7.77,h@11.005,aA@14.95",
+    );
     let products = ["etcd", "kafka", "mongodb", "mysql", "riak", "spanner"];
     let products = products.map(|product| format!("pacelc?db={product}"));
     extra.extend(links.iter().chain(&products).map(String::as_str));
