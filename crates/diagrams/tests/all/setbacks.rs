@@ -128,3 +128,12 @@ fn a_setback_replaces_a_tick_or_a_missing_result() {
         assert_eq!((&*result.title, result_problem(&result)), (title, None), "{link}");
     }
 }
+
+#[test]
+fn a_client_that_changes_servers_does_not_start_its_old_write_again() {
+    let link = "guardian?guard=causes&n=3&jitter=0%&keys=2&pace=manual&values=ordered&len=1s&\
+                ev=ic2A-1@0.048,ic1-1@0.05,ic2-3@0.2";
+    let verdicts = run(link).report().verdicts;
+    let order = verdicts.iter().find(|it| it.id == "later-wins").expect("the verdict");
+    assert_eq!(order.status, VerdictStatus::Holds);
+}

@@ -39,8 +39,8 @@ pub const ALL: [&Invariant; 3] = [&CAUSAL_ORDER, &TIMESTAMP_ORDER, &LASTING_DELE
 /// Ghost state: the history of a run that the invariants need.
 #[derive(Clone, Debug, Default)]
 pub struct Ghost {
-    /// The last write of each client.
-    started: Vec<OpId>,
+    /// The last write of each client at each server.
+    started: Vec<(NodeId, OpId)>,
     /// The latest timestamp that was acknowledged, by key.
     acknowledged: Vec<(Key, Stamp)>,
     exposed: Vec<Exposed>,
@@ -73,8 +73,8 @@ impl Ghost {
 
     fn remember(&mut self, (node, state): (NodeId, &State)) {
         for write in &state.writes {
-            self.started.retain(|op| op.client != write.op.client);
-            self.started.push(write.op);
+            self.started.retain(|&(server, op)| (server, op.client) != (node, write.op.client));
+            self.started.push((node, write.op));
             if write.acknowledged
                 && self.latest_acknowledged(write.key).is_none_or(|last| last < write.stamp)
             {
@@ -114,7 +114,7 @@ pub fn later_wins(
     _: &LazyReplication,
     (node, state): (NodeId, &State),
 ) -> Option<String> {
-    let new = state.writes.iter().filter(|write| !ghost.started.contains(&write.op));
+    let new = state.writes.iter().filter(|write| ghost.started.iter().all(|it| it.1 != write.op));
     let is_too_early = |write: &&super::Write| {
         ghost.latest_acknowledged(write.key).is_some_and(|last| write.stamp < last)
     };
