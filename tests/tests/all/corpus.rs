@@ -6,7 +6,7 @@ use sha2::{Digest, Sha256};
 use std::sync::Mutex;
 
 /// The links of each release, and the SHA-256 hash of that file.
-const CORPUS: [(&str, &str); 5] = [
+const CORPUS: [(&str, &str); 6] = [
     (
         include_str!("../../compatibility/links-0.1.0.tsv"),
         "7939d014ed4c7fdeacf55a6d4e62434fcb5ebfa23188b4d7870f0c9e8758e705",
@@ -26,6 +26,10 @@ const CORPUS: [(&str, &str); 5] = [
     (
         include_str!("../../compatibility/links-0.5.0.tsv"),
         "3ce3b39175a9ff916110ffdd07a0e49d580ae17a13a74f50d7210ab6b8c44f34",
+    ),
+    (
+        include_str!("../../compatibility/links-0.6.0.tsv"),
+        "4a92d4278a61b2e7372244e345dd03f746f1782ee62596051326fb3ff2a9f82c",
     ),
 ];
 const CORRECTIONS: &str = include_str!("../../compatibility/corrections.tsv");
@@ -93,7 +97,13 @@ fn replay(wanted: impl Fn(&str) -> bool) {
 
 #[test]
 fn links_replay_as_recorded() {
-    replay(|line| !line.starts_with("frontier"));
+    replay(|line| !line.starts_with("frontier") && !line.contains("db="));
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn links_of_products_replay_as_recorded() {
+    replay(|line| line.contains("db="));
 }
 
 #[test]

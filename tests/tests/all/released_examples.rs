@@ -21,7 +21,7 @@ fn no_released_example_is_removed_from_the_record() {
     }
     // A link that several of these releases had is recorded once, under the latest.
     for (release, count) in
-        [("0.1.0", 18), ("0.2.0", 38), ("0.3.0", 152), ("0.4.0", 26), ("0.5.0", 26)]
+        [("0.1.0", 18), ("0.2.0", 38), ("0.3.0", 152), ("0.4.0", 26), ("0.5.0", 26), ("0.6.0", 28)]
     {
         assert_eq!(counts[release], count, "{release}");
     }

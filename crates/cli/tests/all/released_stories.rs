@@ -45,9 +45,13 @@ fn the_story_lesson_and_incident_files_of_every_release_are_valid() {
     rayon_core::scope(|scope| {
         let all: &[_] = &["stories", "incidents", "lessons"];
         // Version 0.5.0 has the incidents of 0.4.0.
-        for (release, kinds) in
-            [("0.2.0", all), ("0.3.0", all), ("0.4.0", all), ("0.5.0", &["stories", "lessons"])]
-        {
+        for (release, kinds) in [
+            ("0.2.0", all),
+            ("0.3.0", all),
+            ("0.4.0", all),
+            ("0.5.0", &["stories", "lessons"]),
+            ("0.6.0", &["incidents", "lessons"]),
+        ] {
             for story in kinds.iter().flat_map(|kind| recorded_stories(release, kind)) {
                 scope.spawn(|_| check(story));
             }

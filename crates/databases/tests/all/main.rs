@@ -10,6 +10,7 @@ mod mongodb;
 mod random_run;
 mod real_comparison;
 mod real_record;
+mod released;
 mod rules;
 mod scripted;
 mod search;

@@ -6,8 +6,11 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-const FOLDER: &str =
-    concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility/files-0.5.0/chapter");
+const RECORDS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/compatibility");
+
+/// The markup that the tests count: figures, bare figures, pairs, linked words and phrases.
+const MARKUP: [&str; 5] =
+    ["<bivalent-figure ", " bare=", " observer=", " data-highlight=", " data-set="];
 
 /// The chapter's settings without the strict options, with which reworded texts would fail.
 const SETTINGS: &str = "[preprocessor.bivalent]
@@ -15,38 +18,42 @@ base = 'https://example.org/bivalent'
 number-figures = true
 site-links = true";
 
-fn recorded_book() -> Book {
+fn recorded_book(folder: &str) -> Book {
     let mut book = Book::new();
-    for file in fs::read_dir(FOLDER).expect(FOLDER) {
+    for file in fs::read_dir(folder).expect(folder) {
         let name = file.expect("a file").file_name().display().to_string();
         if name.ends_with(".md") {
-            let text = fs::read_to_string(Path::new(FOLDER).join(&name)).expect(&name);
+            let text = fs::read_to_string(Path::new(folder).join(&name)).expect(&name);
             book.push_item(Chapter::new(&name, text, &name, Vec::new()));
         }
     }
     book
 }
 
-#[test]
-#[ignore = "slow: cargo xtask test"]
-fn the_chapter_of_0_5_0_builds_and_its_claims_hold() {
+/// Builds a release's chapter, and counts each kind of [`MARKUP`] in it.
+fn build(release: &str) -> [usize; 5] {
+    let folder = &format!("{RECORDS}/files-{release}/chapter");
     let context =
-        PreprocessorContext::new(FOLDER.into(), SETTINGS.parse().expect("settings"), "html".into());
+        PreprocessorContext::new(folder.into(), SETTINGS.parse().expect("settings"), "html".into());
     let mut command = Command::new(env!("CARGO_BIN_EXE_mdbook-bivalent"));
     command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut preprocessor = command.spawn().expect("the preprocessor");
     let input = preprocessor.stdin.take().expect("its input");
-    serde_json::to_writer(input, &(context, recorded_book())).expect("a written book");
+    serde_json::to_writer(input, &(context, recorded_book(folder))).expect("a written book");
     let output = preprocessor.wait_with_output().expect("its output");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
     let book = String::from_utf8_lossy(&output.stdout);
-    for (markup, count) in [
-        ("<bivalent-figure ", 78),
-        (" bare=", 65),
-        (" observer=", 13),
-        (" data-highlight=", 102),
-        (" data-set=", 4),
-    ] {
-        assert_eq!(book.matches(markup).count(), count, "{markup}");
-    }
+    MARKUP.map(|markup| book.matches(markup).count())
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_chapter_of_0_5_0_builds_and_its_claims_hold() {
+    assert_eq!(build("0.5.0"), [78, 65, 13, 102, 4]);
+}
+
+#[test]
+#[ignore = "slow: cargo xtask test"]
+fn the_chapter_of_0_6_0_builds_and_its_claims_hold() {
+    assert_eq!(build("0.6.0"), [123, 109, 13, 112, 4]);
 }
