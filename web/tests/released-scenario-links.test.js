@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 
-globalThis.ASSETS_PATH = "assets/";
+// The module imports others that expect a page.
+Object.assign(globalThis, { ASSETS_PATH: "assets/", matchMedia: () => ({}), document: {} });
 const { scenarioIn } = await import("../js/write/scenario-link.js");
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
