@@ -1,16 +1,42 @@
 //! The remarks about a store's random crashes, which follow the cue of a response.
 
-use crate::cluster::ClusterReport;
+use crate::cluster::{Circumstance, ClientOperation, ClusterReport};
 use diagram_kit::parts::text::list;
 use i18n::tr;
 use machine::{NodeSet, Time};
+use protocols::store::reason::Obstacle;
+use scene::number::duration;
+use sim::LossReason;
 
-/// Returns the names of the replicas that have crashed by the time `at`, if there are any.
+/// Returns the names of the replicas that have crashed by the time `at`, if there are any. Some may
+/// have restarted long ago, so a text must not present them as a cause.
 pub fn crashed_by(report: &ClusterReport<'_>, at: Time) -> Option<String> {
     let outages = report.record.outages(at);
     let crashes = outages.iter().filter(|it| it.is_crash && it.node.index() < report.servers());
     let crashed: NodeSet = crashes.map(|outage| outage.node).collect();
     (!crashed.is_empty()).then(|| list(report.names, crashed))
+}
+
+/// Returns the remark for an answered request, if an earlier attempt failed for lack of crashed
+/// replicas. It names only those replicas.
+pub fn delay(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<String> {
+    let failure = report.record.failed_attempt(request.id)?;
+    let down = match failure.circumstance {
+        Circumstance::Crashed => NodeSet::from_iter([failure.node]),
+        Circumstance::Lost(hop, LossReason::Down) => NodeSet::from_iter([hop.to]),
+        Circumstance::Obstacle(Obstacle::TooFewReplies(_, spare), silence)
+            if silence.servers().len() > spare.into() =>
+        {
+            silence.down
+        }
+        _ => return None,
+    };
+    let (names, count) = (list(report.names, down), down.len());
+    let time = duration((request.ended? - request.invoked).as_us());
+    (count > 0).then(|| {
+        tr!("{names} was down during an earlier attempt, and the request took {time}."
+            | "{names} were down during an earlier attempt, and the request took {time}." % count)
+    })
 }
 
 /// Returns the remark for a run with random crashes, before the first of them. It names a crash

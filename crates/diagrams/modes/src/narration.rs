@@ -15,7 +15,11 @@ use figure::{Cue, CueKind, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Ratio, Time};
 use protocols::store::modes::Mode;
-use store_kit::cluster::{ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids, text};
+use protocols::store::reason::Obstacle;
+use store_kit::cluster::{
+    Circumstance, ClientOperation, ClusterDiagram, ClusterReport, Narrator, Run, SHOWN_KEY, ids,
+    text,
+};
 use store_kit::{crash_remarks, request_cues};
 
 /// The largest number of changes of mode that are narrated.
@@ -53,7 +57,9 @@ pub fn narrate(
         let request = request_cues::request(report, operation);
         let response = narrator.response(operation);
         cues.push(if response.is_some() { request } else { request.outcome() });
-        cues.extend(response.map(|cue| with_fault_remark(params, report, &periods, cue)));
+        cues.extend(
+            response.map(|cue| with_fault_remark(params, report, &periods, operation, cue)),
+        );
     }
     cues
 }
@@ -90,11 +96,12 @@ fn breaker_cues(report: &ClusterReport<'_>) -> Vec<Cue> {
     cues
 }
 
-/// Adds a sentence about the effect that random crashes or message loss have had by a cue's time.
+/// Adds a sentence about the effect of random crashes or message loss to the cue of a response.
 fn with_fault_remark(
     params: &Params,
     report: &ClusterReport<'_>,
     periods: &[ModePeriod],
+    request: &ClientOperation,
     cue: Cue,
 ) -> Cue {
     let at = cue.at;
@@ -107,37 +114,50 @@ fn with_fault_remark(
     let Some(names) = crash_remarks::crashed_by(report, at) else {
         return remarks::append(cue, Some(crash_remarks::before_first_crash(report)));
     };
-    let Some((time, server)) = majority_lost_to_crashes(report, at) else {
-        let remark = tr!("Earlier, {names} crashed, and no other replica lost its majority.");
-        let is_true = !periods.iter().any(|it| it.start <= at && it.is_cut_off());
-        return remarks::append(
-            cue,
-            Some(if is_true { remark } else { tr!("Earlier, {names} crashed.") }),
-        );
+    if request.answered_by(at) && !request.is_old_read() {
+        let remark = if periods.iter().any(|it| it.start <= at && it.is_cut_off()) {
+            tr!("Earlier, {names} crashed, but this request still succeeded.")
+        } else {
+            tr!("Earlier, {names} crashed, and no other replica lost its majority.")
+        };
+        return remarks::append(cue, Some(remark));
+    }
+    // After a failure, any fault that the remark names is read as its cause.
+    let Some((time, server)) = lost_majority(report, request) else { return cue };
+    let (side, peers) = (report.side_of(server, time), report.reachable_servers(server, time));
+    let (name, side) = (report.name(server), side.intersection(NodeSet::first(report.servers())));
+    let (faults, remark) = if 2 * side.len() <= report.servers() {
+        ("partition", tr!("The partition had left {name} without a majority."))
+    } else {
+        let (names, count) = (list(report.names, side.minus(peers)), side.minus(peers).len());
+        let remark = tr!("{names} was down, which had left {name} without a majority."
+            | "{names} were down, which had left {name} without a majority." % count);
+        ("crash", remark)
     };
-    let remark = tr!("Earlier, {names} crashed, which left other replicas without a majority.");
     let length = cue.text.len();
     let cue = remarks::append(cue, Some(remark));
     if cue.text.len() == length {
         return cue;
     }
-    let peers = ids(report.reachable_servers(server, time));
-    let fact =
-        Fact::new(FactKind::NoMajority).with("node", server).with("peers", peers).with("at", time);
-    cue.stating(fact).rests_on(time)
+    let fact = Fact::new(FactKind::NoMajority).with("node", server).with("peers", ids(peers));
+    cue.stating(fact.with("faults", faults).with("at", time)).rests_on(time)
 }
 
-/// Returns the first time up to `until` at which only crashes kept a replica from a majority, and
-/// that replica.
-fn majority_lost_to_crashes(report: &ClusterReport<'_>, until: Time) -> Option<(Time, NodeId)> {
-    let half = report.servers() / 2;
-    report.reachability_changes().take_while(|at| *at <= until).find_map(|at| {
-        let has_lost = |server: &NodeId| {
-            (1..=half).contains(&report.reachable_servers(*server, at).len())
-                && report.side_of(*server, at).len() > half
-        };
-        Some((at, NodeSet::first(report.servers()).iter().find(has_lost)?))
-    })
+/// Returns the replica that has refused a request because of its mode, with the time at which it
+/// entered degraded mode. That replica must really have lacked a majority then.
+fn lost_majority(report: &ClusterReport<'_>, request: &ClientOperation) -> Option<(Time, NodeId)> {
+    let failure = report.failure(request)?;
+    let Circumstance::Obstacle(Obstacle::MinorityMode | Obstacle::RecoveryMode, _) =
+        failure.circumstance
+    else {
+        return None;
+    };
+    let earlier = report.mode_changes().take_while(|(at, ..)| *at <= failure.at);
+    let (at, server, ..) = earlier
+        .filter(|&(_, node, mode, _)| (node, mode) == (failure.node, Mode::Minority))
+        .last()?;
+    let reachable = report.reachable_servers(server, at).len();
+    (1..=report.servers() / 2).contains(&reachable).then_some((at, server))
 }
 
 /// Returns a cue for each one-way partition that a replica in normal mode has not noticed after a

@@ -63,9 +63,12 @@ pub fn crash_remark(
 ) -> Option<String> {
     let has_crashes = params.values.faults.crashes > 0;
     let at = operation.ended.filter(|ended| has_crashes && operation.answered_by(*ended))?;
+    let delay = || crash_remarks::delay(report, operation);
     Some(match crash_remarks::crashed_by(report, at) {
         None => crash_remarks::before_first_crash(report),
-        Some(names) => tr!("Earlier, {names} crashed, but a quorum still answered."),
+        Some(names) => {
+            delay().unwrap_or_else(|| tr!("Earlier, {names} crashed, but a quorum still answered."))
+        }
     })
 }
 

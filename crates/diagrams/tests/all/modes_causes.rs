@@ -106,6 +106,26 @@ fn crashes_are_not_called_a_partition_and_a_restart_is_not_a_timeout() {
 }
 
 #[test]
+fn a_failed_read_is_blamed_only_on_the_faults_that_took_the_majority() {
+    let script = "ev=pDE@1,ic1-1@1.3,ic3-0@1.5,h@2.5";
+    for (faults, cause) in [
+        (format!("crash=51&{script}"), "The partition"),
+        (format!("crash=49&loss=23%&{script}"), "The partition"),
+        // E restarts long before the majority is lost.
+        (
+            "crash=1&ev=xE@0.1,rE@0.2,xA@1,xB@1,xC@1,ic3-0@1.5".to_owned(),
+            "A, B and C were down, which",
+        ),
+    ] {
+        let settings = "catch-up=on&hold=100ms&part=none&pace=manual&values=ordered&jitter=0%";
+        let cues = run(&format!("modes?{settings}&{faults}")).narration().cues;
+        let text = &cues.iter().rfind(|cue| cue.text.contains("3's read")).expect("a failure").text;
+        let end = format!("D was in degraded mode. {cause} had left D without a majority.");
+        assert!(text.ends_with(&end), "{text}");
+    }
+}
+
+#[test]
 fn blocked_links_and_paused_peers_are_not_a_false_alarm() {
     for link in [
         // D can reach the others through E, but it hears only from E.

@@ -113,6 +113,15 @@ fn the_trace_confirms_every_cause() {
 }
 
 #[test]
+fn a_crash_that_delays_a_read_is_named_with_the_delay() {
+    let link = format!("{}&crash=44", lessons::of(ENTRY.id).first_example().link);
+    let text =
+        cues(&link).into_iter().rfind(|cue| cue.text.contains(" gets ")).expect("a read").text;
+    let remark = "A was down during an earlier attempt, and the request took 2.24 s.";
+    assert!(text.replace('\u{a0}', " ").ends_with(remark), "{text}");
+}
+
+#[test]
 fn a_read_names_the_quorums_that_really_replied() {
     for (settings, kind, cause, read, write) in [
         ("r=3", "read-result", "quorums-overlap", "A,B,C", "C,D,E"),
