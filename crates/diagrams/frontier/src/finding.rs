@@ -10,16 +10,18 @@ use super::measurement::{Coverage, Measurement};
 use super::narration;
 use super::params::{Axis, Params};
 use super::trials::Period;
-use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, sentences};
+use figure::{Explanation, Headline, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences};
 use i18n::tr;
 use machine::Time;
 use scene::chart::format_short;
 use std::cell::Ref;
-use store_kit::cluster::{ClusterAt, ClusterReport};
+use store_kit::cluster::{ClusterAt, ClusterDiagram, ClusterReport};
 
 /// The time at which the playhead rests. The chart is the same at all times, and by this one the
 /// map has a request to show.
 const MOMENT: Time = Time::s(3);
+/// The number of characters for which a result's sentence has room.
+const SENTENCE_MAX: usize = 105;
 
 /// The rank of the user's design among the measured designs.
 #[derive(Clone, Copy)]
@@ -124,14 +126,26 @@ impl FrontierOutcome<'_> {
     fn finding(&self) -> Finding<'_> {
         Finding::of(self.at.params, &self.designs)
     }
-}
 
-impl Outcome for FrontierOutcome<'_> {
-    fn kind(&self) -> OutcomeKind {
-        OutcomeKind::of(&self.finding())
+    /// Reports a violation in the main run, whose interventions and partition the rank ignores.
+    fn violation(&self) -> Option<String> {
+        let ClusterAt { params, report, .. } = &self.at;
+        let mut promised = [report.linearizability(), report.durability()].into_iter();
+        let broken = promised
+            .find(|it| it.status == VerdictStatus::Violated && Frontier::promises(params, it.id));
+        if let Some(broken) = broken {
+            return Some(tr!(
+                "A check of this run has failed ({verdict}).",
+                verdict = broken.label
+            ));
+        }
+        let is_known = matches!(self.finding(), Finding::TimedOut(_) | Finding::Unanswered(_));
+        (!is_known && report.availability().status == VerdictStatus::Violated)
+            .then(|| tr!("This run violates availability.").to_owned())
     }
 
-    fn headline(&self) -> Headline {
+    /// Returns the result without the violations of the main run.
+    fn rank_headline(&self) -> Headline {
         let (params, designs) = (self.at.params, &*self.designs);
         if let Some(result) = self.finding().headline(params, designs) {
             return result;
@@ -156,6 +170,21 @@ impl Outcome for FrontierOutcome<'_> {
         let percent = designs.progress().unwrap_or(100);
         Headline::new(Tone::Waiting, tr!("Measuring: {percent} %"), sentence)
     }
+}
+
+impl Outcome for FrontierOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        OutcomeKind::of(&self.finding())
+    }
+
+    fn headline(&self) -> Headline {
+        let rank = self.rank_headline();
+        let Some(violation) = self.violation() else { return rank };
+        // The title states the rank, so its sentence can give way.
+        let both = sentences(&rank.sentence, &violation);
+        let sentence = if both.chars().count() <= SENTENCE_MAX { both } else { violation };
+        Headline { sentence, ..rank }
+    }
 
     fn moment(&self) -> Option<Time> {
         Some(MOMENT.min(self.at.params.values.length))
@@ -170,7 +199,8 @@ impl Outcome for FrontierOutcome<'_> {
     }
 
     fn caption(&self) -> String {
-        let result = || sentences(tr!("Each dot is a database design."), &self.headline().sentence);
+        let result =
+            || sentences(tr!("Each dot is a database design."), &self.rank_headline().sentence);
         self.explanation().map_or_else(result, |it| it.cause)
     }
 }
