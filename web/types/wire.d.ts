@@ -453,6 +453,10 @@ export type FaultReport = {
  */
 removals: Array<Removal>,
 /**
+ * The faults that each give the result alone, if no single removal changes it.
+ */
+sufficient: Array<SufficientFault>,
+/**
  * The number of faults that were not tested.
  */
 untested: number,
@@ -485,6 +489,23 @@ seeds_with: number,
  * The number of sampled seeds that give the original result without the fault.
  */
 seeds_without: number, };
+
+/**
+ * A run with only one fault, which gives the result that a run without faults lacks.
+ */
+export type SufficientFault = {
+/**
+ * The kind of the fault, such as `partition`.
+ */
+fault: string,
+/**
+ * The fault and its result, for the reader.
+ */
+text: string,
+/**
+ * The link to the run, at a time that shows its result.
+ */
+link: string, };
 
 /**
  * The reason why a setting has changed the lesson of a run.

@@ -239,9 +239,10 @@ fn format_narration(transcript: &Transcript, headline: &Headline) -> String {
     let result = format!("\nResult: {}. {}\n", headline.title, headline.sentence);
     let why = transcript.why.iter().map(|why| format!("Why? {}\n", why.text));
     let notes = transcript.faults.notes.iter().map(|note| format!("{note}\n"));
-    let removals = transcript.faults.removals.iter();
-    let removals = removals.map(|removal| format!("{}\n  {}\n", removal.text, removal.link));
-    cues.chain([result]).chain(why).chain(notes).chain(removals).collect()
+    let sufficient = transcript.faults.sufficient.iter().map(|it| (&it.text, &it.link));
+    let removals = transcript.faults.removals.iter().map(|it| (&it.text, &it.link));
+    let runs = sufficient.chain(removals).map(|(text, link)| format!("{text}\n  {link}\n"));
+    cues.chain([result]).chain(why).chain(notes).chain(runs).collect()
 }
 
 /// Formats the run's result, verdicts and metrics as text.

@@ -61,6 +61,9 @@ pub struct Entry {
     pub subject: Option<&'static str>,
     /// The parameters that inject faults. "Why?" repeats the run without each of them.
     pub faults: &'static [crate::FaultSetting],
+    /// True if a drop names a packet by its position on one link. That number keeps its meaning
+    /// when another fault is removed, so "Why?" can test the drops and the faults before them.
+    pub numbers_packets: bool,
     /// The legend symbols, in order. Every drawn [`scene::Hit`] names one of them.
     pub legend: &'static [LegendSymbol],
     /// The unit in which the playhead moves.
@@ -123,6 +126,7 @@ impl Entry {
             specs: D::Params::SPECS,
             texts: D::Params::TEXTS,
             faults: &[],
+            numbers_packets: false,
             legend: &[],
             clock: Clock::Time,
             views: &[],

@@ -18,8 +18,18 @@ pub enum FaultKind {
     Pause(NodeId),
     /// A change in the speed of one clock.
     ClockChange(NodeId),
-    /// Blocked links.
+    /// A division of the network into sides.
     Partition,
+    /// One link that is blocked in both directions.
+    Cut(NodeId, NodeId),
+    /// The blocked messages from one process to another.
+    OneWayCut(NodeId, NodeId),
+    /// Several links that are cut at the same time.
+    Cuts,
+    /// The drop of one packet, whose number counts from 0.
+    Drop(u32),
+    /// Several drops that are ordered at the same time.
+    Drops,
     /// The held messages from one process to another.
     Hold(NodeId, NodeId),
     /// A scheduled period in which links lose or delay messages.
@@ -42,7 +52,8 @@ impl FaultKind {
             Self::DiskLoss(_) => "disk-loss",
             Self::Pause(_) => "pause",
             Self::ClockChange(_) => "clock-change",
-            Self::Partition => "partition",
+            Self::Partition | Self::Cut(..) | Self::OneWayCut(..) | Self::Cuts => "partition",
+            Self::Drop(_) | Self::Drops => "drop",
             Self::Hold(..) => "hold",
             Self::NetworkFault => "network-fault",
             Self::Loss => "loss",
@@ -54,13 +65,20 @@ impl FaultKind {
 
     /// Returns the label of a run without this fault.
     pub(crate) fn removal_label(self, names: Option<NodeNames>) -> String {
-        let name = |id: NodeId| marked(names.map_or_else(|| id.to_string(), |it| it.name(id)));
+        let name = |id| node_name(names, id);
         match self {
             Self::Crash(id) => tr!("Without {node}'s crash", node = name(id)),
             Self::DiskLoss(id) => tr!("Without {node}'s disk loss", node = name(id)),
             Self::Pause(id) => tr!("Without {node}'s pause", node = name(id)),
             Self::ClockChange(id) => tr!("Without {node}'s clock change", node = name(id)),
             Self::Partition => tr!("Without the partition").to_owned(),
+            Self::Cut(a, b) => tr!("Without the cut between {a} and {b}", a = name(a), b = name(b)),
+            Self::OneWayCut(from, to) => {
+                tr!("Without the one-way cut from {from} to {to}", from = name(from), to = name(to))
+            }
+            Self::Cuts => tr!("Without the link cuts").to_owned(),
+            Self::Drop(index) => tr!("Without the drop of packet {number}", number = index + 1),
+            Self::Drops => tr!("Without the packet drops").to_owned(),
             Self::Hold(from, to) => {
                 tr!("Without the hold from {from} to {to}", from = name(from), to = name(to))
             }
@@ -72,6 +90,68 @@ impl FaultKind {
         }
     }
 
+    /// Returns the name of the fault, as it appears at the start of a sentence.
+    pub(crate) fn name(self, names: Option<NodeNames>) -> String {
+        let name = |id| node_name(names, id);
+        match self {
+            Self::Crash(id) => tr!("{node}'s crash", node = name(id)),
+            Self::DiskLoss(id) => tr!("{node}'s disk loss", node = name(id)),
+            Self::Pause(id) => tr!("{node}'s pause", node = name(id)),
+            Self::ClockChange(id) => tr!("{node}'s clock change", node = name(id)),
+            Self::Partition => tr!("The partition").to_owned(),
+            Self::Cut(a, b) => tr!("The cut between {a} and {b}", a = name(a), b = name(b)),
+            Self::OneWayCut(from, to) => {
+                tr!("The one-way cut from {from} to {to}", from = name(from), to = name(to))
+            }
+            Self::Cuts => tr!("The link cuts").to_owned(),
+            Self::Drop(index) => tr!("The drop of packet {number}", number = index + 1),
+            Self::Drops => tr!("The packet drops").to_owned(),
+            Self::Hold(from, to) => {
+                tr!("The hold from {from} to {to}", from = name(from), to = name(to))
+            }
+            Self::NetworkFault => tr!("The network fault").to_owned(),
+            Self::Loss => tr!("The message loss").to_owned(),
+            Self::RandomCrashes => tr!("The random crashes").to_owned(),
+            Self::ScheduledCrashes => tr!("The scheduled crashes").to_owned(),
+            Self::ClockError => tr!("The clock error").to_owned(),
+        }
+    }
+
+    /// Returns true if the fault's name is a plural.
+    pub(crate) fn is_plural(self) -> bool {
+        matches!(self, Self::Cuts | Self::Drops | Self::RandomCrashes | Self::ScheduledCrashes)
+    }
+
+    /// Returns true if the fault consists of packets that interventions drop.
+    pub(crate) fn is_drop(self) -> bool {
+        matches!(self, Self::Drop(_) | Self::Drops)
+    }
+
+    fn blocks_links(self) -> bool {
+        matches!(self, Self::Partition | Self::Cut(..) | Self::OneWayCut(..) | Self::Cuts)
+    }
+
+    /// Returns true if a reader could take this fault's name for that of `other`. A network fault
+    /// may be a partition too.
+    pub(crate) fn is_mistakable_for(self, other: Self) -> bool {
+        self == other || (self, other) == (Self::Partition, Self::NetworkFault)
+    }
+
+    /// Returns the one fault that two simultaneous faults form, if they do.
+    fn joined(self, other: Self) -> Option<Self> {
+        if self == other {
+            Some(self)
+        } else if self.blocks_links() && other.blocks_links() {
+            Some(if [self, other].contains(&Self::Partition) {
+                Self::Partition
+            } else {
+                Self::Cuts
+            })
+        } else {
+            (self.is_drop() && other.is_drop()).then_some(Self::Drops)
+        }
+    }
+
     /// Returns the fault that an intervention starts, if any.
     fn started_by(intervention: &Intervention) -> Option<Self> {
         Some(match *intervention {
@@ -79,9 +159,10 @@ impl FaultKind {
             Intervention::Restart { node, wiped: true } => Self::DiskLoss(node),
             Intervention::Pause(node) => Self::Pause(node),
             Intervention::ClockRate { node, percent } if percent != 100 => Self::ClockChange(node),
-            Intervention::Partition(_)
-            | Intervention::CutOneWay(..)
-            | Intervention::CutLink(..) => Self::Partition,
+            Intervention::Partition(_) => Self::Partition,
+            Intervention::CutLink(a, b) => Self::Cut(a, b),
+            Intervention::CutOneWay(from, to) => Self::OneWayCut(from, to),
+            Intervention::Drop(id) => Self::Drop(id.0),
             Intervention::Hold(from, to) => Self::Hold(from, to),
             _ => return None,
         })
@@ -94,12 +175,16 @@ impl FaultKind {
             Intervention::Resume(node) => self == Self::Pause(node),
             Intervention::ClockRate { node, percent: 100 } => self == Self::ClockChange(node),
             Intervention::Heal | Intervention::HealLink(..) => {
-                matches!(self, Self::Partition | Self::NetworkFault)
+                self.blocks_links() || self == Self::NetworkFault
             }
             Intervention::Release(from, to) => self == Self::Hold(from, to),
             _ => false,
         }
     }
+}
+
+fn node_name(names: Option<NodeNames>, id: NodeId) -> String {
+    marked(names.map_or_else(|| id.to_string(), |it| it.name(id)))
 }
 
 /// A parameter that injects a fault.
@@ -156,15 +241,19 @@ impl Fault {
         Self { kind: setting.kind, start, setting: Some(setting), inputs }
     }
 
-    /// Returns the faults among a run's interventions. Simultaneous cuts form one partition.
+    /// Returns the faults among a run's interventions. Simultaneous cuts or drops form one fault.
     pub fn among(inputs: &[Input]) -> Vec<Self> {
         let mut faults: Vec<Self> = Vec::new();
         for (index, Input { at, intervention }) in inputs.iter().enumerate() {
             let Some(kind) = FaultKind::started_by(intervention) else { continue };
             let mut own = recoveries(kind, inputs, index + 1);
             own.push(index);
-            match faults.iter_mut().find(|it| (it.kind, it.start) == (kind, *at)) {
-                Some(fault) => fault.inputs.extend(own),
+            let mut simultaneous = faults.iter_mut().filter(|it| it.start == *at);
+            match simultaneous.find_map(|it| Some((it.kind.joined(kind)?, it))) {
+                Some((joined, fault)) => {
+                    fault.kind = joined;
+                    fault.inputs.extend(own);
+                }
                 None => faults.push(Self { kind, start: *at, setting: None, inputs: own }),
             }
         }

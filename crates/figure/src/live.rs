@@ -22,7 +22,7 @@ mod settings;
 mod sliders;
 mod stretch;
 
-pub use self::fault_test::{FaultReport, FaultTest, Removal};
+pub use self::fault_test::{FaultReport, FaultTest, Removal, SufficientFault};
 pub use self::pair::second_link;
 
 use self::adjust::{Origin, Playhead};

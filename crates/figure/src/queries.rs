@@ -18,6 +18,11 @@ use scene::{Point, Target};
 pub trait Outcome {
     /// Returns the kind of the finding, by which the results of two runs are compared.
     fn kind(&self) -> OutcomeKind;
+    /// Returns the measured harm that the result states, such as a latency or a cost, if its kind
+    /// does not reflect that number. "Why?" also names a fault that makes it much larger.
+    fn magnitude(&self) -> Option<f64> {
+        None
+    }
     /// Returns the main result.
     fn headline(&self) -> Headline;
     /// Returns the time at which the picture shows the finding completely, unless the finding is

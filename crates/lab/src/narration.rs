@@ -13,7 +13,7 @@ pub struct Transcript {
     pub narration: Vec<Statement>,
     /// The answer to "Why?" about the result at the playhead, if there is one.
     pub why: Option<Statement>,
-    /// The faults whose removal changes that result.
+    /// The faults that cause that result.
     pub faults: FaultReport,
 }
 

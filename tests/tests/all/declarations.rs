@@ -95,6 +95,7 @@ fn page_types() -> String {
         declared::<wire::Reason<'_>>(),
         declared::<figure::FaultReport>(),
         declared::<figure::Removal>(),
+        declared::<figure::SufficientFault>(),
         declared::<figure::Explanation>(),
         declared::<figure::Cure>(),
         declared::<figure::Adjustment>(),

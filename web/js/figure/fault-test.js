@@ -1,11 +1,11 @@
-// The experiment behind "Why?": it repeats the run without each fault, and lists the removals that change the result.
+// The experiment behind "Why?": it repeats the run with fewer faults, and lists the runs that show a cause.
 
 import { h } from "./shell.js";
 import { tr } from "../i18n.js";
 import { isStandalone } from "../site/addresses.js";
 
 /** @import { Figure } from "./figure.js" */
-/** @import { Removal } from "../../types/wire.d.ts" */
+/** @import { Removal, SufficientFault } from "../../types/wire.d.ts" */
 
 /** The time for which the test computes before the page can respond again, in milliseconds. */
 const SLICE_MS = 10;
@@ -27,7 +27,8 @@ export function startFaultTest(figure, signal) {
     }
     const report = figure.call("fault_report");
     if (!report) return;
-    el.replaceChildren(...report.notes.map((note) => h("p", {}, note)), ...report.removals.map((it) => removalLine(figure, it)));
+    const runs = [...report.sufficient, ...report.removals];
+    el.replaceChildren(...report.notes.map((note) => h("p", {}, note)), ...runs.map((it) => runLine(figure, it)));
     el.removeAttribute("aria-busy");
   };
   setTimeout(work);
@@ -44,10 +45,10 @@ function isUntranslated({ language }) {
 }
 
 /**
- * Returns a removal's sentence, as a link to its run. An offline file has no page to link to.
+ * Returns the sentence about a run, as a link to that run. An offline file has no page to link to.
  * @param {Figure} figure
- * @param {Removal} removal
+ * @param {Removal | SufficientFault} run
  */
-function removalLine(figure, { text, link }) {
+function runLine(figure, { text, link }) {
   return h("p", {}, isStandalone ? text : h("a", { href: figure.address(link), target: figure.page ? "_self" : "_blank" }, text));
 }

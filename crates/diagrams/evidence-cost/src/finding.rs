@@ -88,6 +88,13 @@ impl Outcome for CostOutcome<'_> {
         }
     }
 
+    fn magnitude(&self) -> Option<f64> {
+        match self.finding {
+            Finding::Suspected { total, .. } | Finding::Priced { total, .. } => Some(total),
+            _ => None,
+        }
+    }
+
     fn headline(&self) -> Headline {
         let lifetime = reason::lifetime(self.params);
         let (title, sentence) = match self.finding {

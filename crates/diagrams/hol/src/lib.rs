@@ -63,6 +63,7 @@ pub static ENTRY: Entry = Entry {
     charts: CHARTS,
     causal: &["p", "s", "m", "w", "d"],
     faults: &[FaultSetting::LOSS],
+    numbers_packets: true,
     ..base_entry!(Entry::of::<diagram::Hol>("hol", 11))
 };
 

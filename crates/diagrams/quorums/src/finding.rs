@@ -125,6 +125,11 @@ impl Outcome for QuorumOutcome<'_> {
         }
     }
 
+    fn magnitude(&self) -> Option<f64> {
+        let Finding::Fresh(read, _) = self.finding else { return None };
+        Some((read.ended? - read.invoked).as_s_f64())
+    }
+
     fn headline(&self) -> Headline {
         let report = &self.at.report;
         report.unless_forgery_untested(match self.finding {

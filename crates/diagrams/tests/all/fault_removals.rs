@@ -1,6 +1,6 @@
 //! "Why?" finds the faults behind a result by repeating the run without them.
 
-use crate::helpers::{assert_none, finish, open, opening, run, selected};
+use crate::helpers::{assert_none, finish, measured, open, opening, run, selected};
 use figure::{FaultReport, FaultTest, Figure};
 use machine::Time;
 
@@ -14,6 +14,10 @@ fn report_of(figure: &Figure) -> FaultReport {
 
 fn blamed(report: &FaultReport) -> Vec<&'static str> {
     report.removals.iter().map(|removal| removal.fault).collect()
+}
+
+fn sufficient(report: &FaultReport) -> Vec<String> {
+    report.sufficient.iter().map(|it| it.text.replace('\u{a0}', " ")).collect()
 }
 
 /// Returns the title of the result that a link opens with.
@@ -64,10 +68,92 @@ fn a_result_with_an_unchanged_title_is_described_by_its_sentence() {
 }
 
 #[test]
-fn faults_that_each_suffice_are_blamed_together() {
+fn faults_that_each_suffice_do_not_hide_each_other() {
     let report = report_of(&run("quorums?r=5&pace=manual&ev=xD@0.1,pE@0.2,ic1-0@0.5"));
-    assert_eq!(blamed(&report), ["all"]);
-    assert_eq!(report.notes, ["No single fault explains this result."]);
+    assert_eq!(
+        sufficient(&report),
+        ["D's crash alone gives this result.", "The partition alone gives this result."]
+    );
+    assert_eq!((blamed(&report), report.notes.len()), (vec!["all"], 0));
+    let [crash, partition] = [0, 1].map(|index| &report.sufficient[index].link);
+    assert!(crash.contains("xD") && !crash.contains("pE"), "{crash}");
+    assert!(partition.contains("pE") && !partition.contains("xD"), "{partition}");
+    assert_eq!([title_at(crash), title_at(partition)], ["Not available"; 2]);
+}
+
+#[test]
+fn a_late_cut_does_not_hide_the_scheduled_partition() {
+    let report = report_of(&run("cap?mode=cp&ev=kAB@3"));
+    assert_eq!(sufficient(&report)[0], "The partition alone gives this result.");
+    assert!(report.notes.is_empty(), "{report:?}");
+}
+
+#[test]
+fn only_a_fault_that_suffices_is_said_to() {
+    let failed_read =
+        |settings| report_of(&run(&format!("quorums?pace=manual&{settings},ic1-0@0.5")));
+    // Any two of the three crashes prevent a quorum of four.
+    let report = failed_read("r=4&ev=xC@0.1,xD@0.1,xE@0.1");
+    assert_eq!(
+        (blamed(&report), sufficient(&report).len(), report.notes.len()),
+        (vec!["all"], 0, 0)
+    );
+    let report = failed_read("r=5&ev=xB@0.1,rB@0.2,xD@0.3,xE@0.3");
+    assert_eq!(
+        sufficient(&report),
+        ["D's crash alone gives this result.", "E's crash alone gives this result."]
+    );
+}
+
+#[test]
+fn a_cut_is_not_called_the_partition() {
+    for (ev, label) in [
+        ("kAB@0.1", "Without the cut between A and B:"),
+        ("oAB@0.1", "Without the one-way cut from A to B:"),
+        ("kAB@0.1,oCA@0.1", "Without the link cuts:"),
+        ("kAB@0.1,pC@0.1", "Without the partition:"),
+    ] {
+        let report = report_of(&run(&format!("quorums?r=5&pace=manual&ev={ev},ic1-0@0.5")));
+        assert!(report.removals[0].text.starts_with(label), "{report:?}");
+        assert_eq!(blamed(&report), ["partition"]);
+    }
+}
+
+#[test]
+fn a_dropped_packet_and_the_loss_rate_are_both_tested() {
+    let report = report_of(&run("hol?loss=0%&ev=d20@0"));
+    assert_eq!(report.removals[0].text, "Without the drop of packet 21: No stream stalled.");
+    let report = report_of(&run("hol?loss=20%&ev=d20@0"));
+    let faults: Vec<_> = report.sufficient.iter().map(|it| it.fault).collect();
+    assert_eq!((faults, report.untested, report.notes.len()), (vec!["drop", "loss"], 0, 0));
+    assert!(
+        sufficient(&report)[0]
+            .starts_with("The drop of packet 21 alone gives a similar result: 20.0")
+    );
+}
+
+#[test]
+fn a_fault_that_only_raises_the_number_of_a_result_is_named() {
+    let slow_read = "quorums?thrifty=on&pace=manual&ev=ic1-1@0.05,xB@0.5,ic1-0@1";
+    let cost = "evidence-cost?life=540ms&harm=200&least=16s&ev=xA@6&loss=1%";
+    for (link, fault) in [(slow_read, "crash"), (cost, "loss")] {
+        let figure = run(link);
+        let report = report_of(&figure);
+        assert_eq!((blamed(&report), report.notes.len()), (vec![fault], 0), "{link}");
+        assert_eq!(title_at(&report.removals[0].link), figure.report().headline.title);
+    }
+    let unused_replica = report_of(&run(&slow_read.replace("xB", "xE")));
+    assert_eq!(unused_replica, FaultReport::default());
+}
+
+#[test]
+fn a_rank_has_no_note_about_faults_but_reports_failed_requests() {
+    let link = "frontier?y=lost&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea&runs=1";
+    let violation = "This run violates availability.";
+    assert!(!measured(link).report().headline.sentence.contains(violation));
+    let figure = measured(&format!("{link}&ev=kBC@4.57"));
+    assert!(figure.report().headline.sentence.ends_with(violation));
+    assert_eq!(report_of(&figure), FaultReport { untested: 1, ..FaultReport::default() });
 }
 
 #[test]
@@ -94,7 +180,10 @@ fn a_harmless_early_crash_in_a_lossy_run_is_not_blamed() {
 fn a_later_fault_does_not_hide_the_cause_at_the_playhead() {
     let ev = "pB@0.2,ic1-1@0.3,ic2-0@0.5,h@0.8,pB@2,ic1-1@2.1,ic2-0@2.3";
     let mut figure = run(&format!("{TWO_NODES}&ev={ev}"));
-    assert_eq!(blamed(&report_of(&figure)), ["all"]);
+    let report = report_of(&figure);
+    assert_eq!(blamed(&report), ["all"]);
+    let texts = sufficient(&report);
+    assert!(texts.len() == 2 && texts[1].starts_with("The partition (at 2"), "{texts:?}");
     figure.seek(Time::ms(700));
     assert_eq!(blamed(&report_of(&figure)), ["partition"]);
     figure.seek(Time::ms(100));

@@ -36,12 +36,10 @@ impl HiddenFaults {
         });
         let inputs = if self.skipped.contains(&"ev") { &[] } else { inputs };
         let timed = Fault::among(inputs).into_iter().map(|fault| name(fault.kind));
-        let messages = inputs.iter().filter_map(|input| match input.intervention {
-            Intervention::Drop(_) => Some(tr!(const "dropped messages")),
-            Intervention::Delay { .. } => Some(tr!(const "delayed messages")),
-            _ => None,
-        });
-        for name in settings.chain(timed).chain(messages) {
+        let has_delay =
+            inputs.iter().any(|it| matches!(it.intervention, Intervention::Delay { .. }));
+        let delays = has_delay.then_some(tr!(const "delayed messages"));
+        for name in settings.chain(timed).chain(delays) {
             if !self.names.contains(&name) {
                 self.names.push(name);
             }
@@ -56,7 +54,10 @@ fn name(kind: FaultKind) -> &'static str {
         FaultKind::DiskLoss(_) => tr!(const "disk loss"),
         FaultKind::Pause(_) => tr!(const "pauses"),
         FaultKind::ClockChange(_) | FaultKind::ClockError => tr!(const "clock drift"),
-        FaultKind::Partition => tr!(const "network partitions"),
+        FaultKind::Partition | FaultKind::Cut(..) | FaultKind::OneWayCut(..) | FaultKind::Cuts => {
+            tr!(const "network partitions")
+        }
+        FaultKind::Drop(_) | FaultKind::Drops => tr!(const "dropped messages"),
         FaultKind::NetworkFault => tr!(const "network faults"),
         FaultKind::Hold(..) => tr!(const "delayed messages"),
         FaultKind::Loss => tr!(const "message loss"),

@@ -1,13 +1,15 @@
 //! Finds the faults that cause a result, by running the link again without them.
 //!
-//! A *variant* is the link without one fault, or without all of them. A removal also shifts the
-//! run's random numbers, so one changed run proves nothing. A variant whose result differs is
-//! therefore *sampled* with other seeds, and so is the original link.
+//! A *variant* is the link without one fault, or without all of them. Two faults that each suffice
+//! hide each other from single removals, so a third kind of variant has only one fault.
+//!
+//! A removal also shifts the run's random numbers, so one changed run proves nothing. A variant that
+//! points to a cause is therefore *sampled* with other seeds, and so is the link it is compared with.
 
 mod report;
 mod significance;
 
-pub use self::report::{FaultReport, Removal};
+pub use self::report::{FaultReport, Removal, SufficientFault};
 
 use self::significance::{SEEDS, is_clearly_lower};
 use super::Figure;
@@ -30,6 +32,8 @@ const SLICE: u32 = 1_000;
 const SLICES_MAX: u32 = 4_000;
 /// The number of evenly spaced times at which the rest of a run is searched for another result.
 const PROBES: u64 = 16;
+/// The factor by which a result's magnitude must fall before it counts as another result.
+const MAGNITUDE_FACTOR: f64 = 1.5;
 
 /// The experiment behind "Why?", which is computed in slices. See [`Figure::fault_test`].
 pub struct FaultTest {
@@ -42,6 +46,12 @@ pub struct FaultTest {
     asked_at: Time,
     /// The result to explain.
     kind: ResultKind,
+    /// The words for that result.
+    headline: Headline,
+    /// The magnitude of that result, if it has one that lasts until the horizon.
+    magnitude: Option<f64>,
+    /// False if the result comes from many auxiliary runs, which are too costly to repeat.
+    is_repeatable: bool,
     /// The time at which the runs are compared. A run that ends earlier is compared at its end.
     horizon: Time,
     faults: Vec<Fault>,
@@ -56,8 +66,7 @@ pub struct FaultTest {
 
 /// A link without some of its faults.
 struct Variant {
-    /// The indices of the removed faults.
-    removed: Vec<usize>,
+    role: Role,
     params: Params,
     ev: String,
     /// The result with the link's own seed, once it is computed.
@@ -68,14 +77,39 @@ struct Variant {
     hits: u32,
 }
 
+/// The faults that a variant has. Each number is the index of a fault.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Role {
+    Original,
+    Without(usize),
+    WithoutAll,
+    Only(usize),
+}
+
+impl Role {
+    /// Returns the indices of the faults to remove, among those that have occurred in the `past`.
+    fn removed(self, faults: &[Fault], past: &[usize]) -> Vec<usize> {
+        let is_removed = |index: &usize| match self {
+            Self::Original => false,
+            Self::Without(fault) => *index == fault,
+            Self::WithoutAll => true,
+            // A disk loss cannot occur without its crash.
+            Self::Only(fault) => *index != fault && !faults[*index].includes(&faults[fault]),
+        };
+        past.iter().copied().filter(is_removed).collect()
+    }
+}
+
 /// The result of one run, with a time at which a figure shows it.
 struct RunResult {
     kind: ResultKind,
+    /// True if this is the result to explain: it has that kind, and no much smaller magnitude.
+    is_hit: bool,
     headline: Headline,
     at: Time,
 }
 
-/// The effect of a removal on the result.
+/// The effect of a removal on the result, or of a single fault on the run without faults.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Effect {
     /// The effect is unknown until the variant with this index has another run.
@@ -99,6 +133,10 @@ fn kind_at(run: &dyn Instance, at: Time) -> ResultKind {
     ResultKind { finding: outcome.kind(), is_violation: outcome.headline().tone == Tone::Violated }
 }
 
+fn magnitude_at(run: &dyn Instance, at: Time) -> Option<f64> {
+    run.outcome(at.min(end_of(run))).magnitude()
+}
+
 impl Figure {
     /// Prepares the experiment that finds the faults behind the result at the playhead. Returns
     /// `None` if there is no result yet, or if no fault has occurred.
@@ -109,28 +147,35 @@ impl Figure {
         let mut faults: Vec<_> = self.entry.faults.iter().copied().filter_map(of_setting).collect();
         // Settings and recent interventions come first, in case the budget runs out.
         faults.extend(Fault::among(&inputs).into_iter().rev());
+        faults.retain(|it| self.entry.numbers_packets || !it.kind.is_drop());
 
         let past: Vec<usize> = (0..faults.len()).filter(|it| faults[*it].start <= now).collect();
-        let is_waiting = self.instance.outcome(now).headline().tone == Tone::Waiting;
-        if past.is_empty() || is_waiting && now < self.end() {
+        let outcome = self.instance.outcome(now);
+        let headline = outcome.headline();
+        if past.is_empty() || headline.tone == Tone::Waiting && now < self.end() {
             return None;
         }
         // After a removal, the same number would name another message.
-        let numbered_at = inputs.iter().rfind(|it| names_message(it)).map(|it| it.at);
+        let numbered = inputs.iter().rfind(|it| names_message(it) && !self.entry.numbers_packets);
         let mut testable = past.clone();
-        testable.retain(|it| numbered_at.is_none_or(|at| at < faults[*it].start));
+        testable.retain(|it| numbered.is_none_or(|input| input.at < faults[*it].start));
 
-        let variant = |removed: &[usize]| {
-            let mut params = self.params.clone();
+        let variant = |role: Role| {
+            let (mut params, removed) = (self.params.clone(), role.removed(&faults, &past));
             for setting in removed.iter().filter_map(|it| faults[*it].setting) {
                 params = without_setting(&params, setting);
             }
-            let remaining = inputs_without(&inputs, &faults, removed);
+            let remaining = inputs_without(&inputs, &faults, &removed);
             let ev = nodes.map_or_else(|| self.instance.ev(), |it| it.write_inputs(&remaining));
-            Variant { removed: removed.to_vec(), params, ev, result: None, sampled: 0, hits: 0 }
+            Variant { role, params, ev, result: None, sampled: 0, hits: 0 }
         };
-        let all = (past.len() > 1 && testable == past).then_some(&past[..]);
-        let removals = [&[][..]].into_iter().chain(testable.chunks(1).take(FAULTS_MAX)).chain(all);
+        let tested = testable.iter().copied().take(FAULTS_MAX);
+        let mut roles = vec![Role::Original];
+        roles.extend(tested.clone().map(Role::Without));
+        if past.len() > 1 && testable == past {
+            roles.push(Role::WithoutAll);
+            roles.extend(tested.map(Role::Only));
+        }
         Some(FaultTest {
             entry: self.entry,
             names: self.names.clone(),
@@ -138,9 +183,12 @@ impl Figure {
             events: self.events,
             asked_at: now,
             kind: kind_at(&*self.instance, now),
+            headline,
+            magnitude: outcome.magnitude(),
+            is_repeatable: true,
             horizon: now,
             before_numbered: past.len() - testable.len(),
-            variants: removals.map(variant).collect(),
+            variants: roles.into_iter().map(variant).collect(),
             faults,
             running: None,
             slices_left: SLICES_MAX,
@@ -191,32 +239,52 @@ impl FaultTest {
             Effect::Needs(index) => Some(index),
             _ => None,
         });
-        next.filter(|_| self.slices_left > 0)
+        next.filter(|_| self.is_repeatable && self.slices_left > 0)
     }
 
-    /// Returns the variants with their effects. The removal of all faults matters only if no single
-    /// removal has a clear effect.
+    /// Returns the variants that matter, with their effects. The removal of all faults matters only
+    /// if no single removal has a clear effect. Single faults matter only if that removal has one.
     fn effects(&self) -> Vec<(&Variant, Effect)> {
         let mut effects: Vec<(&Variant, Effect)> = Vec::new();
-        for (index, variant) in self.variants.iter().enumerate().skip(1) {
-            if variant.removed.len() == 1 || effects.iter().all(|it| it.1 != Effect::Clear) {
-                effects.push((variant, self.effect(index)));
-            }
+        for (index, variant) in self.variants.iter().enumerate() {
+            let first_clear = effects.iter().find(|it| it.1 == Effect::Clear).map(|it| it.0);
+            let effect = match (variant.role, first_clear) {
+                (Role::Without(_), _) | (Role::WithoutAll, None) => self.removal_effect(index),
+                (Role::Only(_), Some(faultless @ Variant { role: Role::WithoutAll, .. })) => {
+                    self.single_fault_effect(index, faultless)
+                }
+                _ => continue,
+            };
+            effects.push((variant, effect));
         }
         effects
     }
 
-    fn effect(&self, index: usize) -> Effect {
+    fn removal_effect(&self, index: usize) -> Effect {
         let (original, variant) = (&self.variants[0], &self.variants[index]);
         match &variant.result {
             _ if original.result.is_none() => Effect::Needs(0),
             None => Effect::Needs(index),
-            Some(result) if result.kind == self.kind => Effect::None,
+            Some(result) if result.is_hit => Effect::None,
             _ if original.sampled < SEEDS => Effect::Needs(0),
-            // Further seeds could only add hits.
-            _ if !is_clearly_lower(variant.hits, original.hits) => Effect::Unclear,
+            // Further seeds could only add hits. A number that varies by chance is not worth a note.
+            Some(result) if !is_clearly_lower(variant.hits, original.hits) => {
+                if result.kind == self.kind { Effect::None } else { Effect::Unclear }
+            }
             _ if variant.sampled < SEEDS => Effect::Needs(index),
             _ => Effect::Clear,
+        }
+    }
+
+    /// Compares a variant that has only one fault with the completely sampled `faultless` one.
+    fn single_fault_effect(&self, index: usize, faultless: &Variant) -> Effect {
+        let Variant { result, sampled, hits, .. } = &self.variants[index];
+        match result {
+            None => Effect::Needs(index),
+            Some(result) if !result.is_hit => Effect::None,
+            _ if is_clearly_lower(faultless.hits, *hits) => Effect::Clear,
+            _ if is_clearly_lower(faultless.hits, hits + SEEDS - sampled) => Effect::Needs(index),
+            _ => Effect::Unclear,
         }
     }
 
@@ -235,22 +303,28 @@ impl FaultTest {
     /// Records the result of a variant's completed run.
     fn record(&mut self, index: usize, run: &dyn Instance) {
         if self.variants[0].result.is_none() {
-            // Some results come from many auxiliary runs, which are too costly to repeat.
-            if kind_at(run, self.asked_at) != self.kind {
-                self.slices_left = 0;
-            }
+            self.is_repeatable = kind_at(run, self.asked_at) == self.kind;
             self.horizon = self.horizon_in(run);
+            let lasting = magnitude_at(run, self.horizon);
+            self.magnitude =
+                self.magnitude.filter(|it| Some(it.to_bits()) == lasting.map(f64::to_bits));
         }
-        let (kind, variant) = (kind_at(run, self.horizon), &mut self.variants[index]);
+        let kind = kind_at(run, self.horizon);
+        let is_smaller =
+            |own| magnitude_at(run, self.horizon).is_some_and(|it| it * MAGNITUDE_FACTOR < own);
+        let is_hit = kind == self.kind && !self.magnitude.is_some_and(is_smaller);
+        let variant = &mut self.variants[index];
         if variant.result.is_some() {
             variant.sampled += 1;
-            variant.hits += u32::from(kind == self.kind);
+            variant.hits += u32::from(is_hit);
             return;
         }
         let last = self.horizon.min(end_of(run));
-        let at = resting_time(run, last).filter(|at| kind_at(run, *at) == kind).unwrap_or(last);
+        // The numbers of a similar result are comparable only at the time at which the reader asked.
+        let times = [is_hit.then(|| self.asked_at.min(last)), resting_time(run, last)];
+        let at = times.into_iter().flatten().find(|at| kind_at(run, *at) == kind).unwrap_or(last);
         let headline = run.outcome(at).headline();
-        variant.result = Some(RunResult { kind, headline, at });
+        variant.result = Some(RunResult { kind, is_hit, headline, at });
     }
 
     /// Chooses the time at which the runs are compared. Events come sooner or later in other runs, so
