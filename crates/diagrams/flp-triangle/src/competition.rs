@@ -18,7 +18,7 @@ use protocols::consensus::paxos::{self, Ballot, Message, Paxos, Proposers, Rule,
 use sim::{InFlightMessage, Intervention, PlannedIntervention, World};
 use std::hash::{Hash, Hasher};
 
-pub use narration::{breach, choice_cause, cues};
+pub use narration::{breach, choice_cause, cues, describe_choices};
 
 /// The number of processes.
 pub const PROCESSES: usize = 3;
@@ -149,11 +149,11 @@ pub fn chosen(run: &Run, now: Time) -> Option<Chosen> {
     choices(run, now).next()
 }
 
-/// Returns the first choice of the other value, which is possible only with a disabled rule.
-pub fn conflicting_choice(run: &Run, now: Time) -> Option<Chosen> {
+/// Returns the first choice of each value, if both are chosen. That needs a disabled rule.
+pub fn conflicting_choices(run: &Run, now: Time) -> Option<[Chosen; 2]> {
     let mut choices = choices(run, now);
     let first = choices.next()?;
-    choices.find(|it| it.value != first.value)
+    Some([first, choices.find(|it| it.value != first.value)?])
 }
 
 /// Returns the choices up to `now` in order. A ballot can occur several times.

@@ -42,8 +42,22 @@ pub enum Safety {
     Holds,
     /// Two processes have decided differently.
     Disagreement(Verdict),
+    /// Paxos has chosen two values, but no two decisions differ.
+    DoubleChoice(Verdict),
     /// The decided value was not proposed.
     Invalid(Verdict),
+}
+
+impl Safety {
+    /// Returns the violated verdict and the title of the result, if safety is violated.
+    fn violation(&self) -> Option<(&Verdict, &'static str)> {
+        match self {
+            Self::Holds => None,
+            Self::Disagreement(it) => Some((it, tr!("Processes disagree"))),
+            Self::DoubleChoice(it) => Some((it, tr!("Two values are chosen"))),
+            Self::Invalid(it) => Some((it, tr!("Invalid decision"))),
+        }
+    }
 }
 
 /// The progress towards a decision of every running process.
@@ -83,8 +97,11 @@ impl Finding {
     /// Decides the result of the run up to `report.now`.
     pub fn of(report: &ReportInput<'_>) -> Self {
         let (record, now) = (report.record(), report.now);
-        let safety = match (record.agreement(now), record.validity(now, &record.proposals)) {
-            (it, _) if it.status == VerdictStatus::Violated => Safety::Disagreement(it),
+        let safety = match (report.agreement(), record.validity(now, &record.proposals)) {
+            (it, _) if record.agreement(now).status == VerdictStatus::Violated => {
+                Safety::Disagreement(it)
+            }
+            (it, _) if it.status == VerdictStatus::Violated => Safety::DoubleChoice(it),
             (_, it) if it.status == VerdictStatus::Violated => Safety::Invalid(it),
             _ => Safety::Holds,
         };
@@ -128,16 +145,10 @@ impl<'a> TriangleOutcome<'a> {
 
     /// Describes the first step that broke a rule of Paxos, if two values have been chosen.
     fn double_choice(&self) -> Option<String> {
-        let (run, first) = (self.report.run, self.chosen()?);
-        let Chosen { at, ballot, value, .. } =
-            competition::conflicting_choice(run, self.report.now)?;
-        let breach = competition::steps_until(run, at).iter().find_map(competition::breach);
-        let choices = tr!(
-            "Ballot {first} chooses {first_value}, and ballot {ballot} chooses {value}.",
-            first = first.ballot,
-            first_value = first.value
-        );
-        Some(paragraph(&[&breach.unwrap_or_default(), &choices]))
+        let run = self.report.run;
+        let choices @ [_, second] = competition::conflicting_choices(run, self.report.now)?;
+        let breach = competition::steps_until(run, second.at).iter().find_map(competition::breach);
+        Some(paragraph(&[&breach.unwrap_or_default(), &competition::describe_choices(choices)]))
     }
 
     /// States the finding in one sentence.
@@ -146,7 +157,9 @@ impl<'a> TriangleOutcome<'a> {
         let (names, count) = (series(waiting.iter().map(marked).collect()), waiting.len());
         let total = self.report.params.processes;
         match (safety, progress) {
-            (Safety::Disagreement(it) | Safety::Invalid(it), _) => it.explanation.clone(),
+            (Safety::Disagreement(it) | Safety::DoubleChoice(it) | Safety::Invalid(it), _) => {
+                it.explanation.clone()
+            }
             (_, Progress::Decided(at)) => {
                 tr!("Every running process decided within {time}.", time = text::ms(*at))
             }
@@ -325,9 +338,10 @@ impl<'a> TriangleOutcome<'a> {
 
 impl Outcome for TriangleOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        match self.finding.safety {
-            Safety::Holds => OutcomeKind::of(&Safety::Holds).and(&self.finding.progress),
-            ref violation => OutcomeKind::of(violation),
+        match self.finding.safety.violation() {
+            None => OutcomeKind::of(&Safety::Holds).and(&self.finding.progress),
+            // A crash that keeps a process from learning its value does not change the violation.
+            Some((verdict, _)) => OutcomeKind::of(&verdict.status).with(verdict.id),
         }
     }
 
@@ -335,12 +349,8 @@ impl Outcome for TriangleOutcome<'_> {
         let (record, witness, now) = (self.report.record(), self.report.witness(), self.report.now);
         let (note, count) = (self.report.outside_model(), record.arrivals_until(now).len());
         let sentence = sentences(&self.event(), note.unwrap_or_default());
-        match &self.finding.safety {
-            Safety::Disagreement(it) => {
-                return Headline::of(it, tr!("Processes disagree"), sentence);
-            }
-            Safety::Invalid(it) => return Headline::of(it, tr!("Invalid decision"), sentence),
-            Safety::Holds => {}
+        if let Some((verdict, title)) = self.finding.safety.violation() {
+            return Headline::of(verdict, title, sentence);
         }
         let headline = match self.finding.progress {
             Progress::Endless(_) => {

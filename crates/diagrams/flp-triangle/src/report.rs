@@ -47,7 +47,7 @@ impl ReportInput<'_> {
     /// Returns the verdicts on agreement, validity and termination, in that order.
     pub fn verdicts(&self) -> Vec<Verdict> {
         let mut verdicts = vec![
-            self.record().agreement(self.now),
+            self.agreement(),
             self.record().validity(self.now, &self.record().proposals),
             self.termination(),
         ];
@@ -70,6 +70,22 @@ impl ReportInput<'_> {
             }
         }
         verdicts
+    }
+
+    /// Checks agreement. Paxos violates it once two values are chosen, even if no process lives to
+    /// learn of both.
+    pub fn agreement(&self) -> Verdict {
+        let decisions = self.record().agreement(self.now);
+        let Some([first, second]) = competition::conflicting_choices(self.run, self.now) else {
+            return decisions;
+        };
+        let verdict = if decisions.status == VerdictStatus::Violated {
+            decisions
+        } else {
+            let choices = competition::describe_choices([first, second]);
+            Verdict::new(decisions.id, tr!("no agreement"), VerdictStatus::Violated, choices)
+        };
+        verdict.since(Some(second.at))
     }
 
     /// Returns a sentence if the run has had faults that the protocol's guarantees do not cover.

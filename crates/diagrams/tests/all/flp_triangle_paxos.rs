@@ -153,3 +153,33 @@ fn the_sketch_omits_the_requests_on_the_slow_link() {
         assert!(sketch.messages.iter().all(|it| it.from == 1 || it.to == 1), "{query}");
     }
 }
+
+#[test]
+fn two_chosen_values_violate_agreement_even_if_a_proposer_crashes_before_it_decides() {
+    for query in ["adopt&without=promise&ev=xC@0.15", "turns&without=adoption&ev=xC@0.16"] {
+        let mut figure = run(&format!("flp-triangle?paxos={query}"));
+        let report = figure.report();
+        assert_eq!(status(&report, "agreement"), VerdictStatus::Violated, "{query}");
+        assert_eq!(report.headline.title, "Two values are chosen", "{query}");
+        assert!(main_texts(&mut figure).iter().all(|it| !it.contains("no two decisions")));
+    }
+}
+
+#[test]
+fn agreement_is_violated_from_the_second_choice_on() {
+    let mut figure = run("flp-triangle?paxos=adopt&without=promise");
+    for (ms, expected) in [(139, VerdictStatus::Holds), (141, VerdictStatus::Violated)] {
+        figure.seek(Time::ms(ms));
+        assert_eq!(status(&figure.report(), "agreement"), expected, "{ms} ms");
+    }
+    figure.seek(figure.end());
+    assert_eq!(figure.report().headline.title, "Processes disagree");
+}
+
+/// B accepts 1 after it has sent its promise, so its majority does have an accepted value.
+#[test]
+fn a_proposal_is_explained_by_the_promises_and_not_by_later_votes() {
+    let cues = run("flp-triangle?paxos=adopt&without=promise").narration().cues;
+    let expected = "No promise reported an accepted value, so C asks";
+    assert!(cues.iter().any(|it| it.text.starts_with(expected)), "{cues:?}");
+}

@@ -1,6 +1,6 @@
 //! Narrates a competition from the recorded steps of its processes.
 
-use super::{Chosen, chosen, conflicting_choice, label, paxos_state, steps_until, touches_middle};
+use super::{Chosen, chosen, conflicting_choices, label, paxos_state, steps_until, touches_middle};
 use crate::params::MissingRule;
 use crate::protocol::{Msg, Protocol};
 use crate::report::ReportInput;
@@ -17,7 +17,8 @@ const BALLOTS_MAX: usize = 4;
 /// Returns the cues about ballots, the chosen value and an endless duel.
 pub fn cues(report: &ReportInput<'_>) -> Vec<Cue> {
     let latency = report.params.latency;
-    let choices = [chosen(report.run, report.now), conflicting_choice(report.run, report.now)];
+    let conflict = conflicting_choices(report.run, report.now).map(|[_, second]| second);
+    let choices = [chosen(report.run, report.now), conflict];
     let (mut cues, mut ballots) = (Vec::new(), 0);
     for step in steps_until(report.run, report.now) {
         let is_prepare = |msg: &Msg| matches!(msg, Msg::Paxos(Message::Prepare(_)));
@@ -115,8 +116,8 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
         Message::Accept(ballot, value) => match paxos_state(&step.state)?.reported_vote() {
             Some((voted, _)) => {
                 let text = tr!(
-                    "{name} must propose {value}, because the highest ballot in which its majority \
-                     has accepted a value is ballot {voted}, with {value}."
+                    "{name} must propose {value}, because {value} is the reported value with the \
+                     highest ballot, which is ballot {voted}."
                 );
                 let fact =
                     fact(FactKind::HighestVote, ballot).with("voted", voted).with("value", value);
@@ -124,8 +125,8 @@ fn step_cue(step: &Step<Protocol>, missing_rule: MissingRule) -> Option<Cue> {
             }
             None => {
                 let text = tr!(
-                    "No process in {name}'s majority has accepted a value, so {name} asks the \
-                     others to accept its own value, {value}."
+                    "No promise reported an accepted value, so {name} asks the others to accept \
+                     its own value, {value}."
                 );
                 Cue::new(CueKind::Propose, at, text).stating(fact(FactKind::NoVoteReported, ballot))
             }
@@ -157,4 +158,13 @@ pub fn choice_cause(Chosen { ballot, value, acceptors, .. }: Chosen) -> (String,
          chosen."
     );
     (text, Fact::new(FactKind::MajorityAccepted).with("value", value).with("ballot", ballot))
+}
+
+/// States that two ballots have chosen different values.
+pub fn describe_choices([first, Chosen { ballot, value, .. }]: [Chosen; 2]) -> String {
+    tr!(
+        "Ballot {first} chooses {first_value}, and ballot {ballot} chooses {value}.",
+        first = first.ballot,
+        first_value = first.value
+    )
 }

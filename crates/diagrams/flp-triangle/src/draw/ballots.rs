@@ -83,7 +83,8 @@ pub fn draw(picture: &Picture<'_>, area: Rect, scene: &mut Scene) {
     let text = TextStyle::new(size).middle();
     let layout = Layout { outer_link, arrows, circles, roles, boxes, radius, text };
 
-    let choice = competition::conflicting_choice(picture.run, picture.now())
+    let choice = competition::conflicting_choices(picture.run, picture.now())
+        .map(|[_, second]| second)
         .or_else(|| competition::chosen(picture.run, picture.now()));
     for node in NodeSet::first(PROCESSES).iter() {
         draw_process(picture, &layout, node, choice, scene);

@@ -77,6 +77,9 @@ fn safety(finding: &Finding) -> Status {
         (Safety::Disagreement(_), _) => {
             (Violated, tr!("two decisions differ").to_owned(), tr!("they disagree"))
         }
+        (Safety::DoubleChoice(_), _) => {
+            (Violated, tr!("two values are chosen").to_owned(), tr!("both chosen"))
+        }
         (Safety::Invalid(_), Some(value)) => {
             (Violated, tr!("no process proposed {value}"), tr!("invalid decision"))
         }
