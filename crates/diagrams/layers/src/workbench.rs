@@ -11,6 +11,7 @@ mod monitors;
 mod narration;
 mod orders;
 mod sketch;
+mod stall;
 mod vote;
 
 use super::atomic_commit::COORDINATOR;

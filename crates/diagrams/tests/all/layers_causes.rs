@@ -5,7 +5,7 @@ use crate::cause_claims::{Claim, check_causes};
 use crate::helpers::{open, run, violated};
 use crate::random_runs::bounded_run;
 use diagrams::layers::map::{Assumption, map_node};
-use figure::{TraceEvent, TraceKind};
+use figure::{Figure, TraceEvent, TraceKind};
 use std::collections::BTreeSet;
 
 fn setting(claim: &Claim<'_>, key: &str) -> String {
@@ -72,7 +72,8 @@ fn assumption_is_missing(claim: &Claim<'_>) -> bool {
     is_missing && is_needed && limit_applies(claim, item) != Some(true)
 }
 
-/// The setting is unsafe, and a control run with safe settings keeps the violated property.
+/// The setting is unsafe, and a control run with safe settings keeps the violated property, or does
+/// not stall.
 fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
     let ratio = match &*setting(claim, "show") {
         "signed" => 1,
@@ -98,7 +99,14 @@ fn setting_is_unsafe(claim: &Claim<'_>) -> bool {
     let control = bounded_run(control.entry(), &control.link(false).to_string());
     let key = claim.field("key");
     safe.iter().any(|(it, value)| *it == key && setting(claim, key) != *value)
-        && violated(claim.figure).first().is_some_and(|id| !violated(&control).contains(id))
+        && match violated(claim.figure).first() {
+            Some(id) => !violated(&control).contains(id),
+            None => has_stalled(claim.figure) && !has_stalled(&control),
+        }
+}
+
+fn has_stalled(figure: &Figure) -> bool {
+    figure.report().headline.title == "Stalled"
 }
 
 fn is_at(event: &TraceEvent, kind: TraceKind, process: &str) -> bool {
@@ -182,6 +190,11 @@ fn confirms(claim: &Claim<'_>) -> Option<bool> {
                 && counts.iter().all(|count| count + 1 < number(claim, "voters").into())
                 && decision(claim.trace, node).is_none()
         }
+        "no-message-in-flight" => {
+            let kinds = [TraceKind::Sent, TraceKind::Arrived, TraceKind::Timeout];
+            claim.trace.iter().all(|it| it.at <= claim.at || !kinds.contains(&it.kind))
+                && claim.field("nodes").split(',').all(|node| decision(claim.trace, node).is_none())
+        }
         "double-vote" | "quorums-disjoint" => {
             let shared =
                 &voters(claim, claim.field("zero"), 0) & &voters(claim, claim.field("one"), 1);
@@ -219,6 +232,8 @@ fn the_trace_confirms_every_cause() {
         "layers?show=vote&zeros=3&ev=pA@0.1,zB@0.2,aB@5",
         "layers?from=liars&lie=on&async=off",
         "layers?show=pbft&f=2",
+        "layers?show=cachin&justify=off",
+        "layers?show=cachin&f=2&how=silent",
         "layers?show=oral&generals=4&loyal=off&short=on",
         "layers?show=pbft&len=20&drop=10%25&down=1&ev=pB@1,zC@2",
         "layers?show=data&seed=597&ev=zB@4,oAB@5,h@8",
@@ -237,6 +252,7 @@ fn the_trace_confirms_every_cause() {
         "byzantine",
         "crashed",
         "no-quorum",
+        "no-message-in-flight",
         "double-vote",
         "quorums-disjoint",
         "paused",
@@ -322,5 +338,40 @@ fn a_failed_vote_is_explained_by_the_counted_votes() {
     ] {
         let why = run(&format!("layers?show=vote&{query}")).reason().expect(query).text;
         assert!(why.contains(expected), "{query}: {why}");
+    }
+}
+
+#[test]
+fn a_run_that_can_never_finish_has_stalled_and_names_the_unsafe_setting() {
+    for (query, ending) in [
+        ("cachin&justify=off", "so the false votes of A were counted."),
+        ("cachin&f=2&how=silent", "2 processes are Byzantine, but the protocol tolerates 1."),
+        ("coin&f=2&how=silent", "2 processes are Byzantine, but the protocol tolerates 1."),
+        // The partition could explain this stall too.
+        ("cachin&justify=off&ev=pB@0", "forever."),
+    ] {
+        let figure = run(&format!("layers?show={query}"));
+        let why = figure.reason().expect(query).text;
+        assert!(has_stalled(&figure) && why.ends_with(ending), "{query}: {why}");
+    }
+}
+
+#[test]
+fn a_run_that_could_continue_has_not_stalled() {
+    for query in
+        ["cachin&f=2&how=silent&ev=zB@0.1", "cachin&ev=qBC@0,qBD@0,qAC@0", "pbft&f=2&how=silent"]
+    {
+        let why = run(&format!("layers?show={query}")).reason().expect(query).text;
+        assert!(why.contains("not finished"), "{query}: {why}");
+    }
+}
+
+#[test]
+fn a_missing_round_is_not_blamed_on_the_number_of_generals() {
+    for army in ["generals=3", "generals=4", "generals=5&f=2"] {
+        let reason =
+            run(&format!("layers?show=oral&{army}&loyal=off&short=on")).reason().expect(army);
+        let keys: Vec<_> = reason.basis.causes.iter().map(|it| it.field("key")).collect();
+        assert_eq!(keys, [Some("short")], "{army}");
     }
 }

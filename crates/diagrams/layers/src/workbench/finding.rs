@@ -1,6 +1,7 @@
 //! Decides the result of a workbench run, and selects its words.
 
 use super::commit::{Period, obstacle_cause};
+use super::stall::Stall;
 use super::vote::Deadlock;
 use super::{Workbench, list};
 use crate::params::{ByzantineBehaviour, HotStuffMode, Subject};
@@ -32,6 +33,8 @@ enum Finding {
     ChainBroken(NodeSet),
     /// The only round of voting has ended without a quorum.
     NoQuorum(Deadlock),
+    /// Processes wait for messages that will never be sent.
+    Stalled(Stall),
     /// These running honest processes have not finished.
     Unfinished(NodeSet),
     /// The last running honest process finished at this time.
@@ -89,6 +92,7 @@ impl<'a> WorkbenchOutcome<'a> {
             _ => chain_breakers(bench)
                 .map(Finding::ChainBroken)
                 .or_else(|| bench.deadlock().map(Finding::NoQuorum))
+                .or_else(|| bench.stall().map(Finding::Stalled))
                 .unwrap_or_else(|| Finding::Unfinished(record.undecided(now))),
         };
         let open = verdicts.iter().position(|it| it.id == DECIDED.0 && finished.is_none());
@@ -141,6 +145,10 @@ impl Outcome for WorkbenchOutcome<'_> {
                 Headline::new(Tone::Measured, tr!("No quorum of equal votes"), deadlock.tally())
                     .explained_by(verdict.id)
             }
+            Finding::Stalled(stall) => {
+                Headline::new(Tone::Measured, tr!("Stalled"), stall.cause().sentence)
+                    .explained_by(verdict.id)
+            }
             Finding::ChainBroken(_) | Finding::Unfinished(_) => {
                 Headline::of(verdict, tr!("Not finished"), bench.progress())
             }
@@ -157,10 +165,15 @@ impl Outcome for WorkbenchOutcome<'_> {
         }
     }
 
-    /// A long run scrolls a violation out of the picture, so the playhead rests one step after it.
+    /// A long run scrolls a violation or a stall out of the picture, so the playhead rests one step
+    /// after it.
     fn moment(&self) -> Option<Time> {
         let end = self.bench.run.known_end()?;
-        let since = self.verdict.since.filter(|_| matches!(self.finding, Finding::Violated));
+        let since = match self.finding {
+            Finding::Violated => self.verdict.since,
+            Finding::Stalled(stall) => Some(stall.since),
+            _ => None,
+        };
         Some(since.map_or(end, |since| end.min(since + STEP)))
     }
 
@@ -198,6 +211,9 @@ impl Outcome for WorkbenchOutcome<'_> {
             Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
             Finding::NoQuorum(deadlock) => {
                 answer("not-finished", "").because(Some(deadlock.cause()))
+            }
+            Finding::Stalled(stall) => {
+                answer("not-finished", "").because(Some(stall.cause())).because(bench.stall_cause())
             }
             Finding::ChainBroken(_) => answer("not-finished", &self.caption()),
             Finding::Unfinished(nodes) if self.moment() == Some(now) => {

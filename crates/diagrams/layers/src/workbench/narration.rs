@@ -11,7 +11,7 @@ use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
 use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};
 use i18n::{tr, translate};
-use machine::{NodeId, NodeSet, Time};
+use machine::{NodeId, NodeSet, Ratio, Time};
 
 /// Returns the cause that blames the setting with this key.
 pub(super) fn unsafe_setting(key: &str, sentence: &str) -> Cause {
@@ -46,9 +46,13 @@ impl Workbench<'_> {
             cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
         }
         cues.append(&mut narrator.event_cues(self.now));
-        cues.extend(self.deadlock().map(|it| {
-            Cue::new(CueKind::Blocked, it.since, "").because(Some(it.cause())).outcome()
-        }));
+        let deadlock = self.deadlock().map(|it| (it.since, it.cause()));
+        let end = deadlock.or_else(|| self.stall().map(|it| (it.since, it.cause())));
+        cues.extend(
+            end.map(|(at, cause)| {
+                Cue::new(CueKind::Blocked, at, "").because(Some(cause)).outcome()
+            }),
+        );
         cues
     }
 
@@ -71,32 +75,41 @@ impl Workbench<'_> {
                     let sentence = tr!("A quorum has one vote fewer than safety requires.");
                     causes.push(unsafe_setting("quorum", sentence));
                 }
-                let tolerated = (params.processes - 1) / ratio;
-                let sends_false_messages =
-                    !matches!(params.how, ByzantineBehaviour::Silent | ByzantineBehaviour::Late);
-                if params.show == Subject::Cachin
-                    && !params.justified
-                    && params.byzantine > 0
-                    && sends_false_messages
-                {
-                    causes.push(unsafe_setting(
-                        "justify",
-                        tr!("Votes count without a justification."),
-                    ));
+                if self.counts_false_votes() {
+                    let sentence = tr!("Votes count without a justification.");
+                    causes.push(unsafe_setting("justify", sentence));
                 }
-                if params.byzantine > tolerated && sends_false_messages {
-                    let sentence = tr!(
-                        "{count} process is Byzantine, but the protocol tolerates {tolerated}."
-                            | "{count} processes are Byzantine, but the protocol tolerates \
-                               {tolerated}."
-                                % params.byzantine
-                    );
-                    causes.push(unsafe_setting("f", &sentence));
-                }
+                causes.extend(self.exceeded_tolerance().filter(|_| self.has_false_messages()));
             }
             _ => {}
         }
         causes
+    }
+
+    /// Returns true if the run has an intervention, a crash or message loss.
+    pub(super) fn has_other_faults(self) -> bool {
+        let params = self.params;
+        !self.run.setup().inputs.is_empty() || params.down > 0 || params.loss != Ratio::ZERO
+    }
+
+    fn has_false_messages(self) -> bool {
+        self.params.byzantine > 0
+            && !matches!(self.params.how, ByzantineBehaviour::Silent | ByzantineBehaviour::Late)
+    }
+
+    /// Returns true if Byzantine nodes cast false votes, and the others count them unchecked.
+    pub(super) fn counts_false_votes(self) -> bool {
+        self.params.show == Subject::Cachin && !self.params.justified && self.has_false_messages()
+    }
+
+    /// Returns a cause if the run has more Byzantine nodes than its protocol tolerates.
+    pub(super) fn exceeded_tolerance(self) -> Option<Cause> {
+        let params = self.params;
+        let tolerated = (params.processes - 1) / params.show.processes_per_byzantine()?;
+        let sentence = tr!("{count} process is Byzantine, but the protocol tolerates {tolerated}."
+            | "{count} processes are Byzantine, but the protocol tolerates {tolerated}."
+                % params.byzantine);
+        (params.byzantine > tolerated).then(|| unsafe_setting("f", &sentence))
     }
 
     fn byzantine_cause(self) -> Option<Cause> {

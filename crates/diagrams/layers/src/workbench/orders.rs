@@ -12,7 +12,7 @@ use diagram_kit::sequence::Band;
 use figure::names::node::marked;
 use figure::{Cause, Headline, RunTarget, Verdict};
 use i18n::tr;
-use machine::{NodeId, Ratio, Time};
+use machine::{NodeId, Time};
 use protocols::byzantine::oral_messages::COMMANDER;
 use protocols::consensus::Consensus as _;
 use scene::{Hit, Rect, Style, TEXT, Token, metrics};
@@ -122,11 +122,19 @@ impl Workbench<'_> {
     /// Returns the bounds that the settings exceed, unless another fault could explain a violation.
     pub(super) fn exceeded_bounds(self) -> Vec<Cause> {
         let (params, f, mut causes) = (self.params, self.params.byzantine, Vec::new());
-        let setup = self.run.setup();
-        if !setup.inputs.is_empty() || params.down > 0 || params.loss != Ratio::ZERO {
+        if self.has_other_faults() {
             return causes;
         }
-        if params.show == Subject::Oral && params.generals <= 3 * f {
+        // A Byzantine commander exploits a missing round among any number of generals.
+        let lacks_round = params.omits_round && !params.honest_commander && f > 0;
+        // Reports begin in round 2. Under a Byzantine commander, late ones may be the only problem.
+        let has_false_reports =
+            params.general_rounds() > 1 && (params.honest_commander || params.gst == 0);
+        if params.show == Subject::Oral
+            && params.generals <= 3 * f
+            && has_false_reports
+            && !lacks_round
+        {
             let sentence = tr!(
                 "Without signatures, a false report looks like a false order. Outvoting it takes \
                  3f + 1 = {needed} generals.",
@@ -134,7 +142,7 @@ impl Workbench<'_> {
             );
             causes.push(unsafe_setting("f", &sentence));
         }
-        if params.omits_round && !params.honest_commander {
+        if lacks_round {
             let sentence = tr!(
                 "No round was left to compare the last orders. The protocol needs f + 1 = {needed} rounds.",
                 needed = f + 1

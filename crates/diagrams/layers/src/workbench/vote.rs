@@ -3,7 +3,6 @@
 use super::{Workbench, list};
 use crate::protocol::{Protocol, State};
 use figure::names::node::marked;
-use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind, sentences};
 use i18n::tr;
 use machine::{NodeId, NodeSet, Time};
@@ -52,21 +51,18 @@ fn voters(world: &World<Protocol>, node: NodeId) -> Option<[NodeSet; 2]> {
 impl Workbench<'_> {
     /// Returns the deadlock in which a vote has ended by `self.now`, if it has.
     pub(super) fn deadlock(self) -> Option<Deadlock> {
-        // The frontier is the final state once the run is computed.
-        self.run.known_end()?;
         let (record, world) = (self.narrator().record(), self.run.frontier());
         let (undecided, needed) = (record.undecided(self.now), world.size() - 1);
         let tally = |node| Some((node, voters(world, node)?.map(NodeSet::len)));
         let mut tallies = undecided.iter().filter_map(tally);
         let example = undecided.iter().find_map(tally)?;
-        let changes =
-            record.events.iter().map(|it| it.at).chain(record.pauses.iter().map(|(at, ..)| *at));
-        let since = changes.fold(record.silent_since()?, Time::max);
-        // A paused process may have votes that it has not sent or counted yet.
-        let is_final =
-            since <= self.now && !NodeSet::first(world.size()).iter().any(|it| world.paused(it));
-        (is_final && tallies.all(|(_, [zeros, ones])| zeros.max(ones) < needed))
-            .then_some(Deadlock { since, undecided, example, needed })
+        let since = self.quiet_since()?;
+        tallies.all(|(_, [zeros, ones])| zeros.max(ones) < needed).then_some(Deadlock {
+            since,
+            undecided,
+            example,
+            needed,
+        })
     }
 
     /// Returns the reason why one process had a quorum for 0, and another a quorum for 1.
