@@ -111,3 +111,46 @@ fn only_the_owners_of_a_key_are_said_to_have_its_writes() {
         assert_eq!(cue.text.contains("Other replicas may lack them"), has_fallbacks, "{cue:?}");
     }
 }
+
+#[test]
+fn a_write_is_not_said_to_reach_a_crashed_replica() {
+    for (crash, expected) in [
+        ("A", "Client 1 writes x = 1 through replica A."),
+        ("B", "Client 1 writes x = 1, which can reach only A and C."),
+    ] {
+        let cues = cues(&format!(
+            "cap?copies=5&r=1&w=1&pace=manual&values=ordered&part=none&ev=pDE@0.5,x{crash}@0.6,ic1-1@0.7"
+        ));
+        assert!(cues.iter().any(|cue| cue.text == expected), "{cues:?}");
+    }
+}
+
+#[test]
+fn the_narration_of_a_read_names_all_its_siblings() {
+    for store in
+        ["cap?nodes=2&r=1&w=1&clients=2", "pacelc?store=dynamo&keys=1", "pacelc?db=riak&keys=1"]
+    {
+        let figure = crate::helpers::run(&format!(
+            "{store}&pace=manual&values=ordered&part=none&ev=ic1-1@1,ic2-1@1,ic1-0@2"
+        ));
+        let (cues, why) = (figure.narration().cues, figure.reason().expect("a reason").text);
+        let expected = "Client 1 gets 2 conflicting values: x = 1 | 2.";
+        assert!(cues.iter().any(|cue| cue.text == expected), "{store}: {cues:?}");
+        assert!(!why.contains("One copy of the data"), "{store}: {why}");
+    }
+}
+
+#[test]
+fn every_text_about_a_stale_read_names_all_its_siblings() {
+    let mut figure = bounded_run(
+        &diagrams::cap::ENTRY,
+        "cap?nodes=2&r=1&w=1&clients=2&pace=manual&values=ordered&part=none\
+         &ev=ic1-1@1,ic2-1@1,pB@1.4,ic1-1@1.5,ic2-0@2",
+    );
+    let (report, why) = (figure.report(), figure.reason().expect("a reason").text);
+    let picture = crate::agreeing_texts::picture(&mut figure, "cluster");
+    let cue = figure.narration().cues.pop().expect("a cue").text;
+    for text in [report.headline.sentence, cue, why, picture] {
+        assert!(text.contains("x = 1 | 2"), "{text}");
+    }
+}

@@ -163,6 +163,7 @@ impl<'a> Case<'a> {
                 past.is_in_state(peer, Crash) || losses().any(|it| ends(it) == (node, peer))
             }),
             "peers-slow" => self.all_peers(|peer| self.is_slow(peer)),
+            "votes-slow" => self.are_votes_slow(),
             "peers-paused" => self.all_peers(is_paused),
             "server-paused" => {
                 is_paused(node) && self.during.of_kind(Arrived).any(|it| is_at(it, node))
@@ -186,6 +187,16 @@ impl<'a> Case<'a> {
             "too-few-replies" => self.was_asked() && self.all_peers(|peer| self.awaits(peer)),
             _ => return None,
         })
+    }
+
+    /// Returns true if no server has led, and a message took over half the election timeout.
+    fn are_votes_slow(&self) -> bool {
+        let (timeout, whole) =
+            (self.claim.field("timeout").parse().unwrap(), Past(self.claim.trace));
+        let is_slow =
+            |sent| whole.arrival(sent).is_some_and(|it| (it.at - sent.at) * 2 > Time::us(timeout));
+        self.past.0.iter().all(|it| fact(it, "leader").is_none())
+            && whole.of_kind(Sent).any(is_slow)
     }
 
     /// Returns true if three round trips to `peer` can outlast the wait for a write or a reply.

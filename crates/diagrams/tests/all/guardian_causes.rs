@@ -284,6 +284,7 @@ fn the_trace_confirms_every_cause() {
     let mut extra: Vec<_> = examples.map(|it| example(&it.id, true)).collect();
     extra.push(example("pbft", true) + "&f=2");
     extra.push("guardian?n=3&pace=manual&jitter=0%&len=3s&ev=pA@0.5,pC@1.5".to_owned());
+    extra.push("guardian?pace=manual&lat=310ms&len=4s&ev=ic1-0@2".to_owned());
     extra.push("guardian?seed=60&ev=pB@0.91,h@1.37,xB@1.9,rB@2.11".to_owned());
     let extra: Vec<_> = extra.iter().map(String::as_str).chain(VOTES_AFTER_PAUSE).collect();
     let kinds = [
@@ -302,6 +303,7 @@ fn the_trace_confirms_every_cause() {
         "missing-dependency",
         "forgotten-deletion",
         "early-confirmation",
+        "votes-slow",
     ];
     check_causes(ENTRY.id, &extra, &kinds, &[confirms, own]);
 }

@@ -106,3 +106,17 @@ fn the_run_without_majorities_is_not_blocked_for_lacking_one() {
     let (without, _) = texts.split_once("With majority").expect("two panels");
     assert!(without.contains("Blocked") && without.contains("1 of 2 required"), "{without}");
 }
+
+#[test]
+fn elections_that_cannot_succeed_are_explained_by_the_round_trip() {
+    let slow = "A round trip of 620 ms exceeds the election timeout of at most 300 ms.";
+    for (latency, loss, is_slow) in [("310ms", "9%", true), ("20ms", "50%", false)] {
+        let mut figure = opening("guardian");
+        for (key, value) in [("lat", latency), ("loss", loss)] {
+            figure.set_param(key, value).expect(key);
+        }
+        let text = why(&run(&figure.link(false).to_string()));
+        assert_eq!(text.contains("election timeout"), is_slow, "{text}");
+        assert_eq!(text.ends_with(slow), is_slow, "{text}");
+    }
+}

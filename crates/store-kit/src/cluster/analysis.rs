@@ -36,6 +36,8 @@ pub struct ClientOperation {
     pub ended: Option<Time>,
     /// The outcome, if the operation has ended.
     pub outcome: Option<Outcome>,
+    /// Up to four values of a read that returned siblings. Unused entries are [`NEVER_WRITTEN`].
+    pub siblings: [Value; 4],
     /// True if the request or its response was lost between client and server. Such a loss does not
     /// count against the store.
     pub lost_in_network: bool,
@@ -298,13 +300,19 @@ impl HistoryAnalysis {
                     invoked: at,
                     ended: None,
                     outcome: None,
+                    siblings: [NEVER_WRITTEN; 4],
                     lost_in_network: false,
                     stale: None,
                     inversion: None,
                 });
             }
             ClientNote::Returned(id, Outcome::Read(value, siblings)) if siblings > 1 => {
-                let value = self.newest_sibling(id, value, record);
+                let recorded = record.siblings.iter().rfind(|(op, _)| *op == id);
+                let values = recorded.map_or([NEVER_WRITTEN; 4], |(_, values)| *values);
+                if let Some(operation) = self.operations.iter_mut().rfind(|it| it.id == id) {
+                    operation.siblings = values;
+                }
+                let value = self.newest_sibling(values).unwrap_or(value);
                 self.consume_return(at, id, Outcome::Read(value, siblings));
             }
             ClientNote::Returned(id, outcome) => self.consume_return(at, id, outcome),
@@ -312,16 +320,13 @@ impl HistoryAnalysis {
     }
 
     /// Returns the sibling whose write began last. A read that returned several values has seen
-    /// them all, so it is checked against that sibling and not the one that the client `kept`.
-    fn newest_sibling(&self, id: OpId, kept: Value, record: &Record) -> Value {
-        let Some((_, values)) = record.siblings.iter().rev().find(|(op, _)| *op == id) else {
-            return kept;
-        };
+    /// them all, so it is checked against that sibling and not the one that the client kept.
+    fn newest_sibling(&self, values: [Value; 4]) -> Option<Value> {
         let written_sibling = |operation: &ClientOperation| match operation.op {
             Op::Write(_, value) if values.contains(&value) => Some(value),
             _ => None,
         };
-        self.operations.iter().rev().find_map(written_sibling).unwrap_or(kept)
+        self.operations.iter().rev().find_map(written_sibling)
     }
 
     fn consume_return(&mut self, at: Time, id: OpId, outcome: Outcome) {

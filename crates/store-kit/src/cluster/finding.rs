@@ -133,10 +133,18 @@ impl StoreFinding {
             Self::NotLinearizable { .. } => report.stale_read_reason(request),
             Self::NotAvailable(_) => report.failure_reason(request),
             Self::Linearizable(_) => {
-                let text = tr!(
-                    "Every read so far returned the value of the latest finished write, or of a \
-                     write in progress. One copy of the data could have given the same answers."
-                );
+                let mut outcomes = report.operations().iter().map(|it| it.ended_by(report.now));
+                let text = if outcomes.any(|it| matches!(it, Some(Outcome::Read(_, 2..)))) {
+                    tr!(
+                        "Every read so far included the value of the latest finished write, or of a \
+                         write in progress. Of conflicting values, the check uses the one written last."
+                    )
+                } else {
+                    tr!(
+                        "Every read so far returned the value of the latest finished write, or of a \
+                         write in progress. One copy of the data could have given the same answers."
+                    )
+                };
                 Some(Reason::new("linearizable", text, targets))
             }
             Self::ReadLost(_) => {
@@ -276,7 +284,10 @@ fn describe_stale_read(
         _ => return None,
     };
     let (client, gap) = (report.name(later.id.client), later.invoked - earlier.ended?);
-    let (old, new) = (text::assignment(key, old), text::assignment(key, new));
+    let (old, new) = (
+        text::read_result(later),
+        if is_write { text::assignment(key, new) } else { text::read_result(earlier) },
+    );
     let duration = number::duration(gap.as_us());
     Some(match (is_write, gap == Time::ZERO) {
         (true, false) => {

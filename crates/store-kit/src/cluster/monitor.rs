@@ -135,6 +135,10 @@ impl ClusterMonitor {
             has_forger: store.has_forger(),
             has_key_owners: store.has_key_owners(),
             timeout: run.setup().machine.workload.timeout,
+            election_timeout: store
+                .election_timer()
+                .filter(|_| !run.setup().has_manual_elections)
+                .map(|(_, longest)| longest),
             network: &run.setup().network,
             end: run.known_end().unwrap_or(Time::MAX),
             record: &run.record().record,

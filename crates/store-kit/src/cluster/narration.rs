@@ -155,13 +155,15 @@ impl<'a> Narrator<'a> {
             Op::Write(key, value) => {
                 let value = text::assignment(key, value);
                 let side = self.report.side_of(self.report.home(operation.id.client), at);
+                let reachable = self.report.reachable_servers(receiver, at);
                 // Under a one-way fault, a write can reach servers that are not on its side.
                 let is_confined = side.len() < self.report.servers()
                     && side.contains(receiver)
+                    && !reachable.is_empty()
                     && connectivity_at(self.report.record, at).one_way.is_none();
                 let text = match self.majority_commit(operation) {
                     _ if is_confined => {
-                        let side = self.report.group(side);
+                        let side = self.report.group(reachable);
                         tr!("{client} writes {value}, which can reach only {side}.")
                     }
                     Some((_, leader, _)) if self.report.leader_before(at) == Some(leader) => {
@@ -224,8 +226,20 @@ impl ClusterReport<'_> {
     pub(super) fn response(&self, operation: &ClientOperation) -> Option<Cue> {
         let (client, at) = (self.name(operation.id.client), operation.ended?);
         let (kind, text, name) = match (operation.op, operation.outcome?) {
-            (Op::Read(key), Outcome::Read(value, _)) => {
-                let value = text::assignment(key, value);
+            (Op::Read(_), Outcome::Read(_, count @ 2..)) => {
+                let values = text::read_result(operation);
+                if self.newer_value(operation).is_some() {
+                    let text = tr!("{client} gets {count} old, conflicting value: {values}."
+                        | "{client} gets {count} old, conflicting values: {values}." % count);
+                    (CueKind::StaleRead, text, tr!("stale read"))
+                } else {
+                    let text = tr!("{client} gets {count} conflicting value: {values}."
+                        | "{client} gets {count} conflicting values: {values}." % count);
+                    (CueKind::ReadResult, text, "")
+                }
+            }
+            (Op::Read(_), Outcome::Read(..)) => {
+                let value = text::read_result(operation);
                 if self.newer_value(operation).is_some() {
                     (
                         CueKind::StaleRead,

@@ -144,8 +144,8 @@ impl ClusterReport<'_> {
     /// Returns the reason why the read with this index returned an old or forged value.
     pub fn stale_read_reason(&self, index: usize) -> Option<Reason> {
         let read = &self.operations()[index];
-        let (Op::Read(key), Outcome::Read(old, _)) = (read.op, read.outcome?) else { return None };
-        let (reader, old) = (self.name(read.id.client), text::assignment(key, old));
+        let (Op::Read(key), Outcome::Read(..)) = (read.op, read.outcome?) else { return None };
+        let (reader, old) = (self.name(read.id.client), text::read_result(read));
         let mut targets = self.operation_targets(index);
         if self.is_forged(read) {
             let text = tr!("{reader} read {old}, which no client had written.");
@@ -156,6 +156,7 @@ impl ClusterReport<'_> {
         let (client, new) = (self.name(other.id.client), text::assignment(key, new));
         let order = match other.op {
             Op::Read(_) => {
+                let new = text::read_result(other);
                 tr!("{client} had finished reading {new} before {reader} began to read.")
             }
             Op::Write(..) => {

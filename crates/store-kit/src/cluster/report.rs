@@ -43,6 +43,8 @@ pub struct ClusterReport<'a> {
     pub(super) has_key_owners: bool,
     /// The time that a client waits for a response before it retries or gives up.
     pub(super) timeout: Time,
+    /// The longest election timeout, if the store has one that expires by itself.
+    pub(super) election_timeout: Option<Time>,
     /// The delays of the links.
     pub(super) network: &'a sim::Network,
     /// The end of the run.

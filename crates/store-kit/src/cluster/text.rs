@@ -33,6 +33,26 @@ pub fn assignment(name: Key, value: Value) -> String {
     format!("{} = {}", key(name), value_or(value, tr!("value" => "empty")))
 }
 
+/// Formats every value that a read returned: `7`, `empty`, or the siblings `2 | 3`. An ellipsis
+/// replaces the siblings that were not recorded.
+pub fn values_read(read: &ClientOperation, empty: &str) -> String {
+    match read.outcome {
+        Some(Outcome::Read(_, count @ 2..)) => {
+            let recorded = read.siblings.into_iter().filter(|it| *it != NEVER_WRITTEN);
+            let mut values: Vec<_> = recorded.map(value).collect();
+            values.extend((values.len() < count.into()).then(|| "…".to_owned()));
+            values.join(" | ")
+        }
+        Some(Outcome::Read(value, _)) => value_or(value, empty),
+        _ => String::new(),
+    }
+}
+
+/// Formats the register of a read and every value that it returned: `x = 7`, or `x = 2 | 3`.
+pub fn read_result(read: &ClientOperation) -> String {
+    format!("{} = {}", key(read.op.key()), values_read(read, tr!("value" => "empty")))
+}
+
 /// Formats an operation as text: `read x` or `write x=7`.
 pub fn request(op: Op) -> String {
     match op {
@@ -50,17 +70,17 @@ pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
         (_, Some(Outcome::Refused)) => failed(tr!("write refused"), tr!("refused")),
         (Op::Read(_), Some(Outcome::Unknown)) => failed(tr!("read timed out"), tr!("timed out")),
         (_, Some(Outcome::Unknown)) => failed(tr!("write timed out"), tr!("timed out")),
-        (Op::Read(name), Some(Outcome::Read(value, _))) if operation.stale.is_some() => {
-            let value = assignment(name, value);
+        (Op::Read(_), Some(Outcome::Read(..))) if operation.stale.is_some() => {
+            let value = read_result(operation);
             [tr!("stale read: {value}"), tr!("stale: {value}"), tr!("stale").to_owned()]
         }
-        (Op::Read(name), Some(Outcome::Read(value, _))) if operation.inversion.is_some() => {
-            let value = assignment(name, value);
+        (Op::Read(_), Some(Outcome::Read(..))) if operation.inversion.is_some() => {
+            let value = read_result(operation);
             [tr!("read older {value}"), tr!("older: {value}"), tr!("older").to_owned()]
         }
-        (Op::Read(name), Some(Outcome::Read(value, _))) => {
+        (Op::Read(_), Some(Outcome::Read(..))) => {
             let label = |value| tr!("result" => "read {value}");
-            [label(assignment(name, value)), label(self::value(value)), read.to_owned()]
+            [label(read_result(operation)), label(values_read(operation, "0")), read.to_owned()]
         }
         (Op::Write(name, value), _) => {
             let label = |value| tr!("write {value}");
@@ -75,8 +95,8 @@ pub fn operation_labels(operation: &ClientOperation, now: Time) -> [String; 3] {
 /// Returns the shortest label that has an operation's value, such as `r 3`.
 pub fn abbreviated_operation(operation: &ClientOperation, now: Time) -> Option<String> {
     match (operation.op, operation.ended_by(now)) {
-        (_, Some(Outcome::Read(read, _))) => {
-            Some(tr!("abbreviated read" => "r {value}", value = value(read)))
+        (_, Some(Outcome::Read(..))) => {
+            Some(tr!("abbreviated read" => "r {value}", value = values_read(operation, "0")))
         }
         (Op::Write(_, written), None | Some(Outcome::Written)) => {
             Some(tr!("abbreviated write" => "w {value}", value = value(written)))
@@ -157,10 +177,11 @@ pub fn value_label(value: Value) -> String {
     if value == NEVER_WRITTEN { text } else { tr!("value {value}", value = text) }
 }
 
-/// Returns the label of a response in a picture: `done` or `value 3`.
+/// Returns the label of a response in a picture: `done`, `value 3` or `2 values`.
 pub fn outcome_label(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => tr!("done").to_owned(),
+        Outcome::Read(_, count @ 2..) => tr!("{count} value" | "{count} values" % count),
         Outcome::Read(value, _) => value_label(value),
         Outcome::Refused => tr!("refused").to_owned(),
         Outcome::Unknown => tr!("no answer").to_owned(),

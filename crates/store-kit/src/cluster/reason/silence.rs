@@ -43,7 +43,10 @@ impl ClusterReport<'_> {
             Circumstance::Obstacle(Obstacle::NoLeader(votes), _) => {
                 let voters = self.missing_voters(node, at, votes).unwrap_or_default();
                 let Some(minority) = self.minority_cause(node, at, votes) else {
-                    return describe(voters);
+                    return describe(voters)
+                        .into_iter()
+                        .chain(self.slow_votes(node, at, votes))
+                        .collect();
                 };
                 let paused = describe(Silence { paused: voters.paused, ..Silence::default() });
                 [minority].into_iter().chain(paused).collect()
@@ -137,6 +140,23 @@ impl ClusterReport<'_> {
         until(at).won == 0
             && (until(calm_until).failed_terms > 0
                 || until(calm_until.saturating_sub(self.timeout)).candidacies > 0)
+    }
+
+    /// Returns a cause if no election has succeeded by `at`, and the `votes` that `node` needs take
+    /// longer to come back than any candidate waits.
+    fn slow_votes(&self, node: NodeId, at: Time, votes: u8) -> Option<Cause> {
+        let timeout = self.election_timeout.filter(|_| self.has_never_elected(at))?;
+        let voters = NodeSet::first(self.servers()).iter();
+        let mut trips: Vec<_> = voters.map(|it| self.delay(node, it) * 2).collect();
+        machine::sort_by_key(&mut trips, |trip| *trip);
+        let trip = trips.get(usize::from(votes).checked_sub(1)?).filter(|it| **it > timeout)?;
+        let sentence = tr!(
+            "A round trip of {trip} exceeds the election timeout of at most {timeout}.",
+            trip = duration(trip.as_us()),
+            timeout = duration(timeout.as_us())
+        );
+        let fact = Fact::new(FactKind::VotesSlow).with("node", node);
+        Some(recorded(fact.with("timeout", timeout.as_us()), at, sentence))
     }
 
     /// Returns the servers that cannot vote for `node`, if its election needs a majority of `votes`

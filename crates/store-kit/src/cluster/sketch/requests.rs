@@ -109,10 +109,9 @@ impl Wording<'_> {
 
     /// Returns the label, the remark and the colour of a read that has returned `result`.
     fn read(&self, operation: &ClientOperation, result: Value) -> ([String; 2], Token) {
-        let siblings = self.report.record.siblings.iter().rfind(|(id, _)| *id == operation.id);
-        let value = match (siblings, operation.op.key()) {
-            (Some((_, all)), _) if matches!(operation.outcome, Some(Outcome::Read(_, 2..))) => {
-                let written = all.iter().copied().filter(|it| *it != NEVER_WRITTEN);
+        let value = match (operation.outcome, operation.op.key()) {
+            (Some(Outcome::Read(_, 2..)), _) => {
+                let written = operation.siblings.into_iter().filter(|it| *it != NEVER_WRITTEN);
                 self.values.siblings(&written.collect::<Vec<_>>())
             }
             (_, SHOWN_KEY) if !self.values.has_other_keys() => self.values.word(result),
