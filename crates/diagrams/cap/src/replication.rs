@@ -3,6 +3,7 @@
 
 use super::diagram::Cap;
 use figure::metric::us;
+use figure::run::Run as _;
 use figure::{
     CueKind, Headline, Metric, Outcome, OutcomeKind, Reason, Tone, VerdictStatus, sentences,
 };
@@ -12,10 +13,10 @@ use protocols::store::client::Op;
 use scene::number::duration;
 use store_kit::cluster::{CONVERGED, ClusterAt, ClusterReport, EventKind};
 
-/// The cost of Raft's acknowledged writes.
+/// The cost of the acknowledged writes.
 #[derive(Clone, Copy)]
 struct Cost {
-    /// The appends that had carried writes at the time of the last acknowledgement.
+    /// Raft's appends that had carried writes at the time of the last acknowledgement.
     appends: u32,
     writes: usize,
     /// The latency of the write that began first.
@@ -30,6 +31,10 @@ impl Cost {
         let counted = report.record.appends.iter().rfind(|(at, _)| *at <= report.now);
         let appends = counted.map_or(0, |(_, appends)| *appends);
         Some(Self { appends, writes: writes.count(), first_latency: first.ended? - first.invoked })
+    }
+
+    fn first_wait(self) -> String {
+        tr!("The first write took {time}.", time = duration(self.first_latency.as_us()))
     }
 }
 
@@ -51,8 +56,10 @@ enum Finding {
     Snapshot(NodeId, u32),
     /// These replicas were the first to find a difference, and all converged this long after a heal.
     Compared([NodeId; 2], Time),
-    /// Raft has batched its writes, or could have done so.
+    /// Raft has sent its writes to the followers, with or without batching.
     Appended(Cost),
+    /// The run is over, and its writes needed no appends.
+    Acknowledged(Cost),
 }
 
 fn snapshot(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
@@ -75,11 +82,15 @@ fn comparison(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
 
 fn appends(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
     let (report, writes) = (&at.report, at.report.operations());
-    let overlap = writes.array_windows().any(|[first, next]| first.ended > Some(next.invoked));
-    let cost = Cost::of(report)
-        .filter(|it| it.appends > 0 && (overlap || at.params.flush > Time::ZERO))?;
+    let cost = Cost::of(report).filter(|it| it.appends > 0)?;
     let last = writes[report.last_ended(&|_| true)?].ended?;
     Some((Finding::Appended(cost), report.settled_after(last)))
+}
+
+/// Until the run is over, the result asks the reader for a read instead.
+fn acknowledgements(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
+    let end = at.run.known_end().filter(|end| *end <= at.report.now)?;
+    Some((Finding::Acknowledged(Cost::of(&at.report)?), end))
 }
 
 /// A finding about replication, with its run.
@@ -102,8 +113,10 @@ impl<'a> ReplicationOutcome<'a> {
         {
             return None;
         }
-        let (finding, moment) =
-            snapshot(report).or_else(|| comparison(report)).or_else(|| appends(at))?;
+        let (finding, moment) = snapshot(report)
+            .or_else(|| comparison(report))
+            .or_else(|| appends(at))
+            .or_else(|| acknowledgements(at))?;
         Some(Self { at, finding, moment })
     }
 }
@@ -133,14 +146,18 @@ impl Outcome for ReplicationOutcome<'_> {
                 );
                 Headline::new(Tone::Measured, title, sentence).explained_by(CONVERGED.0)
             }
-            Finding::Appended(cost @ Cost { appends, writes, first_latency }) => {
+            Finding::Appended(cost @ Cost { appends, writes, .. }) => {
                 let title =
                     tr!("{ratio} appends per write", ratio = appends_per_write(Some(cost)).text());
                 let sent = tr!("Appends to followers: {appends} for {count} write."
                     | "Appends to followers: {appends} for {count} writes." % writes);
-                let wait =
-                    tr!("The first write took {time}.", time = duration(first_latency.as_us()));
-                Headline::new(Tone::Measured, title, sentences(&sent, &wait))
+                Headline::new(Tone::Measured, title, sentences(&sent, &cost.first_wait()))
+            }
+            Finding::Acknowledged(cost) => {
+                let title =
+                    tr!("{count} write acknowledged" | "{count} writes acknowledged" % cost.writes);
+                let caveat = tr!("No read has tested the store's consistency.");
+                Headline::new(Tone::Measured, title, sentences(&cost.first_wait(), caveat))
             }
         }
     }
@@ -181,6 +198,7 @@ impl Outcome for ReplicationOutcome<'_> {
                 };
                 ("batching", text, report.leader_before(report.now))
             }
+            Finding::Acknowledged(_) => return None,
         };
         Some(Reason::new(kind, text, node.map(|it| report.target(it)).into_iter().collect()))
     }

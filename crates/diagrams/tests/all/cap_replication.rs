@@ -89,3 +89,17 @@ fn the_sequence_shows_only_the_comparison_that_repairs_a_replica() {
     assert_ne!(status(&without.report(), "converged"), VerdictStatus::Holds);
     assert_eq!(messages(&without, Time::s(1)), [""; 0]);
 }
+
+#[test]
+fn a_single_write_has_a_result_in_every_store() {
+    for (store, title) in [
+        ("mode=cp&n=3", "2.00 appends per write"),
+        ("mode=cp&nodes=1", "1 write acknowledged"),
+        ("n=3", "1 write acknowledged"),
+    ] {
+        let result =
+            run(&format!("cap?{store}&part=none&pace=manual&ev=ic1-1@1")).report().headline;
+        assert_eq!(result.title, title, "{store}");
+        assert!(result.sentence.contains("The first write took"), "{}", result.sentence);
+    }
+}
