@@ -1,5 +1,5 @@
-//! Suggests an initial value if its absence may be the cause of a violation, or of a disagreement
-//! with Knossos, Jepsen's linearizability checker.
+//! Suggests an initial value if its absence may be the cause of a violation, and explains a
+//! disagreement with Knossos, Jepsen's linearizability checker.
 
 use super::ImportedHistory;
 use super::report::violating_operation;
@@ -97,12 +97,12 @@ pub(super) fn initial_value(history: &ImportedHistory, result: &CheckResult) -> 
 }
 
 /// Returns a note if the violating operation only read nil from registers, which Knossos accepts.
+/// The note must not suggest an initial value, because the check would then skip a real stale read.
 pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Option<String> {
-    let example = match history.model() {
-        ModelName::Register | ModelName::CasRegister => "0",
-        ModelName::MultiRegister => "'{x 0, y 0}'",
-        _ => return None,
-    };
+    use ModelName::{CasRegister, MultiRegister, Register};
+    if !matches!(history.model(), Register | CasRegister | MultiRegister) {
+        return None;
+    }
     let violator = violating_operation(history, result).filter(|_| history.init.is_none())?;
     let reader = history.operations().of_event(violator.event);
     let reads: Vec<_> = accesses(reader).into_iter().filter(|access| !access.is_write).collect();
@@ -110,8 +110,8 @@ pub(super) fn nil_read(history: &ImportedHistory, result: &CheckResult) -> Optio
     (is_nil && reader.f() != "cas").then(|| {
         tr!(
             "line {line} read nil, which means here that nothing had been written; Jepsen's \
-             checker Knossos accepts such a read as an unknown result, and so does this check if \
-             you give an initial value, such as --init {example}",
+             checker Knossos ignores such a read, and would miss this violation; if your client \
+             also records nil for a read that got no answer, give that read the type info",
             line = violator.end_line.unwrap_or(violator.line)
         )
     })

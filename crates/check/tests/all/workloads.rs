@@ -180,8 +180,19 @@ fn a_set_that_reads_nil_is_empty() {
     holds(&check("0 ok read nil; 0 ok add 1; 1 ok read nil; 1 ok final [1]"), "stale reads");
     violated(&check("0 ok add 1; 1 ok final nil"), &[1, 3], "element 1 is lost");
     holds(&check_text(&history("0 ok read nil; 0 ok add 1; 0 ok read [1]"), "set", None), "");
-    let counter = loaded(&history("0 ok read nil; 0 ok add 1; 0 ok read 1"), "auto", None);
-    assert!(counter.err().expect("an error").to_string().contains("expected an integer"));
+}
+
+#[test]
+fn a_counter_that_reads_nil_has_its_initial_value() {
+    for model in ["auto", "counter", "g-counter", "pn-counter"] {
+        for (init, sum) in [(None, 2), (Some("0"), 2), (Some("5"), 7)] {
+            let verdict = |ops: &str| check_text(&history(ops), model, init).status;
+            let untouched = format!("0 ok read nil; 1 ok add 2; 0 ok final {sum}");
+            assert_eq!(verdict(&untouched), Status::Holds, "{model} {init:?}");
+            let lost = format!("1 ok add 2; 1 ok read {sum}; 0 ok final nil");
+            assert_eq!(verdict(&lost), Status::Violated, "{model} {init:?}");
+        }
+    }
 }
 
 #[test]

@@ -26,9 +26,11 @@ fn status(model: &str, ops: &[[&str; 3]]) -> Status {
 fn nil_is_an_unknown_result_only_for_registers() {
     let read = ["read", "nil", "nil"];
     let transfer = ["transfer", "{:from 0 :to 1 :amount 5}", "nil"];
-    for (model, op) in [("auto", transfer), ("bank", transfer), ("auto", ["add", "1", "1"])] {
-        assert!(check(model, Some("0"), &[op, read]).unwrap_err().contains("found nil"));
+    for model in ["auto", "bank"] {
+        assert!(check(model, Some("0"), &[transfer, read]).unwrap_err().contains("found nil"));
     }
+    let counter = check("counter", Some("0"), &[["add", "1", "1"], read]);
+    assert_eq!(counter.unwrap().status, Status::Violated);
     let result = check("auto", Some("0"), &[["write", "1", "1"], read]);
     assert_eq!(result.unwrap().status, Status::Holds);
 }

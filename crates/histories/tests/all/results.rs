@@ -133,7 +133,8 @@ fn a_violation_at_a_read_of_nil_explains_the_difference_from_knossos() {
     let nil = sequence(&["write 3", "cas [3 4]", "read nil", "read 4"]);
     let note = notes(&nil);
     assert!(note.contains("Line 6 read nil") && note.contains("Knossos"), "{note}");
-    assert!(note.ends_with("--init 0."), "{note}");
+    // An initial value would hide this stale read.
+    assert!(!note.contains("--init"), "{note}");
     assert_eq!(checked(&nil, Some("0")).result().label(), "linearizable");
     for other in [&["write 3", "read 4"][..], &["write 3", "cas [nil 4]"], &["put 1", "get nil"]] {
         let note = notes(&sequence(other));

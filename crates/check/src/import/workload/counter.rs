@@ -31,8 +31,10 @@ pub(in crate::import) fn load(loader: &mut Loader<'_, '_>, model: ModelName) -> 
                 amount => CounterOp::Add(amount),
             },
             ("read", value) => CounterOp::Read {
+                // A database returns nil for a counter that nobody has touched.
                 value: value
-                    .map_or(Ok(0), |value| integer(value, tr!(const "the result of a read")))?,
+                    .filter(|value| *value != Value::Nil)
+                    .map_or(Ok(init), |value| integer(value, tr!(const "the result of a read")))?,
                 is_final: is_final(op),
             },
             _ => return Err(ops::unknown(op, "add, read")),
