@@ -12,6 +12,30 @@ use params::Link;
 use std::collections::BTreeSet;
 use std::io::Write;
 
+/// The keys of an iframe's address that only change how the figure looks. `opening` is not among
+/// them, because it selects another run.
+const DISPLAY_KEYS: [&str; 19] = [
+    "actions",
+    "against",
+    "alt",
+    "autoplay",
+    "bare",
+    "compact",
+    "controls",
+    "embed",
+    "language",
+    "moment",
+    "observer",
+    "params",
+    "ranges",
+    "repeat",
+    "reveal",
+    "theme",
+    "titles",
+    "transport",
+    "verdicts",
+];
+
 /// Compares the runs for each observer. Prints nothing unless all comparisons are possible.
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let (first, until) = compute(&args.one, args.until)?;
@@ -54,6 +78,9 @@ fn ensure_readable([first, second]: [&Figure; 2], links: [&str; 2]) -> Result<()
     let [one, other] = links.map(|link| Link::parse(link).0);
     let mut keys = BTreeSet::from_iter(first.unreadable_differences(&one, &other));
     keys.extend(second.unreadable_differences(&other, &one));
+    let entry = first.entry();
+    let ids = || entry.specs.iter().map(|spec| spec.id).chain(entry.texts.iter().map(|it| it.id));
+    keys.retain(|key| !DISPLAY_KEYS.contains(&key.as_str()) || ids().any(|id| id == key));
     ensure!(
         keys.is_empty(),
         "the links differ in settings that could not be read: {}",

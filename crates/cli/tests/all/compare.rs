@@ -102,3 +102,18 @@ fn a_title_may_contain_a_bar() {
         assert_eq!(output.err.contains("more than two parts"), warns);
     }
 }
+
+#[test]
+fn the_documented_keys_of_an_iframe_are_no_unreadable_difference() {
+    let manual = include_str!("../../../../docs/embedding.md");
+    let table = manual.split_once("### Attributes\n\n").expect("a heading").1.lines().skip(2);
+    let attributes = table.map_while(|row| row.strip_prefix("| `")?.split('`').next());
+    let keys: Vec<_> = attributes.chain(["embed"]).collect();
+    assert!(keys.contains(&"theme") && keys.contains(&"language"), "{keys:?}");
+    for key in keys {
+        // An iframe does not take the first three, and `opening` selects another run.
+        let status = if ["src", "steps", "clock", "opening"].contains(&key) { 3 } else { 0 };
+        let output = bivalent(&format!("compare {DEAF}&{key} {DEAF}&ev=xB@1.5 --observer A"));
+        assert_eq!(output.status, status, "{key}: {}", output.err);
+    }
+}
