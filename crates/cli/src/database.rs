@@ -143,7 +143,7 @@ fn print_answer(answer: &Answer, out: &mut dyn Write) -> Result<()> {
     for run in answer.runs.iter().take(answer.cut_off.len().max(1)) {
         print_run(run, out)?;
     }
-    for Citation { text, source } in answer.basis.iter().chain(&answer.notes) {
+    for Citation { text, source } in answer.statements() {
         write!(out, "{}", wrapped(text, 2))?;
         if let Some(source) = source {
             writeln!(out, "    {}", source.url)?;

@@ -70,25 +70,39 @@ impl Configuration<'_> {
             Question::Latency => (Verdict::Measured, None),
             _ => self.verdict(question, shown_by.is_some()),
         };
+        let needs_skew = shown_by.is_some_and(|it| it.skew);
+        // A run with clock skew must not hide that the anomaly is also possible without skew.
+        let without_skew =
+            self.applicable(&self.product.possible, question).next().filter(|_| needs_skew);
+        let caveats = if shown_by.is_some() { Vec::new() } else { self.caveats(question) };
         let label = match verdict {
             Verdict::Measured => wording::latency_label(&latencies),
             Verdict::Partly => wording::partial_label(&cut_off).to_owned(),
-            _ if shown_by.is_some_and(|it| it.skew) => tr!("Yes, with clock skew").to_owned(),
+            _ if without_skew.is_some() => {
+                tr!("Yes, and possible even with accurate clocks").to_owned()
+            }
+            _ if needs_skew => tr!("Yes, with clock skew").to_owned(),
             _ => wording::verdict_label(verdict).to_owned(),
         };
         Ok(Answer {
             id: question,
             question: wording::question_text(question).to_owned(),
             answer: verdict,
-            label,
+            label: wording::qualified_label(label, &caveats),
             link: first.link.clone(),
             runs,
             basis: basis.map(|it| self.cite(it)),
+            caveats: caveats.into_iter().chain(without_skew).map(|it| self.cite(it)).collect(),
             notes: self.applicable(&self.product.notes, question).map(|it| self.cite(it)).collect(),
             remedy: None,
             cut_off,
             latencies,
         })
+    }
+
+    /// Returns the limits of an answer. An anomaly that a run shows needs none of them.
+    pub(crate) fn caveats(&self, question: Question) -> Vec<&Statement> {
+        self.applicable(&self.product.caveats, question).collect()
     }
 
     /// Returns the verdict on an anomaly, with the vendor's statement that supports it.

@@ -6,7 +6,9 @@ use i18n::tr;
 use scenario::Performance;
 use std::cell::RefCell;
 use std::rc::Rc;
-use vendors::{Catalogue, Clocks, Deployment, Product, Question, Scenario, Settings, Statement};
+use vendors::{
+    Catalogue, Clocks, Deployment, Product, Question, Scenario, Setting, Settings, Statement,
+};
 
 /// The largest number of characters that a message quotes.
 const QUOTED_MAX: usize = 60;
@@ -106,6 +108,7 @@ impl<'a> Configuration<'a> {
         let all = family.filter(|it| {
             (it.products.is_empty() || it.products.contains(&self.product.id))
                 && it.when.holds(&self.settings)
+                && !it.unless.as_ref().is_some_and(|it| it.holds(&self.settings))
         });
         all.clone().filter(|it| !it.skew).chain(all.filter(|it| it.skew && self.has_skew()))
     }
@@ -118,20 +121,24 @@ impl<'a> Configuration<'a> {
     #[must_use]
     pub fn text(&self, scenario: &Scenario) -> String {
         let separator = if scenario.link.is_empty() { "" } else { "&" };
-        let text =
-            format!("{}{separator}{}\n{}\n", self.link(), scenario.link, scenario.text.trim());
+        let (link, statements) = (self.link(), scenario.text.trim());
+        self.with_waits(format!("{link}{separator}{}\n{statements}\n", scenario.link))
+    }
+
+    /// Replaces the names of durations, such as `{failover}`.
+    pub(crate) fn with_waits(&self, text: String) -> String {
         let waits = self.deployment.waits.iter();
         waits.fold(text, |text, (name, duration)| text.replace(&format!("{{{name}}}"), duration))
     }
 
-    pub(crate) fn perform(&self, scenario: &Scenario) -> Result<Rc<Performance>, Error> {
-        let text = self.text(scenario);
+    /// Performs a whole text. An error names it by `id`.
+    pub(crate) fn perform(&self, id: &str, text: String) -> Result<Rc<Performance>, Error> {
         if let Some((_, performance)) = self.cache.borrow().iter().find(|it| it.0 == text) {
             return Ok(Rc::clone(performance));
         }
         let performance = scenario::perform(&text);
         let performance =
-            Rc::new(performance.map_err(|error| self.failure(&scenario.id, &error.to_string()))?);
+            Rc::new(performance.map_err(|error| self.failure(id, &error.to_string()))?);
         self.cache.borrow_mut().push((text, Rc::clone(&performance)));
         Ok(performance)
     }
@@ -188,16 +195,23 @@ fn resolve(product: &Product, name: &str, value: &str) -> Result<(String, String
         .values
         .iter()
         .find(|it| is_among(value, [&it.name, it.link.as_ref().unwrap_or(&it.name)], &it.aliases));
-    let value = found.ok_or_else(|| Error {
-        kind: ErrorKind::Value,
-        message: tr!(
-            "The model has no value \"{value}\" for {name}.",
-            name = setting.name,
-            value = excerpt(value)
-        ),
-        valid: setting.values.iter().map(|it| it.name.clone()).collect(),
-    })?;
+    let value = found.ok_or_else(|| unmodelled_value(setting, value))?;
     Ok((setting.name.clone(), value.name.clone()))
+}
+
+/// Returns the error for a value without a model. Any advice is on a second line.
+fn unmodelled_value(setting: &Setting, value: &str) -> Error {
+    let mut message = tr!(
+        "The model has no value \"{value}\" for {name}.",
+        name = setting.name,
+        value = excerpt(value)
+    );
+    let is_meant = |name: &String| normalized(name) == normalized(value);
+    if let Some(known) = setting.unmodelled.iter().find(|it| it.names.iter().any(is_meant)) {
+        message.extend(["\n", &known.advice]);
+    }
+    let valid = setting.values.iter().map(|it| it.name.clone()).collect();
+    Error { kind: ErrorKind::Value, message, valid }
 }
 
 fn is_among(word: &str, names: [&String; 2], aliases: &[String]) -> bool {

@@ -13,6 +13,7 @@ mod error;
 mod measurement;
 mod remedy;
 mod report;
+mod risks;
 mod runs;
 mod sentence;
 mod wording;

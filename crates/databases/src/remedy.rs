@@ -1,11 +1,13 @@
 //! Finds the smallest change of settings that prevents an anomaly.
 //!
 //! The vendor's promises supply the candidates, and the question's scenarios confirm the best one.
+//! The sentence that recommends a change also names the risks that it adds.
 
 use crate::configuration::{Configuration, assignments};
 use crate::error::Error;
 use crate::report::{Answer, Remedy, Verdict};
 use crate::runs::Finding;
+use crate::wording;
 use i18n::tr;
 use vendors::{Question, Settings};
 
@@ -14,7 +16,7 @@ use vendors::{Question, Settings};
 enum Protection {
     /// The answer is "No".
     Full,
-    /// The anomaly needs a fault beyond the assumed ones, so the answer is "Possible".
+    /// The anomaly needs a condition that the model omits, so the answer is "Possible".
     AssumedFaults,
     /// The anomaly needs clock skew.
     AccurateClocks,
@@ -34,10 +36,9 @@ impl Configuration<'_> {
             return Ok(None);
         }
         // A remedy must improve on the runs too, which may be better than the vendor's promise.
-        let needs_skew =
-            self.scenarios().any(|it| it.skew && answer.runs.iter().any(|run| run.id == it.id));
+        let is_possible = self.applicable(&self.product.possible, question).next().is_some();
         let present = match answer.answer {
-            Verdict::Yes if needs_skew => Protection::AccurateClocks,
+            Verdict::Yes if self.needs_skew(answer) && !is_possible => Protection::AccurateClocks,
             Verdict::Yes => Protection::None,
             _ => Protection::AssumedFaults,
         };
@@ -45,16 +46,48 @@ impl Configuration<'_> {
             self.alternatives().filter(|it| it.protection(question) < present).collect();
         let rank = |(index, it): (usize, &Self)| {
             let adds_fragility = it.is_fragile() && !self.is_fragile();
-            (it.protection(question), adds_fragility, self.changes_to(it).len(), index)
+            let keeps_risk = it.caveats(question).iter().any(|it| it.risk.is_some());
+            (it.protection(question), adds_fragility, self.changes_to(it).len(), keeps_risk, index)
         };
         let mut ranks: Vec<_> = alternatives.iter().enumerate().map(rank).collect();
         machine::sort(&mut ranks);
         for (protection, .., index) in ranks {
             if alternatives[index].withstands(question, protection)? {
-                return Ok(Some(remedy(protection, self.changes_to(&alternatives[index]))));
+                return self.recommend(&alternatives[index], question, protection).map(Some);
             }
         }
-        Ok(Some(remedy(Protection::None, Settings::new())))
+        let text = tr!("No setting here rules this out.").to_owned();
+        Ok(Some(Remedy { changes: Settings::new(), text }))
+    }
+
+    fn recommend(
+        &self,
+        changed: &Self,
+        question: Question,
+        protection: Protection,
+    ) -> Result<Remedy, Error> {
+        let changes = self.changes_to(changed);
+        let (settings, risks) = (assignments(&changes), self.added_risks(changed, question)?);
+        let is_limited = !changed.caveats(question).is_empty();
+        let label = changed.answer(question)?.label;
+        let text = match (&risks[..], protection) {
+            ([], _) if is_limited => tr!("With {settings}, the answer becomes “{label}”."),
+            ([], Protection::Full) => tr!("The smallest change that prevents this is {settings}."),
+            ([], Protection::AssumedFaults) => tr!(
+                "No setting here rules this out, but {settings} prevents it under the assumed faults."
+            ),
+            ([], Protection::AccurateClocks) => tr!(
+                "No setting here rules this out, but {settings} prevents it while the clocks are accurate."
+            ),
+            ([], Protection::Recommended | Protection::None) => {
+                tr!("No setting here rules this out, but {settings} defeats this attempt.")
+            }
+            _ => tr!(
+                "With {settings}, the answer becomes “{label}”, but you then risk the following: {risks}.",
+                risks = wording::list(&risks)
+            ),
+        };
+        Ok(Remedy { changes, text })
     }
 
     fn is_fragile(&self) -> bool {
@@ -82,22 +115,4 @@ impl Configuration<'_> {
         }
         Ok(true)
     }
-}
-
-fn remedy(protection: Protection, changes: Settings) -> Remedy {
-    let settings = assignments(&changes);
-    let text = match protection {
-        Protection::Full => tr!("The smallest change that prevents this is {settings}."),
-        Protection::AssumedFaults => tr!(
-            "No setting here rules this out, but {settings} prevents it under the assumed faults."
-        ),
-        Protection::AccurateClocks => tr!(
-            "No setting here rules this out, but {settings} prevents it in the runs without clock skew."
-        ),
-        Protection::Recommended => {
-            tr!("No setting here rules this out, but {settings} defeats this attempt.")
-        }
-        Protection::None => tr!("No setting here rules this out.").to_owned(),
-    };
-    Remedy { changes, text }
 }

@@ -54,7 +54,7 @@ pub struct Answer {
     pub question: String,
     /// The answer.
     pub answer: Verdict,
-    /// The answer in a few words, such as "Yes" or "1 to 226 ms".
+    /// The answer in a few words, such as "Yes", "No (within one session)" or "1 to 226 ms".
     pub label: String,
     /// The link of the first of the `runs`.
     pub link: String,
@@ -62,7 +62,9 @@ pub struct Answer {
     pub runs: Vec<Run>,
     /// The vendor's promise for "No", the condition for "Possible", or else any related statement.
     pub basis: Option<Citation>,
-    /// Further remarks.
+    /// The explanations of the limits that the label names.
+    pub caveats: Vec<Citation>,
+    /// Further remarks. They never limit a "No".
     pub notes: Vec<Citation>,
     /// The way to prevent an anomaly, unless the answer is "No".
     pub remedy: Option<Remedy>,
@@ -70,6 +72,13 @@ pub struct Answer {
     pub cut_off: Vec<CutOff>,
     /// For `latency`, the measurement in each region.
     pub latencies: Vec<Latency>,
+}
+
+impl Answer {
+    /// Returns the basis, the caveats and the notes, in the order in which they are shown.
+    pub fn statements(&self) -> impl Iterator<Item = &Citation> {
+        self.basis.iter().chain(&self.caveats).chain(&self.notes)
+    }
 }
 
 /// The kind of an answer.
@@ -81,7 +90,8 @@ pub enum Verdict {
     Yes,
     /// The vendor rules the anomaly out, and no run shows it. For `cut-off`, no request succeeds.
     No,
-    /// No run shows the anomaly, but the vendor documents it under a further condition.
+    /// No run shows the anomaly, but the vendor documents it, or real servers have shown it,
+    /// under a condition that the model omits.
     Possible,
     /// No run shows the anomaly, and the vendor promises nothing.
     NotSeen,

@@ -61,7 +61,7 @@ impl Configuration<'_> {
         scenario: &Scenario,
         question: Question,
     ) -> Result<(Run, Finding), Error> {
-        let performance = self.perform(scenario)?;
+        let performance = self.perform(&scenario.id, self.text(scenario))?;
         let finding = self.check(scenario, question, &performance.history)?;
         if let Finding::Anomaly(Anomaly::Lost { write, .. } | Anomaly::Undone { write, .. }) =
             finding
@@ -73,7 +73,8 @@ impl Configuration<'_> {
         let lines = &self.lines(scenario)?;
         let heal = lines.iter().position(|it| it.statement == Statement::Act(Action::Heal));
         let healed = heal.map(|index| Time::us(performance.compiled.lines[index].start_us));
-        let narrator = Narrator { operations: &performance.history, lines, healed };
+        let narrator =
+            Narrator { operations: &performance.history, lines, healed, has_skew: scenario.skew };
         let sentence = match &finding {
             Finding::Anomaly(anomaly) => narrator.anomaly(*anomaly),
             Finding::NoAnomaly(request) => narrator.failed_attempt(question, *request),
@@ -170,10 +171,11 @@ fn anomaly(
     request.map(Finding::NoAnomaly).ok_or("no request could show the anomaly")
 }
 
-/// Checks the requests after the partition that go to the server of the last request.
+/// Checks the requests after the partition or the cut that go to the server of the last request.
 fn cut_off(operations: &[Operation], lines: &[Line], first_later: usize) -> Option<Finding> {
-    let cut =
-        lines.iter().find(|it| matches!(it.statement, Statement::Act(Action::Partition(_))))?;
+    let cut = lines.iter().find(|it| {
+        matches!(it.statement, Statement::Act(Action::Partition(_) | Action::Cut { .. }))
+    })?;
     let (server, later) = (operations.last()?.server, operations.get(first_later)?.invoked);
     let is_cut_off = |it: &&Operation| it.server == server && it.line > Some(cut.number);
     let requests: Vec<_> = operations.iter().filter(is_cut_off).cloned().collect();

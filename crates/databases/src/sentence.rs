@@ -1,4 +1,5 @@
-//! Words the result of an attempt at an anomaly. A sentence states only facts of the client history.
+//! Words the result of an attempt at an anomaly. A sentence states only facts of the client history
+//! and of its scenario.
 
 use crate::anomaly::{Anomaly, value_read};
 use figure::stepper::Reply;
@@ -13,6 +14,9 @@ pub struct Narrator<'a> {
     pub lines: &'a [Line],
     /// The time of the first `heal`, if there is one.
     pub healed: Option<Time>,
+    /// True in a scenario with clock skew. No server crashes there, so only a newer timestamp can
+    /// remove a write.
+    pub has_skew: bool,
 }
 
 impl Narrator<'_> {
@@ -24,6 +28,13 @@ impl Narrator<'_> {
         let write = &self.operations[write];
         let (writer, value) = (&write.client_name, self.word(write));
         match anomaly {
+            Anomaly::Lost { .. } if self.has_skew => tr!(
+                "{writer}'s write of {value} is confirmed, but it is discarded because its timestamp is older."
+            ),
+            Anomaly::Undone { read, .. } if self.has_skew => tr!(
+                "{reader} reads {value}, but that write is later discarded because its timestamp is older.",
+                reader = self.operations[read].client_name
+            ),
             Anomaly::Lost { .. } => {
                 tr!("{writer}'s write of {value} is confirmed, but it is gone after recovery.")
             }

@@ -3,7 +3,7 @@
 use crate::report::Availability::{self, Briefly, Delayed, No, Works};
 use crate::report::{CutOff, Latency, Verdict};
 use i18n::tr;
-use vendors::{Clocks, Question, Region};
+use vendors::{Clocks, Question, Region, Statement};
 
 /// Returns a question in words.
 #[must_use]
@@ -52,6 +52,17 @@ pub fn verdict_label(verdict: Verdict) -> &'static str {
     }
 }
 
+/// Adds the labels of an answer's caveats to its own label.
+pub fn qualified_label(answer: String, caveats: &[&Statement]) -> String {
+    let labels: Vec<_> = caveats.iter().filter_map(|it| it.label.as_deref()).collect();
+    if labels.is_empty() { answer } else { tr!("{answer} ({limits})", limits = list(&labels)) }
+}
+
+/// Joins labels, which may contain commas.
+pub fn list(labels: &[&str]) -> String {
+    labels.join(tr!("between the limits of an answer" => "; "))
+}
+
 fn availability_label(availability: Availability) -> &'static str {
     match availability {
         Works => verdict_label(Verdict::Yes),
@@ -67,6 +78,7 @@ pub fn cut_off(region: Region, [reads, writes]: [Availability; 2]) -> CutOff {
         Region::Leader => tr!("The leader's region"),
         Region::Follower => tr!("A follower's region"),
         Region::Any => tr!("Any region"),
+        Region::Other => tr!("A region without a replica"),
     };
     let [reads_label, writes_label] = [reads, writes].map(|it| availability_label(it).to_owned());
     CutOff { region, label: label.to_owned(), reads, reads_label, writes, writes_label }
@@ -77,7 +89,12 @@ pub fn partial_label(regions: &[CutOff]) -> &'static str {
     let all = |reads: &[Availability], writes: &[Availability]| {
         regions.iter().all(|it| reads.contains(&it.reads) && writes.contains(&it.writes))
     };
-    if all(&[Works], &[No]) {
+    let works_only_at_home = |it: &CutOff| {
+        [it.reads, it.writes] == [if it.region == Region::Other { No } else { Works }; 2]
+    };
+    if regions.iter().all(works_only_at_home) {
+        tr!("Yes in its own region, no elsewhere")
+    } else if all(&[Works], &[No]) {
         tr!("Reads only")
     } else if all(&[No], &[Works]) {
         tr!("Writes only")

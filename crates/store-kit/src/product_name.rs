@@ -22,7 +22,7 @@ choice! {
         /// A MongoDB replica set.
         MongoDb "mongodb" => "MongoDB",
         /// MySQL Group Replication with a single primary.
-        MySql "mysql" => "MySQL",
+        MySql "mysql" => "MySQL Group Replication",
         /// Riak KV, which has no leader and uses sloppy quorums.
         Riak "riak" => "Riak",
         /// One split of Google Spanner.

@@ -55,8 +55,8 @@ pub struct Product {
     /// The anomalies that the vendor documents under the faults of the scenarios.
     #[serde(default)]
     pub documented: Vec<Statement>,
-    /// The anomalies that the vendor documents after a regional failover, or after one server
-    /// loses unsynced data. The text states that condition.
+    /// The anomalies that the models omit, although the vendor documents them or real servers have
+    /// shown them. The text states their condition, such as a regional failover.
     #[serde(default)]
     pub possible: Vec<Statement>,
     /// The settings that the vendor recommends against an anomaly, without a promise.
@@ -65,7 +65,11 @@ pub struct Product {
     /// The settings that tolerate fewer faults than others. A remedy avoids them if it can.
     #[serde(default)]
     pub fragile: Vec<Condition>,
-    /// Remarks on answers, such as that concurrent writes are discarded.
+    /// The limits of answers, which appear in their labels.
+    #[serde(default)]
+    pub caveats: Vec<Statement>,
+    /// Remarks on answers, such as that concurrent writes are discarded. An anomaly that is ruled
+    /// out has none, because only its label may limit a "No".
     #[serde(default)]
     pub notes: Vec<Statement>,
 }
@@ -129,6 +133,19 @@ pub struct Setting {
     pub help: String,
     /// The values. The first is the product's default.
     pub values: Vec<Value>,
+    /// The values that the vendor documents and the model lacks.
+    #[serde(default)]
+    pub unmodelled: Vec<Unmodelled>,
+}
+
+/// Values of a setting that have no model.
+#[derive(Clone, Debug, Deserialize, Serialize)]
+#[serde(deny_unknown_fields)]
+pub struct Unmodelled {
+    /// The vendor's names for the values.
+    pub names: Vec<String>,
+    /// Sentences that name the nearest modelled value, and the cases in which it differs.
+    pub advice: String,
 }
 
 /// One value of a setting.
@@ -172,6 +189,10 @@ pub struct Statement {
     /// True for a promise that clock skew can break.
     #[serde(default)]
     pub needs_accurate_clocks: bool,
+    /// A caveat in a few words, which follow the answer in parentheses.
+    pub label: Option<String>,
+    /// The anomaly that a caveat admits, as a noun phrase. A remedy that adds the caveat names it.
+    pub risk: Option<String>,
 }
 
 /// The permitted values of some settings. An empty condition always holds.
@@ -246,7 +267,8 @@ impl Product {
                 .chain(&self.possible)
                 .chain(&self.mitigations)
         };
-        let statements = || claims().chain(&self.notes).chain(&self.reads).chain(&self.refusals);
+        let remarks = || self.notes.iter().chain(&self.caveats);
+        let statements = || claims().chain(remarks()).chain(&self.reads).chain(&self.refusals);
         let mut mistakes = Vec::new();
         for setting in self.settings.iter().filter(|it| it.values.is_empty()) {
             mistakes.push(format!("the setting {} has no values", setting.name));
@@ -254,8 +276,11 @@ impl Product {
         for claim in claims().filter(|it| it.source.is_none()) {
             mistakes.push(format!("\"{}\" needs a source", claim.text));
         }
-        for claim in claims().chain(&self.notes).filter(|it| it.questions.is_empty()) {
+        for claim in claims().chain(remarks()).filter(|it| it.questions.is_empty()) {
             mistakes.push(format!("\"{}\" needs questions", claim.text));
+        }
+        for caveat in self.caveats.iter().filter(|it| it.label.is_none()) {
+            mistakes.push(format!("\"{}\" needs a label", caveat.text));
         }
         let cited = statements().filter_map(|it| it.source.as_ref());
         for source in cited.filter(|it| !self.sources.contains_key(*it)) {

@@ -23,6 +23,8 @@ pub enum Region {
     /// Any region of a store whose replicas are equal.
     #[default]
     Any,
+    /// A region that has clients, but no replica.
+    Other,
 }
 
 /// An experiment that serves all products of a family.
@@ -41,6 +43,8 @@ pub struct Scenario {
     /// The settings that the scenario is limited to.
     #[serde(default)]
     pub when: Condition,
+    /// The settings to which the scenario does not apply.
+    pub unless: Option<Condition>,
     /// True if the scenario needs clock skew without a bound.
     #[serde(default)]
     pub skew: bool,

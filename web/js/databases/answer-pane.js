@@ -24,15 +24,15 @@ import { tr } from "../i18n.js";
  */
 export function showAnswer(shown, { onSettings, onRun }) {
   const { report, answer, run, fragment } = shown;
-  const { basis, notes, remedy } = answer;
+  const { basis, caveats, notes, remedy } = answer;
   const isPreventable = remedy && Object.keys(remedy.changes).length > 0;
   part("asked").replaceChildren(answer.question, " ", verdictOf(answer));
   part("basis").replaceChildren(
     answer.cutOff.length ? cutOffTable(shown, onRun) : "",
     answer.latencies.length ? latencyTable(shown) : "",
-    answer.answer === "possible" ? h("b", {}, tr("The pictured run is safe, but the vendor documents an unsafe case.")) : "",
+    answer.answer === "possible" ? h("b", {}, tr("The pictured run is safe, but the model omits this unsafe case.")) : "",
     answer.answer === "not-seen" ? h("b", {}, tr("The pictured run is safe, but the sources contain no promise.")) : "",
-    ...[basis ?? [], notes].flat().map(citation),
+    ...[basis ?? [], caveats, notes].flat().map(citation),
     isPreventable ? h("p.remedy", {}, remedy.text) : "",
   );
   const real = run.realVersion && tr("A real {product} {version} did the same", { product: report.name, version: run.realVersion });

@@ -107,6 +107,9 @@ fn disagreements(configuration: &Configuration<'static>) -> Vec<String> {
             }
             continue;
         }
+        if answer.answer == Verdict::No && !answer.notes.is_empty() {
+            report("a note accompanies a No; make it a caveat, which has a label");
+        }
         if configuration.applicable(&configuration.product.documented, answer.id).next().is_some() {
             report("no run shows the documented anomaly");
         }

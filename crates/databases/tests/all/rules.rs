@@ -1,28 +1,9 @@
 //! The rules that turn runs and a vendor's statements into answers. Some tests falsify the data.
 
-use crate::support::{configured, select};
-use databases::Question::{self, CutOff, Latency, LostWrite, StaleRead, UndoneRead};
-use databases::{
-    Answer, Availability, Catalogue, Condition, ErrorKind, Product, RealOutcome, Region, Verdict,
-    assignments,
-};
+use crate::support::{ask, changes, configured, edited, select};
+use databases::Question::{CutOff, Latency, LostWrite, StaleRead, UndoneRead};
+use databases::{Availability, Condition, ErrorKind, RealOutcome, Region, Verdict};
 use lessons::databases::{catalogue, parse};
-
-fn edited(id: &str, edit: impl FnOnce(&mut Product)) -> Catalogue {
-    let mut data = catalogue().clone();
-    edit(data.products.iter_mut().find(|it| it.id == id).unwrap());
-    data
-}
-
-fn ask(data: &Catalogue, arguments: &str, question: Question) -> Answer {
-    let configuration = select(data, arguments).unwrap();
-    let answer = configuration.answer(question).unwrap();
-    Answer { remedy: configuration.remedy(&answer).unwrap(), ..answer }
-}
-
-fn changes(answer: Answer) -> String {
-    assignments(&answer.remedy.expect("a remedy").changes)
-}
 
 #[test]
 fn no_cites_a_promise_and_shows_the_same_attempt_failing() {
@@ -68,7 +49,7 @@ fn skew_is_a_fault_only_where_the_clocks_have_no_bound() {
     assert_eq!(ask(&managed, arguments, StaleRead).answer, Verdict::No);
     let partial = ask(catalogue(), "cassandra write=QUORUM", StaleRead).remedy.unwrap();
     assert!(
-        partial.text.contains("read=QUORUM") && partial.text.contains("clock skew"),
+        partial.text.contains("read=QUORUM") && partial.text.contains("clocks are accurate"),
         "{partial:?}"
     );
 }

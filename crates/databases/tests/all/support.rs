@@ -1,6 +1,6 @@
 //! Selects configurations, and opens links.
 
-use databases::{Catalogue, Configuration, Error};
+use databases::{Answer, Catalogue, Configuration, Error, Product, Question, assignments};
 use figure::Figure;
 use lessons::databases::catalogue;
 use params::Link;
@@ -21,4 +21,23 @@ pub fn configured(arguments: &str) -> Configuration<'static> {
 /// Opens a link of `pacelc`, without computing its run.
 pub fn open(link: &str) -> Figure {
     diagrams::pacelc::ENTRY.open(&Link::parse(link).0)
+}
+
+/// Returns the built-in data with a change to one product.
+pub fn edited(id: &str, edit: impl FnOnce(&mut Product)) -> Catalogue {
+    let mut data = catalogue().clone();
+    edit(data.products.iter_mut().find(|it| it.id == id).unwrap());
+    data
+}
+
+/// Answers one question, with its remedy.
+pub fn ask(data: &Catalogue, arguments: &str, question: Question) -> Answer {
+    let configuration = select(data, arguments).unwrap();
+    let answer = configuration.answer(question).unwrap();
+    Answer { remedy: configuration.remedy(&answer).unwrap(), ..answer }
+}
+
+/// Returns the settings that an answer's remedy changes.
+pub fn changes(answer: Answer) -> String {
+    assignments(&answer.remedy.expect("a remedy").changes)
 }

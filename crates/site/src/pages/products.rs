@@ -86,10 +86,11 @@ fn product(product: &Product, has_runs: bool) -> Result<Value> {
     })
 }
 
-fn answer(Answer { id, question, label, runs, basis, notes, .. }: &Answer) -> Value {
+fn answer(answer: &Answer) -> Value {
+    let Answer { id, question, label, runs, .. } = answer;
     // Each run of `cut-off` is about another region.
     let shown = runs.iter().take(if *id == Question::CutOff { runs.len() } else { 1 });
     let sentences = shown.flat_map(|run| [&run.attempt, &run.sentence]);
-    let cited = basis.iter().chain(notes).map(|it| &it.text);
+    let cited = answer.statements().map(|it| &it.text);
     context! { question, label, sentences => list(sentences.chain(cited), String::as_str) }
 }

@@ -1,0 +1,95 @@
+//! An answer's label has every limit that real servers or the vendor's documents add to the runs.
+
+use crate::support::{ask, configured, select};
+use databases::Availability::{No, Works};
+use databases::Question::{CutOff, Latency, LostWrite, OwnWrite, StaleRead, UndoneRead};
+use databases::{ErrorKind, Region, Verdict};
+use lessons::databases::catalogue;
+
+#[test]
+fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
+    let restarted = "Possible (at a restarted member)";
+    for (arguments, question, label) in [
+        ("mongodb readConcern=majority", OwnWrite, "No (within one MongoClient; yes on 8.0)"),
+        ("mongodb readConcern=majority causal=true", OwnWrite, "No (within one MongoClient)"),
+        ("mongodb readConcern=majority w=3", StaleRead, "Not seen in these runs (possible on 8.0)"),
+        ("mysql", LostWrite, restarted),
+        ("mysql consistency=AFTER", UndoneRead, restarted),
+        ("mysql consistency=BEFORE", StaleRead, restarted),
+        ("mysql consistency=BEFORE", OwnWrite, restarted),
+        ("mysql consistency=BEFORE", CutOff, "No (unless its member restarts)"),
+        ("mysql", Latency, "1 to 295 ms (real servers are slower)"),
+        ("cassandra", LostWrite, "Yes, and possible even with accurate clocks"),
+        ("cassandra", UndoneRead, "Yes, and possible even with accurate clocks"),
+        ("cockroachdb", CutOff, "Reads only, briefly (with SURVIVE REGION FAILURE)"),
+        ("cosmos", OwnWrite, "No (within one session)"),
+        ("etcd", StaleRead, "No (possible before 3.6.9)"),
+        ("kafka min.insync.replicas=2", LostWrite, "No (except after a power failure)"),
+        (
+            "dynamodb table=MRSC ConsistentRead=true",
+            Latency,
+            "70 to 295 ms (overstated outside Virginia)",
+        ),
+    ] {
+        let answer = configured(arguments).answer(question).unwrap();
+        assert_eq!(answer.label, label, "{arguments}");
+        assert_eq!(answer.caveats.len(), label.split(';').count(), "{arguments}");
+        assert_eq!(answer.answer == Verdict::Possible, label == restarted, "{arguments}");
+    }
+}
+
+#[test]
+fn a_report_names_the_product_and_the_version_that_the_model_matches() {
+    let [mongodb, mysql] = ["mongodb", "MySQL"].map(|it| configured(it).overview());
+    assert_eq!(mongodb.version, "8.3");
+    assert_eq!([mysql.product, mysql.name], ["mysql", "MySQL Group Replication"]);
+}
+
+#[test]
+fn a_regional_table_works_in_its_own_region_and_in_no_other() {
+    for arguments in ["dynamodb", "dynamodb ConsistentRead=true"] {
+        let answer = configured(arguments).answer(CutOff).unwrap();
+        let regions: Vec<_> =
+            answer.cut_off.iter().map(|it| (it.region, it.reads, it.writes)).collect();
+        assert_eq!(regions, [(Region::Leader, Works, Works), (Region::Other, No, No)]);
+        assert_eq!(answer.label, "Yes in its own region, no elsewhere");
+    }
+}
+
+#[test]
+fn only_a_write_that_survives_with_accurate_clocks_is_blamed_on_its_timestamp() {
+    let mut accurate = catalogue().clone();
+    for scenario in accurate.families.values_mut().flatten().filter(|it| it.skew) {
+        assert!(!scenario.text.contains("crashes"), "{}", scenario.id);
+        scenario.link.clear();
+    }
+    for arguments in ["cassandra", "cassandra read=QUORUM write=QUORUM", "riak allow_mult=false"] {
+        for question in [LostWrite, UndoneRead] {
+            let sentence = &ask(catalogue(), arguments, question).runs[0].sentence;
+            assert!(sentence.ends_with("discarded because its timestamp is older."), "{sentence}");
+            let control = select(&accurate, arguments).unwrap().answer(question).unwrap();
+            assert_ne!(control.answer, Verdict::Yes, "{arguments}: {question:?}");
+        }
+    }
+}
+
+#[test]
+fn a_documented_value_without_a_model_is_refused_with_advice() {
+    for (arguments, advice) in [
+        ("cassandra write=local_quorum", "LOCAL_QUORUM equals QUORUM"),
+        ("mongodb readPreference=secondaryPreferred", "The nearest value is secondary."),
+        ("mongodb w=2", "the nearest value is majority"),
+        ("kafka acks=0", "can be lost"),
+    ] {
+        let error = select(catalogue(), arguments).err().expect(arguments);
+        assert!(error.kind == ErrorKind::Value && error.message.contains(advice), "{error}");
+    }
+    for product in &catalogue().products {
+        for setting in &product.settings {
+            for name in setting.unmodelled.iter().flat_map(|it| &it.names) {
+                let arguments = format!("{} {}={name}", product.id, setting.name);
+                assert!(select(catalogue(), &arguments).is_err(), "{arguments} has a model");
+            }
+        }
+    }
+}
