@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { choiceIn, queryOf } from "../js/databases/choice.js";
+import { choiceIn, queryOf, unmodelledIn } from "../js/databases/choice.js";
 
 const named = (name, ...aliases) => ({ name, aliases });
-const acks = { ...named("acks"), values: [named("all", "-1"), named("1")] };
-const level = { ...named("readLevel", "read"), values: [named("ONE"), named("QUORUM")] };
+const acks = { ...named("acks"), values: [named("all", "-1"), named("1")], unmodelled: [] };
+const level = { ...named("readLevel", "read"), values: [named("ONE"), named("QUORUM")], unmodelled: [{ names: ["LOCAL_QUORUM"], advice: "Use QUORUM." }] };
 const [first, second] = [
   { id: "first", ...named("First"), settings: [acks] },
   { id: "second", ...named("Second DB"), settings: [acks, level] },
@@ -25,13 +25,23 @@ test("aliases, another case and the additions of chat programs are accepted", ()
 });
 
 test("each mistake is reported, and the rest of the address applies", () => {
-  const { choice, problems } = read("?db=second&acks=1&readLevel=TWO&constructor=1&question=why");
+  const { choice, problems } = read("?db=second&acks=1&constructor=1&question=why");
   assert.equal(queryOf(choice), "?db=second&acks=1&question=lost");
-  assert.match(problems.join("\n"), /“TWO”.*ONE, QUORUM\.\n.*“constructor”.*acks, readLevel\.\n.*“why”/);
+  assert.match(problems.join("\n"), /“constructor”.*acks, readLevel\.\n.*“why”/);
 });
 
 test("the settings of an unknown product do not apply to its substitute", () => {
   const { choice, problems } = read("?db=third&acks=1");
   assert.deepEqual(choice.settings, { acks: "all" });
   assert.deepEqual(problems, ["There is no model of “third”, so the page shows First."]);
+});
+
+test("a value without a model stays in the choice and in its address, and never becomes the default", () => {
+  for (const [value, advice] of [["local-quorum", "Use QUORUM."], ["TWO"], [""]]) {
+    const query = `?db=second&readLevel=${value}&question=lost`;
+    const { choice, problems } = read(query);
+    assert.deepEqual([unmodelledIn(choice), problems], [{ setting: level, value, advice }, []]);
+    assert.equal(queryOf(choice), query);
+  }
+  assert.equal(unmodelledIn(read("?db=second&read_level=Quorum").choice), undefined);
 });

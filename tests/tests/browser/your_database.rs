@@ -122,6 +122,23 @@ fn a_bad_address_and_a_refused_combination_get_their_reasons() {
 
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_value_without_a_model_gets_advice_and_no_answers() {
+    let page = "databases/?db=cassandra&write=LOCAL_QUORUM&read=LOCAL_QUORUM";
+    let reader = open(Screen::DESKTOP, Theme::Light, page);
+    reader.wait_for_text("#problem", "LOCAL_QUORUM equals QUORUM");
+    reader.wait_for_text("[name=write]", "LOCAL_QUORUM (not modelled)");
+    reader.click("[value=stale-read]");
+    reader.press_named("Try write: QUORUM");
+    reader.wait_for_text("#problem h2", "for read");
+    assert_eq!(reader.count("#questions b"), 0);
+    reader.assert_no_errors("without answers");
+    reader.press_named("Try read: QUORUM");
+    assert_shows(&reader, &report("cassandra", &[("write", "QUORUM"), ("read", "QUORUM")]));
+    assert_eq!(reader.count("#settings option:disabled"), 0);
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_phone_brings_the_chosen_picture_into_view_in_both_languages() {
     let captions = ["", "zh-Hans/"].map(|folder| {
         let reader = open(Screen::PHONE, Theme::Light, &format!("{folder}{RELEASED}"));

@@ -35,6 +35,18 @@ function answerChange(answer, before) {
   return changeNote(answer.label, before.label) ?? (details === earlier ? "" : h("small.change", {}, tr("details changed")));
 }
 
+/**
+ * Selects a value. A value without a model gets an option for as long as it is selected.
+ * @param {HTMLSelectElement} select
+ * @param {string} value
+ */
+function selectValue(select, value) {
+  select.querySelector("option:disabled")?.remove();
+  if (![...select.options].some((it) => it.value === value))
+    select.append(h("option", { value, disabled: true }, tr("{value} (not modelled)", { value })));
+  select.value = value;
+}
+
 export class ChoicePane {
   #onChange;
   /** @type {Product | undefined} the product whose settings are shown */
@@ -79,7 +91,7 @@ export class ChoicePane {
       part("settings").replaceChildren(...product.settings.map((setting) => this.#control(setting)));
       this.showAnswers(undefined);
     }
-    for (const select of this.#selects) select.value = settings[select.name];
+    for (const select of this.#selects) selectValue(select, settings[select.name]);
     for (const button of questionButtons()) button.setAttribute("aria-current", String(button.value === question));
   }
 

@@ -6,15 +6,16 @@ import { restored } from "../pages/appended.js";
 import { tr } from "../i18n.js";
 
 /** @import { VendorSource } from "../../types/page.d.ts" */
-/** @typedef {{ id?: string, name: string, aliases: string[] }} Named */
-/** @typedef {Named & { help: string, values: Named[] }} Setting its first value is the default */
+/** @typedef {{ id?: string, key?: string, link?: string | null, name: string, aliases: string[] }} Named */
+/** @typedef {{ names: string[], advice: string }} Unmodelled values that the vendor documents and the model lacks */
+/** @typedef {Named & { help: string, values: Named[], unmodelled: Unmodelled[] }} Setting its first value is the default */
 /** @typedef {Named & { id: string, settings: Setting[], sources: Record<string, VendorSource> }} Product */
 /** @typedef {{ products: Product[], opening: Product, questions: string[] }} Options `opening` is the product of a bare address. */
 
 /**
  * @typedef {object} Choice
  * @property {Product} product
- * @property {Record<string, string>} settings the values of all of the product's settings
+ * @property {Record<string, string>} settings the values of all of the product's settings, which may lack a model
  * @property {string} question
  * @property {string} [run] the id of the scenario to show, if the answer has a run of it
  */
@@ -25,18 +26,25 @@ const OWN_KEYS = ["db", "question", "run"];
 export const defaultsOf = (product) => Object.fromEntries(product.settings.map(({ name, values }) => [name, values[0].name]));
 
 /**
+ * Drops a word's letter case and separators, as the command does. A number stays, because Kafka's `-1` is not `1`.
+ * @param {string} word
+ */
+const normalized = (word) => (/\p{L}/u.test(word) ? word.toLowerCase().replace(/[ \-_.]/g, "") : word.trim());
+
+/**
  * @template {Named} T
  * @param {T[]} items
- * @param {string} word any name of an item, in any case
+ * @param {string} word any name of an item
  */
 const find = (items, word) =>
-  items.find(({ id, name, aliases }) => [id, name, ...aliases].some((it) => it?.toLowerCase() === word.toLowerCase()));
+  items.find(({ id, key, link, name, aliases }) => [id, key, link, name, ...aliases].some((it) => it && normalized(it) === normalized(word)));
 
 /** @param {Named[]} items */
 const namesOf = (items) => items.map(({ name }) => name).join(", ");
 
 /**
- * Reads an address. Each invalid part gives way to its default, and adds a sentence to `problems`.
+ * Reads an address. An unknown product, setting or question gives way to its default, and adds a sentence to `problems`.
+ * A value without a model stays, because the default's answers could be wrong for it.
  * @param {{ search: string, hash: string }} address
  * @param {Options} options
  * @returns {{ choice: Choice, problems: string[] }}
@@ -71,14 +79,21 @@ function applySetting({ product, settings }, name, word) {
       name,
       valid: namesOf(product.settings),
     });
-  const value = find(setting.values, word);
-  if (value) return void (settings[setting.name] = value.name);
-  return tr("The model has no value “{value}” for {setting}, so the page uses {shown}. The values are: {valid}.", {
-    value: word,
-    setting: setting.name,
-    shown: settings[setting.name],
-    valid: namesOf(setting.values),
-  });
+  settings[setting.name] = find(setting.values, word)?.name ?? word;
+  return undefined;
+}
+
+/**
+ * Returns the first setting whose value has no model, with the advice about that value.
+ * @param {Choice} choice
+ * @returns {{ setting: Setting, value: string, advice?: string } | undefined}
+ */
+export function unmodelledIn({ product, settings }) {
+  const setting = product.settings.find(({ name, values }) => !find(values, settings[name]));
+  if (!setting) return undefined;
+  const value = settings[setting.name];
+  const known = setting.unmodelled.find(({ names }) => names.some((name) => normalized(name) === normalized(value)));
+  return { setting, value, advice: known?.advice };
 }
 
 /**
@@ -88,6 +103,6 @@ function applySetting({ product, settings }, name, word) {
 export function queryOf({ product, settings = {}, question, run }) {
   const defaults = defaultsOf(product);
   const changed = Object.entries(settings).filter(([name, value]) => value !== defaults[name]);
-  const pairs = [["db", product.id], ...changed, ["question", question ?? ""], ["run", run ?? ""]];
-  return `?${new URLSearchParams(pairs.filter(([, value]) => value))}`;
+  const shown = Object.entries({ question, run }).flatMap(([key, value]) => (value ? [[key, value]] : []));
+  return `?${new URLSearchParams([["db", product.id], ...changed, ...shown])}`;
 }

@@ -7,7 +7,7 @@ import { computeRun, loadModule, RunPlayer } from "../write/run-player.js";
 import { fragmentOf } from "../write/scenario-link.js";
 import { changeButton, hideProblem, showAnswer, showProblem } from "./answer-pane.js";
 import { ChoicePane, questionButtons } from "./choice-pane.js";
-import { choiceIn, queryOf } from "./choice.js";
+import { choiceIn, queryOf, unmodelledIn } from "./choice.js";
 import { showModel } from "./model-notes.js";
 import { Reports } from "./reports.js";
 import { sentences } from "../sentences.js";
@@ -85,6 +85,8 @@ class DatabasesPage {
     show(part("link-problem"), problems.length > 0);
     this.#player.pause();
     this.#pane.showChoice(choice);
+    const unmodelled = unmodelledIn(choice);
+    if (unmodelled) return this.#showUnmodelled(unmodelled);
     if (choice.product.id !== this.#report?.product) showModel(choice.product, undefined);
     setBusy(true);
     rebuild(hideProblem);
@@ -124,12 +126,26 @@ class DatabasesPage {
     text(part("waiting"), tr("Running the scenarios…"));
   }
 
+  #clearAnswers() {
+    this.#pictured = undefined;
+    this.#pane.showAnswers(undefined);
+    showModel(this.#choice.product, undefined);
+  }
+
+  /** @param {NonNullable<ReturnType<typeof unmodelledIn>>} unmodelled */
+  #showUnmodelled({ setting: { name, values }, value, advice }) {
+    this.#clearAnswers();
+    const title = tr("The model has no value “{value}” for {setting}", { value, setting: name });
+    const reason = sentences(tr("The page shows no answers, because those of another value could be wrong for yours."), advice ?? "");
+    const buttons = values.map((it) => changeButton({ [name]: it.name }, this.#apply));
+    rebuild(() => showProblem(title, reason, buttons));
+    setBusy(false);
+  }
+
   /** @param {Partial<DatabaseError> & { message: string }} error */
   #showError({ kind, message, valid = [] }) {
     const { product } = this.#choice;
-    this.#pictured = undefined;
-    this.#pane.showAnswers(undefined);
-    showModel(product, undefined);
+    this.#clearAnswers();
     if (kind !== "refused") return showFailure(message);
     const changes = valid.map((pairs) => Object.fromEntries(pairs.split(" ").map((pair) => pair.split("="))));
     const buttons = changes.map((it) => changeButton(it, this.#apply));
