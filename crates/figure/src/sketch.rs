@@ -68,6 +68,12 @@ impl Value {
         Self { text: text.into(), fill, tint: None }
     }
 
+    /// Returns the names by which a linked word finds this circle. `y=2` also has the name `2`.
+    pub fn names(&self) -> impl Iterator<Item = &str> {
+        let without_key = self.text.split_once('=').map(|(_, value)| value);
+        std::iter::once(self.text.as_str()).chain(without_key).filter(|name| !name.is_empty())
+    }
+
     /// Returns the colour of a pale or solid fill.
     #[must_use]
     pub fn token(&self) -> Token {
@@ -248,6 +254,19 @@ pub struct Sheet {
     pub chosen_time: Option<Time>,
     /// The layouts that the sequence keeps from one frame to the next.
     pub layouts: OnceCell<Box<dyn Any>>,
+}
+
+impl Sheet {
+    /// Returns the colour with which circles that show a text are filled, unless it is blue.
+    #[must_use]
+    pub fn tint_of(&self, text: &str) -> Option<Token> {
+        let sketches = self.runs.iter().map(|(_, sketch)| sketch);
+        let mut values = sketches.flat_map(|Sketch { actors, messages, .. }| {
+            let looks = actors.iter().flat_map(|actor| &actor.looks);
+            looks.map(|(_, look)| &look.value).chain(messages.iter().map(|it| &it.value))
+        });
+        values.find(|it| it.fill != Fill::Hollow && it.names().any(|name| name == text))?.tint
+    }
 }
 
 /// The code that draws a sheet. Only the modules of diagrams with a sketch contain it.

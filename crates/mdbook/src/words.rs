@@ -11,14 +11,14 @@ use crate::run::{Run, Runs, require_one_of};
 use crate::statements::NUMBERS_WARNING;
 use crate::steps::attribute;
 use crate::word_address::{WordAddress, setting_keys};
-use figure::Frame;
 use figure::image::BOOK_SIZE;
+use figure::{Figure, Frame};
 use html5ever::tokenizer::{Tag as HtmlTag, TagKind};
 use lessons::story::locale::in_english;
 use machine::Time;
 use params::Link;
 use pulldown_cmark::{Event, LinkType, Parser, Tag, TagEnd};
-use scene::Scene;
+use scene::{Scene, Token};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::ops::Range;
@@ -65,6 +65,23 @@ impl Word {
             Form::Markdown(_) => Some(self.error(message)),
             Form::Html(_) => book.note([self.error(message)]).err(),
         }
+    }
+
+    /// Returns a note if the word is blue, although its value is green or orange in the sketch. Only
+    /// a live figure can correct that colour.
+    fn wrong_color(&self, figure: &Figure) -> Option<BlockError> {
+        let stem = match self.look.as_str() {
+            "new" => "decided",
+            "pending" => "pending",
+            _ => return None,
+        };
+        let value = self.address.targets.iter().find_map(|it| it.strip_prefix("value:"))?;
+        let number = match figure.sheet().ok()?.tint_of(value)? {
+            Token::Green => 0,
+            Token::Orange => 1,
+            _ => return None,
+        };
+        Some(self.error(&format!("the value {value} is not blue; use the look {stem}-{number}")))
     }
 
     /// Returns the start tag. An `<a>` keeps its name and its other attributes, as in the browser.
@@ -171,8 +188,8 @@ impl Words {
     /// find the figure by its position, because mdBook moves footnotes.
     ///
     /// # Errors
-    /// Returns an error for each unknown figure, look or setting, and for each target that a sketch
-    /// never shows. In any other view, such a target is a highlight that is not drawn.
+    /// Returns an error for each unknown figure, look or setting. A target that the figure never
+    /// shows is a highlight that is not drawn, because a later release may redraw any picture.
     pub fn bind(
         &mut self,
         figures: &[Block],
@@ -254,6 +271,10 @@ fn mistakes(
             Err(message) => errors.extend(word.report(&message, book)),
         }
     }
+    if !book.html && entry.is_sketch(view) {
+        let notes = words.iter().filter_map(|word| word.wrong_color(&runs.first.figure));
+        errors.extend(book.note(notes).err());
+    }
     let is_outside = |target: &str| {
         target == "result" || target.strip_prefix("control:").is_some_and(|id| keys.contains(&id))
     };
@@ -278,7 +299,7 @@ fn mistakes(
         if is_missing(target, &drawn) {
             let drawn = drawn.iter().map(String::as_str).collect::<Vec<_>>().join(" ");
             let message = format!("the figure never shows {target:?}; it has: {drawn}");
-            match book.highlight_warnings.filter(|_| !entry.is_sketch(view)) {
+            match book.highlight_warnings {
                 Some(warnings) => warnings.borrow_mut().push(word.error(&message)),
                 None => errors.extend(word.report(&message, book)),
             }

@@ -174,3 +174,21 @@ fn the_sketches_pairs_and_linked_words_of_0_5_0_work() {
     let problems = "return [...warnings, ...told.filter(it => it.type === 'error')]";
     assert_eq!(browser.run(problems, &[]), json!([]));
 }
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test"]
+fn a_word_of_0_5_0_has_the_colour_of_its_decision() {
+    let word = |value, look| format!("<a href='fig:value:{value}' title='{look}'>{value}</a>");
+    let words =
+        [word(1, "new"), word(1, "decided-1"), word(0, "new"), word(0, "decided-0")].concat();
+    let figure =
+        "<bivalent-figure bare src='flp-triangle?give=safe&amp;same=on'></bivalent-figure>";
+    let browser = open_in_column(Screen::DESKTOP, &format!("<p>{words}</p>{figure}"));
+    wait_for_live_figures(&browser, 1);
+    let colors = "[...document.querySelectorAll('[data-bivalent-word]')].map(it => getComputedStyle(it))\
+                  .map(it => it.color + it.backgroundColor)";
+    wait_until_true(
+        &browser,
+        &format!("(([a, b, c, d]) => a === b && c === d && a !== c)({colors})"),
+    );
+}

@@ -11,13 +11,16 @@ import { tr } from "../i18n.js";
 
 /** @typedef {WordData & { text: string }} Word */
 
+/** The prefix of a target that names a value. */
+const VALUE = "value:";
+
 /**
  * For each figure: the status line for screen readers, the words that were last checked, and the notice about them.
  * @type {WeakMap<Figure, { status: HTMLElement, checked: string, notice: Node | null }>}
  */
 const states = new WeakMap();
 
-/** @type {WeakMap<Figure, () => void>} for each figure, the function that marks its active phrases */
+/** @type {WeakMap<Figure, () => void>} for each figure, the function that updates its words */
 const markers = new WeakMap();
 /** @type {WeakMap<HTMLElement, string>} for each phrase, the settings and the runs that were last compared */
 const comparisons = new WeakMap();
@@ -68,14 +71,29 @@ export function applyPhrase(figures, phrase) {
 }
 
 /**
- * Marks each phrase as pressed for as long as all runs have its settings, whichever control has set them.
+ * Gives a word with the look `new` or `pending` the colour of its value in the figure.
+ * @param {Figure} figure
+ * @param {HTMLElement} word
+ */
+function matchColor(figure, { dataset, style }) {
+  if (dataset.look !== "new" && dataset.look !== "pending") return;
+  const value = targetsOf(dataset).find((target) => target.startsWith(VALUE));
+  const colors = (value && figure.call("value_colors", figure.stage.view, value.slice(VALUE.length))) || [];
+  ["--word-tint", "--word-on-tint"].forEach((name, index) => style.setProperty(name, colors[index] ? `var(--${colors[index]})` : ""));
+}
+
+/**
+ * Keeps the words in step with their figure. A value has the figure's colour, and a phrase is marked as pressed for as
+ * long as all runs have its settings, whichever control has set them.
  * @param {Figure[]} figures
  * @param {HTMLElement[]} words
  */
-function followPhrases(figures, words) {
+function followRuns(figures, words) {
   const phrases = words.filter(({ dataset }) => dataset.set);
   const mark = () => {
-    if (!phrases.length || !figures.every(({ player }) => player)) return;
+    if (!figures.every(({ player }) => player)) return;
+    for (const word of words) matchColor(figures[0], word);
+    if (!phrases.length) return;
     const links = figures.flatMap((figure) => [figure.plain, figure.call("partner_link") ?? ""]).filter(Boolean);
     for (const phrase of phrases) {
       const compared = `${phrase.dataset.set} ${links}`;
@@ -116,7 +134,7 @@ export function connectWords(host, figures, elements) {
   // A small figure hides its own status line from screen readers too.
   const state = states.get(figure) ?? { status: figure.root.appendChild(h("div.hide", { role: "status" })), checked: "", notice: null };
   states.set(figure, state);
-  followPhrases(figures, elements);
+  followRuns(figures, elements);
   const words = elements.map(({ dataset: { highlight, set, look }, textContent }) => ({ highlight, set, look, text: textContent ?? "" }));
   const checked = JSON.stringify(words);
   if (state.checked === checked) return;

@@ -153,8 +153,8 @@ fn draw_node(scene: &mut Scene, body: Rect, look: &Look) -> Option<Rect> {
 
 /// Draws the shape of a node or a message, and returns the colour for the text in it.
 pub fn draw_disc(scene: &mut Scene, body: Rect, value: &Value) -> Token {
-    if !value.text.is_empty() {
-        scene.add_hit(Hit::pointer_only(SketchTarget::Value(&value.text), &value.text, body));
+    for name in value.names() {
+        scene.add_hit(Hit::pointer_only(SketchTarget::Value(name), &value.text, body));
     }
     let (token, radius) = (value.token(), body.h / 2.0);
     let (outline, fill) = match value.fill {

@@ -4,6 +4,7 @@ use crate::notes::noted;
 use crate::sketches::{HTML, PAPER, block};
 use mdbook_bivalent::{OutputTarget, WordAddress, expand};
 use serde_json::{Value, json};
+use std::cell::RefCell;
 
 #[test]
 fn addresses_are_read_as_in_the_scripts() {
@@ -59,4 +60,35 @@ fn a_word_before_the_authors_own_element_is_left_to_the_browser() {
     let own = "<a href=fig:n:E>E</a> [D](fig:n:D#own)\n<bivalent-figure id=own src=cap></bivalent-figure>";
     let html = expand(&format!("{own}\n\n{}", block("")), HTML).expect("words");
     assert!(html.starts_with("<a data-figure=\"\" ") && html.contains("data-figure=\"own\""));
+}
+
+#[test]
+fn a_target_that_a_sketch_no_longer_draws_only_warns() {
+    let chapter = "[prepare](fig:m:5)\n\n```bivalent\nflp-triangle?paxos=adopt\nbare\n```\n";
+    let warnings = RefCell::default();
+    expand(chapter, OutputTarget { highlight_warnings: Some(&warnings), ..HTML }).expect("a book");
+    let [warning] = <[_; 1]>::try_from(warnings.take()).expect("one warning");
+    assert!(warning.message.contains("never shows \"m:5\""), "{}", warning.message);
+    assert!(expand(chapter, HTML).is_err(), "strict-highlights must fail the book");
+}
+
+#[test]
+fn the_value_of_another_key_is_a_target_with_and_without_its_key() {
+    let link = "cap?nodes=2&r=1&w=1&keys=2&pace=manual&part=none&values=ordered&len=1s\
+                &ev=ic1-3@0.1,ic2-2@0.4";
+    let chapter =
+        format!("[1](fig:value:1) [1](fig:value:y=1)\n\n```bivalent\n{link}\nbare\n```\n");
+    expand(&chapter, HTML).expect("both targets");
+}
+
+#[test]
+fn without_a_live_figure_a_blue_word_for_a_decision_gets_a_note() {
+    let chapter = "[1](fig:value:1 \"new\") [0](fig:value:0 \"new\") [0](fig:value:0 \"old\")\n\n\
+                   ```bivalent\nflp-triangle?give=safe&same=on\nbare\n```\n";
+    let notes = RefCell::default();
+    expand(chapter, OutputTarget { notes: Some(&notes), ..PAPER }).expect("a book");
+    let looks: Vec<_> =
+        notes.take().iter().map(|it| it.message.rsplit(' ').next().unwrap().to_owned()).collect();
+    assert_eq!(looks, ["decided-1", "decided-0"]);
+    expand(chapter, HTML).expect("a live figure corrects the colours");
 }
