@@ -31,7 +31,9 @@ export class Member {
     const log = fs.openSync(this.log, "a");
     // The kernel kills the server when this process ends, even if this process is killed or the server is paused.
     // The environment is almost empty, because etcd would take settings and proxies from it.
-    const options = { stdio: ["ignore", log, log], env: { PATH: process.env.PATH }, detached: true };
+    // On Arm, etcd 3.4 starts only if a variable names the architecture.
+    const env = { PATH: process.env.PATH, ...(process.arch === "arm64" && { ETCD_UNSUPPORTED_ARCH: "arm64" }) };
+    const options = { stdio: ["ignore", log, log], env, detached: true };
     this.#child = spawn("setpriv", ["--pdeathsig", "KILL", ...this.command], options);
     fs.closeSync(log);
     this.state = "running";

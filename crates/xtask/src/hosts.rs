@@ -48,7 +48,6 @@ pub fn install() -> Result<()> {
     install_python_packages()
         .context("the host tests need Python 3.11 or later with the module venv")?;
     conda_install(&conda_environment(), "Quarto from conda-forge", CONDA)
-        .context("the host tests need micromamba, which installs Quarto")
 }
 
 fn python_environment() -> PathBuf {

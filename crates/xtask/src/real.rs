@@ -24,8 +24,7 @@ pub fn test() -> Result<()> {
     npm_install("real/npm", "MongoDB's driver from npm", NPM, NPM_LOCK)
         .context("the tests of real databases need Node.js 20.19 or later with npm")?;
     let servers = cache().join("real/servers");
-    conda_install(&servers, "etcd and MongoDB from conda-forge", CONDA)
-        .context("the tests of real databases need micromamba, which installs the servers")?;
+    conda_install(&servers, "etcd and MongoDB from conda-forge", CONDA)?;
     run(command("cargo")
         .args(["run", "--quiet", "--example", "real"])
         .env("REAL_PROGRAMS", servers.join("bin"))

@@ -264,7 +264,7 @@ fn install_prebuilt(tool: &Tool) -> Result<()> {
     let bin = cache().join("bin");
     let package = format!("{}={}", tool.package, tool.version);
     let mut micromamba = command("micromamba");
-    micromamba.args(["create", "--yes", "--quiet", "--channel", "conda-forge", "--prefix"]);
+    micromamba.args(["create", "--yes", "--channel", "conda-forge", "--prefix"]);
     run(micromamba.arg(&environment).arg(package))?;
     fs::create_dir_all(&bin).with_context(|| format!("cannot make {}", bin.display()))?;
     let (executable, link) = (environment.join("bin").join(tool.program), bin.join(tool.program));
@@ -310,8 +310,9 @@ pub(crate) fn conda_install(dir: &Path, description: &str, packages: &str) -> Re
         return Ok(());
     }
     announce(description, || {
+        which("micromamba").context("micromamba is not on the PATH")?;
         let mut micromamba = command("micromamba");
-        micromamba.args(["create", "--yes", "--quiet", "--override-channels"]);
+        micromamba.args(["create", "--yes", "--override-channels"]);
         micromamba.args(["--channel", "conda-forge", "--prefix"]).arg(dir);
         run(micromamba.args(packages.lines().filter(|line| !line.starts_with('#'))))?;
         fs::write(&marker, packages).context("cannot record the conda installation")
