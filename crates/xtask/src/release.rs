@@ -154,7 +154,8 @@ fn add_documents(folder: &Path) -> Result<()> {
     // The changelog links to these pages.
     let docs = folder.join("docs");
     fs::create_dir_all(&docs)?;
-    run(command("cp").args(["docs/compatibility.md", "docs/corrected-results.md"]).arg(docs))?;
+    let pages = ["compatibility", "corrected-results", "corrected-results-earlier"];
+    run(command("cp").args(pages.map(|page| format!("docs/{page}.md"))).arg(docs))?;
     run(command("cp").arg(README).arg(folder.join("README.md")))?;
     Ok(fs::write(folder.join("VERSION"), format!("{VERSION}\n"))?)
 }

@@ -122,7 +122,10 @@ fn the_corpus_is_not_edited() {
 
 #[test]
 fn every_correction_is_documented() {
-    let tables = include_str!("../../../docs/corrected-results.md");
+    let tables = concat!(
+        include_str!("../../../docs/corrected-results.md"),
+        include_str!("../../../docs/corrected-results-earlier.md")
+    );
     for link in CORRECTIONS.lines().map(link_of) {
         assert!(corpus().any(|line| link_of(line) == link), "{link} is not in the corpus");
         assert!(

@@ -87,6 +87,7 @@ const GROUPS: [(&str, &[Topic]); 4] = [
             "performance": "Measured speeds and sizes, with the commands that measure them.",
             "compatibility": "The links and interfaces that stay stable between releases.",
             "corrected-results": "The wrong results of earlier releases, and their corrections.",
+            "corrected-results-earlier": "The corrections of the releases up to 0.5.0.",
             "contributing": "The development commands, tests and conventions.",
             "recipes": "Where to change the code, and how to add a diagram.",
             "design": "The reasons for choices in the code.",
