@@ -62,8 +62,10 @@ export class ScriptPane {
     };
     starts.addEventListener("keydown", (/** @type {KeyboardEvent} */ event) => {
       if (!SELECTING_KEY.test(event.key) || event.altKey || event.ctrlKey || event.metaKey) return;
+      // Safari lacks this method, and opens the list by itself.
+      if (!starts.showPicker) return;
       event.preventDefault();
-      starts.showPicker?.();
+      starts.showPicker();
     });
     part("restore").onclick = () => this.editor.replace(this.#restorable[0].script);
     addEventListener("storage", (event) => this.#mirror(event));
