@@ -2,6 +2,7 @@
 
 import { keyOf, withKey } from "../element/attributes.js";
 import { search } from "../figure/address.js";
+import { packed } from "../figure/compression.js";
 import { openDialog } from "../figure/menu.js";
 import { h } from "../figure/shell.js";
 import { Files } from "../panels/share.js";
@@ -20,6 +21,7 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   const [language, status] = [currentLanguage, h("p.hide", { role: "status" })];
   const shown = run && withKey(run, "view", view);
   const fragment = await fragmentOf({ text, run: shown });
+  const query = shown ? await packed(search(shown)) : "";
   if (document.querySelector("dialog")) return;
   /** @param {string} label @param {string} value */
   const field = (label, value) => {
@@ -35,16 +37,16 @@ export async function openShareDialog({ text, run }, player, hasUnmet) {
   dialog.classList.add("share");
   if (!run || !shown || !entry) return copy.append(h("p.failed", {}, tr("Correct the error in the text to get embed code and pictures.")));
   const tag = language?.folder.slice(0, -1);
-  /** @param {string} link */
-  const address = (link) => new URL(`${language?.folder ?? ""}${entry.id}/${search(link)}`, site).href;
+  /** @param {string} rest the query and the fragment */
+  const address = (rest) => new URL(`${language?.folder ?? ""}${entry.id}/${rest}`, site).href;
   const isDefaultView = view === "sequence" && keyOf(run, "view") === view;
   copy.append(
     field(tr("HTML element"), `${scriptTag(site)}\n${elementCode({ text, run: shown }, tag)}`),
     field(tr("mdBook block"), bookBlock(text, { view: isDefaultView ? undefined : view, language: tag })),
     hasUnmet ? h("p.failed", {}, tr("An expectation is false, so this block would fail a book's build.")) : "",
-    h("p", {}, h("a", { href: address(shown), target: "_blank" }, tr("Open this run on the diagram's page"))),
+    h("p", {}, h("a", { href: address(query), target: "_blank" }, tr("Open this run on the diagram's page"))),
   );
-  const files = new Files({ entry, language }, address(withKey(shown, "t", (moment / 1e6).toFixed(6))), false);
+  const files = new Files({ entry, language }, address(search(withKey(shown, "t", (moment / 1e6).toFixed(6)))), false);
   // A compiled link would take several lines under the picture.
   files.link.checked = false;
   copy.after(files.el);
