@@ -1506,7 +1506,11 @@ lines: Array<CompiledLine>,
 /**
  * True if the link names messages by number. Other settings give them other numbers.
  */
-usesMessageNumbers: boolean, };
+usesMessageNumbers: boolean,
+/**
+ * The characters of the text that could be misread.
+ */
+warnings: Array<ScenarioWarning>, };
 
 /**
  * The part of a run that belongs to one statement.
@@ -1567,9 +1571,26 @@ line: number,
  */
 message: string,
 /**
- * The nearest valid form, which can replace the whole line.
+ * A correction with the same meaning, which can replace the whole line.
  */
-suggestion: string | null, };
+suggestion: string | null,
+/**
+ * The characters of the text that could be misread, and may explain the error.
+ */
+warnings: Array<ScenarioWarning>, };
+
+/**
+ * A likely mistake that does not prevent a link.
+ */
+export type ScenarioWarning = {
+/**
+ * The line number, from 1.
+ */
+line: number,
+/**
+ * The problem, in whole sentences.
+ */
+message: string, };
 
 /**
  * The fixed words of scenarios, and the names in one text.
@@ -2106,7 +2127,7 @@ question: string,
  */
 answer: DatabaseVerdict,
 /**
- * The answer in a few words, such as "Yes" or "1 to 226 ms".
+ * The answer in a few words, such as "Yes", "No (within one session)" or "1 to 226 ms".
  */
 label: string,
 /**
@@ -2122,7 +2143,11 @@ runs: Array<DatabaseRun>,
  */
 basis: VendorCitation | null,
 /**
- * Further remarks.
+ * The explanations of the limits that the label names.
+ */
+caveats: Array<VendorCitation>,
+/**
+ * Further remarks. They never limit a "No".
  */
 notes: Array<VendorCitation>,
 /**
@@ -2252,7 +2277,7 @@ writesLabel: string, };
 /**
  * The region that a scenario cuts off.
  */
-export type CutOffRegion = "leader" | "follower" | "any";
+export type CutOffRegion = "leader" | "follower" | "any" | "other";
 
 /**
  * The availability of one kind of request during a partition.

@@ -4,7 +4,7 @@ use crate::terminal::print_stderr;
 use crate::{ExitStatus, input_file};
 use anyhow::{Result, anyhow};
 use machine::Time;
-use scenario::CompiledLine;
+use scenario::{CompiledLine, ScenarioWarning};
 use std::io::Write;
 
 /// Compile a scenario to a link
@@ -26,8 +26,15 @@ Example:
 pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
     let name = if args.file == "-" { "standard input" } else { &args.file };
     let text = input_file::read_at_most(&args.file, name, scenario::BYTES_MAX as u64)?;
-    let compiled = scenario::compile(&text)
-        .map_err(|error| anyhow!("{name}:{}: {}", error.line, error.explanation()))?;
+    let warn = |warnings: &[ScenarioWarning]| {
+        for ScenarioWarning { line, message } in warnings {
+            print_stderr(&format!("warning: {name}:{line}: {message}\n"));
+        }
+    };
+    let compiled = scenario::compile(&text).map_err(|error| {
+        warn(&error.warnings);
+        anyhow!("{name}:{}: {}", error.line, error.explanation())
+    })?;
     let source: Vec<&str> = text.lines().map(str::trim).collect();
     let statement = |line: &CompiledLine| source.get(line.line - 1).copied().unwrap_or_default();
     for line in &compiled.lines {
@@ -37,6 +44,7 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
             print_stderr(&format!("{}  {matched}\n", " ".repeat(start.len())));
         }
     }
+    warn(&compiled.warnings);
     writeln!(out, "{}", compiled.link)?;
     let mut status = ExitStatus::Holds;
     for line in compiled.unmet() {

@@ -25,6 +25,8 @@ pub trait Stepper {
     fn is_paused(&self, server: NodeId) -> bool;
     /// Returns a server's term, or 0 if it has none.
     fn term(&self, server: NodeId) -> u32;
+    /// Returns the number of votes that a candidate has counted, or 0 for any other server.
+    fn votes(&self, server: NodeId) -> usize;
     /// Returns a server's values of the first key, unless it has crashed or keeps no such value.
     fn values(&self, server: NodeId) -> Option<Vec<u32>>;
     /// Returns the links that are cut.
@@ -85,6 +87,8 @@ pub enum StepEvent {
     },
     /// A server answered this client's read with these concurrent values.
     Siblings(NodeId, Vec<u32>),
+    /// A server announced the winner of an election. With votes, that server is the winner.
+    Elected(NodeId),
     /// A server began to rely on the lock.
     AcquiredLock(NodeId),
 }

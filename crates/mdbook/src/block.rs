@@ -125,7 +125,8 @@ impl Block {
             } else if is_option(text) || (!has_statements && is_mistyped_option(text)) {
                 block.add_option(line, text).map_err(at_line)?;
             } else {
-                (scenario[index], has_statements) = (text, true);
+                has_statements = has_statements || !is_blank(text);
+                scenario[index] = text;
             }
         }
         block.scenario = has_statements.then(|| scenario.join("\n"));
@@ -291,6 +292,11 @@ fn is_mistyped_option(line: &str) -> bool {
     let resembles_option =
         line.split_once([' ', ':']).is_none_or(|(word, _)| known_keys().contains(&word));
     resembles_option && scenario::parse(&format!("cap\n{line}")).is_err()
+}
+
+/// Returns true for a line that a scenario skips, such as one with only invisible characters.
+fn is_blank(line: &str) -> bool {
+    scenario::parse(&format!("cap\n{line}")).is_ok_and(|it| it.statements.is_empty())
 }
 
 /// Checks the value of an option, and returns it in the form of [`BlockOption::value`].

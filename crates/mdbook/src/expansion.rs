@@ -121,8 +121,8 @@ impl Writer<'_> {
 
     fn expand_figure(&mut self, body: &str, line: usize) -> Result<String, BlockError> {
         let mut block = Block::read(body, line)?;
-        statements::compile(&mut block, line)?;
-        self.book.note(block.notes.drain(..))?;
+        let compiled = statements::compile(&mut block, line);
+        compiled.and(self.book.note(block.notes.drain(..)))?;
         if self.needs_ids {
             // A label would not do, because mdBook's print page renames an id that two chapters use.
             let value = format!("bivalent-{}-{}", self.book.chapter_number, self.figures.len() + 1);

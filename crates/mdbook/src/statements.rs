@@ -7,7 +7,7 @@ use lessons::story::locale::in_english;
 use params::Link;
 
 /// Replaces the link of a block that has a scenario with the compiled link. The block's body starts
-/// at `first_line`.
+/// at `first_line`. The scenario's warnings become notes of the block, even after an error.
 ///
 /// # Errors
 /// Fails if the scenario is invalid, or if one of its expectations is false.
@@ -19,8 +19,10 @@ pub fn compile(block: &mut Block, first_line: usize) -> Result<(), BlockError> {
         return Err(BlockError::new(option.line, message));
     }
     let at = |line: usize, message| BlockError::new(first_line + line.saturating_sub(1), message);
-    let compiled =
-        in_english(|| scenario::compile(text).map_err(|it| at(it.line, it.explanation())))?;
+    let compiled = in_english(|| scenario::compile(text));
+    let warnings = compiled.as_ref().map_or_else(|error| &error.warnings, |it| &it.warnings);
+    block.notes.extend(warnings.iter().map(|it| at(it.line, it.message.clone())));
+    let compiled = compiled.map_err(|it| at(it.line, in_english(|| it.explanation())))?;
     if let Some(line) = compiled.unmet().next() {
         let actual = line.expectation.as_ref().map_or("", |result| &result.message);
         let error = at(line.line, format!("the expectation is false: {actual}"));

@@ -1,9 +1,11 @@
 //! Maps an author's words for servers, clients, keys and values to the ids of a run.
 
-use crate::error::{ScenarioError, excerpt, nearest};
+use crate::characters::excerpt;
+use crate::error::{ScenarioError, intended};
 use crate::parse::spelled;
 use crate::roles::{Role, Roles};
 use crate::statement::{Line, Request, Scenario};
+use crate::stores::KEYS;
 use figure::Server;
 use figure::names::{LENGTH_MAX, Names};
 use figure::sketch::CLIENTS_MAX;
@@ -13,9 +15,6 @@ use machine::NodeId;
 use params::Link;
 use scene::target::Field;
 use sim::NodeNames;
-
-/// The ids of the keys, in the order of their numbers.
-const KEYS: [&str; 6] = ["x", "y", "z", "u", "v", "w"];
 
 /// The author's words in one scenario.
 pub struct Cast {
@@ -44,12 +43,17 @@ pub fn clients(scenario: &Scenario) -> Result<Vec<String>, ScenarioError> {
         check_name(line, client)?;
         if clients.len() == CLIENTS_MAX {
             let message = tr!("A scenario can have at most {limit} clients.", limit = CLIENTS_MAX);
-            let known = nearest(client, clients.iter().map(String::as_str));
-            return Err(line.wrong_word(message, &spelled(client), &spelled(known)));
+            return Err(misspelled(line, message, client, &clients));
         }
         clients.push(client.clone());
     }
     Ok(clients)
+}
+
+/// Returns an error that suggests the name of which `word` is a misspelling, if there is one.
+fn misspelled(line: &Line, message: String, word: &str, names: &[String]) -> ScenarioError {
+    let meant = intended(word, names.iter().map(String::as_str)).map(spelled);
+    line.wrong_word(message, &spelled(word), meant.as_deref())
 }
 
 fn requests(scenario: &Scenario) -> impl Iterator<Item = (&Line, &Request)> {
@@ -69,8 +73,7 @@ fn check_name(line: &Line, name: &str) -> Result<(), ScenarioError> {
         name = excerpt(name),
         limit = LENGTH_MAX
     );
-    let kept = name.chars().filter(|it| !it.is_control() && !",?#".contains(*it));
-    Err(line.wrong_word(message, name, &kept.take(LENGTH_MAX).collect::<String>()))
+    Err(line.error(message))
 }
 
 impl Cast {
@@ -103,12 +106,7 @@ impl Cast {
         for (line, request) in requests(scenario) {
             let name = &request.client;
             if cast.find_server(name).is_some() || Role::named(name).is_some() {
-                let message = tr!("{name} is a server. Only a client reads and writes.");
-                let words = line.text.split_whitespace().skip(name.split(' ').count());
-                let rest = words.collect::<Vec<_>>().join(" ");
-                let at =
-                    if request.server.is_none() { format!(" at {name}") } else { String::new() };
-                return Err(line.error(message).suggesting(format!("Alice {rest}{at}")));
+                return Err(line.error(tr!("{name} is a server. Only a client reads and writes.")));
             }
             cast.declare_key(line, request, if has_keys { KEYS.len() } else { 1 })?;
         }
@@ -124,27 +122,25 @@ impl Cast {
         let Some(name) = &request.key else { return Ok(()) };
         let client = spelled(&request.client);
         if self.find_server(name).is_some() && !name.starts_with(char::is_lowercase) {
-            let suggestion = match &request.value {
-                Some(value) => format!("{client} writes {} at {name}", spelled(value)),
-                None => format!("{client} reads at {name}"),
-            };
-            return Err(line
-                .error(tr!("{name} is a server, and not a key."))
-                .suggesting(suggestion));
+            let suggestion = request.server.is_none().then(|| match &request.value {
+                Some(value) => format!("{client} writes {} at {}", spelled(value), spelled(name)),
+                None => format!("{client} reads at {}", spelled(name)),
+            });
+            let error = line.error(tr!("{name} is a server, and not a key."));
+            return Err(ScenarioError { suggestion, ..error });
         }
         check_name(line, name)?;
         let known = self.find_key(name);
         let is_value = name.parse::<u64>().is_ok();
         if known.is_none() && request.value.is_none() && is_value {
             let message = tr!("A read cannot choose its result. Check the result with expect.");
-            let at = request.server.as_ref().map(|it| format!(" at {it}")).unwrap_or_default();
-            return Err(line.error(message).suggesting(format!("{client} reads{at}")));
+            return Err(line.error(message));
         }
         let index = known.or_else(|| self.keys.iter().position(Option::is_none));
         let Some(index) = index.filter(|index| *index < limit) else {
             let message =
                 tr!("This store has only one key." | "This store has only {count} keys." % limit);
-            return Err(line.wrong_word(message, name, self.names.shown(KEYS[0])));
+            return Err(line.error(message));
         };
         if known.is_none() {
             self.keys[index] = Some(name.clone());
@@ -199,18 +195,15 @@ impl Cast {
             });
         }
         self.find_server(word).ok_or_else(|| {
-            let all: Vec<_> = (0..self.ids.servers).rev().map(|it| self.name(NodeId(it))).collect();
-            let servers = all.iter().rev().cloned().collect::<Vec<_>>().join(", ");
+            let all: Vec<_> = (0..self.ids.servers).map(|it| self.name(NodeId(it))).collect();
+            let servers = all.join(", ");
             let name = excerpt(word);
             let message = tr!("\"{name}\" is not a server. The servers are: {servers}.");
             let has_noun = |it: &&str| it.split(' ').nth(1) == Some(&word.to_lowercase());
-            if let Some(role) =
-                [Role::Leader, Role::Follower].map(Role::phrase).into_iter().find(has_noun)
-            {
-                return line.wrong_word(message, word, role);
+            match [Role::Leader, Role::Follower].map(Role::phrase).into_iter().find(has_noun) {
+                None => misspelled(line, message, word, &all),
+                role => line.wrong_word(message, word, role),
             }
-            let near = nearest(word, all.iter().map(String::as_str));
-            line.wrong_word(message, &spelled(word), &spelled(near))
         })
     }
 
@@ -218,11 +211,7 @@ impl Cast {
     pub fn client(&self, line: &Line, word: &str) -> Result<NodeId, ScenarioError> {
         self.find_client(word).ok_or_else(|| {
             let message = tr!("No client named \"{name}\" reads or writes.", name = excerpt(word));
-            if self.clients.is_empty() {
-                return line.error(message);
-            }
-            let near = nearest(word, self.clients.iter().map(String::as_str));
-            line.wrong_word(message, &spelled(word), &spelled(near))
+            misspelled(line, message, word, &self.clients)
         })
     }
 
@@ -244,14 +233,12 @@ impl Cast {
         word: &str,
     ) -> Result<(), ScenarioError> {
         check_name(line, word)?;
-        let is_used = |word: &str| self.values.iter().any(|(_, known)| known == word);
-        if is_used(word) {
+        if self.values.iter().any(|(_, known)| known == word) {
             let message = tr!(
                 "The store has already been given the value {value}. Each write needs a new value.",
                 value = word
             );
-            let unused = (value..).map(|it| it.to_string()).find(|it| !is_used(it));
-            return Err(line.wrong_word(message, word, &unused.unwrap_or_default()));
+            return Err(line.error(message));
         }
         self.values.push((value, word.to_owned()));
         self.names.rename(&value.to_string(), word);

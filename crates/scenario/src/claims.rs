@@ -1,8 +1,9 @@
 //! Checks the claims about verdicts and events against the run of the compiled link.
 
 use crate::cast::Cast;
+use crate::characters::excerpt;
 use crate::compiled::{CompiledLine, ExpectationResult};
-use crate::error::{ScenarioError, excerpt, nearest};
+use crate::error::{ScenarioError, intended};
 use crate::settings::Settings;
 use crate::statement::{Claim, Line, Statement};
 use figure::claim::{self, EventPattern};
@@ -50,11 +51,15 @@ fn check_verdict(
         let ids: Vec<_> = verdicts.iter().map(|verdict| verdict.id).collect();
         let (name, verdicts) = (excerpt(id), ids.join(", "));
         let message = tr!("The run has no verdict \"{name}\". Its verdicts are: {verdicts}.");
-        let suggestion = format!("expect {}: {expected}", nearest(id, ids));
-        return Err(line.error(message).suggesting(suggestion));
+        let suggestion = intended(id, ids).map(|id| format!("expect {id}: {expected}"));
+        return Err(ScenarioError { suggestion, ..line.error(message) });
     };
     let (status, explanation) = (claim::status(verdict), &verdict.explanation);
-    let message = tr!("The verdict {id} has the status \"{status}\". {explanation}");
+    let message = if status == expected {
+        tr!("The verdict {id} has the status \"{status}\". {explanation}")
+    } else {
+        tr!("Expected the status \"{expected}\" for {id}, got \"{status}\". {explanation}")
+    };
     Ok(ExpectationResult { is_met: status == expected, message })
 }
 
@@ -67,7 +72,7 @@ fn check_event(
     let kind = pattern.kind.as_str();
     if !FactKind::IDS.contains(&kind) {
         let message = tr!("\"{kind}\" is not a kind of event.", kind = excerpt(kind));
-        return Err(line.wrong_word(message, kind, nearest(kind, FactKind::IDS.iter().copied())));
+        return Err(line.wrong_word(message, kind, intended(kind, FactKind::IDS.iter().copied())));
     }
     let mut with_ids = pattern.clone();
     with_ids.fields.iter_mut().for_each(|(field, word)| *word = cast.field_id(field, word));

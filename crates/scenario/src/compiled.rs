@@ -1,5 +1,6 @@
 //! The result of compiling a scenario.
 
+use crate::warning::ScenarioWarning;
 use serde::Serialize;
 
 /// A scenario's link, and the part of the run that belongs to each statement.
@@ -13,6 +14,8 @@ pub struct Compiled {
     pub lines: Vec<CompiledLine>,
     /// True if the link names messages by number. Other settings give them other numbers.
     pub uses_message_numbers: bool,
+    /// The characters of the text that could be misread.
+    pub warnings: Vec<ScenarioWarning>,
 }
 
 impl Compiled {

@@ -1,12 +1,13 @@
 //! The error of an invalid scenario.
 
 use crate::statement::Line;
+use crate::warning::ScenarioWarning;
 use i18n::tr;
 use serde::Serialize;
 use std::fmt;
 
-/// The largest number of characters that a message quotes.
-const QUOTED_MAX: usize = 60;
+/// The largest number of characters of a word that are compared with another word.
+const COMPARED_MAX: usize = 60;
 
 /// A line that is invalid, or that cannot happen in the run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -16,17 +17,27 @@ pub struct ScenarioError {
     pub line: usize,
     /// The problem, in whole sentences.
     pub message: String,
-    /// The nearest valid form, which can replace the whole line.
+    /// A correction with the same meaning, which can replace the whole line.
     pub suggestion: Option<String>,
+    /// The characters of the text that could be misread, and may explain the error.
+    pub warnings: Vec<ScenarioWarning>,
 }
 
 impl ScenarioError {
     pub(crate) fn new(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into(), suggestion: None }
+        Self { line, message: message.into(), suggestion: None, warnings: Vec::new() }
     }
 
     pub(crate) fn suggesting(self, line: impl Into<String>) -> Self {
         Self { suggestion: Some(line.into()), ..self }
+    }
+
+    /// Adds the line's comment to the suggestion, which would otherwise delete it.
+    pub(crate) fn with_comment(mut self, comment: &str) -> Self {
+        if let Some(suggestion) = self.suggestion.as_mut().filter(|_| !comment.is_empty()) {
+            suggestion.extend([" # ", comment]);
+        }
+        self
     }
 
     /// Returns the message together with the suggestion.
@@ -53,7 +64,13 @@ impl Line {
     }
 
     /// Returns an error that suggests this line with `right` in place of the word `wrong`.
-    pub(crate) fn wrong_word(&self, message: String, wrong: &str, right: &str) -> ScenarioError {
+    pub(crate) fn wrong_word(
+        &self,
+        message: String,
+        wrong: &str,
+        right: Option<&str>,
+    ) -> ScenarioError {
+        let Some(right) = right else { return self.error(message) };
         let places = self.text.rmatch_indices(wrong);
         let mut sides = places.map(|(at, _)| (&self.text[..at], &self.text[at + wrong.len()..]));
         let whole_word = sides.find(|(before, after)| {
@@ -64,18 +81,31 @@ impl Line {
     }
 }
 
-/// Returns the start of an author's text, without control characters, for use in a message.
-pub fn excerpt(text: &str) -> String {
-    let start = text.chars().take(QUOTED_MAX).map(|it| if it.is_control() { ' ' } else { it });
-    start.chain(text.chars().nth(QUOTED_MAX).map(|_| '…')).collect()
-}
-
 /// Returns the number of typing mistakes between two words, in any letter case.
 pub fn distance(word: &str, other: &str) -> usize {
-    strsim::osa_distance(&excerpt(word).to_lowercase(), &other.to_lowercase())
+    strsim::osa_distance(
+        &word.chars().take(COMPARED_MAX).collect::<String>().to_lowercase(),
+        &other.to_lowercase(),
+    )
 }
 
-/// Returns the candidate that is most like `word`, or `word` itself if there is no candidate.
-pub fn nearest<'a>(word: &'a str, candidates: impl IntoIterator<Item = &'a str>) -> &'a str {
-    candidates.into_iter().min_by_key(|it| distance(word, it)).unwrap_or(word)
+/// Returns true if a word is most likely a mistyped `other`, and not a word with its own meaning.
+/// Such a word would have another initial or other digits, as `unpauses` and `node4` do.
+pub fn is_misspelling(word: &str, other: &str) -> bool {
+    let signature = |text: &str| {
+        let initial = text.chars().take(1).flat_map(char::to_lowercase);
+        initial.chain(text.chars().filter(|it| it.is_numeric())).collect::<String>()
+    };
+    let mistakes_max = match word.chars().count().min(other.chars().count()) {
+        0..3 => 0,
+        3..8 => 1,
+        _ => 2,
+    };
+    signature(word) == signature(other) && distance(word, other) <= mistakes_max
+}
+
+/// Returns the candidate of which `word` is a misspelling, unless there are several.
+pub fn intended<'a>(word: &str, candidates: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    let mut near = candidates.into_iter().filter(|it| is_misspelling(word, it));
+    near.next().filter(|_| near.next().is_none())
 }

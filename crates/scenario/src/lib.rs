@@ -1,13 +1,18 @@
 //! Compiles a *scenario*, which says in one sentence per line what clients, servers and the network
 //! do, to an ordinary link.
 //!
-//! [`parse()`] turns the text into [statements](Statement), and knows no diagram. [`compile`] then
-//! performs them in one simulated run, which supplies the times and the message numbers.
+//! [`parse()`] turns the text into [statements](Statement). [`compile`] then performs them in one
+//! simulated run, which supplies the times and the message numbers.
+//!
+//! A text can have two *readings*. In the *apparent* one, names that look the same are one name, and
+//! the first line means what was typed. In the *literal* one, every code point counts. The literal
+//! reading applies only if it fares better, so that the texts of release 0.6.0 keep passing.
 //!
 //! This crate does no I/O and never decides from a diagram's wording. Readers open the compiled
 //! link, so no module of a live figure contains the crate.
 
 mod cast;
+mod characters;
 mod claims;
 mod compiled;
 mod error;
@@ -18,18 +23,24 @@ mod resolve;
 mod roles;
 mod settings;
 mod statement;
+mod stores;
 mod vocabulary;
+mod warning;
 
 pub use compiled::{Compiled, CompiledLine, ExpectationResult};
 pub use error::ScenarioError;
 pub use figure::stepper::{MessageClass, Reply};
 pub use forms::{FORMS, Form};
-pub use parse::{BYTES_MAX, STATEMENTS_MAX, parse};
+pub use parse::{BYTES_MAX, STATEMENTS_MAX, is_statement, parse};
 pub use performance::{Operation, Performance};
 pub use roles::{Role, Roles};
-pub use settings::DIAGRAMS;
 pub use statement::{Action, Claim, Event, Line, Messages, Request, Scenario, Statement};
+pub use stores::DIAGRAMS;
 pub use vocabulary::{FormHelp, Vocabulary, vocabulary};
+pub use warning::ScenarioWarning;
+
+use settings::Settings;
+use warning::Reading;
 
 /// Compiles a scenario. A false expectation still gives a link: see [`Compiled::unmet`].
 ///
@@ -44,5 +55,38 @@ pub fn compile(text: &str) -> Result<Compiled, ScenarioError> {
 /// # Errors
 /// Fails like [`compile`].
 pub fn perform(text: &str) -> Result<Performance, ScenarioError> {
-    resolve::resolve(&parse(text)?)
+    let mut ambiguities = Vec::new();
+    let parsed = parse::apparent(text, &mut ambiguities);
+    let mut reading = Reading::Apparent;
+    let mut outcome = match &parsed {
+        Ok((scenario, None)) => perform_parsed(scenario),
+        // The link comes first, because it decides which statements make sense.
+        Ok((scenario, Some(error))) => Settings::check(scenario).and(Err(error.clone())),
+        Err(error) => Err(error.clone()),
+    };
+    let grade = |outcome: &Result<Performance, _>| {
+        outcome.as_ref().ok().map(|it| it.compiled.unmet().next().is_none())
+    };
+    if grade(&outcome) != Some(true)
+        && let Some(literal) = parse::literal(text)
+        && !parsed.is_ok_and(|(apparent, _)| apparent == literal)
+    {
+        let other = perform_parsed(&literal);
+        if grade(&other) > grade(&outcome) {
+            (outcome, reading) = (other, Reading::Literal);
+        }
+    }
+    let warnings = warning::warnings(ambiguities, reading);
+    match &mut outcome {
+        Ok(performance) => performance.compiled.warnings = warnings,
+        Err(error) => error.warnings = warnings,
+    }
+    outcome
+}
+
+fn perform_parsed(scenario: &Scenario) -> Result<Performance, ScenarioError> {
+    resolve::resolve(scenario).map_err(|error| {
+        let line = scenario.statements.iter().find(|line| line.number == error.line);
+        error.with_comment(line.map_or("", |line| &line.comment))
+    })
 }

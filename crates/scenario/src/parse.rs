@@ -1,11 +1,17 @@
 //! Splits a scenario's text into its link and its statements.
 
+mod first_line;
 mod grammar;
+mod lookalikes;
+mod punctuation;
 mod suggestion;
 mod tokens;
 
+use self::punctuation::Processes;
+use crate::characters::without_strays;
 use crate::error::ScenarioError;
 use crate::statement::{Line, Scenario};
+use crate::warning::{Ambiguities, Ambiguity};
 use i18n::tr;
 use params::Link;
 
@@ -15,11 +21,57 @@ pub const STATEMENTS_MAX: usize = 500;
 /// The largest size of a scenario's text in bytes.
 pub const BYTES_MAX: usize = 64 * 1024;
 
-/// Parses a scenario, without looking at its diagram.
+/// Parses a scenario as a reader sees it, without checking its settings or performing it.
 ///
 /// # Errors
 /// Fails if the text exceeds a limit, does not start with a link, or has an invalid line.
 pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
+    let (scenario, error) = apparent(text, &mut Vec::new())?;
+    error.map_or(Ok(scenario), Err)
+}
+
+/// Returns true if a line is a whole statement, whatever its names mean.
+#[must_use]
+pub fn is_statement(line: &str) -> bool {
+    parse(&format!("cap\n{line}")).is_ok_and(|it| it.statements.len() == 1)
+}
+
+/// Returns the apparent reading of the valid lines, and the error of the first invalid statement.
+pub fn apparent(
+    text: &str,
+    ambiguities: &mut Ambiguities,
+) -> Result<(Scenario, Option<ScenarioError>), ScenarioError> {
+    check_limits(text)?;
+    let lines = visible_lines(text, ambiguities);
+    let (link_line, address) = lines.first().map_or((1, ""), |(number, it)| (*number, it));
+    let mut scenario = start(link_line, &first_line::address((link_line, address), ambiguities))?;
+    let rest = lines.get(1..).unwrap_or_default();
+    let (statements, invalid) = statements(&scenario.link, rest, ambiguities);
+    scenario.statements = statements;
+    Ok((scenario, invalid.map(suggestion::error)))
+}
+
+/// Returns the literal reading of a text, if it has one.
+pub fn literal(text: &str) -> Option<Scenario> {
+    check_limits(text).ok()?;
+    let mut lines = content_lines(text);
+    let (link_line, address) = lines.next()?;
+    let scenario = start(link_line, address).ok()?;
+    Some(Scenario { statements: lines.map(line).collect::<Option<_>>()?, ..scenario })
+}
+
+/// Returns the link and the valid statements of a text that may be unfinished or too long.
+pub fn unfinished(text: &str) -> (Link, Vec<Line>) {
+    let ignored = &mut Vec::new();
+    let mut lines = visible_lines(&text[..text.floor_char_boundary(BYTES_MAX)], ignored);
+    lines.truncate(1 + STATEMENTS_MAX);
+    let Some(((number, address), rest)) = lines.split_first() else { return Default::default() };
+    let (link, _) = Link::parse(&first_line::address((*number, address), ignored));
+    let (statements, _) = statements(&link, rest, ignored);
+    (link, statements)
+}
+
+fn check_limits(text: &str) -> Result<(), ScenarioError> {
     if text.len() > BYTES_MAX {
         let line = text.bytes().take(BYTES_MAX).filter(|byte| *byte == b'\n').count() + 1;
         let message =
@@ -31,28 +83,64 @@ pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
             tr!("A scenario can have at most {limit} statements.", limit = STATEMENTS_MAX);
         return Err(ScenarioError::new(line, message));
     }
-    let mut lines = content_lines(text);
-    let (link_line, address) = lines.next().unwrap_or((1, ""));
-    let link = link(link_line, address)?;
-    let zoom = address.split(['?', '&', '#']).find_map(|pair| pair.strip_prefix("zoom="));
-    let statements = lines.map(|it| line(it).ok_or_else(|| suggestion::error(it)));
-    let statements = statements.collect::<Result<_, _>>()?;
-    Ok(Scenario { link, zoom: zoom.map(str::to_owned), link_line, statements })
+    Ok(())
+}
+
+/// Returns the valid statements, and the first invalid line.
+fn statements<'a>(
+    link: &Link,
+    lines: &'a [(usize, String)],
+    ambiguities: &mut Ambiguities,
+) -> (Vec<Line>, Option<(usize, &'a str)>) {
+    let lines = || lines.iter().map(|(number, text)| (*number, text.as_str()));
+    let mut processes = Processes::in_link(link);
+    let requests: Vec<_> = lines().filter_map(|it| punctuation::read(it, &processes)).collect();
+    processes.add_clients(requests.iter().map(|(line, _)| line));
+    let (mut statements, mut quotations, mut invalid) = (Vec::new(), Vec::new(), None);
+    for line in lines() {
+        if let Some((statement, quoted)) = punctuation::read(line, &processes) {
+            statements.push(statement);
+            quotations.extend(quoted);
+        } else {
+            invalid.get_or_insert(line);
+        }
+    }
+    lookalikes::unquote(&mut statements, &quotations.into_iter().collect());
+    lookalikes::unify(link, &mut statements, ambiguities);
+    (statements, invalid)
+}
+
+/// Returns a line without its bullet and its full stop. A comment gives an empty text.
+fn content(line: &str) -> &str {
+    let line = without_bullet(line.trim_start_matches('\u{feff}').trim());
+    let line = line.strip_suffix(['.', '。']).unwrap_or(line).trim();
+    if line.starts_with('#') { "" } else { line }
 }
 
 /// Returns the number and the content of each line that is neither blank nor a comment.
-pub fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
-    let lines = text.lines().map(|line| {
-        let line = without_bullet(line.trim_start_matches('\u{feff}').trim());
-        line.strip_suffix(['.', '。']).unwrap_or(line).trim()
-    });
-    (1..).zip(lines).filter(|(_, line)| !line.is_empty() && !line.starts_with('#'))
+fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
+    (1..).zip(text.lines().map(content)).filter(|(_, line)| !line.is_empty())
 }
 
-/// Parses one of the [`content_lines`].
-pub fn line((number, text): (usize, &str)) -> Option<Line> {
+/// Returns the [`content_lines`] without stray invisible characters and full-width comments.
+fn visible_lines(text: &str, ambiguities: &mut Ambiguities) -> Vec<(usize, String)> {
+    let mut lines = Vec::new();
+    for (number, typed) in (1..).zip(text.lines()).filter(|(_, it)| !content(it).is_empty()) {
+        let (visible, strays) = without_strays(typed.trim_start_matches('\u{feff}'));
+        ambiguities.extend(strays.into_iter().map(|it| (number, Ambiguity::Invisible(it))));
+        let visible = content(&visible);
+        let is_comment = visible.starts_with('＃') && line((number, visible)).is_none();
+        if !visible.is_empty() && !is_comment {
+            lines.push((number, visible.to_owned()));
+        }
+    }
+    lines
+}
+
+/// Parses the content of a line that has only the grammar's own punctuation.
+fn line((number, text): (usize, &str)) -> Option<Line> {
     let statement = grammar::statement(&tokens::split(text)?)?;
-    Some(Line { number, text: text.to_owned(), statement })
+    Some(Line { number, text: text.to_owned(), comment: String::new(), statement })
 }
 
 /// Returns a name as an author must write it: in quotation marks, unless it is one plain word.
@@ -71,20 +159,24 @@ fn without_bullet(line: &str) -> &str {
     }
 }
 
-fn link(number: usize, address: &str) -> Result<Link, ScenarioError> {
+/// Returns a scenario that has its link, but no statements yet.
+fn start(link_line: usize, address: &str) -> Result<Scenario, ScenarioError> {
     let (mut link, warnings) = Link::parse(address);
     link.diagram.make_ascii_lowercase();
     link.fingerprint = None;
-    if link.diagram.is_empty() || link.diagram.contains(' ') || line((number, address)).is_some() {
-        let message = tr!("A scenario starts with a link, which names a diagram and its settings.");
-        return Err(ScenarioError::new(number, message).suggesting("cap?n=3"));
+    let error = |message: &str| Err(ScenarioError::new(link_line, message));
+    if link.diagram.is_empty() || link.diagram.contains(' ') || line((1, address)).is_some() {
+        return error(tr!(
+            "A scenario starts with a link, which names a diagram and its settings. Add a first \
+             line such as cap?n=3."
+        ));
     }
-    if let Some(warning) = warnings.into_iter().next() {
-        return Err(ScenarioError::new(number, warning.message));
+    if let Some(warning) = warnings.first() {
+        return error(&warning.message);
     }
-    if !std::mem::take(&mut link.ev).is_empty() {
-        let message = tr!("The link cannot have the key ev, because the statements replace it.");
-        return Err(ScenarioError::new(number, message).suggesting(link.to_string()));
+    if !link.ev.is_empty() {
+        return error(tr!("The link cannot have the key ev, because the statements replace it."));
     }
-    Ok(link)
+    let zoom = address.split(['?', '&', '#']).find_map(|pair| pair.strip_prefix("zoom="));
+    Ok(Scenario { link, zoom: zoom.map(str::to_owned), link_line, statements: Vec::new() })
 }

@@ -5,11 +5,13 @@
 //! next line replaces the settling. Timers keep running, but nothing waits for them.
 
 mod actions;
+mod elections;
 mod events;
 mod run;
 
 use self::run::{DURATION_MAX, EVENTS_MAX, Filter, Limit, Run};
 use crate::cast::Cast;
+use crate::characters::excerpt;
 use crate::claims;
 use crate::compiled::{Compiled, CompiledLine, ExpectationResult};
 use crate::error::ScenarioError;
@@ -66,6 +68,18 @@ pub fn resolve(scenario: &Scenario) -> Outcome<Performance> {
     }
 }
 
+/// Returns the message for a false `expect` about a read. `got` is the value of a read that has
+/// succeeded, and `result` is a sentence about the request. The value `None` stands for nothing.
+fn unmet_read(expected: Option<&str>, got: Option<Option<&str>>, result: &str) -> String {
+    match (expected.map(excerpt), got) {
+        (Some(expected), Some(Some(got))) => tr!("Expected {expected}, got {got}."),
+        (Some(expected), Some(None)) => tr!("Expected {expected}, got nothing."),
+        (Some(expected), None) => tr!("Expected {expected}. {result}"),
+        (None, Some(Some(got))) => tr!("Expected nothing, got {got}."),
+        (None, _) => tr!("Expected a read that returns nothing. {result}"),
+    }
+}
+
 struct Resolver<'a> {
     statements: &'a [Line],
     settings: Settings,
@@ -98,7 +112,7 @@ impl Resolver<'_> {
         let link = settings.address(scenario.zoom.as_deref())?;
         claims::check(&settings, &cast, statements, &mut lines)?;
         let uses_message_numbers = lines.iter().any(|it| it.uses_message_numbers);
-        let compiled = Compiled { link, lines, uses_message_numbers };
+        let compiled = Compiled { link, lines, uses_message_numbers, warnings: Vec::new() };
         let final_values =
             run.layout.replicas.iter().filter_map(|it| run.stepper.values(it)).collect();
         let mut history = run.operations;
@@ -186,7 +200,7 @@ impl Resolver<'_> {
             }
             Statement::Wait(duration) if *duration > WAIT_MAX => {
                 let message = tr!("A line can wait for at most {limit} s.", limit = WAIT_MAX);
-                return Err(line.error(message).suggesting(format!("wait {WAIT_MAX}s")));
+                return Err(line.error(message));
             }
             Statement::Wait(duration) => self.run.advance_to(self.run.now() + *duration),
             Statement::Until(event) => {
@@ -227,12 +241,12 @@ impl Resolver<'_> {
     fn check_read(&mut self, node: NodeId, expected: Option<&str>) -> ExpectationResult {
         let client = self.cast.name(node);
         let Some((index, operation)) = self.run.latest_operation(node) else {
-            let message = tr!("{client} has not made a request yet.");
+            let message = unmet_read(expected, None, &tr!("{client} has not made a request yet."));
             return ExpectationResult { is_met: false, message };
         };
-        let expected = expected.map_or(Some(0), |word| self.cast.value(word));
-        let is_met = expected.is_some_and(|value| operation.reply == Some(Reply::Read(value)));
-        let message = match (operation.value, operation.reply) {
+        let read = if let Some(Reply::Read(value)) = operation.reply { Some(value) } else { None };
+        let is_met = read.is_some() && read == expected.map_or(Some(0), |it| self.cast.value(it));
+        let result = match (operation.value, operation.reply) {
             (Some(_), _) | (_, Some(Reply::Written)) => {
                 tr!("The latest request of {client} is a write.")
             }
@@ -246,6 +260,9 @@ impl Resolver<'_> {
             (_, Some(Reply::Refused)) => tr!("The store refuses the read of {client}."),
             (_, Some(Reply::Unknown)) => tr!("The read of {client} ends without a result."),
         };
+        let id = read.map(|value| value.to_string());
+        let got = id.as_ref().map(|id| (read != Some(0)).then(|| self.cast.names.shown(id)));
+        let message = if is_met { result } else { unmet_read(expected, got, &result) };
         self.mark(RunTarget::Operation(index));
         ExpectationResult { is_met, message }
     }

@@ -1,9 +1,11 @@
 //! Completes a scenario's link with the settings that its statements need.
 
 use crate::cast::{self, Cast};
-use crate::error::{ScenarioError, excerpt, nearest};
+use crate::characters::excerpt;
+use crate::error::{ScenarioError, intended};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
+use crate::stores::DIAGRAMS;
 use diagrams::ENTRIES;
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Stepper};
@@ -12,9 +14,6 @@ use i18n::tr;
 use machine::{NodeId, Time};
 use params::{Link, Spec};
 use std::collections::BTreeMap;
-
-/// The ids of the diagrams that take scenarios.
-pub const DIAGRAMS: [&str; 5] = ["cap", "quorums", "pacelc", "guardian", "evidence"];
 
 /// The settings with which little happens besides the statements. Stored scenarios rely on them.
 const DEFAULTS: [(&str, &str); 8] = [
@@ -77,6 +76,12 @@ impl Settings {
         }
         let stepper = settings.start()?;
         Ok((settings, cast, stepper))
+    }
+
+    /// Checks a scenario's link, whatever its statements are.
+    pub fn check(scenario: &Scenario) -> Result<(), ScenarioError> {
+        let alone = Scenario { statements: Vec::new(), ..scenario.clone() };
+        Self::prepare(&alone, &mut RoleHomes::new()).map(drop)
     }
 
     fn spec(&self, key: &str) -> Option<&'static Spec> {
@@ -166,27 +171,73 @@ impl Settings {
 
 /// Returns the scenario's diagram, unless the link names another diagram or an unknown setting.
 fn entry(scenario: &Scenario) -> Result<&'static Entry, ScenarioError> {
-    let mut link = scenario.link.clone();
-    let error = |message, link: &Link| {
-        let suggestion = link.to_string().replacen("?v=1&", "?", 1);
-        ScenarioError::new(scenario.link_line, message).suggesting(suggestion)
-    };
-    let found = ENTRIES.iter().find(|it| it.id == link.diagram && DIAGRAMS.contains(&it.id));
+    let Scenario { link, link_line, .. } = scenario;
+    let found = ENTRIES.iter().find(|it| it.id == link.diagram);
+    let (name, diagrams) = (excerpt(&link.diagram), DIAGRAMS.join(", "));
     let Some(entry) = found else {
-        let (name, diagrams) = (excerpt(&link.diagram), DIAGRAMS.join(", "));
-        link.diagram = nearest(&name, DIAGRAMS).to_owned();
         let message = tr!("\"{name}\" is not one of the diagrams that take scenarios: {diagrams}.");
-        return Err(error(message, &link));
+        let meant = intended(&link.diagram, DIAGRAMS);
+        let corrected = meant.map(|it| Link { diagram: it.to_owned(), ..link.clone() });
+        return Err(link_error(scenario, message, corrected));
     };
-    let keys = || entry.specs.iter().map(|it| it.id).chain(entry.texts.iter().map(|it| it.id));
-    let is_known = |key: &str| keys().any(|it| it.eq_ignore_ascii_case(key.trim()));
-    if let Some((unknown, _)) = link.pairs.iter_mut().find(|(key, _)| !is_known(key)) {
-        let key = excerpt(unknown);
-        nearest(&key, keys()).clone_into(unknown);
-        let message = tr!("The diagram {diagram} has no setting \"{key}\".", diagram = entry.id);
-        return Err(error(message, &link));
+    if !DIAGRAMS.contains(&entry.id) {
+        let message = tr!(
+            "The diagram {name} does not take scenarios. Start from one of its preset links, which \
+             the manual's page diagram-{name} lists under \"Examples\". These diagrams take \
+             scenarios: {diagrams}."
+        );
+        return Err(ScenarioError::new(*link_line, message));
     }
-    Ok(entry)
+    match link.pairs.iter().position(|(key, _)| !has_key(entry, key)) {
+        Some(index) => Err(unknown_setting(scenario, entry, index)),
+        None => Ok(entry),
+    }
+}
+
+fn keys(entry: &Entry) -> impl Iterator<Item = &'static str> {
+    entry.specs.iter().map(|it| it.id).chain(entry.texts.iter().map(|it| it.id))
+}
+
+fn has_key(entry: &Entry, key: &str) -> bool {
+    keys(entry).any(|it| it.eq_ignore_ascii_case(key.trim()))
+}
+
+/// Returns the error for the link's pair with this index, whose key the diagram lacks.
+fn unknown_setting(scenario: &Scenario, entry: &Entry, index: usize) -> ScenarioError {
+    let (typed, value) = &scenario.link.pairs[index];
+    let (key, diagram) = (excerpt(typed), entry.id);
+    let owners: Vec<_> = ENTRIES.iter().filter(|it| has_key(it, typed)).map(|it| it.id).collect();
+    let diagrams = DIAGRAMS.into_iter().filter(|id| owners.contains(id)).collect::<Vec<_>>();
+    let message = if !diagrams.is_empty() {
+        tr!(
+            "The diagram {diagram} has no setting \"{key}\". Of the diagrams that take scenarios, \
+             these have it: {diagrams}.",
+            diagrams = diagrams.join(", ")
+        )
+    } else if value.is_empty() && !scenario.link.names.is_empty() {
+        tr!("The diagram {diagram} has no setting \"{key}\". In a name, write %26 for &.")
+    } else {
+        tr!("The diagram {diagram} has no setting \"{key}\".")
+    };
+    let accepts = |id: &&str| {
+        entry.specs.iter().find(|it| it.id == *id).is_none_or(|it| it.parse_strict(value).is_ok())
+    };
+    // A setting of another diagram is not a typing mistake.
+    let meant = intended(typed.trim(), keys(entry).filter(accepts)).filter(|_| owners.is_empty());
+    let corrected = meant.map(|id| {
+        let mut link = scenario.link.clone();
+        id.clone_into(&mut link.pairs[index].0);
+        link
+    });
+    link_error(scenario, message, corrected)
+}
+
+fn link_error(scenario: &Scenario, message: String, corrected: Option<Link>) -> ScenarioError {
+    let suggestion = corrected.map(|mut link| {
+        link.pairs.extend(scenario.zoom.clone().map(|zoom| ("zoom".to_owned(), zoom)));
+        link.to_string().replacen("?v=1&", "?", 1)
+    });
+    ScenarioError { suggestion, ..ScenarioError::new(scenario.link_line, message) }
 }
 
 /// Returns the value of the key `homes`. A client's home is the first server that it names.
@@ -214,9 +265,7 @@ fn homes(
             }
             let server = cast.server(line, name)?;
             if !layout.serving.contains(server) {
-                let message = tr!("{name} takes no requests from clients.");
-                let other = layout.serving.iter().next().unwrap_or(server);
-                return Err(line.wrong_word(message, name, &other.to_string()));
+                return Err(line.error(tr!("{name} takes no requests from clients.")));
             }
             home.get_or_insert(server);
         }

@@ -25,8 +25,11 @@ pub struct Scenario {
 pub struct Line {
     /// The line number, from 1.
     pub number: usize,
-    /// The text, without a list bullet or a final full stop.
+    /// The text, without a list bullet, a final full stop or a comment.
     pub text: String,
+    /// The comment after the statement, without its `#`.
+    #[serde(skip)]
+    pub comment: String,
     /// The meaning of the text.
     pub statement: Statement,
 }
@@ -160,6 +163,72 @@ pub enum Claim {
 
 fn pattern_text<S: Serializer>(pattern: &EventPattern, serializer: S) -> Result<S::Ok, S::Error> {
     serializer.serialize_str(&pattern.text)
+}
+
+/// The function of a name in a statement.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum NameUse {
+    /// The client of a request, which this use declares.
+    Client,
+    /// A server, a role, or a client that a request declares.
+    Process,
+    /// The value of an event's field, which may be a server or a client.
+    Field,
+    Key,
+    Value,
+}
+
+impl Statement {
+    /// Returns the author's names in the statement.
+    pub(crate) fn names_mut(&mut self) -> Vec<(NameUse, &mut String)> {
+        let mut names = Vec::new();
+        let processes: Vec<&mut String> = match self {
+            Self::Act(Action::Request(Request { client, value, key, server })) => {
+                names.push((NameUse::Client, client));
+                names.extend(value.iter_mut().map(|it| (NameUse::Value, it)));
+                names.extend(key.iter_mut().map(|it| (NameUse::Key, it)));
+                server.iter_mut().collect()
+            }
+            Self::ExpectRead { client, value } => {
+                names.extend(value.iter_mut().map(|it| (NameUse::Value, it)));
+                vec![client]
+            }
+            Self::Expect(Claim::Event(pattern)) => {
+                names.extend(pattern.fields.iter_mut().map(|(field, word)| match field.as_str() {
+                    "key" => (NameUse::Key, word),
+                    "value" => (NameUse::Value, word),
+                    _ => (NameUse::Field, word),
+                }));
+                Vec::new()
+            }
+            Self::Act(
+                Action::Crash(name)
+                | Action::Restart { server: name, .. }
+                | Action::Pause(name)
+                | Action::Resume(name)
+                | Action::TimeOut(name)
+                | Action::ClockRate { server: name, .. },
+            )
+            | Self::Until(Event::Leads(name) | Event::AcquiresLock(name) | Event::Done(name)) => {
+                vec![name]
+            }
+            Self::Act(Action::Partition(groups)) => groups.iter_mut().flatten().collect(),
+            Self::Act(Action::Cut { from, to, .. }) => [from].into_iter().chain(to).collect(),
+            Self::Act(Action::Release(Some(messages)))
+            | Self::Hold(messages)
+            | Self::Lose(messages)
+            | Self::Until(Event::Receives(messages)) => {
+                messages.from.iter_mut().chain(&mut messages.to).collect()
+            }
+            Self::Act(Action::Heal | Action::Release(None))
+            | Self::Wait(_)
+            | Self::Until(Event::AnotherLeads)
+            | Self::Show
+            | Self::Expect(Claim::Verdict { .. }) => Vec::new(),
+        };
+        names.extend(processes.into_iter().map(|it| (NameUse::Process, it)));
+        names
+    }
 }
 
 impl Line {

@@ -1,11 +1,10 @@
 //! The words that an editor completes and colours.
 
 use crate::forms::{self, FORMS};
-use crate::parse::{self, BYTES_MAX};
+use crate::parse;
 use crate::roles::Role;
-use crate::settings::DIAGRAMS;
 use crate::statement::{Line, Request};
-use diagrams::ENTRIES;
+use crate::stores::{self, DIAGRAMS};
 use machine::NodeId;
 use params::Link;
 use serde::Serialize;
@@ -49,9 +48,8 @@ pub struct FormHelp {
 /// Returns the vocabulary of a text that may be unfinished. Invalid lines are skipped.
 #[must_use]
 pub fn vocabulary(text: &str) -> Vocabulary {
-    let mut lines = parse::content_lines(&text[..text.floor_char_boundary(BYTES_MAX)]);
-    let servers = lines.next().and_then(|(_, address)| server_count(address)).unwrap_or(0);
-    let lines: Vec<Line> = lines.take(parse::STATEMENTS_MAX).filter_map(parse::line).collect();
+    let (link, lines) = parse::unfinished(text);
+    let servers = server_count(&link).unwrap_or(0);
     let names = |name_in: fn(&Request) -> Option<&str>| {
         let mut names = Vec::new();
         for name in lines.iter().filter_map(Line::request).filter_map(name_in).map(parse::spelled) {
@@ -76,9 +74,6 @@ pub fn vocabulary(text: &str) -> Vocabulary {
     }
 }
 
-fn server_count(address: &str) -> Option<u8> {
-    let (link, _) = Link::parse(address);
-    let mut entries = ENTRIES.iter().filter(|it| DIAGRAMS.contains(&it.id));
-    let entry = entries.find(|it| it.id.eq_ignore_ascii_case(&link.diagram))?;
-    Some(entry.open(&link).stepper()?.layout().names.servers)
+fn server_count(link: &Link) -> Option<u8> {
+    Some(stores::entry(link)?.open(link).stepper()?.layout().names.servers)
 }

@@ -164,6 +164,7 @@ fn worker_types() -> String {
         declared::<scenario::CompiledLine>(),
         declared::<scenario::ExpectationResult>(),
         declared::<scenario::ScenarioError>(),
+        declared::<scenario::ScenarioWarning>(),
         declared::<scenario::Vocabulary>(),
         declared::<scenario::FormHelp>(),
     ]

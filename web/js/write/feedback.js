@@ -1,29 +1,34 @@
-// The messages under the editor: an error, or the results of the expectations.
+// The messages under the editor: an error or the results of the expectations, and the warnings.
 
 import { button, content, h } from "../figure/shell.js";
 import { part } from "../try/parts.js";
 import { tr } from "../i18n.js";
 
-/** @import { CompiledLine, ScenarioError } from "../../types/page.d.ts" */
+/** @import { CompiledLine, ScenarioError, ScenarioWarning } from "../../types/page.d.ts" */
+
+/** @param {ScenarioWarning} warning */
+const warningText = ({ line, message }) => h("p.warning", {}, tr("Line {line}: {message}", { line, message }));
 
 /**
  * @param {ScenarioError} error its line is 0 if no line is at fault
  * @param {(line: number, text: string) => void} replaceLine
  */
-export function showError({ line, message, suggestion }, replaceLine) {
+export function showError({ line, message, suggestion, warnings }, replaceLine) {
   const fix = suggestion ? button("", () => replaceLine(line, suggestion)) : null;
   fix?.append(...tr("Change the line to {text}", { text: h("code", {}, suggestion) }));
-  content(part("feedback"), h("div.problem", {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix));
+  const problem = h("div.problem", {}, h("p", {}, line ? tr("Line {line}: {message}", { line, message }) : message), fix);
+  content(part("feedback"), problem, ...warnings.map(warningText));
 }
 
-/** @param {CompiledLine[]} lines */
-export function showResults(lines) {
+/** @param {CompiledLine[]} lines @param {ScenarioWarning[]} warnings */
+export function showResults(lines, warnings) {
   const expected = lines.flatMap(({ line, expectation }) => (expectation ? [{ line, ...expectation }] : []));
   const unmet = expected.filter(({ isMet }) => !isMet);
   const count = unmet.length ? 0 : expected.length;
   content(
     part("feedback"),
     ...unmet.map(({ line, message }) => h("p.problem", {}, tr("Line {line}: {message}", { line, message }))),
+    ...warnings.map(warningText),
     count ? h("p", {}, tr(["The expectation is met.", "All {count} expectations are met."], { count })) : "",
     ...lines.flatMap(({ line, matched }) => (matched ? [h("p", {}, tr("Line {line}: {message}", { line, message: matched }))] : [])),
   );

@@ -13,8 +13,8 @@ import { scenarioIn } from "./scenario-link.js";
 import { openShareDialog } from "./share-dialog.js";
 import { tr } from "../i18n.js";
 
-/** @import { CompiledLine, ScenarioError } from "../../types/page.d.ts" */
-/** @typedef {{ link?: string, lines: CompiledLine[], error?: ScenarioError, isSavedRun?: boolean }} Result */
+/** @import { CompiledLine, ScenarioError, ScenarioWarning } from "../../types/page.d.ts" */
+/** @typedef {{ link?: string, lines: CompiledLine[], warnings?: ScenarioWarning[], error?: ScenarioError, isSavedRun?: boolean }} Result */
 
 /** The key of the draft in the browser's storage. */
 const DRAFT_KEY = "bivalent-scenario";
@@ -102,7 +102,7 @@ function failure(error) {
   // A worker that has panicked is of no further use.
   compiler.end();
   const message = tr("The scenario could not be drawn: {reason}", { reason: error.message });
-  return { lines: [], error: { line: 0, message, suggestion: null } };
+  return { lines: [], error: { line: 0, message, suggestion: null, warnings: [] } };
 }
 
 /** @param {() => boolean} isCurrent @returns {Promise<Result>} */
@@ -128,12 +128,13 @@ function showResult(next) {
   result = next;
   part("picture").setAttribute("aria-busy", false);
   part("waiting")?.remove();
-  const { error, lines, isSavedRun } = next;
+  const { error, lines, warnings = [], isSavedRun } = next;
   if (error) return void (errorTimer = setTimeout(reportError, editor.view.hasFocus ? ERROR_DELAY : 0, error));
   part("picture").classList.remove("outdated");
   markResults(editor.view, lines);
+  editor.warn(warnings.map(({ line }) => line));
   if (isSavedRun) showSavedRunNote();
-  else showResults(lines);
+  else showResults(lines, warnings);
   highlight();
 }
 
@@ -142,6 +143,7 @@ function reportError(error) {
   part("picture").classList.add("outdated");
   player.highlight(undefined);
   markResults(editor.view, []);
+  editor.warn(error.warnings.map(({ line }) => line));
   editor.mark([error.line], "blamed", !editor.view.hasFocus);
   // The button outlives an edit for a moment, in which its line may have moved.
   showError(error, (line, suggestion) => result.error?.line === line && editor.replaceLine(line, suggestion));

@@ -45,6 +45,16 @@ fn invalid_input_gives_status_3_and_no_link() {
 }
 
 #[test]
+fn a_warning_changes_neither_the_link_nor_the_status() {
+    let hidden = TEXT.replace("Bob reads at B", "Bob reads at B\u{200b}");
+    let Output { status, out, err } = compile(&hidden);
+    assert_eq!((status, out), (0, compile(TEXT).out));
+    for err in [err, compile(format!("{hidden}heal")).err] {
+        assert!(err.contains("warning: standard input:6: ") && err.contains("U+200B"), "{err}");
+    }
+}
+
+#[test]
 fn the_encoding_and_the_line_ends_make_no_difference() {
     let windows = format!("\u{feff}{}", TEXT.replace('\n', "\r\n"));
     let utf_16 = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();

@@ -118,6 +118,25 @@ fn message_numbers_give_a_warning_only_if_a_reader_can_change_the_run() {
 }
 
 #[test]
+fn a_character_that_could_be_misread_only_warns_in_a_strict_book() {
+    let hidden = "Al writes 1 to cart\nBo reads cart\u{200b}";
+    for (lines, start, character) in [
+        ([LINK, hidden, "expect Bo reads 1"], "6: ", "U+200B"),
+        ([LINK, hidden, "expect Bo reads nothing"], "6: ", "U+200B"),
+        (["cap?names=A:db#1&n=3", "db#1 crashes # why", "＃ 注释"], "4: ", "#"),
+        (["cap?names=A:db#1&n=3", "E crashes", ""], "4: ", "#"),
+    ] {
+        let (_, note) = noted(&chapter(&lines));
+        assert!(note.starts_with(start) && note.contains(character), "{note}");
+    }
+}
+
+#[test]
+fn a_line_that_looks_blank_does_not_turn_a_link_into_a_scenario() {
+    assert!(html(&["cap?len=1s", "\u{200b}"]) == html(&["cap?len=1s"]));
+}
+
+#[test]
 fn the_option_names_adds_to_the_names_of_the_scenario() {
     let html = html(&[LINK, STATEMENTS, "names = \"A:Oslo,c2:Robert\""]);
     assert!(html.contains(" names=\"c1:Alice,A:Oslo,c2:Robert\""));

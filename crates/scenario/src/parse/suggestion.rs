@@ -1,104 +1,166 @@
-//! Finds the valid statement that is nearest to an invalid line.
+//! Explains an invalid line, and offers a correction if one has the same meaning.
+//!
+//! A correction therefore only replaces a misspelled fixed word or a known synonym. It never removes
+//! a name, splits one, or chooses between two meanings.
 
 use super::grammar::statement;
+use super::lookalikes::is_server_id;
+use super::punctuation;
 use super::tokens::{self, Token};
-use crate::error::{ScenarioError, distance, excerpt};
-use crate::forms::{self, CONNECTIVES, FORMS, Form};
+use crate::characters::excerpt;
+use crate::error::{ScenarioError, distance, is_misspelling};
+use crate::forms::{self, CLASSES, FORMS, Form};
+use crate::roles::Role;
 use i18n::tr;
 
-/// The number of words at the start of a line that are considered.
-const WORDS_MAX: usize = 12;
+/// The largest number of words in a line that gets a correction.
+const WORDS_MAX: usize = 24;
 
 /// Phrases that authors try, each with the phrase of the grammar.
-const SYNONYMS: [(&str, &str); 22] = [
+const SYNONYMS: [(&str, &str); 25] = [
     ("drop", "lose"),
     ("delay", "hold"),
     ("deliver", "release"),
     ("sleep", "wait"),
     ("split", "partition"),
-    ("isolate", "partition"),
     ("assert", "expect"),
     ("fails", "crashes"),
     ("dies", "crashes"),
     ("recovers", "restarts"),
     ("timeout", "times out"),
-    ("gets", "reads"),
-    ("sees", "reads"),
+    ("crash", "crashes"),
     ("puts", "writes"),
-    ("sets", "writes"),
-    ("lose", "lose the next"),
-    ("primary", "leader"),
-    ("secondary", "follower"),
-    ("server", "node"),
+    ("into", "to"),
+    ("->", "to"),
+    ("→", "to"),
+    ("lose next", "lose the next"),
+    ("hold from", "hold messages from"),
+    ("heal the partition", "heal"),
+    ("heal the network", "heal"),
+    ("the primary", "the leader"),
+    ("a secondary", "a follower"),
+    ("the follower", "a follower"),
+    ("the new leader", "the leader"),
+    ("another server", "another node"),
     ("finishes", "is done"),
-    ("the", "a"),
-    ("new", ""),
 ];
 
+/// The verbs with which authors try to send a message of their own.
+const SENDING: [&str; 5] = ["sends", "send", "broadcasts", "forwards", "replies"];
+
 /// Returns the error for a line that is not a statement.
-pub fn error((number, text): (usize, &str)) -> ScenarioError {
-    let unquoted = text.replace(['"', '“', '”'], "");
-    let mut words = tokens::split(text).or_else(|| tokens::split(&unquoted)).unwrap_or_default();
+pub fn error((number, typed): (usize, &str)) -> ScenarioError {
+    let (text, comment) = punctuation::normalized(typed);
+    let Some(mut words) = tokens::split(&text) else {
+        return ScenarioError::new(number, tr!("A quotation mark in this line is not closed."));
+    };
+    let repaired = (words.len() <= WORDS_MAX).then(|| repaired(&words)).flatten();
     words.truncate(WORDS_MAX);
-    let repaired = repaired(&words).filter(|it| !it.contains(char::is_control));
-    let form = nearest_form(&repaired.as_deref().and_then(tokens::split).unwrap_or(words));
-    let message = tr!(
-        "\"{text}\" is not a statement. The nearest form is \"{syntax}\".",
-        text = excerpt(text),
-        syntax = form.syntax,
-    );
-    ScenarioError::new(number, message).suggesting(repaired.as_deref().unwrap_or(form.example))
+    let text = excerpt(typed);
+    if let Some(repaired) = repaired.filter(|it| !it.contains(char::is_control)) {
+        let syntax = nearest_form(&tokens::split(&repaired).unwrap_or(words)).syntax;
+        let message = tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\".");
+        return ScenarioError::new(number, message).suggesting(repaired).with_comment(comment);
+    }
+    let Form { syntax, example, .. } = nearest_form(&words);
+    let message = if is_sending(&words) {
+        tr!(
+            "\"{text}\" is not a statement, because only the protocol sends messages. Let a client \
+             read or write, and control the resulting messages with hold, lose and until."
+        )
+    } else if has_spaced_name(&words) {
+        tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\". A name that has a \
+             space needs quotation marks.")
+    } else {
+        tr!("\"{text}\" is not a statement. The nearest form is \"{syntax}\", as in \"{example}\".")
+    };
+    ScenarioError::new(number, message)
+}
+
+/// Returns true if the line's first verb is one of [`SENDING`].
+fn is_sending(words: &[Token<'_>]) -> bool {
+    let is_among = |word: &Token<'_>, verbs: &[&str]| verbs.iter().any(|verb| word.is(verb));
+    let mut start = words.iter().take_while(|word| !is_among(word, &["reads", "writes"]));
+    start.any(|word| is_among(word, &SENDING))
+}
+
+/// Returns true if a request would be valid with several of its words as one name.
+fn has_spaced_name(words: &[Token<'_>]) -> bool {
+    let is_valid = |start: usize, end: usize| {
+        words[start..end].iter().all(|word| matches!(word, Token::Word(_)))
+            && statement(&[&words[..start], &[Token::Quoted("name")], &words[end..]].concat())
+                .is_some()
+    };
+    words.iter().any(|word| word.is("reads") || word.is("writes"))
+        && (0..words.len()).any(|start| (start + 2..=words.len()).any(|end| is_valid(start, end)))
 }
 
 /// Returns the first valid line that one edit gives. The likeliest edits come first.
 fn repaired(words: &[Token<'_>]) -> Option<String> {
     let valid = |line: &[Token<'_>]| statement(line).map(|_| tokens::join(line));
-    let edit = |at: usize, removed: usize, phrase: &str| {
+    let edit = |(at, removed, phrase): (usize, usize, &str)| {
         let inserted: Vec<_> = phrase.split_whitespace().map(Token::Keyword).collect();
-        valid(&[&words[..at], &inserted, words.get(at + removed..)?].concat())
+        valid(&[&words[..at], &inserted, &words[at + removed..]].concat())
     };
-    let anywhere =
-        |removed, phrase: &str| (0..=words.len()).rev().find_map(|at| edit(at, removed, phrase));
-    let fixed = [forms::keywords(), forms::words()].concat();
-    let line = tokens::join(words);
-    valid(words)
-        .or_else(|| respellings(words, &fixed).into_iter().find_map(|(_, at, it)| edit(at, 1, it)))
-        .or_else(|| rewritten(&line).into_iter().find_map(|it| valid(&tokens::split(&it)?)))
-        .or_else(|| CONNECTIVES.iter().find_map(|word| anywhere(1, word)))
-        .or_else(|| forms::words().iter().chain(&["out"]).find_map(|word| anywhere(0, word)))
-        .or_else(|| (1..words.len()).find_map(|removed| anywhere(removed, "")))
+    let rewritten = || rewritten(&tokens::join(words));
+    (0..words.len())
+        .find_map(|at| replacements(words, at).into_iter().find_map(edit))
+        .or_else(|| rewritten().into_iter().find_map(|it| valid(&tokens::split(&it)?)))
 }
 
-/// Returns the distance, the position and the replacement of each word that may be a misspelling or
-/// a synonym of a fixed word, nearest first.
-fn respellings<'a>(words: &[Token<'_>], fixed: &[&'a str]) -> Vec<(usize, usize, &'a str)> {
+/// Returns the edits at one position: that position, the number of words to remove, and their
+/// replacement.
+fn replacements(words: &[Token<'_>], at: usize) -> Vec<(usize, usize, &'static str)> {
+    let (word, rest) = (words[at], &words[at..]);
     let mut found = Vec::new();
-    for (at, word) in words.iter().enumerate() {
-        let Some(text) = word.keyword().filter(|it| it.len() > 2) else { continue };
-        let synonyms = SYNONYMS.iter().filter(|(tried, _)| word.is(tried));
-        found.extend(synonyms.map(|(_, phrase)| (0, at, *phrase)));
-        let all = fixed.iter().map(|it| (distance(text, it), at, *it));
-        found.extend(all.filter(|(mistakes, _, it)| *mistakes <= it.len().div_ceil(3)));
+    for (tried, phrase) in SYNONYMS {
+        let length = tried.split(' ').count();
+        if length <= rest.len() && tried.split(' ').zip(rest).all(|(it, word)| word.is(it)) {
+            found.push((at, length, phrase));
+        }
     }
-    found.sort_unstable();
+    let is_any = |tried: &[&str]| tried.iter().any(|it| word.is(it));
+    let is_server = |words: &[Token<'_>]| {
+        let name = tokens::join(words);
+        Role::named(&name).is_some()
+            || (is_server_id(&name) && name.starts_with(char::is_uppercase))
+    };
+    let follows_number = at > 0 && words[at - 1].to_string().parse::<u64>().is_ok();
+    let is_one_message = |word: &Token<'_>| CLASSES.iter().any(|([one, _], _)| word.is(one));
+    found.extend(match () {
+        () if is_any(&["on", "from", "via"]) && is_server(&rest[1..]) => Some((at, 1, "at")),
+        () if follows_number && is_server(rest) => Some((at, 0, "at")),
+        () if is_any(&["gets", "sees"]) && words[0].is("expect") => Some((at, 1, "reads")),
+        () if is_any(&["a", "an", "the"]) && rest.get(1).is_some_and(is_one_message) => {
+            Some((at, 1, if words[0].is("lose") { "the next" } else { "a" }))
+        }
+        () if word.is("done") => Some((at, 1, "is done")),
+        () => None,
+    });
+    // A connective in place of a word would split a name, as in `writes big top hat`.
+    let fixed = [forms::keywords(), forms::words()].concat();
+    if let Some(text) = word.keyword().filter(|_| !is_any(&fixed)) {
+        let near = fixed.into_iter().filter(|it| it.len() > 2 && is_misspelling(text, it));
+        found.extend(near.map(|it| (at, 1, it)));
+    }
     found
 }
 
-/// Returns the line without a comment, with a unit, without a possessive, with a claim's colon, with
-/// its verb after the server, and with a name of two words in quotation marks.
+/// Returns the line with a percent sign, without a possessive, with a claim's colon, and with its
+/// verb after the server.
 fn rewritten(line: &str) -> Vec<String> {
-    let mut lines = Vec::from_iter(line.split_once(" #").map(|(before, _)| before.to_owned()));
-    lines.extend(["ms", "%"].map(|unit| format!("{line}{unit}")));
-    lines.extend(line.split_once("'s clock").map(|(it, rest)| format!("the clock of {it}{rest}")));
-    match line.splitn(3, ' ').collect::<Vec<_>>()[..] {
-        [first, id, rest] if first.eq_ignore_ascii_case("expect") => {
-            lines.push(format!("{first} {id}: {rest}"));
-        }
-        [first, id] if first.eq_ignore_ascii_case("expect") => {
-            lines.push(format!("{first} {id}: holds"));
-        }
-        [verb, server] => lines.extend(["s", "es"].map(|end| format!("{server} {verb}{end}"))),
-        [first, second, rest] => lines.push(format!("\"{first} {second}\" {rest}")),
+    let mut lines = Vec::new();
+    // A smaller number is more likely a factor.
+    if line.rsplit(' ').next().is_some_and(|it| it.parse::<u32>().is_ok_and(|it| it >= 10)) {
+        lines.push(format!("{line}%"));
+    }
+    let possessive = line.split_once("'s clock").or(line.split_once("’s clock"));
+    lines.extend(possessive.map(|(server, rest)| format!("the clock of {server}{rest}")));
+    let (first, rest) = line.split_once(' ').unwrap_or_default();
+    match first.to_ascii_lowercase().as_str() {
+        "expect" => lines.push(format!("{first} {}", rest.replacen(' ', ": ", 1))),
+        "crash" => lines.push(format!("{rest} crashes")),
+        verb @ ("restart" | "pause" | "resume") => lines.push(format!("{rest} {verb}s")),
         _ => {}
     }
     lines

@@ -56,7 +56,7 @@ impl Resolver<'_> {
         let percent = u16::try_from(rate).unwrap_or(max).clamp(min, max);
         if u32::from(percent) != rate {
             let message = tr!("A clock can run at {min}% to {max}% of its normal rate.");
-            return Err(line.wrong_word(message, &rate.to_string(), &percent.to_string()));
+            return Err(line.error(message));
         }
         self.run.act(Intervention::ClockRate { node, percent }, self.index);
         Ok(())
@@ -67,10 +67,27 @@ impl Resolver<'_> {
             tr!("This store has no election timers. Choose one that has, such as cap?mode=cp.")
                 .to_owned()
         } else if self.run.stepper.leader() == Some(node) {
-            tr!("{name} cannot time out, because it is the leader.")
+            self.victory(node, name)
         } else {
             tr!("{name} cannot time out now. It must be a running follower or candidate, and any \
                  lease that it has granted must have expired.")
+        }
+    }
+
+    /// Explains that a server cannot time out because it has won an election.
+    fn victory(&self, node: NodeId, name: &str) -> String {
+        let term = self.run.stepper.term(node);
+        let campaign = self.run.elections.campaign(&*self.run.stepper, node);
+        match campaign.and_then(|it| Some((it.won?, it.voters))) {
+            Some((at, Some(voters))) => tr!(
+                "{name} cannot time out, because it is the leader. It won term {term} at {at} s, \
+                 with the votes of {voters}.",
+                voters = voters.iter().map(|it| self.cast.name(it)).collect::<Vec<_>>().join(", ")
+            ),
+            Some((at, None)) => tr!(
+                "{name} cannot time out, because it is the leader. It won term {term} at {at} s."
+            ),
+            None => tr!("{name} cannot time out, because it is the leader."),
         }
     }
 
@@ -122,8 +139,8 @@ impl Resolver<'_> {
         // The intervention makes the last group from the servers that it does not list.
         groups.truncate(groups.len() - usize::from(unlisted.is_empty()));
         if groups.is_empty() {
-            let message = tr!("A partition needs at least two groups.");
-            return Err(line.error(message).suggesting("partition A | B C"));
+            let message = tr!("A partition needs at least two groups, as in partition A | B C.");
+            return Err(line.error(message));
         }
         // In a link, partitions accumulate.
         let heal = self.run.stepper.blocked_links().any().then_some(Intervention::Heal);
@@ -181,7 +198,7 @@ impl Resolver<'_> {
             links.retain(|link| named.iter().any(|it| it.link() == *link));
         }
         if links.is_empty() {
-            return Err(line.error(tr!("These messages are not held.")).suggesting("release"));
+            return Err(line.error(tr!("These messages are not held.")));
         }
         links.into_iter().for_each(|link| self.run.release(link, self.index));
         Ok(())

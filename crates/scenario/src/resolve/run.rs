@@ -3,6 +3,7 @@
 //! The simulator knows no classes of messages. To lose or hold a class, this module therefore adds
 //! an intervention for each matching message, as soon as the message has its number.
 
+use super::elections::Elections;
 use crate::performance::Operation;
 use figure::stepper::{Layout, Message, MessageClass, StepEvent, Stepper};
 use machine::{NodeId, NodeSet, Time};
@@ -76,6 +77,8 @@ pub struct Run {
     pub arrivals: Vec<Message>,
     /// The servers that have ever acquired the lock.
     pub lock_holders: NodeSet,
+    /// The latest election of each server.
+    pub elections: Elections,
     /// The effects of each statement.
     pub effects: Vec<Effects>,
     /// The holds in force, each with the index of its statement.
@@ -102,6 +105,7 @@ impl Run {
             operations: Vec::new(),
             arrivals: Vec::new(),
             lock_holders: NodeSet::default(),
+            elections: Elections::default(),
             effects: vec![Effects::default(); statement_count],
             holds: Vec::new(),
             losses: Vec::new(),
@@ -332,10 +336,22 @@ impl Run {
         }
     }
 
+    fn record_held(&mut self, id: MsgId) {
+        let Some(flight) = self.flights.get_mut(&id) else { return };
+        flight.is_held = true;
+        // A message that has just been released waits for the next release.
+        let delivery = Intervention::Deliver(id);
+        flight.is_delayed |= self.scheduled.extract_if(.., |_, it| *it == delivery).count() > 0;
+        self.awaited.remove(&id);
+        if let Some((_, it)) = self.holds.iter().rfind(|it| it.0.matches(&flight.message)) {
+            self.effects[*it].messages.push(id);
+        }
+    }
+
     /// Records one step. Its messages inherit the cause of the message that has started the step.
     fn record(&mut self, mut cause: Option<usize>) {
         let mut is_awaited = cause.is_some();
-        let mut heartbeat_sender = None;
+        let (mut heartbeat_sender, mut voter) = (None, None);
         self.event_count += 1;
         for event in self.stepper.take_events() {
             match event {
@@ -361,26 +377,17 @@ impl Run {
                     (cause, is_awaited) = (flight.cause, self.awaited.remove(&id));
                     let is_heartbeat = flight.message.class == Some(MessageClass::Heartbeat);
                     heartbeat_sender = is_heartbeat.then_some(flight.message.from);
+                    if flight.message.class == Some(MessageClass::Vote) {
+                        self.elections.count(&*self.stepper, &flight.message);
+                        voter = Some(flight.message.from);
+                    }
                     self.arrivals.push(flight.message);
                 }
                 StepEvent::Lost(id) => {
                     self.flights.remove(&id);
                     self.awaited.remove(&id);
                 }
-                StepEvent::Held(id) => {
-                    let Some(flight) = self.flights.get_mut(&id) else { continue };
-                    flight.is_held = true;
-                    // A message that has just been released waits for the next release.
-                    let delivery = Intervention::Deliver(id);
-                    flight.is_delayed |=
-                        self.scheduled.extract_if(.., |_, it| *it == delivery).count() > 0;
-                    self.awaited.remove(&id);
-                    if let Some((_, it)) =
-                        self.holds.iter().rfind(|it| it.0.matches(&flight.message))
-                    {
-                        self.effects[*it].messages.push(id);
-                    }
-                }
+                StepEvent::Held(id) => self.record_held(id),
                 StepEvent::Invoked { client, key, value } => {
                     is_awaited |= self.layout.has_initial_write && self.operations.is_empty();
                     self.record_invocation(client, key, value);
@@ -394,6 +401,7 @@ impl Run {
                 StepEvent::Siblings(client, all) => {
                     self.update_request(client, |it| it.siblings = all);
                 }
+                StepEvent::Elected(node) => self.elections.win(&*self.stepper, node, voter),
                 StepEvent::AcquiredLock(node) => _ = self.lock_holders.insert(node),
             }
         }

@@ -1,49 +1,40 @@
 //! Invalid scenarios, and the limits.
 
 use crate::{error, met};
+use figure::FactKind;
+use machine::Time;
 use scenario::{BYTES_MAX, STATEMENTS_MAX};
 
 #[test]
-fn an_invalid_line_offers_the_nearest_valid_form() {
+fn an_invalid_line_offers_a_correction_with_the_same_meaning() {
     let cases = [
         ("Bob raeds at B", "Bob reads at B"),
         ("Bob write 7 at B", "Bob writes 7 at B"),
         ("Bob writes 7 on B", "Bob writes 7 at B"),
         ("Bob writes 7 B", "Bob writes 7 at B"),
         ("Bob writes 7 to B", "Bob writes 7 at B"),
-        ("Bob writes 1", "Bob writes 2"),
-        ("Bob writes 1,000", "Bob writes 1000"),
-        ("Bob writes \"tea", "Bob writes tea"),
-        ("Bob writes", "Alice writes 2 at A"),
         ("Bob reads B", "Bob reads at B"),
         ("Bob reads from B", "Bob reads at B"),
-        ("Bob reads 1 at B", "Bob reads at B"),
-        ("Bob reads at F", "Bob reads at C"),
-        ("Mary Ann reads", "\"Mary Ann\" reads"),
-        ("B reads", "Alice reads at B"),
         ("crash B", "B crashes"),
-        ("B crashes # for ever", "B crashes"),
+        ("B crahses # it's down", "B crashes # it's down"),
+        ("leader crashes # why", "the leader crashes # why"),
+        ("Bob wrties „auf Lager“ at A", "Bob writes \"auf Lager\" at A"),
+        ("lose an ack from B to C", "lose the next ack from B to C"),
         ("B timeout", "B times out"),
         ("hold from B to C", "hold messages from B to C"),
         ("drop the next ack from B to C", "lose the next ack from B to C"),
         ("lose next ack from B to C", "lose the next ack from B to C"),
-        ("cut B C", "cut B to C"),
         ("heal the partition", "heal"),
-        ("wait 250", "wait 250ms"),
-        ("wait 181s", "wait 180s"),
         ("until B lead", "until B leads"),
         ("leader crashes", "the leader crashes"),
         ("the leadr crashes", "the leader crashes"),
         ("the primary pauses", "the leader pauses"),
         ("the follower pauses", "a follower pauses"),
         ("Bob reads at the new leader", "Bob reads at the leader"),
-        ("the leader reads", "Alice reads at the leader"),
         ("until another server leads", "until another node leads"),
         ("until Alice done", "until Alice is done"),
         ("B's clock runs at 80%", "the clock of B runs at 80%"),
         ("the clock of B runs at 80", "the clock of B runs at 80%"),
-        ("the clock of B runs at 0%", "the clock of B runs at 10%"),
-        ("the clock of B runs at 70000%", "the clock of B runs at 1000%"),
         ("expect Alcie reads 1", "expect Alice reads 1"),
         ("expect linearizable violated", "expect linearizable: violated"),
         ("expect linearisable: holds", "expect linearizable: holds"),
@@ -52,6 +43,83 @@ fn an_invalid_line_offers_the_nearest_valid_form() {
     for (line, suggestion) in cases {
         let error = error(&format!("# Title; cap?n=3; ; Alice writes 1; {line}"));
         assert_eq!((error.line, error.suggestion.as_deref()), (5, Some(suggestion)), "{error}");
+    }
+}
+
+#[test]
+fn a_correction_that_could_change_the_meaning_is_not_offered() {
+    for (line, cause) in [
+        ("Bob writes \"1,5\" at A", "no comma"),
+        ("Bob writes in stock at A", "quotation marks"),
+        ("Bob writes big top hat", "quotation marks"),
+        ("Bob writes plan B", "quotation marks"),
+        ("Bob never reads", "quotation marks"),
+        ("Bob writes \"a to b", "not closed"),
+        ("Bob writes milk and eggs", "CLIENT writes VALUE"),
+        ("Bob sets x to 5", "not a statement"),
+        ("Bob writes", "as in \"Alice writes 2 at A\""),
+        ("Bob writes 1", "new value"),
+        ("Bob writes 7 to B at C", "not a key"),
+        ("Bob reads #tag ta B", "not a statement"),
+        ("Bob reads 1 at B", "expect"),
+        ("Bob reads at F", "A, B, C"),
+        ("B reads", "Only a client"),
+        ("B unpauses", "not a statement"),
+        ("B crashes twice", "not a statement"),
+        ("lose messages from B to C", "lose the next KIND"),
+        ("cut B C", "to|and"),
+        ("wait 2", "100ms"),
+        ("wait 181s", "180 s"),
+        ("the clock of B runs at 0%", "10% to 1000%"),
+        ("expect Bob reads 1", "No client"),
+        ("expect safe: holds", "linearizable"),
+        ("A sends m1 to B", "only the protocol sends messages"),
+    ] {
+        let error = error(&format!("cap?n=3; Alice writes 1; {line}"));
+        assert_eq!((error.line, &error.suggestion), (3, &None), "{error}");
+        assert!(error.message.contains(cause), "{error}");
+    }
+}
+
+#[test]
+fn an_unsuitable_link_is_reported_before_the_statements_and_without_a_guess() {
+    for (text, part) in [
+        (
+            "layers?show=commit&n=3; A crashes",
+            "preset links, which the manual's page diagram-layers",
+        ),
+        ("flp-triangle?paxos=adopt; A proposes X", "diagram-flp-triangle"),
+        ("guardian?stored=on", "these have it: cap, quorums, pacelc."),
+        ("pacelc?show=commit", "no setting \"show\""),
+        ("cap?names=A:R&D", "%26"),
+        ("cap?n=many; A proposes X", "many"),
+        ("paxos; A proposes X", "cap, quorums"),
+        ("Alice writes 1", "such as cap?n=3"),
+    ] {
+        let error = error(text);
+        assert_eq!((error.line, &error.suggestion), (1, &None), "{error}");
+        assert!(error.message.contains(part), "{error}");
+    }
+}
+
+#[test]
+fn the_error_of_a_leader_that_times_out_describes_its_election() {
+    for (text, voters) in [
+        ("cap?mode=cp&n=4; A times out; wait 0ms; D times out; wait 200ms", "A, B, C"),
+        ("cap?mode=cp&n=3; cut B to A; A times out", "A, C"),
+        ("cap?mode=cp&n=3&prevote=on&names=C:Oslo; B crashes; A times out", "A, Oslo"),
+        (
+            "cap?mode=cp&n=3; wait 0ms; partition A; B times out; heal; wait 1s; B crashes; A times out",
+            "A, C",
+        ),
+    ] {
+        let figure = crate::replay(&met(&format!("{text}; wait 10ms")).link);
+        let events = figure::claim::events(&figure, Time::ZERO..=Time::MAX);
+        let (at, won) = events.iter().rfind(|(_, it)| it.kind == FactKind::Leader).expect(text);
+        let term = won.field("term").expect("a term");
+        let error = error(&format!("{text}; A times out"));
+        let ending = format!("It won term {term} at {at} s, with the votes of {voters}.");
+        assert!(error.message.ends_with(&ending), "{error}\n{ending}");
     }
 }
 

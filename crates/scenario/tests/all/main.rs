@@ -1,5 +1,6 @@
 //! Scenarios from their text to the run of their link.
 
+mod characters;
 mod errors;
 mod examples;
 mod performance;

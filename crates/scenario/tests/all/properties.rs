@@ -3,12 +3,15 @@
 use crate::replay;
 use proptest::prelude::*;
 use proptest::sample::select;
-use scenario::{FORMS, compile, parse};
+use scenario::{FORMS, compile, is_statement, parse};
 
 /// Returns a statement's example in which one word is replaced.
 fn damaged_line() -> impl Strategy<Value = String> {
-    let word =
-        prop_oneof!["\\PC{0,6}", "[\"“|:#.,= 0-9A-C]{0,4}", select(scenario::vocabulary("").words)];
+    let word = prop_oneof![
+        "\\PC{0,6}",
+        "[\"“„'«»|:：#＃.,，= \u{200b}0-9A-C]{0,4}",
+        select(scenario::vocabulary("").words)
+    ];
     (select(&FORMS[..]), any::<prop::sample::Index>(), word).prop_map(|(form, index, word)| {
         let mut words: Vec<_> = form.example.split(' ').collect();
         *index.get_mut(&mut words) = &word;
@@ -30,13 +33,11 @@ fn statement() -> impl Strategy<Value = String> {
 
 proptest! {
     #[test]
-    fn any_line_parses_or_has_a_valid_suggestion(line in prop_oneof![damaged_line(), "[^\n]{0,30}"]) {
+    fn a_suggestion_for_any_line_is_a_statement(line in prop_oneof![damaged_line(), "[^\n]{0,30}"]) {
         let _ = compile(&line);
         if let Err(error) = parse(&format!("cap\n{line}")) {
             prop_assert_eq!(error.line, 2);
-            let suggestion = error.suggestion.expect("a suggestion");
-            let repaired = parse(&format!("cap\n{suggestion}"));
-            prop_assert_eq!(repaired.map(|it| it.statements.len()), Ok(1), "{}", suggestion);
+            prop_assert!(error.suggestion.as_deref().is_none_or(is_statement), "{}", error);
         }
     }
 

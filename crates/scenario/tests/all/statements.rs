@@ -135,13 +135,17 @@ fn the_log_invariants_and_their_summary_can_be_claimed_with_either_status() {
 #[test]
 fn a_false_expectation_says_what_happened() {
     for (statements, message) in [
-        ("Al writes 5; Al reads; expect Al reads 1", "Al reads 5."),
-        ("Al reads; expect Al reads 1", "Al reads nothing."),
-        ("Al writes 1; expect Al reads 1", "is a write"),
+        ("Al writes 5; Al reads; expect Al reads 1", "Expected 1, got 5."),
+        ("Al writes 5; Al reads; expect Al reads nothing", "Expected nothing, got 5."),
+        ("Al reads; expect Al reads \"Ten seconds\"", "Expected Ten seconds, got nothing."),
+        ("Al writes 1; expect Al reads 1", "Expected 1. The latest request of Al is a write."),
         ("expect Al reads 1; Al reads", "not made a request"),
         ("A crashes; Al reads at A; expect Al reads nothing", "still waiting"),
         ("Al writes 1; wait 0ms; Bo writes 2; Al reads; expect Al reads 2", "conflicting"),
-        ("Al writes 1; Al reads; expect linearizable: violated", "\"holds\""),
+        (
+            "Al writes 1; Al reads; expect linearizable: violated",
+            "\"violated\" for linearizable, got \"holds\"",
+        ),
         ("expect event: crash; A crashes", "No event"),
         ("Al writes 5; Al reads; expect event: read value=1", "read node=Al value=5"),
     ] {

@@ -89,6 +89,13 @@ impl<S: ObservableStore> Stepper for ClusterStepper<S> {
         state.and_then(|it| self.setup.machine.server.log_view(it)).map_or(0, |log| log.term)
     }
 
+    fn votes(&self, server: NodeId) -> usize {
+        let state = store::server(&self.world, server);
+        let candidate = state.filter(|it| S::server_view(it).role == Role::Candidate);
+        let quorum = candidate.and_then(|it| self.setup.machine.server.log_view(it)?.quorum);
+        quorum.map_or(0, |(votes, _)| votes)
+    }
+
     fn values(&self, server: NodeId) -> Option<Vec<u32>> {
         let state = store::server(&self.world, server)?;
         let (view, siblings) = (S::server_view(state), S::sibling_values(state));
@@ -146,16 +153,15 @@ impl<S: ObservableStore> Observer<Cluster<S>> for Log<S> {
             SimEvent::Noted(client, &Note::Client(ClientNote::Returned(_, outcome))) => {
                 StepEvent::Returned { client, reply: reply(outcome) }
             }
-            SimEvent::Noted(node, Note::Server(note))
-                if S::fact(note).is_some_and(|fact| fact.kind == FactKind::LockAcquire) =>
-            {
-                StepEvent::AcquiredLock(node)
-            }
-            SimEvent::Noted(_, Note::Server(note)) => {
-                let Some((read, values)) = S::siblings(note) else { return };
-                let written = values.into_iter().filter(|it| *it != store::NEVER_WRITTEN);
-                StepEvent::Siblings(read.client, written.collect())
-            }
+            SimEvent::Noted(node, Note::Server(note)) => match S::fact(note).map(|it| it.kind) {
+                Some(FactKind::LockAcquire) => StepEvent::AcquiredLock(node),
+                Some(FactKind::Leader) => StepEvent::Elected(node),
+                _ => {
+                    let Some((read, values)) = S::siblings(note) else { return };
+                    let written = values.into_iter().filter(|it| *it != store::NEVER_WRITTEN);
+                    StepEvent::Siblings(read.client, written.collect())
+                }
+            },
             _ => return,
         });
     }
