@@ -13,7 +13,7 @@ mod sweep;
 
 pub use animation::Animation;
 pub use compare::Compare;
-pub use compiler::{Compiler, scenario_vocabulary};
+pub use compiler::{Compiler, is_statement, scenario_vocabulary};
 pub use explore::Exploring;
 pub use export::Whole;
 pub use products::Databases;

@@ -19,7 +19,8 @@ pub use bench::{BareRun, RewindableRun};
 pub use catalogue::{load_catalogue, select_catalogue};
 #[cfg(feature = "lab")]
 pub use lab::{
-    Animation, Compare, Compiler, Databases, Exploring, Shrink, Sweep, Whole, scenario_vocabulary,
+    Animation, Compare, Compiler, Databases, Exploring, Shrink, Sweep, Whole, is_statement,
+    scenario_vocabulary,
 };
 pub use paint::paint;
 pub use player::{Player, run, run_hash};

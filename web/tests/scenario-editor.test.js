@@ -43,6 +43,7 @@ test("only the words that can come next are offered", () => {
     "expect linearizable: ": ["holds", "violated"],
     "Alice writes ": [],
     "# ": [],
+    "Alice reads # a": [],
   };
   for (const [line, expected] of Object.entries(cases)) assert.deepEqual(offered(line), expected, line);
   assert.deepEqual(offered("s", { isLink: true }), ["store"]);

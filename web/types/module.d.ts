@@ -663,6 +663,11 @@ export class Whole {
 export function has_known_key(id: string, query: string): boolean;
 
 /**
+ * Returns true if a line of a scenario is a whole statement.
+ */
+export function is_statement(line: string): boolean;
+
+/**
  * Reads the records of a catalogue, and returns its number, which is at least 1.
  */
 export function load_catalogue(records: string): number;

@@ -152,6 +152,76 @@ fn every_example_meets_its_expectations_and_words_are_completed() {
     reader.assert_no_errors("with completions");
 }
 
+/// Opens the editor with a text as its draft.
+fn open_text(text: &str) -> Reader {
+    let reader = open(Screen::DESKTOP, Theme::Light, "write/");
+    reader.run("localStorage.setItem('bivalent-scenario', arguments[0])", &[json!(text)]);
+    reader.reload();
+    wait_until_drawn(&reader);
+    reader
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn enter_completes_a_whole_statement_only_after_a_choice() {
+    let reader = open_text("cap?n=3\nAlice writes 5 to orders at A\n");
+    click_line(&reader, -1);
+    let lines = format!("[...{EDITOR}.querySelectorAll('.cm-line')].map((it) => it.textContent)");
+    for (typed, offered, keys, expected) in [
+        ("Bob writes 6 to order", "orders", &[key::ENTER][..], &["Bob writes 6 to order", ""][..]),
+        ("Bob reads ord", "orders", &[key::DOWN, key::ENTER], &["Bob reads orders"]),
+        ("\nAlice reads ord", "orders", &[key::TAB], &["Alice reads orders"]),
+        ("\nB cra", "crashes", &[key::ENTER], &["B crashes"]),
+    ] {
+        type_text(&reader, typed);
+        wait_in_editor(&reader, ".cm-tooltip-autocomplete:not([class*=disabled]) li", offered);
+        // The editor ignores the keys for a list that has only just appeared.
+        reader.run_async("await new Promise((resolve) => setTimeout(resolve, 400))", &[]);
+        keys.iter().for_each(|key| reader.press(*key));
+        let last = reader.run(&format!("return {lines}.slice(-{})", expected.len()), &[]);
+        assert_eq!(last, json!(expected), "{typed}");
+    }
+    reader.assert_no_errors("after the completions");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn a_warning_names_its_character_beside_a_result_or_an_error() {
+    let reader = open_text("cap?n=3\nAlice writes 1 to cart\nBob reads cart\u{200b} at B\n");
+    reader.wait_for_text("#feedback .warning", "Line 3: The invisible character U+200B");
+    wait_in_editor(&reader, ".warned", "Bob reads cart");
+    click_line(&reader, -1);
+    type_text(&reader, "heal");
+    reader.wait_for_text("#feedback .problem", "Line 4:");
+    reader.wait_for_text("#feedback .warning", "U+200B");
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_link_to_the_page_of_a_long_run_has_a_short_query() {
+    let reader = open_text(&format!("cap?n=5\n{}", "cut A and B C D E\nheal\n".repeat(20)));
+    reader.press_named("Share or embed");
+    let address = "return document.querySelector('dialog a[href*=\"/cap/?\"]')?.href";
+    let address = reader.wait_for("the link to the page", address);
+    let (page, data) = address.as_str().and_then(|it| it.split_once("#z=")).expect("a fragment");
+    let query = page.split_once('?').expect("a query").1;
+    assert!(query.len() < 300, "{query}");
+    let (link, warnings) = params::Link::parse(&format!("cap?{query}#z={data}"));
+    assert_eq!((link.ev.split(',').count(), warnings), (100, vec![]));
+}
+
+#[test]
+#[ignore = "needs the built site and a browser: cargo xtask test --full"]
+fn the_list_of_examples_keeps_its_keys_in_a_browser_that_cannot_open_it() {
+    let reader = open(Screen::DESKTOP, Theme::Light, "write/");
+    let is_cancelled = "HTMLSelectElement.prototype.showPicker = arguments[0] ? () => {} : undefined; \
+        const event = new KeyboardEvent('keydown', { key: 'ArrowDown', cancelable: true }); \
+        return !document.getElementById('starts').dispatchEvent(event)";
+    for has_method in [true, false] {
+        assert_eq!(reader.run(is_cancelled, &[json!(has_method)]), json!(has_method));
+    }
+}
+
 #[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn a_link_shows_its_own_run_until_an_edit_and_exports_keep_the_text_inert() {

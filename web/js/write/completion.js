@@ -69,7 +69,7 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
   /** @type {string[]} */
   const words = before.replace(/^\s*(?:[-*+•]|\d+[.)])\s/, "").match(/"[^"]*"?|\S+/g) ?? [];
   const typed = before.endsWith(words.at(-1) ?? "\n") ? (words.pop() ?? "") : "";
-  if (/^\s*#/.test(before)) return { typed, options: [] };
+  if (/^\s*#/.test(before) || words.includes("#")) return { typed, options: [] };
   const { clients, keys, values, diagrams } = vocabulary;
   const servers = [...vocabulary.servers, ...vocabulary.roles];
   // A written value must be new, so only an expectation repeats one.
@@ -88,7 +88,7 @@ export function completions(before, vocabulary, { isLink = false, isRequested = 
       }
     }
   }
-  // Enter must start a new line after a complete statement or word, and not accept a completion.
+  // A list would only distract after a complete statement or word.
   const isComplete = typed ? [...found.keys()].some((label) => label.toLowerCase() === typed.toLowerCase()) : canEnd;
   return { typed, options: isComplete && !isRequested ? [] : [...found.values()] };
 }

@@ -1,8 +1,8 @@
 // The code editor's extensions for scenarios: bold keywords, completion, and the marks on the lines.
 
-import { acceptCompletion, autocompletion } from "@codemirror/autocomplete";
+import { acceptCompletion, autocompletion, currentCompletions, selectedCompletion, setSelectedCompletion } from "@codemirror/autocomplete";
 import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/language";
-import { EditorState, StateEffect, StateField } from "@codemirror/state";
+import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { completions } from "./completion.js";
@@ -51,6 +51,7 @@ const tokenizer = (keywords) => ({
       stream.skipToEnd();
       return "meta";
     }
+    if (state.hasKeyword && stream.match(/^#\s.*/)) return "comment";
     const word = stream.match(/^(?:"[^"]*"|\S+)/)[0].replace(/\.$/, "");
     if (state.hasKeyword || !keywords.includes(word.toLowerCase())) return null;
     state.hasKeyword = true;
@@ -59,17 +60,48 @@ const tokenizer = (keywords) => ({
   },
 });
 
+/** @type {Awaited<ReturnType<typeof loadModule>>} the compiler's module, which is loaded before any completion appears */
+let compiler;
+
 /** @param {{ state: any, pos: number, explicit: boolean }} context */
 async function complete({ state, pos, explicit }) {
   const line = state.doc.lineAt(pos);
   if (!explicit && /\S/.test(state.sliceDoc(pos, pos + 1))) return null;
   const above = state.sliceDoc(0, line.from);
+  compiler = await loadModule();
   // The line itself is left out, because its unfinished word would count as a name.
-  const vocabulary = (await loadModule()).scenario_vocabulary(above + state.sliceDoc(line.to));
+  const vocabulary = compiler.scenario_vocabulary(above + state.sliceDoc(line.to));
   const isLink = !/^[^\S\n]*[^#\s]/m.test(above);
   const { typed, options } = completions(state.sliceDoc(line.from, pos), vocabulary, { isLink, isRequested: explicit });
   return options.length ? { from: pos - typed.length, options, filter: false } : null;
 }
+
+/**
+ * Accepts the completion that the author has selected, or else the first.
+ * @param {any} view
+ */
+function acceptAny(view) {
+  if (!currentCompletions(view.state).length) return false;
+  if (!selectedCompletion(view.state)) view.dispatch({ effects: setSelectedCompletion(0) });
+  return acceptCompletion(view);
+}
+
+/**
+ * Completes an unfinished line. After a whole statement, the editor's other bindings of Enter apply: they accept a
+ * selected completion, or else start a new line.
+ * @param {any} view
+ */
+function completeUnfinished(view) {
+  const { doc, selection } = view.state;
+  return currentCompletions(view.state).length > 0 && !compiler.is_statement(doc.lineAt(selection.main.head).text) && acceptAny(view);
+}
+
+/* eslint-disable messages/no-bare-text -- These are the names of keys. */
+const COMPLETION_KEYS = [
+  { key: "Tab", run: acceptAny },
+  { key: "Enter", run: completeUnfinished },
+];
+/* eslint-enable messages/no-bare-text */
 
 /**
  * Replaces a selection with typed text. Chromium itself would copy the old text's look into an inline style, which the
@@ -94,8 +126,7 @@ export function scenarioLanguage(keywords, { onCursor, onHover }) {
   };
   return [
     [StreamLanguage.define(tokenizer(keywords)), syntaxHighlighting(COLOURS), THEME, RESULTS],
-    // eslint-disable-next-line messages/no-bare-text -- This is the name of a key.
-    [autocompletion({ override: [complete], icons: false }), keymap.of([{ key: "Tab", run: acceptCompletion }])],
+    [autocompletion({ override: [complete], icons: false, selectOnOpen: false }), Prec.high(keymap.of(COMPLETION_KEYS))],
     EditorState.phrases.of({ Completions: tr("Completions") }),
     EditorView.contentAttributes.of({ "aria-label": tr("Scenario") }),
     EditorView.domEventHandlers({ beforeinput: typeOverSelection, pointermove: hover, pointerleave: () => onHover(0) }),

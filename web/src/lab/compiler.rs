@@ -25,6 +25,13 @@ impl Compiler {
     }
 }
 
+/// Returns true if a line of a scenario is a whole statement.
+#[must_use]
+#[wasm_bindgen]
+pub fn is_statement(line: &str) -> bool {
+    scenario::is_statement(line)
+}
+
 /// Returns the words that an editor completes in a scenario, which may be unfinished.
 #[must_use]
 #[wasm_bindgen(unchecked_return_type = "wire.Vocabulary")]
