@@ -447,6 +447,11 @@ export class Player {
      */
     value(id: string): string | undefined;
     /**
+     * Returns the tokens of a value's fill and of its text, if a view is the sketch or the
+     * sequence and fills that value with another colour than blue.
+     */
+    value_colors(view: number, value: string): string[];
+    /**
      * Returns the values of all parameters, in the schema's order.
      */
     values(): wire.Value[];
