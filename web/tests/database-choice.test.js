@@ -4,7 +4,11 @@ import { choiceIn, queryOf, unmodelledIn } from "../js/databases/choice.js";
 
 const named = (name, ...aliases) => ({ name, aliases });
 const acks = { ...named("acks"), values: [named("all", "-1"), named("1")], unmodelled: [] };
-const level = { ...named("readLevel", "read"), values: [named("ONE"), named("QUORUM")], unmodelled: [{ names: ["LOCAL_QUORUM"], advice: "Use QUORUM." }] };
+const level = {
+  ...named("readLevel", "read"),
+  values: [named("ONE"), named("QUORUM")],
+  unmodelled: [{ names: ["LOCAL_QUORUM"], advice: "Use QUORUM." }],
+};
 const [first, second] = [
   { id: "first", ...named("First"), settings: [acks] },
   { id: "second", ...named("Second DB"), settings: [acks, level] },

@@ -37,7 +37,9 @@ const normalized = (word) => (/\p{L}/u.test(word) ? word.toLowerCase().replace(/
  * @param {string} word any name of an item
  */
 const find = (items, word) =>
-  items.find(({ id, key, link, name, aliases }) => [id, key, link, name, ...aliases].some((it) => it && normalized(it) === normalized(word)));
+  items.find(({ id, key, link, name, aliases }) =>
+    [id, key, link, name, ...aliases].some((it) => it && normalized(it) === normalized(word)),
+  );
 
 /** @param {Named[]} items */
 const namesOf = (items) => items.map(({ name }) => name).join(", ");
