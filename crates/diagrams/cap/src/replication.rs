@@ -82,15 +82,22 @@ fn comparison(report: &ClusterReport<'_>) -> Option<(Finding, Time)> {
 
 fn appends(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
     let (report, writes) = (&at.report, at.report.operations());
-    let cost = Cost::of(report).filter(|it| it.appends > 0)?;
+    let overlap = writes.array_windows().any(|[first, next]| first.ended > Some(next.invoked));
+    let cost = Cost::of(report)
+        .filter(|it| it.appends > 0 && (overlap || at.params.flush > Time::ZERO))?;
     let last = writes[report.last_ended(&|_| true)?].ended?;
     Some((Finding::Appended(cost), report.settled_after(last)))
 }
 
-/// Until the run is over, the result asks the reader for a read instead.
+/// Reports writes that offered no chance of batching. Until the run is over, the result asks the
+/// reader for a read instead, and released stories expect that.
 fn acknowledgements(at: ClusterAt<'_, Cap>) -> Option<(Finding, Time)> {
     let end = at.run.known_end().filter(|end| *end <= at.report.now)?;
-    Some((Finding::Acknowledged(Cost::of(&at.report)?), end))
+    let cost = Cost::of(&at.report)?;
+    Some((
+        if cost.appends > 0 { Finding::Appended(cost) } else { Finding::Acknowledged(cost) },
+        end,
+    ))
 }
 
 /// A finding about replication, with its run.
