@@ -141,7 +141,7 @@ impl FrontierOutcome<'_> {
         }
         let is_known = matches!(self.finding(), Finding::TimedOut(_) | Finding::Unanswered(_));
         (!is_known && report.availability().status == VerdictStatus::Violated)
-            .then(|| tr!("This run violates availability.").to_owned())
+            .then(|| tr!("This run also violates availability.").to_owned())
     }
 
     /// Returns the result without the violations of the main run.

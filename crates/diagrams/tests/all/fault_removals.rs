@@ -149,7 +149,7 @@ fn a_fault_that_only_raises_the_number_of_a_result_is_named() {
 #[test]
 fn a_rank_has_no_note_about_faults_but_reports_failed_requests() {
     let link = "frontier?y=lost&net=continents&users=iad.dub.lon&in=iad.sea.dub&lead=sea&runs=1";
-    let violation = "This run violates availability.";
+    let violation = "This run also violates availability.";
     assert!(!measured(link).report().headline.sentence.contains(violation));
     let figure = measured(&format!("{link}&ev=kBC@4.57"));
     assert!(figure.report().headline.sentence.ends_with(violation));

@@ -289,7 +289,7 @@ fn a_better_design_is_never_faster_than_its_round_trip() {
     for (scale, factor) in [(25, 0.25), (100, 1.0), (400, 4.0)] {
         let report = finish(&mut opened(&format!("frontier?runs=1&scale={scale}")));
         let sentence = report.headline.sentence;
-        let better = sentence.rsplit(' ').nth(1).and_then(|word| word.parse::<f64>().ok());
+        let better = sentence.rsplit(' ').find_map(|word| word.parse::<f64>().ok());
         assert!(better.is_some_and(|latency| latency > 120.0 * factor), "{sentence}");
     }
 }
