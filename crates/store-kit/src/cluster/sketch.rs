@@ -1,16 +1,17 @@
 //! The sketch of a store's run, and the record of all that one of its processes can know.
 //!
-//! Each store only classifies its messages and states, in `stores`. A first replay, `survey`,
-//! finds their causes and effects, and `traffic` chooses the visible messages from those.
+//! Each store only classifies its messages and states, through the trait in `stores`. A first
+//! replay, `survey`, finds their causes and effects, and `traffic` chooses the visible messages
+//! from those.
 //!
 //! Only the diagrams that call this module contain it.
 
 mod detail;
 mod labels;
-mod nodes;
-mod payload;
+pub(super) mod nodes;
+pub(super) mod payload;
 mod requests;
-mod stores;
+pub(super) mod stores;
 mod survey;
 mod traffic;
 mod values;

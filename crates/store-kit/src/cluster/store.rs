@@ -1,5 +1,7 @@
-//! The interface through which diagrams observe a replicated store. Each submodule implements it
-//! for one store or wrapper.
+//! The interface through which diagrams observe a replicated store.
+//!
+//! Each store or wrapper has one folder. Its `mod.rs` implements [`ObservableStore`], its `trace.rs`
+//! implements `Traced`, and its `sketch.rs`, if it has a sketch, implements `SketchedStore`.
 
 mod dynamo;
 mod either;

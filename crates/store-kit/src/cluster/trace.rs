@@ -2,11 +2,6 @@
 //! a diagram's page.
 
 mod clients;
-mod elected;
-mod logs;
-mod registers;
-mod wrappers;
-mod write_region;
 
 use super::store::{Cluster, Msg, NEVER_WRITTEN, ObservableStore};
 use diagram_kit::parts::text::{key, register, value, value_or};
@@ -108,14 +103,16 @@ fn message<S: Traced>(msg: &Msg<S>) -> String {
     }
 }
 
-fn request(op: Op) -> String {
+/// Describes a client's request.
+pub fn request(op: Op) -> String {
     match op {
         Op::Read(name) => format!("r {}", key(name)),
         Op::Write(name, value) => format!("w {}", register(name, value)),
     }
 }
 
-fn outcome(outcome: Outcome) -> String {
+/// Describes the outcome of a client's request.
+pub fn outcome(outcome: Outcome) -> String {
     match outcome {
         Outcome::Written => "written".to_owned(),
         Outcome::Read(read, siblings) if read == NEVER_WRITTEN || siblings <= 1 => {

@@ -1,22 +1,17 @@
 //! The interface through which a sketch understands a store's messages and states.
 
-mod elected;
-mod lock;
-mod logs;
-mod modes;
-mod pbft;
-mod registers;
-mod write_region;
-
 use super::nodes::NodeState;
 use super::payload::{Kind, Payload};
 use crate::cluster::store::{Msg, NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
+use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::any::{Either, OneOfFive, OneOfFour, OneOfSix};
 use protocols::store::client::{Key, Value, WireMessage};
 
 /// The registers whose values appear beside a node: y and z.
 const OTHER_KEYS: [Key; 2] = [1, 2];
+
+/// The rejection of entries that do not continue the receiver's log.
+pub const LOG_DIFFERS: Kind = Kind::Rejection(tr!(const "log differs"));
 
 /// A store that has a sketch.
 pub trait SketchedStore: ObservableStore + PartialEq {
@@ -57,7 +52,7 @@ pub fn payload<S: SketchedStore>(store: &S, from: NodeId, to: NodeId, message: &
 }
 
 /// Returns the state of a server that has the given value for each key.
-fn replica(value: &dyn Fn(Key) -> Value) -> NodeState {
+pub fn replica(value: &dyn Fn(Key) -> Value) -> NodeState {
     let others = OTHER_KEYS.into_iter().map(value).filter(|it| *it != NEVER_WRITTEN);
     NodeState {
         values: vec![value(SHOWN_KEY)],
@@ -65,52 +60,3 @@ fn replica(value: &dyn Fn(Key) -> Value) -> NodeState {
         ..NodeState::default()
     }
 }
-
-/// Implements the trait for an enum of stores. All values in a run have the same variant.
-macro_rules! impl_sketched_store {
-    ($wrapper:ident; $($variant:ident $store:ident),+) => {
-        impl<$($store: SketchedStore),+> SketchedStore for $wrapper<$($store),+> {
-            fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
-                match (self, message) {
-                    $((Self::$variant(store), $wrapper::$variant(it)) => store.payload(from, to, it),)+
-                    _ => Kind::Gossip.routine(),
-                }
-            }
-
-            fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
-                match (self, state) {
-                    $((Self::$variant(store), $wrapper::$variant(it)) => store.node_state(node, it),)+
-                    _ => NodeState::default(),
-                }
-            }
-
-            fn service_name(&self, node: NodeId) -> Option<&'static str> {
-                match self { $(Self::$variant(store) => store.service_name(node),)+ }
-            }
-
-            fn has_warm_up(&self) -> bool {
-                match self { $(Self::$variant(store) => store.has_warm_up(),)+ }
-            }
-
-            fn reads_clock(&self) -> bool {
-                match self { $(Self::$variant(store) => store.reads_clock(),)+ }
-            }
-
-            fn program(&self, observer: NodeId) -> Self {
-                match self { $(Self::$variant(store) => Self::$variant(store.program(observer)),)+ }
-            }
-
-            fn tuned_timeout(&self, timer: Self::Timer) -> Option<Time> {
-                match (self, timer) {
-                    $((Self::$variant(store), $wrapper::$variant(it)) => store.tuned_timeout(it),)+
-                    _ => None,
-                }
-            }
-        }
-    };
-}
-
-impl_sketched_store!(Either; Left L, Right R);
-impl_sketched_store!(OneOfFour; First A, Second B, Third C, Fourth D);
-impl_sketched_store!(OneOfFive; First A, Second B, Third C, Fourth D, Fifth E);
-impl_sketched_store!(OneOfSix; First A, Second B, Third C, Fourth D, Fifth E, Sixth F);

@@ -1,0 +1,104 @@
+//! The sketch of Dynamo.
+
+use crate::cluster::sketch::nodes::NodeState;
+use crate::cluster::sketch::payload::{Kind, Payload, Tag};
+use crate::cluster::sketch::stores::{SketchedStore, replica};
+use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
+use i18n::tr;
+use machine::{NodeId, Time};
+use protocols::store::dynamo::{self, ConflictResolution, Dynamo, Timestamps, Variant, Versions};
+use scene::Token;
+
+/// Returns the timestamp of a value, if the store keeps the last writer's. A product shows it only
+/// at the `node` that has assigned it.
+fn timestamp(store: &Dynamo, node: NodeId, versions: &Versions) -> Option<Tag> {
+    let dot =
+        versions.siblings().first().filter(|it| !store.is_product() || it.dot.node == node)?.dot;
+    (store.conflict == ConflictResolution::LastWriterWins).then(|| match store.timestamps {
+        Timestamps::Lamport => Tag::Lamport(dot.counter, dot.node),
+        _ => Tag::Timestamp(Time::us(dot.counter.into())),
+    })
+}
+
+/// Returns the step of a comparison of Merkle trees, if nothing else repairs the store's replicas.
+fn comparison(store: &Dynamo, message: &dynamo::PeerMessage) -> Option<Kind> {
+    let words = match message {
+        _ if store.is_product() || store.read_repair || store.sloppy => return None,
+        dynamo::PeerMessage::Compare(hashes) => match hashes.first()?.0.level {
+            0 => tr!(const "root hash"),
+            1 => tr!(const "branch hashes"),
+            _ => tr!(const "leaf hashes"),
+        },
+        dynamo::PeerMessage::Exchange { entries, .. }
+            if entries.iter().all(|it| it.1.siblings().is_empty()) =>
+        {
+            tr!(const "key missing")
+        }
+        _ => return None,
+    };
+    Some(Kind::Comparison(words))
+}
+
+impl SketchedStore for Dynamo {
+    fn payload(&self, from: NodeId, to: NodeId, message: &Self::Peer) -> Payload {
+        use dynamo::PeerMessage::{Exchange, Get, Got, Handoff, HandoffAck, Put, PutAck, Repair};
+        if let Some(step) = comparison(self, message) {
+            return step.routine();
+        }
+        // A coordinator that is a quorum by itself has answered before any reply arrives.
+        // In a product's quorum of two, only the reply that causes the answer appears.
+        let hidden_quorum = 1 + u8::from(self.is_product());
+        let for_quorum = |kind: Kind, coordinator, is_write| {
+            let waits = self.servers_needed(is_write, 0) > hidden_quorum
+                || !self.owns(coordinator, SHOWN_KEY);
+            if waits { kind.essential() } else { kind.routine() }
+        };
+        let repair =
+            |it: &Versions| Kind::Repair(it.read().0).routine().tagged(timestamp(self, from, it));
+        match message {
+            Put { versions, owner, .. } => {
+                let tag = owner.map(Tag::Hint).or_else(|| timestamp(self, from, versions));
+                Kind::Copy(versions.read().0).essential().tagged(tag)
+            }
+            PutAck { .. } => for_quorum(Kind::Ack, to, true),
+            Get { .. } => for_quorum(Kind::Query, from, false),
+            Got { versions, .. } => for_quorum(Kind::Found(versions.read().0), to, false),
+            Repair { versions, .. } => repair(versions),
+            Handoff { versions, .. } => Kind::Handoff(versions.read().0).routine(),
+            HandoffAck { .. } => Kind::Ack.routine(),
+            Exchange { entries, .. } if !entries.is_empty() => match self.variant {
+                Variant::GlobalTable { .. } => Kind::Copy(entries[0].1.read().0).routine(),
+                _ => repair(&entries[0].1),
+            },
+            _ => Kind::Gossip.routine(),
+        }
+    }
+
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
+        let versions = |key| {
+            let hint = || state.hints().iter().find(|hint| hint.key == key);
+            state.versions(key).or_else(|| Some(&hint()?.versions))
+        };
+        let mut shown = replica(&|key| versions(key).map_or(NEVER_WRITTEN, |it| it.read().0));
+        if state.siblings(SHOWN_KEY).len() > 1 {
+            shown.values = Self::sibling_values(state);
+        }
+        if matches!(self.variant, Variant::Riak { .. }) && state.suspected().len() > 1 {
+            shown.role = Some((tr!(const "runs fallback vnodes"), Token::Ink));
+        }
+        NodeState { tag: versions(SHOWN_KEY).and_then(|it| timestamp(self, node, it)), ..shown }
+    }
+
+    fn reads_clock(&self) -> bool {
+        self.timestamps != Timestamps::Lamport
+    }
+
+    fn program(&self, _observer: NodeId) -> Self {
+        if self.is_product() { self.clone() } else { Self { suspect_after: Time::ZERO, ..*self } }
+    }
+
+    fn tuned_timeout(&self, timer: Self::Timer) -> Option<Time> {
+        (matches!(timer, dynamo::Timer::Request(_)) && !self.is_product())
+            .then_some(self.suspect_after)
+    }
+}

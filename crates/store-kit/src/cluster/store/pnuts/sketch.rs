@@ -1,0 +1,28 @@
+//! The sketch of PNUTS.
+
+use crate::cluster::sketch::nodes::{LEADER, NodeState};
+use crate::cluster::sketch::payload::{Kind, Payload};
+use crate::cluster::sketch::stores::{SketchedStore, replica};
+use crate::cluster::store::{NEVER_WRITTEN, SHOWN_KEY};
+use machine::NodeId;
+use protocols::store::pnuts::{self, Pnuts};
+
+impl SketchedStore for Pnuts {
+    fn payload(&self, _from: NodeId, _to: NodeId, message: &Self::Peer) -> Payload {
+        use pnuts::PeerMessage::{Forward, Outcome, Update, Versions};
+        match message {
+            Update(_, record) => Kind::Copy(record.value).essential(),
+            Versions(_) => Kind::Gossip.routine(),
+            Forward { op, .. } => Kind::from(*op).essential(),
+            Outcome(_, outcome, _) => Kind::Response(*outcome).essential(),
+        }
+    }
+
+    fn node_state(&self, node: NodeId, state: &Self::State) -> NodeState {
+        let record = |key| state.disk().record(key);
+        let first_master = self.write_region.unwrap_or(NodeId(SHOWN_KEY));
+        let role =
+            (record(SHOWN_KEY).map_or(first_master, |it| it.master) == node).then_some(LEADER);
+        NodeState { role, ..replica(&|key| record(key).map_or(NEVER_WRITTEN, |it| it.value)) }
+    }
+}
