@@ -5,7 +5,7 @@ use crate::text::wrapped;
 use crate::{ExitStatus, input_file};
 use anyhow::{Context, Result, anyhow};
 use databases::{
-    Answer, Catalogue, Citation, Configuration, ErrorKind, Product, Report, Run, Setting,
+    Answer, Catalogue, Citation, Configuration, ErrorKind, Product, Report, Run, Setting, Verdict,
 };
 use serde_json::json;
 use std::fs;
@@ -142,6 +142,9 @@ fn print_answer(answer: &Answer, out: &mut dyn Write) -> Result<()> {
     }
     for run in answer.runs.iter().take(answer.cut_off.len().max(1)) {
         print_run(run, out)?;
+    }
+    if answer.answer == Verdict::Possible {
+        writeln!(out, "  This run is safe, but the model omits the following unsafe case.")?;
     }
     for Citation { text, source } in answer.statements() {
         write!(out, "{}", wrapped(text, 2))?;

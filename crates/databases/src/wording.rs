@@ -93,7 +93,7 @@ pub fn partial_label(regions: &[CutOff]) -> &'static str {
         [it.reads, it.writes] == [if it.region == Region::Other { No } else { Works }; 2]
     };
     if regions.iter().all(works_only_at_home) {
-        tr!("Yes in its own region, no elsewhere")
+        tr!("Yes for the data's region, no for others")
     } else if all(&[Works], &[No]) {
         tr!("Reads only")
     } else if all(&[No], &[Works]) {

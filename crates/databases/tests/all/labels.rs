@@ -17,7 +17,7 @@ fn a_label_names_the_limits_of_its_answer_and_each_is_explained() {
         ("mysql consistency=AFTER", UndoneRead, restarted),
         ("mysql consistency=BEFORE", StaleRead, restarted),
         ("mysql consistency=BEFORE", OwnWrite, restarted),
-        ("mysql consistency=BEFORE", CutOff, "No (unless its member restarts)"),
+        ("mysql consistency=BEFORE", CutOff, "No (a restarted member answers, but unsafely)"),
         ("mysql", Latency, "1 to 295 ms (real servers are slower)"),
         ("cassandra", LostWrite, "Yes, and possible even with accurate clocks"),
         ("cassandra", UndoneRead, "Yes, and possible even with accurate clocks"),
@@ -52,7 +52,7 @@ fn a_regional_table_works_in_its_own_region_and_in_no_other() {
         let regions: Vec<_> =
             answer.cut_off.iter().map(|it| (it.region, it.reads, it.writes)).collect();
         assert_eq!(regions, [(Region::Leader, Works, Works), (Region::Other, No, No)]);
-        assert_eq!(answer.label, "Yes in its own region, no elsewhere");
+        assert_eq!(answer.label, "Yes for the data's region, no for others");
     }
 }
 
