@@ -40,7 +40,7 @@ fn table_rows_and_errata_match() {
 
 #[test]
 fn the_layers_map_repeats_the_ids_and_names_of_table_rows_exactly() {
-    let advice = "update crates/diagrams/layers/src/map/mentions.rs";
+    let advice = "update crates/diagrams/layers/map/src/map/mentions.rs";
     for &Mention { table_number, table_id, row_id, name, .. } in MENTIONS {
         let table = &reference::numbered_tables()[table_number - 1];
         assert_eq!(table.id, table_id, "table {table_number}: {advice}");

@@ -42,6 +42,16 @@ const CORE: [(&str, &str); 27] = [
 const DIAGRAM: &str = "check diagram-kit explore figure geo i18n machine models params protocols \
                        scene sim store-kit";
 
+/// The crates of the diagram that has several. Each may depend on the listed ones, and on the
+/// crates in [`DIAGRAM`].
+const DIAGRAM_PARTS: [(&str, &str); 5] = [
+    ("layers-diagram", "layers-map layers-scripted layers-shared layers-workbench"),
+    ("layers-map", "layers-shared layers-workbench"),
+    ("layers-scripted", "layers-shared"),
+    ("layers-shared", ""),
+    ("layers-workbench", "layers-shared"),
+];
+
 /// The other packages, which may use files, threads or a browser, with their allowed dependencies.
 const PROGRAMS: [(&str, &str); 11] = [
     (
@@ -119,9 +129,13 @@ fn packages_have_only_their_allowed_dependencies() {
         for dependency in
             dependencies(package).iter().filter(|dependency| names.contains(dependency))
         {
-            let is_listed_diagram = name == "diagrams" && is_diagram(dependency);
+            let is_listed_diagram =
+                name == "diagrams" && is_diagram(dependency) && dependency.ends_with("-diagram");
+            let is_own_part = DIAGRAM_PARTS
+                .iter()
+                .any(|(user, parts)| user == name && parts.split(' ').any(|it| it == dependency));
             assert!(
-                is_listed_diagram || allowed.split(' ').any(|it| it == dependency),
+                is_listed_diagram || is_own_part || allowed.split(' ').any(|it| it == dependency),
                 "{name} must not depend on {dependency}"
             );
         }
@@ -290,8 +304,10 @@ fn the_architecture_page_names_every_package_and_only_existing_paths() {
     }
 }
 
+/// Returns true for a diagram's crate, and for each of its parts.
 fn is_diagram(package: &str) -> bool {
-    diagrams::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
+    DIAGRAM_PARTS.iter().any(|(part, _)| *part == package)
+        || diagrams::ENTRIES.iter().any(|entry| package.strip_suffix("-diagram") == Some(entry.id))
 }
 
 /// Returns the folders of the packages whose names are selected.

@@ -1,28 +1,10 @@
-//! The `Diagram` implementation, which delegates to the map or the workbench. It also computes the
-//! map's verdicts and metrics.
+//! The `Diagram` implementation, which delegates to the map, the workbench or a scripted run.
 //!
 //! The *map* is a graph in three layers: limits such as FLP, design patterns, and implementations.
 //! A node *applies* if the user makes the assumptions that it needs. The *workbench* simulates one
 //! protocol. The parameter `show` selects one of the two, or a scripted run.
 
-use super::attacks::AttackTrials;
-use super::draw::MapView;
-use super::finding::{Finding, MapOutcome};
-use super::focus::Settings;
-use super::map::{Assumption, Layer, MapNode, NODES, map_node};
-use super::narration::route_cues;
-use super::navigation::{Navigation, search_results};
-use super::normalize::normalize;
-use super::params::Subject;
-use super::route::{Route, applies, assumptions, listed, missing, stall_sentence};
 use super::run::Run;
-use super::scripted::isolation::{self, LEVEL_CLAIMS};
-use super::scripted::{Picture, ScriptedRun, merkle};
-use super::setup::STEP;
-use super::target::LayersTarget;
-use super::workbench::{
-    CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome, run_menu,
-};
 use super::{ENTRY, ViewId};
 use diagram_kit::agreement::DECIDED;
 use diagram_kit::parts::text as common;
@@ -33,17 +15,26 @@ use figure::sketch::Sketch;
 use figure::work_items::WorkItems;
 use figure::{
     Account, Claim, Cue, Entry, Frame, LogLine, MenuItem, Metric, Objects, TextAlternative,
-    Verdict, VerdictStatus, sentences,
+    Verdict, VerdictStatus,
 };
-use i18n::{tr, translate};
+use i18n::tr;
+use layers_map::map::Layer;
+use layers_map::{
+    AGREEMENT_POSSIBLE, MapOutcome, MapView, NO_CAP, NO_FLP, Navigation, Route, Settings,
+    describe_node, map_metrics, map_table, map_verdicts, route_cues, search_results, target_node,
+};
+use layers_scripted::isolation::{self, LEVEL_CLAIMS};
+use layers_scripted::{Picture, ScriptedRun, merkle};
+use layers_shared::params::Subject;
+use layers_shared::target::LayersTarget;
+use layers_shared::{STEP, run_menu};
+use layers_workbench::{
+    AttackTrials, CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome, normalize,
+};
 use machine::Time;
 use params::Warning;
 use scene::{Rect, Scene, Style, Target, Token};
 use sim::{Input, Intervention, NodeNames};
-
-const AGREEMENT_POSSIBLE: Claim = ("possible", tr!(const "agreement is possible"));
-const NO_FLP: Claim = ("flp", tr!(const "FLP does not apply"));
-const NO_CAP: Claim = ("cap", tr!(const "CAP does not apply"));
 
 /// The id of each verdict, with the statement that is true when the verdict holds.
 pub const CLAIMS: &[Claim] = &[
@@ -263,24 +254,8 @@ impl Account for Query<'_> {
 
     fn metrics(&self) -> Vec<Metric> {
         let at = self.at;
-        let count = |id, label, layer: Layer| {
-            let nodes = NODES.iter().filter(move |node| node.layer == layer);
-            let applicable = nodes.clone().filter(|node| applies(at.params, node)).count();
-            Metric::count(id, label, applicable as u64)
-                .note(tr!("of {total}", total = nodes.count()))
-        };
         match current_view(at) {
-            CurrentView::Map(_) => vec![
-                count("truths", tr!("limits that apply"), Layer::Limit),
-                count("designs", tr!("usable design patterns"), Layer::Pattern),
-                count("running", tr!("usable implementations"), Layer::Implementation),
-                Metric::count(
-                    "escapes",
-                    tr!("ways around FLP found"),
-                    self.diagram.navigation.escapes(),
-                )
-                .note(tr!("of {total}", total = 4)),
-            ],
+            CurrentView::Map(_) => map_metrics(at.params, &self.diagram.navigation),
             CurrentView::Scripted(run) => run.account(at.now).metrics(),
             CurrentView::Workbench(workbench) => {
                 let mut metrics = workbench.metrics();
@@ -310,23 +285,10 @@ impl Account for Query<'_> {
 
     fn text_alternative(&self) -> TextAlternative {
         let at = self.at;
-        let row = |node: &MapNode| {
-            let applies_text = if applies(at.params, node) { tr!("yes") } else { tr!("no") };
-            let [kind, statement, source] = [node.kind, node.statement, node.source].map(translate);
-            [node.label(), kind, applies_text, statement, source].map(str::to_owned).into()
-        };
         match current_view(at) {
-            CurrentView::Map(_) => {}
-            CurrentView::Scripted(run) => return run.account(at.now).text_alternative(),
-            CurrentView::Workbench(workbench) => return workbench.text_alternative(),
-        }
-        TextAlternative {
-            caption: tr!("Limits, design patterns and implementations under the assumptions")
-                .to_owned(),
-            header: [tr!("name"), tr!("kind"), tr!("applies"), tr!("statement"), tr!("source")]
-                .map(str::to_owned)
-                .into(),
-            rows: NODES.iter().map(row).collect(),
+            CurrentView::Map(_) => map_table(at.params),
+            CurrentView::Scripted(run) => run.account(at.now).text_alternative(),
+            CurrentView::Workbench(workbench) => workbench.text_alternative(),
         }
     }
 
@@ -421,92 +383,4 @@ impl Objects for Query<'_> {
         });
         items
     }
-}
-
-/// Returns the node that a target names.
-fn target_node(target: &Target) -> Option<&'static MapNode> {
-    let LayersTarget::Node(id) = target.decode()? else { return None };
-    map_node(id)
-}
-
-/// Returns the first consensus protocol of the map that works under the assumptions.
-fn consensus_protocol(params: &Settings) -> Option<&'static MapNode> {
-    let ids = ["raft", "paxos", "ben-or", "flood-set", "pbft", "hotstuff", "common-coin"];
-    ids.into_iter().filter_map(map_node).find(|protocol| applies(params, protocol))
-}
-
-/// Reports whether a protocol of the map reaches agreement, and under which conditions.
-fn agreement_possible(params: &Settings) -> Verdict {
-    let (id, holds_label) = AGREEMENT_POSSIBLE;
-    if let Some(protocol) = consensus_protocol(params) {
-        let (name, source) = (protocol.label(), translate(protocol.source));
-        let decides = if params.values.losses {
-            tr!("The protocol “{name}” ({source}) decides once messages get through again.")
-        } else {
-            tr!("The protocol “{name}” ({source}) decides.")
-        };
-        let needs = tr!("It needs {needs}.", needs = listed(&assumptions(params, protocol)));
-        let explanation = sentences(&decides, &needs);
-        return Verdict::new(id, translate(holds_label), VerdictStatus::Holds, explanation);
-    }
-    let mut reliable = params.clone();
-    reliable.values.losses = false;
-    let needs_bounded_delays =
-        |protocol: &MapNode| protocol.needs[0].contains(&(Assumption::Asynchrony, false));
-    let mut explanation =
-        tr!("No protocol on this map guarantees agreement under these assumptions.").to_owned();
-    if let Some(protocol) = consensus_protocol(&reliable) {
-        let name = protocol.label();
-        // Retransmission turns losses into unbounded delays.
-        let remedy = if needs_bounded_delays(protocol) {
-            tr!("The protocol “{name}” would work if no message were lost.")
-        } else {
-            tr!("The protocol “{name}” would work if every lost message were resent.")
-        };
-        explanation = sentences(&explanation, &remedy);
-    }
-    Verdict::new(
-        id,
-        tr!("no protocol here guarantees agreement"),
-        VerdictStatus::Violated,
-        explanation,
-    )
-}
-
-/// Reports whether agreement is possible, and whether FLP and CAP apply.
-fn map_verdicts(params: &Settings) -> Vec<Verdict> {
-    let theorem = |(id, holds_label): Claim, violated_label: &str| {
-        let node = map_node(id).expect("a node of the map");
-        let Finding::Lifted(unmet) = Finding::of(params, node) else {
-            let explanation = node.cited_statement();
-            let verdict = Verdict::new(id, violated_label, VerdictStatus::Violated, explanation);
-            // A theorem that applies is not a failure of the run.
-            return Verdict { is_promised: false, ..verdict };
-        };
-        Verdict::new(
-            id,
-            translate(holds_label),
-            VerdictStatus::Holds,
-            tr!("It needs {needs}.", needs = listed(&unmet)),
-        )
-    };
-    vec![
-        agreement_possible(params),
-        theorem(NO_FLP, tr!("FLP applies")),
-        theorem(NO_CAP, tr!("CAP applies")),
-    ]
-}
-
-/// Returns a node's statement, and the reason if it does not apply.
-fn describe_node(params: &Settings, node: &MapNode) -> String {
-    let unmet = missing(params, node);
-    let heading = tr!("{name}, {kind}.", name = node.label(), kind = translate(node.kind));
-    let description = sentences(&heading, &node.cited_statement());
-    if unmet.is_empty() {
-        return description;
-    }
-    let needs = listed(&unmet);
-    let lack = stall_sentence(node.label(), &unmet)
-        .unwrap_or_else(|| tr!("The assumptions rule it out, because it needs {needs}."));
-    sentences(&description, &lack)
 }

@@ -1,13 +1,10 @@
 //! The diagram's run, which is either a route through the map or a protocol simulation.
 
-use super::focus::Settings;
-use super::params::Subject;
-use super::protocol::Protocol;
-use super::route::Route;
-use super::scripted::{ScriptedRun, isolation, merkle};
-use super::setup;
-use diagram_kit::agreement::ConsensusRun;
 use figure::run;
+use layers_map::{Route, Settings};
+use layers_scripted::{ScriptedRun, isolation, merkle};
+use layers_shared::params::Subject;
+use layers_workbench::WorkbenchRun;
 use machine::Time;
 use params::Warning;
 use sim::{Input, NodeNames};
@@ -17,7 +14,7 @@ pub enum Run {
     /// A route through the map from a limit to its implementations, one node per step.
     Route(Route),
     /// A simulated protocol on the workbench.
-    Live(Box<ConsensusRun<Protocol>>),
+    Live(Box<WorkbenchRun>),
     /// Two transactions, or a Merkle proof.
     Scripted(Box<dyn ScriptedRun>),
 }
@@ -29,7 +26,7 @@ impl Run {
             Subject::Map => Self::Route(Route::new(params)),
             Subject::Txn => Self::Scripted(isolation::build_run(&params.values, inputs, events)),
             Subject::Merkle => Self::Scripted(merkle::build_run(&params.values, inputs, events)),
-            _ => Self::Live(Box::new(setup::build_run(&params.values, inputs, events))),
+            _ => Self::Live(Box::new(layers_workbench::build_run(&params.values, inputs, events))),
         }
     }
 

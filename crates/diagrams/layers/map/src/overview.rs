@@ -1,0 +1,185 @@
+//! Selects the part of the map that the main picture shows.
+//!
+//! A few well-known limits are always there, each with a design pattern and a protocol, so that a
+//! changed assumption switches boxes on and off without moving them. The chosen limit has all its
+//! patterns.
+
+use super::focus::Settings;
+use super::map::{Assumption, EDGES, Edge, MapNode, map_node};
+use super::path::Path;
+use i18n::tr;
+use layers_shared::params::assumption_key;
+
+/// An assumption that the main picture shows as a switch. Its texts are message keys.
+pub struct Switch {
+    /// The assumption.
+    pub assumption: Assumption,
+    /// The id of its parameter.
+    pub key: &'static str,
+    /// Its name, and a wording for a narrow picture.
+    pub names: [&'static str; 2],
+    /// A related term for a wide picture.
+    pub term: Option<&'static str>,
+}
+
+/// The switches from the top down, in an order in which their lines to the limits do not cross.
+pub const SWITCHES: [Switch; 5] = [
+    Switch {
+        assumption: Assumption::Determinism,
+        key: "det",
+        names: [tr!(const "Determinism"); 2],
+        term: Some(tr!(const "no random choices")),
+    },
+    Switch {
+        assumption: Assumption::Asynchrony,
+        key: "async",
+        names: [tr!(const "Unbounded delays"), tr!(const "Asynchrony")],
+        term: Some(tr!(const "asynchrony")),
+    },
+    Switch {
+        assumption: Assumption::Crashes,
+        key: "crash",
+        names: [tr!(const "Node crashes"), tr!(const "Crashes")],
+        term: None,
+    },
+    Switch {
+        assumption: Assumption::Losses,
+        key: "loss",
+        names: [tr!(const "Message loss"); 2],
+        term: Some(tr!(const "partitions")),
+    },
+    Switch {
+        assumption: Assumption::Byzantine,
+        key: "lie",
+        names: [tr!(const "Byzantine nodes"), tr!(const "Byzantine")],
+        term: Some(tr!(const "arbitrary faults")),
+    },
+];
+
+/// The usual limits. Any other chosen limit replaces the second.
+pub const LIMITS: [&str; 4] = ["flp", "silence", "cap", "liars"];
+
+/// The positions of the switches that differ from a typical system's, each with the limit that it
+/// affects most. The most drastic comes first.
+const UNUSUAL: [(Assumption, bool, &str); 4] = [
+    (Assumption::Byzantine, true, "liars"),
+    (Assumption::Determinism, false, "flp"),
+    (Assumption::Asynchrony, true, "flp"),
+    (Assumption::Crashes, false, "silence"),
+];
+
+/// Returns another shown limit that an unusual assumption affects, with that assumption's key.
+pub fn switched_limit(
+    params: &Settings,
+    chosen: &MapNode,
+) -> Option<(&'static MapNode, &'static str)> {
+    let (assumption, is_on, id) = UNUSUAL.into_iter().find(|(assumption, is_on, id)| {
+        params.values.assumes(*assumption) == *is_on
+            && *id != chosen.id
+            && limit_ids(chosen).contains(id)
+    })?;
+    Some((map_node(id)?, assumption_key(assumption, is_on)))
+}
+
+fn limit_ids(chosen: &MapNode) -> [&'static str; 4] {
+    let mut shown = LIMITS;
+    if !shown.contains(&chosen.id) {
+        shown[1] = chosen.id;
+    }
+    shown
+}
+
+/// The usual successors of a node. Any other pattern is shown with its first protocol.
+const SUCCESSORS: [(&str, &[&str]); 8] = [
+    ("flp", &["coins"]),
+    ("silence", &["timeouts"]),
+    ("cap", &["refuse", "answer"]),
+    ("liars", &["outvote"]),
+    ("weaker", &["register"]),
+    ("outvote", &["pbft"]),
+    ("timeouts", &["raft", "paxos"]),
+    ("refuse", &["raft", "paxos"]),
+];
+
+/// The number of protocols of a pattern that is selected, or is the chosen limit's only one.
+const EXAMPLES_MAX: usize = 3;
+
+/// The nodes and the edges of the main picture.
+pub struct Overview {
+    /// The limits, the design patterns and the protocols, each from the top down.
+    pub columns: [Vec<&'static MapNode>; 3],
+    /// The edges between them.
+    pub edges: Vec<&'static Edge>,
+}
+
+impl Overview {
+    /// Selects the nodes around the chosen limit, including `current`, which must be on its path.
+    /// If a column would have more than `rows_max` nodes, the other limits have no patterns.
+    pub fn new(params: &Settings, current: &MapNode, rows_max: usize) -> Self {
+        let whole = Self::select(params, current, false);
+        let fits = whole.columns.iter().all(|column| column.len() <= rows_max);
+        if fits { whole } else { Self::alone(params, current) }
+    }
+
+    /// Selects only the patterns of the chosen limit, and at most four of their protocols.
+    pub fn alone(params: &Settings, current: &MapNode) -> Self {
+        Self::select(params, current, true)
+    }
+
+    fn select(params: &Settings, current: &MapNode, is_alone: bool) -> Self {
+        let chosen = Path::new(params).limit;
+        let limits: Vec<_> = limit_ids(chosen).into_iter().filter_map(map_node).collect();
+        let mut edges: Vec<_> = chosen.edges().collect();
+        let own_count = edges.len();
+        let others = limits.iter().filter(|limit| limit.id != chosen.id && !is_alone);
+        edges.extend(others.flat_map(|limit| usual_edges(limit)));
+        let patterns = successors(&limits, &edges);
+        let selected = params.texts.node().map(|node| node.id);
+        let examples_max = match own_count {
+            _ if !is_alone => usize::MAX,
+            _ if patterns.iter().any(|pattern| selected == Some(pattern.id)) => 0,
+            ..=2 => 2,
+            _ => 1,
+        };
+        for pattern in &patterns {
+            if selected == Some(pattern.id) || (own_count == 1 && edges[0].to().id == pattern.id) {
+                edges.extend(pattern.edges().take(EXAMPLES_MAX));
+            } else {
+                edges.extend(usual_edges(pattern).into_iter().take(examples_max));
+            }
+        }
+        // A protocol that is selected or narrated takes the place of another of its pattern.
+        let is_own = |edge: &Edge| chosen.edges().any(|own| own.to().id == edge.from().id);
+        let missing = EDGES.iter().find(|edge| edge.to().id == current.id && is_own(edge));
+        if let Some(missing) = missing.filter(|_| edges.iter().all(|it| it.to().id != current.id))
+            && let Some(edge) = edges.iter_mut().rfind(|edge| edge.ends.0 == missing.ends.0)
+        {
+            *edge = missing;
+        }
+        let protocols = successors(&patterns, &edges);
+        Self { columns: [limits, patterns, protocols], edges }
+    }
+}
+
+fn usual_edges(node: &MapNode) -> Vec<&'static Edge> {
+    match SUCCESSORS.iter().find(|(id, _)| *id == node.id) {
+        Some((_, ids)) => node.edges().filter(|edge| ids.contains(&edge.to().id)).collect(),
+        None => node.edges().take(1).collect(),
+    }
+}
+
+/// Returns the nodes to which `edges` lead from a column, in an order with few crossings.
+fn successors(column: &[&MapNode], edges: &[&'static Edge]) -> Vec<&'static MapNode> {
+    let row = |edge: &Edge| column.iter().position(|node| node.id == edge.from().id);
+    let mut nodes: Vec<&MapNode> = Vec::new();
+    for edge in edges.iter().filter(|edge| row(edge).is_some()) {
+        if nodes.iter().all(|node| node.id != edge.to().id) {
+            nodes.push(edge.to());
+        }
+    }
+    machine::sort_by_key(&mut nodes, |node| {
+        let rows = edges.iter().filter(|edge| edge.to().id == node.id).filter_map(|edge| row(edge));
+        rows.clone().min().unwrap_or(0) + rows.max().unwrap_or(0)
+    });
+    nodes
+}

@@ -1,0 +1,270 @@
+//! Two-phase commit on the workbench: its verdicts, result, metrics and picture.
+//!
+//! A participant is *blocked* if it has voted yes, cannot reach the coordinator, and no decision is
+//! on its way. Participants never ask each other, so another's knowledge does not help it. A
+//! [`Period`] is the time that one process spends in one phase, such as being blocked.
+
+mod causes;
+mod cues;
+mod phases;
+
+use super::{Workbench, list};
+use crate::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
+use diagram_kit::agreement::{DECIDED, EventKind, VALID};
+use diagram_kit::sequence::Band;
+use figure::names::node::marked;
+use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
+use i18n::{tr, translate};
+use layers_shared::steps;
+use machine::{NodeId, NodeSet, Time};
+use phases::Obstacle;
+use protocols::consensus::{Bit, Note};
+use scene::{Hit, Rect};
+
+pub use causes::obstacle_cause;
+pub use phases::{Period, Phase, periods};
+
+/// Returns the explanation of a verdict that waits for the first decision.
+fn no_decision() -> &'static str {
+    tr!("No process has committed or aborted yet.")
+}
+
+fn nodes_of(periods: &[Period]) -> NodeSet {
+    periods.iter().map(|period| period.node).collect()
+}
+
+impl Workbench<'_> {
+    /// Returns the time and the participant of each vote for `value` so far.
+    fn votes(self, value: Bit) -> Vec<(Time, NodeId)> {
+        let events = self.narrator().record().events_until(self.now).iter();
+        let votes = events.filter(|event| event.kind == EventKind::Noted(Note::Adopted(value)));
+        votes.map(|event| (event.at, event.node)).collect()
+    }
+
+    /// Returns the participants that had voted for `value` by the time `until`.
+    fn voters(self, value: Bit, until: Time) -> NodeSet {
+        self.votes(value).into_iter().filter(|(at, _)| *at <= until).map(|(_, node)| node).collect()
+    }
+
+    /// Returns the periods of the participants that are blocked now.
+    pub(super) fn blocked(self) -> Vec<Period> {
+        let mut periods = periods(self.run);
+        periods.retain(|period| period.phase == Phase::Blocked && period.contains(self.now));
+        periods
+    }
+
+    /// Returns true if a running participant has committed or aborted by the time `at`.
+    fn is_outcome_known(self, at: Time) -> bool {
+        let record = self.narrator().record();
+        let participants = record.running(at).without(COORDINATOR);
+        record.decisions(at).any(|(_, node, _)| participants.contains(node))
+    }
+
+    /// Returns the time and the process of the first decision for `outcome` so far.
+    fn first_decision(self, outcome: Bit) -> Option<(Time, NodeId)> {
+        let mut decisions = self.narrator().record().decisions(self.now);
+        decisions.find_map(|(at, node, value)| (value == outcome).then_some((at, node)))
+    }
+
+    /// Checks the three properties of atomic commit.
+    pub(super) fn commit_verdicts(self) -> Vec<Verdict> {
+        vec![self.commit_agreement(), self.commit_validity(), self.commit_termination()]
+    }
+
+    /// Checks that no process commits while another aborts.
+    fn commit_agreement(self) -> Verdict {
+        let verdict = |label, status, explanation: &str| {
+            Verdict::new("agreement", label, status, explanation)
+        };
+        let holds = |explanation| verdict(tr!("agreement"), VerdictStatus::Holds, explanation);
+        match (self.first_decision(COMMIT), self.first_decision(ABORT)) {
+            (Some((committed_at, committer)), Some((aborted_at, aborter))) => {
+                let (committer, aborter) = (marked(committer), marked(aborter));
+                let explanation = tr!("{committer} has committed, but {aborter} has aborted.");
+                verdict(tr!("no agreement"), VerdictStatus::Violated, &explanation)
+                    .since(Some(committed_at.max(aborted_at)))
+            }
+            (Some(_), None) => holds(tr!("Every process that has decided has committed.")),
+            (None, Some(_)) => holds(tr!("Every process that has decided has aborted.")),
+            // The loss of the coordinator tests agreement: no participant may decide on its own.
+            (None, None) => {
+                holds(tr!("No process has decided: the participants wait and do not guess."))
+                    .waiting_unless(!self.blocked().is_empty(), no_decision())
+            }
+        }
+    }
+
+    /// Checks that no process commits unless every participant has voted yes.
+    fn commit_validity(self) -> Verdict {
+        let record = self.narrator().record();
+        let Some((at, node)) = self.first_decision(COMMIT) else {
+            let explanation =
+                tr!("No process has committed. Only a commit needs a yes vote from everyone.");
+            return Verdict::new(VALID.0, translate(VALID.1), VerdictStatus::Holds, explanation)
+                .waiting_unless(record.decisions(self.now).next().is_some(), no_decision());
+        };
+        let participants = NodeSet::first(record.proposals.len()).without(COORDINATOR);
+        let missing = participants.minus(self.voters(YES, at));
+        if missing.is_empty() {
+            let explanation = tr!("Every participant voted yes before any process committed.");
+            return Verdict::new(VALID.0, translate(VALID.1), VerdictStatus::Holds, explanation);
+        }
+        let explanation = tr!(
+            "{name} has committed without a yes vote from {others}.",
+            name = marked(node),
+            others = list(missing)
+        );
+        Verdict::new(VALID.0, tr!("not valid"), VerdictStatus::Violated, explanation)
+            .since(Some(at))
+    }
+
+    /// Checks that every running process decides. A participant never does if the coordinator stays
+    /// down. A pause or a partition is assumed to end some time after the run.
+    fn commit_termination(self) -> Verdict {
+        let verdict =
+            |label, status, explanation: &str| Verdict::new(DECIDED.0, label, status, explanation);
+        let record = self.narrator().record();
+        if let Some(at) = record.last_decision_time(self.now) {
+            let explanation = tr!("Every running process has committed or aborted.");
+            return verdict(translate(DECIDED.1), VerdictStatus::Holds, explanation)
+                .since(Some(at));
+        }
+        let blocked = self.blocked();
+        if blocked.is_empty() {
+            let waiting = record.undecided(self.now);
+            let explanation = tr!(
+                "{names} has yet to commit or abort."
+                    | "{names} have yet to commit or abort." % waiting.len(),
+                names = list(waiting)
+            );
+            return verdict(tr!("not all have decided"), VerdictStatus::Unknown, &explanation);
+        }
+        let explanation = tr!(
+            "{names} voted yes, and cannot commit or abort without hearing from the coordinator. \
+             These \
+             participants do not ask each other.",
+            names = list(nodes_of(&blocked))
+        );
+        // The periods cover the whole computed run, so one without an end is never resolved in it.
+        let is_final =
+            |period: &&Period| period.end.is_none() && period.obstacle == Some(Obstacle::Crash);
+        match blocked.iter().filter(is_final).map(|period| period.start).min() {
+            None => verdict(tr!("blocked for now"), VerdictStatus::Unknown, &explanation),
+            since => verdict(tr!("participants blocked"), VerdictStatus::Violated, &explanation)
+                .since(since),
+        }
+    }
+
+    /// Returns the outcome of a transaction that every running process had finished at `end`.
+    pub(super) fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
+        let (first, _, value) = self.narrator().record().decisions(end).next()?;
+        let time = steps(end);
+        let title = if value == COMMIT { tr!("Committed") } else { tr!("Aborted") };
+        let sentence = match value {
+            COMMIT => tr!(
+                "Every participant voted yes, and all running processes committed within {time}."
+            ),
+            // Without an earlier no vote, only a timeout makes the first process abort.
+            _ if self.voters(NO, first).is_empty() => {
+                tr!("The wait for a message timed out, and all running processes aborted within \
+                     {time}.")
+            }
+            _ => tr!(
+                "{names} voted no, and all running processes aborted within {time}.",
+                names = list(self.voters(NO, end))
+            ),
+        };
+        Some(Headline::of(agreement, title, sentence))
+    }
+
+    /// Returns the result if participants are blocked, given the verdict on termination.
+    pub(super) fn blocked_headline(
+        self,
+        blocked: &[Period],
+        termination: &Verdict,
+    ) -> Option<Headline> {
+        let count = blocked.len();
+
+        let sentence = match blocked.iter().filter_map(|period| period.obstacle).min()? {
+            _ if self.is_outcome_known(self.now) => {
+                tr!("{count} prepared participant must wait. Another knows the outcome, but \
+                 participants do not ask each other."
+                    | "{count} prepared participants must wait. Another knows the outcome, but \
+                       participants do not ask each other."
+                        % count)
+            }
+            Obstacle::Crash => tr!(
+                "The coordinator has crashed, so {count} prepared participant can neither commit \
+                 nor abort."
+                    | "The coordinator has crashed, so {count} prepared participants can neither \
+                       commit nor abort."
+                        % count
+            ),
+            Obstacle::Pause => tr!(
+                "The coordinator is paused, so {count} prepared participant can neither commit nor \
+                 abort."
+                    | "The coordinator is paused, so {count} prepared participants can neither \
+                       commit nor abort."
+                        % count
+            ),
+            Obstacle::Partition => tr!(
+                "Messages to or from the coordinator are lost, so {count} prepared participant can \
+                 neither commit nor abort."
+                    | "Messages to or from the coordinator are lost, so {count} prepared \
+                       participants can neither commit nor abort."
+                        % count
+            ),
+        };
+        let headline = Headline::of(termination, tr!("Blocked"), sentence);
+        // A wait that outlasts the run is that run's result, even if it violates nothing.
+        let outlasts_run = blocked.iter().any(|period| period.end.is_none());
+        Some(match headline.tone {
+            Tone::Waiting if outlasts_run => Headline { tone: Tone::Measured, ..headline },
+            _ => headline,
+        })
+    }
+
+    /// Returns the number of blocked participants, and the cost of a run without faults.
+    pub(super) fn commit_metrics(self) -> Vec<Metric> {
+        let participants = self.params.processes - 1;
+        vec![
+            Metric::count("blocked", tr!("blocked participants"), self.blocked().len() as u64)
+                .note(tr!("of {total}", total = participants)),
+            // Each participant gets a request, votes, and gets the decision.
+            Metric::count("usual", tr!("messages without faults"), 3 * participants)
+                .note(tr!("in 3 steps")),
+        ]
+    }
+
+    /// Returns a band for each phase of each process so far.
+    pub(super) fn commit_bands(self) -> Vec<Band> {
+        let now = self.run.playhead().now();
+        let band = |Period { node, phase, start, end, .. }| {
+            let (name, texts) = (node.to_string(), phase.labels());
+            let label = tr!("{name}: {phase}", name = marked(node), phase = translate(texts[0]));
+            let hit = Hit::pointer_only(RunTarget::Process(&name), label, Rect::default());
+            Band {
+                node,
+                period: (start, end.map_or(now, |end| end.min(now))),
+                texts: texts.iter().map(|text| translate(text).to_owned()).collect(),
+                outline: phase.outline(),
+                hit: hit.symbol(phase.symbol_id()),
+            }
+        };
+        periods(self.run).into_iter().filter(|period| period.start <= now).map(band).collect()
+    }
+
+    /// Returns the vote that a process has cast, for the picture's text alternative.
+    pub(super) fn describe_vote(self, node: NodeId) -> &'static str {
+        let has_voted = |vote| self.voters(vote, self.now).contains(node);
+        if node == COORDINATOR {
+            tr!("none (coordinator)")
+        } else if has_voted(NO) {
+            tr!("vote" => "no")
+        } else if has_voted(YES) {
+            tr!("vote" => "yes")
+        } else {
+            tr!("vote" => "none")
+        }
+    }
+}

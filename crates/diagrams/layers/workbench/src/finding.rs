@@ -1,0 +1,248 @@
+//! Decides the result of a workbench run, and selects its words.
+
+use super::commit::{Period, obstacle_cause};
+use super::stall::Stall;
+use super::vote::Deadlock;
+use super::{Workbench, list};
+use diagram_kit::agreement::{DECIDED, Record};
+use figure::run::Run as _;
+use figure::{
+    Cure, Explanation, Headline, Outcome, OutcomeKind, Reason, RunTarget, Tone, Verdict,
+    VerdictStatus,
+};
+use i18n::tr;
+use layers_shared::STEP;
+use layers_shared::params::{ByzantineBehaviour, HotStuffMode, Subject};
+use machine::{NodeId, NodeSet, Time};
+use protocols::byzantine::quorum;
+
+/// The consecutive leaders that chained HotStuff needs: three propose, and one counts the last votes.
+const CHAIN_LEADERS: usize = 4;
+
+/// The result of a run so far.
+enum Finding {
+    /// Selfish miners have mined this percentage of the chain.
+    SelfishShare(String),
+    /// A property other than termination is violated.
+    Violated,
+    /// No honest process is running.
+    AllCrashed,
+    /// Participants of two-phase commit cannot reach the coordinator in these periods.
+    Blocked(Vec<Period>),
+    /// These silent or crashed leaders interrupt every chain of HotStuff's views.
+    ChainBroken(NodeSet),
+    /// The only round of voting has ended without a quorum.
+    NoQuorum(Deadlock),
+    /// Processes wait for messages that will never be sent.
+    Stalled(Stall),
+    /// These running honest processes have not finished.
+    Unfinished(NodeSet),
+    /// The last running honest process finished at this time.
+    Finished(Time),
+}
+
+/// The words for a finding.
+pub struct WorkbenchOutcome<'a> {
+    finding: Finding,
+    /// The verdict that explains the finding in full.
+    verdict: Verdict,
+    bench: Workbench<'a>,
+    /// The mean result of the background trials, once they have finished.
+    mean: Option<f64>,
+}
+
+/// Returns the processes that keep chained HotStuff from deciding although a quorum votes, once
+/// every process has had its turn to lead.
+fn chain_breakers(bench: Workbench<'_>) -> Option<NodeSet> {
+    let (Workbench { params, now, .. }, record) = (bench, bench.narrator().record());
+    let (count, all) = (record.proposals.len(), NodeSet::first(record.proposals.len()));
+    let active = match params.how {
+        ByzantineBehaviour::Silent => record.running(now),
+        _ => all.minus(record.down_at(now)),
+    };
+    let starts_chain = |first| {
+        (first..first + CHAIN_LEADERS).all(|view| active.contains(NodeId((view % count) as u8)))
+    };
+    let is_broken = (params.show, params.views) == (Subject::HotStuff, HotStuffMode::Chained)
+        && active.len() >= quorum(count)
+        && !(0..count).any(starts_chain)
+        && record.rounds(now)? as usize > count
+        && record.decisions(now).next().is_none();
+    is_broken.then(|| all.minus(active))
+}
+
+impl<'a> WorkbenchOutcome<'a> {
+    /// Decides the finding of a run.
+    pub fn new(bench: Workbench<'a>, mean: Option<f64>) -> Self {
+        let (record, now, show) = (bench.narrator().record(), bench.now, bench.params.show);
+        let mut verdicts = bench.verdicts();
+        let violated = verdicts
+            .iter()
+            .position(|it| it.status == VerdictStatus::Violated && it.id != DECIDED.0);
+        let metrics = if show == Subject::Chain { bench.metrics() } else { Vec::new() };
+        let share = metrics.iter().find(|metric| metric.id == "theirs" && metric.amount.is_some());
+        let blocked = if show == Subject::Commit { bench.blocked() } else { Vec::new() };
+        let finished = record.last_decision_time(now);
+        let finding = match (share, finished) {
+            (Some(share), _) => Finding::SelfishShare(share.text()),
+            _ if violated.is_some() => Finding::Violated,
+            _ if record.running(now).is_empty() => Finding::AllCrashed,
+            _ if !blocked.is_empty() => Finding::Blocked(blocked),
+            (_, Some(at)) => Finding::Finished(at),
+            _ => chain_breakers(bench)
+                .map(Finding::ChainBroken)
+                .or_else(|| bench.deadlock().map(Finding::NoQuorum))
+                .or_else(|| bench.stall().map(Finding::Stalled))
+                .unwrap_or_else(|| Finding::Unfinished(record.undecided(now))),
+        };
+        let open = verdicts.iter().position(|it| it.id == DECIDED.0 && finished.is_none());
+        Self { finding, verdict: verdicts.swap_remove(violated.or(open).unwrap_or(0)), bench, mean }
+    }
+}
+
+impl Outcome for WorkbenchOutcome<'_> {
+    fn kind(&self) -> OutcomeKind {
+        let (Workbench { params, now, .. }, kind) = (self.bench, OutcomeKind::of(&self.finding));
+        match self.finding {
+            Finding::Violated => kind.with(self.verdict.id),
+            // A commit and an abort are different results.
+            Finding::Finished(_) if params.show == Subject::Commit => kind.with(
+                self.bench.narrator().record().decisions(now).next().map(|(.., value)| value),
+            ),
+            _ => kind,
+        }
+    }
+
+    fn headline(&self) -> Headline {
+        let (bench, verdict) = (self.bench, &self.verdict);
+        // A coin must hide neither a failure nor the final result.
+        if matches!(self.finding, Finding::Unfinished(_) | Finding::Finished(_))
+            && self.moment() != Some(bench.now)
+            && let Some(headline) = bench.coin_headline()
+        {
+            return headline;
+        }
+        match &self.finding {
+            Finding::SelfishShare(share) => {
+                let sentence = tr!(
+                    "{count} of {miners} miners is selfish, and it mined {share} % of the chain."
+                        | "{count} of {miners} miners are selfish, and they mined {share} % of the \
+                           chain."
+                            % bench.params.byzantine,
+                    miners = bench.params.processes
+                );
+                Headline::new(Tone::Measured, tr!("Share of the blocks"), sentence)
+            }
+            Finding::Violated | Finding::Finished(_) if bench.params.has_generals() => {
+                bench.generals_headline(verdict)
+            }
+            Finding::Violated => bench.violation_headline(verdict),
+            Finding::AllCrashed => Record::headline_without_survivors(),
+            Finding::Blocked(periods) => {
+                bench.blocked_headline(periods, verdict).unwrap_or_default()
+            }
+            Finding::NoQuorum(deadlock) => {
+                Headline::new(Tone::Measured, tr!("No quorum of equal votes"), deadlock.tally())
+                    .explained_by(verdict.id)
+            }
+            Finding::Stalled(stall) => {
+                Headline::new(Tone::Measured, tr!("Stalled"), stall.cause().sentence)
+                    .explained_by(verdict.id)
+            }
+            Finding::ChainBroken(_) | Finding::Unfinished(_) => {
+                Headline::of(verdict, tr!("Not finished"), bench.progress())
+            }
+            Finding::Finished(at) if bench.params.show == Subject::Commit => {
+                bench.commit_headline(verdict, *at).unwrap_or_default()
+            }
+            Finding::Finished(_) if bench.params.show == Subject::Cachin => {
+                let title = tr!("Agreement in round {round}", round = bench.decision_round());
+                Headline::of(verdict, title, bench.rounds_needed(self.mean))
+            }
+            Finding::Finished(at) => {
+                Headline::of(verdict, bench.completion_title(), bench.completion(*at))
+            }
+        }
+    }
+
+    /// A long run scrolls a violation or a stall out of the picture, so the playhead rests one step
+    /// after it.
+    fn moment(&self) -> Option<Time> {
+        let end = self.bench.run.known_end()?;
+        let since = match self.finding {
+            Finding::Violated => self.verdict.since,
+            Finding::Stalled(stall) => Some(stall.since),
+            _ => None,
+        };
+        Some(since.map_or(end, |since| end.min(since + STEP)))
+    }
+
+    fn reason(&self) -> Option<Reason> {
+        let (bench, record, now) = (self.bench, self.bench.narrator().record(), self.bench.now);
+        let all = NodeSet::first(record.proposals.len());
+        let highlighted = if record.byzantine.is_empty() { all } else { record.byzantine };
+        let answer = |kind, text: &str| {
+            let targets = highlighted.iter().map(|it| RunTarget::Process(&it.to_string()).into());
+            Reason::new(kind, text, targets.collect())
+        };
+        let checked = |kind| answer(kind, &self.verdict.explanation);
+        Some(match &self.finding {
+            Finding::SelfishShare(_) => {
+                let text = tr!(
+                    "Selfish miners keep their blocks secret, and publish them just in time to \
+                     displace honest blocks."
+                );
+                answer(
+                    match self.verdict.status {
+                        VerdictStatus::Violated => "violated",
+                        _ if self.verdict.id == DECIDED.0 => "not-finished",
+                        _ => "finished",
+                    },
+                    text,
+                )
+            }
+            Finding::Violated => bench
+                .unsafe_settings(&self.verdict)
+                .into_iter()
+                .chain(bench.conflicting_quorums())
+                .map(Some)
+                .fold(checked("violated"), Reason::because),
+            Finding::AllCrashed => checked("all-crashed").because(record.crash_cause(now)),
+            Finding::Blocked(periods) => checked("blocked").because(obstacle_cause(periods)),
+            Finding::NoQuorum(deadlock) => {
+                answer("not-finished", "").because(Some(deadlock.cause()))
+            }
+            Finding::Stalled(stall) => {
+                answer("not-finished", "").because(Some(stall.cause())).because(bench.stall_cause())
+            }
+            Finding::ChainBroken(_) => answer("not-finished", &self.caption()),
+            Finding::Unfinished(nodes) if self.moment() == Some(now) => {
+                let names = list(*nodes);
+                let text =
+                    tr!("{names} has not finished." | "{names} have not finished." % nodes.len());
+                answer("not-finished", &text).because(bench.pause_cause(*nodes))
+            }
+            // A run that is still under way needs no fault to be unfinished.
+            Finding::Unfinished(_) => checked("not-finished"),
+            Finding::Finished(_) => {
+                let first =
+                    record.decisions(now).next().filter(|_| bench.params.show == Subject::Commit);
+                checked("finished").because(first.map(|decision| bench.decision_cause(decision)))
+            }
+        })
+    }
+
+    fn explanation(&self) -> Option<Explanation> {
+        let Finding::ChainBroken(nodes) = self.finding else { return None };
+        let cause = tr!(
+            "A decision needs four working leaders in a row. The processes lead in turn, and each \
+             silent turn of {names} breaks the chain.",
+            names = list(nodes)
+        );
+        let settings = vec![("views", "lasting".to_owned())];
+        Some(Explanation {
+            cause,
+            cure: Some(Cure { label: tr!("Give each leader 4 views"), settings }),
+        })
+    }
+}

@@ -1,0 +1,142 @@
+//! Narrates a workbench run, and finds the causes for the answer to "Why?".
+//!
+//! An answer names a setting only if the protocol guarantees the violated property without that
+//! setting. For an unfinished run, it names the unfinished processes and their present state.
+
+use super::{Workbench, ids, list};
+use crate::labels::{message_label, message_purpose};
+use diagram_kit::agreement::EventKind;
+use figure::names::node::marked;
+use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};
+use i18n::{tr, translate};
+use layers_shared::STEP;
+use layers_shared::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
+use machine::{NodeId, NodeSet, Ratio, Time};
+
+/// Returns the cause that blames the setting with this key.
+pub(super) fn unsafe_setting(key: &str, sentence: &str) -> Cause {
+    Cause::new(Fact::new(FactKind::UnsafeSetting).with("key", key), sentence)
+}
+
+impl Workbench<'_> {
+    /// Returns the cues of the run up to `self.now`.
+    pub fn narrate(self) -> Vec<Cue> {
+        if self.params.show == Subject::Commit {
+            return self.commit_cues();
+        }
+        let narrator = self.narrator();
+        let opening = tr!("{count} process takes part."
+            | "{count} processes take part." % self.params.node_count());
+        let mut cues =
+            vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
+        for (first, msg) in narrator.first_messages(self.now) {
+            let (name, label) = (marked(first.sender), message_label(msg));
+            let (at, text) = if first.sent == Time::ZERO {
+                // The opening sentence is read while the first messages start on their way. However
+                // slow they are, their own sentence precedes the next event.
+                let events = narrator.record().events.iter().filter(|it| {
+                    it.at > Time::ZERO || (it.node == first.sender && it.kind == EventKind::Crashed)
+                });
+                let limit = events.map(|it| it.at).fold(first.due.min(STEP), Time::min);
+                (limit / 3, tr!("{name} has sent “{label}”."))
+            } else {
+                (first.sent, tr!("{name} sends “{label}”."))
+            };
+            let text = sentences(&text, translate(message_purpose(msg)));
+            cues.push(Cue::new(CueKind::FirstMessage, at, text).until(first.due));
+        }
+        cues.append(&mut narrator.event_cues(self.now));
+        let deadlock = self.deadlock().map(|it| (it.since, it.cause()));
+        let end = deadlock.or_else(|| self.stall().map(|it| (it.since, it.cause())));
+        cues.extend(
+            end.map(|(at, cause)| {
+                Cue::new(CueKind::Blocked, at, "").because(Some(cause)).outcome()
+            }),
+        );
+        cues
+    }
+
+    /// Returns the settings without which the protocol guarantees the violated property.
+    pub(super) fn unsafe_settings(self, violated: &Verdict) -> Vec<Cause> {
+        let params = self.params;
+        let mut causes = Vec::new();
+        match (params.show, params.show.processes_per_byzantine()) {
+            (Subject::Oral | Subject::Signed, _) => return self.exceeded_bounds(),
+            (Subject::Data, _) if !params.joins => {
+                causes.push(unsafe_setting("join", tr!("Their merge is not conflict-free.")));
+            }
+            (Subject::Bank, _) if params.pays == PaymentRule::Merge => {
+                let sentence = tr!("Each branch checked only its own replica of the balance.");
+                causes.push(unsafe_setting("pay", sentence));
+            }
+            // Totality also needs reliable links.
+            (_, Some(ratio)) if violated.id != super::TOTALITY.0 => {
+                if params.quorum == QuorumSize::Small && ratio == 3 {
+                    let sentence = tr!("A quorum has one vote fewer than safety requires.");
+                    causes.push(unsafe_setting("quorum", sentence));
+                }
+                if self.counts_false_votes() {
+                    let sentence = tr!("Votes count without a justification.");
+                    causes.push(unsafe_setting("justify", sentence));
+                }
+                causes.extend(self.exceeded_tolerance().filter(|_| self.has_false_messages()));
+            }
+            _ => {}
+        }
+        causes
+    }
+
+    /// Returns true if the run has an intervention, a crash or message loss.
+    pub(super) fn has_other_faults(self) -> bool {
+        let params = self.params;
+        !self.run.setup().inputs.is_empty() || params.down > 0 || params.loss != Ratio::ZERO
+    }
+
+    fn has_false_messages(self) -> bool {
+        self.params.byzantine > 0
+            && !matches!(self.params.how, ByzantineBehaviour::Silent | ByzantineBehaviour::Late)
+    }
+
+    /// Returns true if Byzantine nodes cast false votes, and the others count them unchecked.
+    pub(super) fn counts_false_votes(self) -> bool {
+        self.params.show == Subject::Cachin && !self.params.justified && self.has_false_messages()
+    }
+
+    /// Returns a cause if the run has more Byzantine nodes than its protocol tolerates.
+    pub(super) fn exceeded_tolerance(self) -> Option<Cause> {
+        let params = self.params;
+        let tolerated = (params.processes - 1) / params.show.processes_per_byzantine()?;
+        let sentence = tr!("{count} process is Byzantine, but the protocol tolerates {tolerated}."
+            | "{count} processes are Byzantine, but the protocol tolerates {tolerated}."
+                % params.byzantine);
+        (params.byzantine > tolerated).then(|| unsafe_setting("f", &sentence))
+    }
+
+    fn byzantine_cause(self) -> Option<Cause> {
+        let nodes = self.narrator().record().byzantine;
+        let sentence = tr!(
+            "{names} is Byzantine: it may break the rules."
+                | "{names} are Byzantine: they may break the rules." % nodes.len(),
+            names = list(nodes)
+        );
+        (!nodes.is_empty())
+            .then(|| Cause::new(Fact::new(FactKind::Byzantine).with("nodes", ids(nodes)), sentence))
+    }
+
+    /// Names those of `nodes` that are paused at `self.now`.
+    pub(super) fn pause_cause(self, nodes: NodeSet) -> Option<Cause> {
+        let record = self.narrator().record();
+        let is_paused = |node: &NodeId| {
+            let last = record.pauses.iter().rfind(|(at, it, _)| it == node && *at <= self.now);
+            // A crash ends a pause.
+            let mut events = record.events_until(self.now).iter();
+            let crash = events.rfind(|it| it.node == *node && it.kind == EventKind::Crashed);
+            last.is_some_and(|&(at, _, is_paused)| is_paused && crash.is_none_or(|it| it.at < at))
+        };
+        let nodes: NodeSet = nodes.iter().filter(is_paused).collect();
+        let names = list(nodes);
+        let sentence = tr!("{names} is still paused." | "{names} are still paused." % nodes.len());
+        (!nodes.is_empty())
+            .then(|| Cause::new(Fact::new(FactKind::Paused).with("nodes", ids(nodes)), sentence))
+    }
+}
