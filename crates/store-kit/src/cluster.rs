@@ -70,6 +70,7 @@ pub use record::{Circumstance, Outage, Record, RecordWriter};
 pub use record::{EventKind, HISTORY_MAX};
 pub use report::{CONVERGED, ClusterReport};
 pub use search::ViolationSearch;
+pub use sketch::{LeaderTitle, ProductSketch};
 pub use snapshot::EndedMessage;
 
 pub use monitor::{ClusterMonitor, VIEWS, zoom_for_window};

@@ -3,7 +3,7 @@
 //! - `cluster` simulates, checks and draws a replicated store and its clients. A diagram of a store
 //!   implements `cluster::ClusterDiagram` and gets everything else from this module.
 //! - `geography` places the replicas of a cluster in regions and draws them on a world map.
-//! - `setups` has a store for each replication mechanism, and `products` has the models of products.
+//! - `setups` has a store for each replication mechanism.
 //! - `replica_row` draws replicas in a row, and `row_traffic` draws the messages around them.
 //! - `history` annotates client histories, and `client_median` summarises their latencies.
 //! - `request_cues` narrates the clients' requests, and `crash_remarks` the random crashes.
@@ -13,8 +13,6 @@ pub mod cluster;
 pub mod crash_remarks;
 pub mod geography;
 pub mod history;
-mod product_name;
-pub mod products;
 pub mod replica_row;
 pub mod request_cues;
 pub mod row_traffic;

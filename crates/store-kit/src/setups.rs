@@ -1,5 +1,5 @@
 //! A store for each replication mechanism, for diagrams that compare them. The timers follow from
-//! the network. Some ids name a product, but the models of products are in [`crate::products`].
+//! the network. Some ids name a product, but the models of products are in the crate `products`.
 
 use crate::geography::Sites;
 use figure::{FaultKind, FaultSetting};
@@ -172,7 +172,7 @@ pub(crate) fn with_wall_clock(store: &Dynamo, timeout: Time, completion: Complet
 /// Returns a log with an in-sync replica set at `sites`. Its one controller represents Kafka's
 /// quorum of controllers. It is therefore the middle server, which stays in the majority when the
 /// first or the last servers are partitioned.
-pub(crate) fn in_sync_log(sites: &Sites, settings: &InSync) -> IsrLog {
+pub fn in_sync_log(sites: &Sites, settings: &InSync) -> IsrLog {
     let (servers, leader) = (sites.servers.len() as u8, sites.leader as u8);
     let middle = servers / 2;
     IsrLog {

@@ -12,6 +12,7 @@ const FOLDERS: &[&str] = &[
     "crates/diagrams",
     "crates/diagram-kit",
     "crates/store-kit",
+    "crates/products",
     "crates/geo/src",
     "crates/models/src",
 ];

@@ -8,7 +8,7 @@ use std::process::Command;
 
 /// The pure crates, each with the workspace crates that it may depend on. For example, a protocol
 /// cannot inspect the simulator, and the simulator cannot favour a protocol.
-const CORE: [(&str, &str); 27] = [
+const CORE: [(&str, &str); 28] = [
     ("i18n", "i18n-macro"),
     ("machine", ""),
     ("input", "i18n"),
@@ -25,6 +25,7 @@ const CORE: [(&str, &str); 27] = [
     ("figure", "check i18n machine params scene sim svg"),
     ("diagram-kit", "figure i18n machine protocols scene sim"),
     ("store-kit", "check diagram-kit figure geo i18n machine params protocols scene sim"),
+    ("products", "i18n machine params protocols store-kit"),
     ("diagrams", "diagram-kit figure machine protocols sim store-kit"),
     ("translations", "i18n scene"),
     ("languages", "i18n translations"),
@@ -63,7 +64,7 @@ const PROGRAMS: [(&str, &str); 11] = [
         "bivalent",
         "adversary challenges check diagrams explore figure geo histories i18n input lab languages \
          lessons machine models params protocols reference scenario scene server sim site svg \
-         translations databases",
+         translations databases mdbook-bivalent",
     ),
     (
         "mdbook-bivalent",
@@ -134,8 +135,13 @@ fn packages_have_only_their_allowed_dependencies() {
             let is_own_part = DIAGRAM_PARTS
                 .iter()
                 .any(|(user, parts)| user == name && parts.split(' ').any(|it| it == dependency));
+            // An edit of a product must recompile only this diagram.
+            let runs_products = name == "pacelc-diagram" && dependency == "products";
             assert!(
-                is_listed_diagram || is_own_part || allowed.split(' ').any(|it| it == dependency),
+                is_listed_diagram
+                    || is_own_part
+                    || runs_products
+                    || allowed.split(' ').any(|it| it == dependency),
                 "{name} must not depend on {dependency}"
             );
         }
@@ -218,7 +224,8 @@ fn the_core_uses_no_impure_api() {
 
 #[test]
 fn the_diagrams_have_no_debug_assertion_that_their_profile_would_skip() {
-    let folders = folders(|name| ["diagram-kit", "diagrams", "store-kit"].contains(&name));
+    let folders =
+        folders(|name| ["diagram-kit", "diagrams", "products", "store-kit"].contains(&name));
     for file in folders.iter().flat_map(|folder| files(folder, &["rs"])) {
         let text = read(&file).replace("figure::debug_assert_ok", "");
         assert!(!text.contains("debug_assert"), "{}", file.display());

@@ -21,9 +21,9 @@ use diagram_kit::item_results::{ItemResult, take_round_robin};
 use figure::work_items::WorkItems;
 use machine::NodeSet;
 use params::Parameters;
+use products::ProductSettings;
 use store_kit::cluster::{Cluster, HistoryAnalysis, RecordWriter};
-use store_kit::products::{ProductSettings, ProductStore};
-use store_kit::setups::Setup;
+use store_kit::setups::{ProductStore, Setup};
 
 /// The largest number of events in a repetition of the main run.
 const EVENTS_MAX: u64 = 200_000;

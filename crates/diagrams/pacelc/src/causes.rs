@@ -13,8 +13,7 @@ use machine::{NodeId, NodeSet, Time};
 use protocols::store::elected::{ReadData, Reader};
 use protocols::store::reason::Source;
 use store_kit::cluster::{ClientOperation, ClusterReport, ids, text};
-use store_kit::products::ProductStore;
-use store_kit::setups::Setup;
+use store_kit::setups::{ProductStore, Setup};
 
 /// The replicas that a read needed for its value.
 #[derive(Clone, Copy, PartialEq, Eq)]

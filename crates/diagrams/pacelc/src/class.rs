@@ -3,7 +3,7 @@
 use super::params::Settings;
 use i18n::tr;
 use params::choice;
-use store_kit::products::Profile;
+use products::Profile;
 use store_kit::setups::Setup;
 
 choice! {

@@ -13,7 +13,7 @@ use scene::{Hit, Point, Rect, Scene, Shape, Style, TextStyle, Token};
 use sim::ProcessState;
 use store_kit::cluster::shared_view;
 use store_kit::cluster::{DrawContext, Run};
-use store_kit::products::ProductStore;
+use store_kit::setups::ProductStore;
 
 /// The legend symbols that this view adds to those of the cluster.
 pub const SYMBOLS: &[LegendSymbol] =

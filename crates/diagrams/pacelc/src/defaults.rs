@@ -9,9 +9,9 @@ use figure::sentences;
 use i18n::tr;
 use machine::Time;
 use params::{Parameters, Spec, Warning};
+use products::Profile;
 use store_kit::cluster::param_groups::Partition;
 use store_kit::geography::Sites;
-use store_kit::products::{Product, Profile, kafka};
 
 /// The limit on the extra length of a default partition, which allows for one split vote.
 const MARGIN_MAX: Time = Time::s(10);
@@ -28,23 +28,19 @@ pub fn adaptation_time(profile: &Profile) -> Time {
 /// Returns the defaults of all parameters under the product of `settings`.
 fn of(settings: &Settings) -> Settings {
     let mut defaults = Settings::default();
-    if settings.product.db == Product::Kafka {
-        defaults.in_sync = kafka::DEFAULTS;
+    let Some(product) = settings.product.db.descriptor() else { return defaults };
+    if let Some(in_sync) = &product.in_sync {
+        defaults.in_sync = in_sync.clone();
     }
     let Some(profile) = settings.product.profile(&defaults.in_sync) else { return defaults };
     let Settings { faults, clients, .. } = &mut defaults;
-    // A fixed write region has no successor, so the usual partition cuts off a read region.
-    if settings.product.db != Product::Cosmos {
+    if product.cuts_off_leader {
         faults.partition = Partition::Leader;
     }
     faults.cut_at += profile.warm_up;
     faults.cut_for += adaptation_time(&profile) + profile.failover.min(MARGIN_MAX);
     let length = faults.cut_at + faults.cut_for + profile.recovery;
-    clients.timeout = match settings.product.db {
-        // With these products' own timeouts, one request would block its client for most of the run.
-        Product::Kafka | Product::Riak => Time::s(2),
-        _ => profile.timeout,
-    };
+    clients.timeout = product.client_timeout.unwrap_or(profile.timeout);
     let per_second = Time::s(REQUESTS_PER_CLIENT).as_us() / length.as_us();
     clients.rate = clients.rate.min(params::rate(per_second.max(1)));
     Settings { spread: profile.spread, length, ..defaults }

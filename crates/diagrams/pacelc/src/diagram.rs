@@ -28,14 +28,15 @@ use figure::{
 use i18n::tr;
 use machine::{NodeId, Ratio};
 use params::{ChoiceOrServers, Warning};
+use products::Product;
 use scene::{Scene, Target};
 use sim::Input;
 use store_kit::cluster::{
-    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore, Run, sample,
+    ClusterAt, ClusterConfig, ClusterDiagram, DrawContext, Narrator, ObservableStore,
+    ProductSketch, Run, sample,
 };
 use store_kit::geography::{ChartPosition, ClientPlacement, Map, Sites, draw_views};
-use store_kit::products::{Product, ProductStore};
-use store_kit::setups::{self, Setup};
+use store_kit::setups::{self, ProductStore, Setup};
 
 /// The table's share of the height when all views are shown together.
 const TABLE_SHARE: f32 = 0.63;
@@ -96,8 +97,8 @@ impl ClusterDiagram for Pacelc {
         at.knowledge(node)
     }
 
-    fn product(params: &Params) -> Product {
-        params.values.product.db
+    fn product_sketch(params: &Params) -> Option<ProductSketch> {
+        Some(params.values.product.db.descriptor()?.sketch)
     }
 
     fn teaches_latency(_: &Params) -> bool {

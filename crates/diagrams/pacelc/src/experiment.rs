@@ -20,8 +20,7 @@ use store_kit::cluster::{
     ClientOperation, Cluster, HistoryAnalysis, ObservableStore, Record, RecordWriter,
 };
 use store_kit::geography::Sites;
-use store_kit::products::ProductStore;
-use store_kit::setups::{self, Setup};
+use store_kit::setups::{self, ProductStore, Setup};
 
 /// A test run. Its key is true if the partition comes in two stages.
 pub type TestRun = AuxiliaryRun<bool, Cluster<ProductStore>, RecordWriter<ProductStore>>;

@@ -12,10 +12,10 @@ use super::target::PacelcTarget;
 use figure::sentences;
 use i18n::{tr, translate};
 use machine::Time;
+use products::Product;
 use scene::layout::Span::{Fixed, Share};
 use scene::metrics::text_width;
 use scene::{Hit, Rect, Scene, Style, TextStyle, Token};
-use store_kit::products::Product;
 use store_kit::setups::Setup;
 
 /// A leaf: one position of one of the two switches.
@@ -253,15 +253,5 @@ impl Card {
 /// Returns the store by whose id released stories highlight a product's name. Its target lies
 /// beneath the product's.
 fn alias(product: Product) -> Setup {
-    match product {
-        Product::Cassandra => Setup::CassandraOne,
-        Product::CockroachDb => Setup::Lease,
-        Product::Cosmos => Setup::Cosmos,
-        Product::DynamoDb => Setup::Follower,
-        Product::Kafka => Setup::Kafka,
-        Product::MongoDb => Setup::Leader,
-        Product::Riak => Setup::Dynamo,
-        Product::Spanner => Setup::Spanner,
-        Product::Etcd | Product::MySql | Product::None => Setup::Log,
-    }
+    product.descriptor().map_or(Setup::Log, |it| it.alias)
 }

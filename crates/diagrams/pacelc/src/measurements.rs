@@ -15,9 +15,9 @@ use check::analysis::statistics::percentile;
 use figure::{Verdict, VerdictStatus, sentences};
 use i18n::{tr, translate};
 use machine::{Ratio, Time};
+use products::Product;
 use std::collections::BinaryHeap;
 use store_kit::cluster::ClusterReport;
-use store_kit::products::Product;
 use store_kit::setups::Setup;
 
 /// One choice of a class with the evidence for it, or the reason why the runs did not test it. Both

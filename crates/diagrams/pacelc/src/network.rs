@@ -17,7 +17,7 @@ use store_kit::cluster::{
     ClientOperation, ClusterMonitor, NEVER_WRITTEN, Run, SHOWN_KEY, process_name, text,
 };
 use store_kit::geography::{Sites, draw_zigzag};
-use store_kit::products::ProductStore;
+use store_kit::setups::ProductStore;
 
 /// The space between two groups, as a share of the distance between two replicas of one group.
 const GROUP_GAP: f32 = 0.35;

@@ -9,13 +9,11 @@ use super::defaults;
 use i18n::tr;
 use machine::{Ratio, Time};
 use params::{Parameters, Spec, Warning, WithTexts, choice, ms, params, percent, rate, secs};
+use products::{ClockBound, Deployment, Product, ProductSettings, Profile, conditions};
 use std::ops::{Deref, DerefMut};
 use store_kit::cluster::param_groups::{Clients, Elections, Faults, Pace, Partition};
 use store_kit::geography::{Conditions, Regions, Sites, Spread};
-use store_kit::products::{
-    ClockBound, Deployment, Product, ProductSettings, ProductStore, Profile,
-};
-use store_kit::setups::{self, Acks, InSync, Setup};
+use store_kit::setups::{self, Acks, InSync, ProductStore, Setup};
 
 choice! {
     /// The rule that places the clients.
@@ -87,11 +85,11 @@ params! {
         /// The first client writes the value 1 as soon as the clients start, and a sketch begins after that write. Later writes have the values 2, 3 and so on. It is an ordinary write, so let it finish before your own requests and faults.
         "stored" is_stored: Switch = false, label "start with a stored value", group "Run";
         /// The time by which A's clock is ahead of the other clocks.
-        "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("store", "cassandra-one|wall-clock"), or_when &[("db", "cassandra|cockroachdb|riak|spanner"), ("dynamo-table", "global-eventual")], group "Faults";
+        "skew" skew: Duration = 0, in 0..=secs(5), link secs(60), label "clock skew of A", when ("store", "cassandra-one|wall-clock"), or_when &[("db", conditions::WITH_SKEW), ("dynamo-table", "global-eventual")], group "Faults";
         /// The regions of the clients. A list such as `A.B.A` puts each client beside a replica, and sets the number of clients.
         "homes" homes: ChoiceOrServers(Homes) = Homes::Regions, label "client placement", group "Run";
         /// With manual elections, a Raft replica's election timer expires only when you fire it. The initial leader is still elected.
-        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("db", "none|cockroachdb|dynamodb|etcd|mongodb|mysql|spanner"), group "Run";
+        "elections" elections: Choice(Elections) = Elections::Automatic, label "elections", when ("db", conditions::WITH_MANUAL_ELECTIONS), group "Run";
     }
 }
 
@@ -136,7 +134,8 @@ impl Settings {
 
     /// Returns true if the store has an in-sync replica set and a controller.
     pub fn has_controller(&self) -> bool {
-        self.store == Setup::Kafka || self.product.db == Product::Kafka
+        self.store == Setup::Kafka
+            || self.product.db.descriptor().is_some_and(|it| it.in_sync.is_some())
     }
 
     /// Returns the profile of the selected product, if there is one.

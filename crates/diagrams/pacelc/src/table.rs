@@ -9,10 +9,10 @@ use super::target::PacelcTarget;
 use super::text_alternative::percent;
 use diagram_kit::parts::replica::fills_page;
 use i18n::{tr, translate};
+use products::Product;
 use scene::layout::Span::Share;
 use scene::metrics::text_width;
 use scene::{Hit, Point, Rect, Scene, Style, TextStyle, Token, number};
-use store_kit::products::Product;
 use store_kit::setups::Setup;
 
 /// The wordings of each column's heading, and the colour of its bars.

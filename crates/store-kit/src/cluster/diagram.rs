@@ -9,8 +9,8 @@ use super::monitor::ClusterMonitor;
 use super::narration::Narrator;
 use super::report::ClusterReport;
 use super::sample;
+use super::sketch::ProductSketch;
 use super::store::ObservableStore;
-use crate::product_name::Product;
 use diagram_kit::parts::text;
 use figure::curves::{Measure, Sample};
 #[cfg(doc)]
@@ -100,10 +100,10 @@ pub trait ClusterDiagram: Default + 'static {
         None
     }
 
-    /// Returns the product that the store models. A product's sketch is concise, and uses its words.
-    fn product(params: &Self::Params) -> Product {
+    /// Returns the choices of the product that the store models, if any. Its sketch is concise.
+    fn product_sketch(params: &Self::Params) -> Option<ProductSketch> {
         let _ = params;
-        Product::None
+        None
     }
 
     /// Returns true if the durations of requests are the lesson, so that the sketch states them.

@@ -16,6 +16,8 @@ mod survey;
 mod traffic;
 mod values;
 
+pub use detail::{LeaderTitle, ProductSketch};
+
 use super::analysis::ClientOperation;
 use super::diagram::{ClusterAt, ClusterDiagram};
 use super::store::Cluster;
@@ -56,7 +58,7 @@ impl<'a, C: ClusterDiagram<Store: SketchedStore>> ClusterAt<'a, C> {
         let (report, initial) = (self.report, self.initial_write());
         let operations = report.analysis.operations();
         let values = Values::new(operations, initial.is_some());
-        let mut detail = Detail::of(C::product(self.params));
+        let mut detail = Detail::of(C::product_sketch(self.params));
         let mut survey = Survey::of(&self.replay(), operations, &values, detail);
         if survey.has_withheld_value && !detail.shows_commits {
             detail.shows_commits = true;

@@ -6,37 +6,58 @@
 
 use super::nodes::{LEADER, NodeState};
 use super::payload::{Kind, Payload, Tag};
-use crate::product_name::Product;
 use i18n::tr;
 use scene::Token;
+
+/// A product's word for its leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LeaderTitle {
+    /// The sketch says "leader".
+    Leader,
+    /// The sketch says "primary".
+    Primary,
+    /// The sketch says "leaseholder".
+    Leaseholder,
+}
+
+/// The choices in which the sketches of products differ.
+#[derive(Clone, Copy, Debug)]
+pub struct ProductSketch {
+    /// The product's word for its leader.
+    pub leader: LeaderTitle,
+    /// True if a value is pale until it is committed, in every run.
+    pub shows_commits: bool,
+}
 
 /// The choices of one sketch.
 #[derive(Clone, Copy)]
 pub struct Detail {
-    product: Product,
+    is_concise: bool,
+    leader: LeaderTitle,
     /// True if a value is pale until it is committed or confirmed.
     pub shows_commits: bool,
 }
 
 impl Detail {
-    pub fn of(product: Product) -> Self {
-        // No setting of etcd exposes an uncommitted value, so a solid one would always mislead.
-        Self { product, shows_commits: matches!(product, Product::None | Product::Etcd) }
+    pub fn of(product: Option<ProductSketch>) -> Self {
+        let ProductSketch { leader, shows_commits } =
+            product.unwrap_or(ProductSketch { leader: LeaderTitle::Leader, shows_commits: true });
+        Self { is_concise: product.is_some(), leader, shows_commits }
     }
 
     pub fn is_concise(self) -> bool {
-        self.product != Product::None
+        self.is_concise
     }
 
     /// Returns the product's word for its first leader, or for a successor.
     pub fn leader(self, is_successor: bool) -> &'static str {
-        match (self.product, is_successor && self.is_concise()) {
-            (Product::MongoDb | Product::MySql, false) => tr!("role" => "primary"),
-            (Product::MongoDb | Product::MySql, true) => tr!("new primary"),
-            (Product::CockroachDb, false) => tr!("leaseholder"),
-            (Product::CockroachDb, true) => tr!("new leaseholder"),
-            (_, false) => i18n::translate(LEADER.0),
-            (_, true) => tr!("new leader"),
+        match (self.leader, is_successor && self.is_concise()) {
+            (LeaderTitle::Primary, false) => tr!("role" => "primary"),
+            (LeaderTitle::Primary, true) => tr!("new primary"),
+            (LeaderTitle::Leaseholder, false) => tr!("leaseholder"),
+            (LeaderTitle::Leaseholder, true) => tr!("new leaseholder"),
+            (LeaderTitle::Leader, false) => i18n::translate(LEADER.0),
+            (LeaderTitle::Leader, true) => tr!("new leader"),
         }
     }
 

@@ -1,12 +1,27 @@
 //! Kafka: one partition on several brokers, and a controller, which is the last server.
 
-use super::{Deployment, ProductStore, Profile};
-use crate::setups::{self, Acks, InSync};
+use super::{Deployment, Descriptor, ProductSettings, Profile, no_refusal};
 use machine::{NodeId, Time};
 use protocols::store::isr::{IsrLog, Kraft};
+use store_kit::cluster::{LeaderTitle, ProductSketch};
+use store_kit::setups::{self, Acks, InSync, ProductStore, Setup};
+
+pub(super) static DESCRIPTOR: Descriptor = Descriptor {
+    profile,
+    store,
+    refusal: no_refusal,
+    in_sync: Some(DEFAULTS),
+    cuts_off_leader: true,
+    // With the product's own timeout, one request would block its client for most of the run.
+    client_timeout: Some(Time::s(2)),
+    offers_skew: false,
+    offers_manual_elections: false,
+    sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
+    alias: Setup::Kafka,
+};
 
 /// Kafka's default settings.
-pub const DEFAULTS: InSync =
+const DEFAULTS: InSync =
     InSync { acks: Acks::All, minimum: 1, unclean: false, max_lag: Time::s(30) };
 
 /// Kafka's default timers for a broker's session with the controller.
@@ -15,7 +30,7 @@ const TIMERS: Kraft = Kraft { heartbeat: Time::s(2), session: Time::s(9) };
 /// The time after which an idle follower fetches again (`replica.fetch.wait.max.ms`).
 const FETCH_WAIT: Time = Time::ms(500);
 
-pub(super) fn profile(settings: &InSync) -> Profile {
+fn profile(_: &ProductSettings, settings: &InSync) -> Profile {
     Profile {
         regions: &["iad", "dub", "sin", "fra"],
         // This is `request.timeout.ms`.
@@ -29,7 +44,7 @@ pub(super) fn profile(settings: &InSync) -> Profile {
     }
 }
 
-pub(super) fn store(deployment: &Deployment<'_>) -> ProductStore {
+fn store(_: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
     let log = setups::in_sync_log(deployment.sites, deployment.in_sync);
     let last = NodeId(log.servers - 1);
     let controller = if last == log.first_leader { log.controller } else { last };

@@ -1,11 +1,27 @@
 //! Cosmos DB with one write region.
 
-use super::{Deployment, ProductStore, Profile, Refusal};
-use crate::geography::Sites;
+use super::{Deployment, Descriptor, ProductSettings, Profile, Refusal};
 use i18n::tr;
 use machine::{NodeId, Time};
 use params::{choice, params, secs};
 use protocols::store::write_region::{Level, WriteRegion};
+use store_kit::cluster::{LeaderTitle, ProductSketch};
+use store_kit::geography::Sites;
+use store_kit::setups::{InSync, ProductStore, Setup};
+
+pub(super) static DESCRIPTOR: Descriptor = Descriptor {
+    profile,
+    store,
+    refusal,
+    in_sync: None,
+    // A fixed write region has no successor, so the usual partition cuts off a read region.
+    cuts_off_leader: false,
+    client_timeout: None,
+    offers_skew: false,
+    offers_manual_elections: false,
+    sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
+    alias: Setup::Cosmos,
+};
 
 /// The largest distance between two regions of an account with the level Strong.
 const STRONG_KM_MAX: f64 = 8_000.0;
@@ -38,18 +54,18 @@ params! {
     }
 }
 
-pub(super) fn profile(settings: &Cosmos) -> Profile {
+fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
     Profile {
         regions: &["iad", "dub", "fra"],
         timeout: Time::s(5),
         failover: Time::s(4),
-        is_fast: settings.level != CosmosLevel::Strong,
+        is_fast: settings.cosmos.level != CosmosLevel::Strong,
         ..Profile::BASE
     }
 }
 
-pub(super) fn store(settings: &Cosmos, deployment: &Deployment<'_>) -> ProductStore {
-    let sites = deployment.sites;
+fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
+    let (settings, sites) = (&settings.cosmos, deployment.sites);
     ProductStore::Sixth(WriteRegion {
         servers: sites.servers.len() as u8,
         writer: NodeId(sites.leader as u8),
@@ -65,9 +81,9 @@ pub(super) fn store(settings: &Cosmos, deployment: &Deployment<'_>) -> ProductSt
     })
 }
 
-pub(super) fn refusal(settings: &Cosmos, sites: &Sites) -> Option<Refusal> {
+fn refusal(settings: &ProductSettings, sites: &Sites) -> Option<Refusal> {
     let places = || sites.servers.iter().filter_map(|it| sites.matrix.regions()[*it].coordinates);
     let is_too_far = places().any(|from| places().any(|to| from.km_to(to) > STRONG_KM_MAX));
     let reason = tr!("By default, Cosmos DB refuses Strong for regions more than 8,000 km apart.");
-    (settings.level == CosmosLevel::Strong && is_too_far).then_some(("cosmos-level", reason))
+    (settings.cosmos.level == CosmosLevel::Strong && is_too_far).then_some(("cosmos-level", reason))
 }

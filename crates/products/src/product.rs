@@ -1,5 +1,7 @@
-//! The products that have a model. Pictures need this list, but not the models themselves.
+//! The list of the products that have a model.
 
+use super::Descriptor;
+use crate::{cassandra, cockroachdb, cosmos, dynamodb, etcd, kafka, mongodb, mysql, riak, spanner};
 use params::choice;
 
 choice! {
@@ -27,5 +29,24 @@ choice! {
         Riak "riak" => "Riak",
         /// One split of Google Spanner.
         Spanner "spanner" => "Spanner",
+    }
+}
+
+impl Product {
+    /// Returns the product's descriptor. [`Product::None`] has none.
+    pub const fn descriptor(self) -> Option<&'static Descriptor> {
+        Some(match self {
+            Self::None => return None,
+            Self::Cassandra => &cassandra::DESCRIPTOR,
+            Self::CockroachDb => &cockroachdb::DESCRIPTOR,
+            Self::Cosmos => &cosmos::DESCRIPTOR,
+            Self::DynamoDb => &dynamodb::DESCRIPTOR,
+            Self::Etcd => &etcd::DESCRIPTOR,
+            Self::Kafka => &kafka::DESCRIPTOR,
+            Self::MongoDb => &mongodb::DESCRIPTOR,
+            Self::MySql => &mysql::DESCRIPTOR,
+            Self::Riak => &riak::DESCRIPTOR,
+            Self::Spanner => &spanner::DESCRIPTOR,
+        })
     }
 }

@@ -1,23 +1,44 @@
 //! Models of real products, each with the product's own settings, defaults and timers.
 //!
-//! A *family* is a group of products that replicate in the same way. Its module declares their
-//! settings, and provides their [`Profile`], their store and the combinations that they refuse.
+//! Each product has one module, which declares its settings and its [`Descriptor`]. Other code reads
+//! the descriptor, and never asks which product is selected.
+//!
+//! - `product` lists the products, and [`ProductSettings`] gathers their settings.
+//! - `elected`, `leaderless` and `timestamped` hold the code that several products share.
+//! - `conditions` lists the products that offer a shared setting.
 
+pub mod cassandra;
+mod cockroachdb;
 pub mod cosmos;
-pub mod elected;
-pub mod kafka;
-pub mod leaderless;
+pub mod dynamodb;
+pub mod etcd;
+mod kafka;
+pub mod mongodb;
+pub mod mysql;
+pub mod riak;
+mod spanner;
 
-pub use crate::product_name::Product;
-pub use crate::setups::ProductStore;
+pub mod conditions;
+mod elected;
+mod leaderless;
+mod product;
+pub mod timestamped;
 
-use crate::geography::{Sites, Spread};
-use crate::setups::InSync;
+pub use product::Product;
+
+use cassandra::Cassandra;
 use cosmos::Cosmos;
-use elected::{DynamoDb, DynamoTable, Etcd, MongoDb, MySql, Timestamped};
-use leaderless::{Cassandra, Riak};
+use dynamodb::DynamoDb;
+use etcd::Etcd;
 use machine::Time;
+use mongodb::MongoDb;
+use mysql::MySql;
 use params::{Warning, params};
+use riak::Riak;
+use store_kit::cluster::ProductSketch;
+use store_kit::geography::{Sites, Spread};
+use store_kit::setups::{InSync, ProductStore, Setup};
+use timestamped::Timestamped;
 
 params! {
     /// The selected product, and the settings of all products. Kafka's are in [`InSync`].
@@ -44,6 +65,32 @@ params! {
         /// The settings of MySQL Group Replication.
         mysql: Group(MySql), when ("db", "mysql");
     }
+}
+
+/// All that a diagram needs to know about one product. It has no default, so that the compiler asks
+/// a new product for every field.
+pub struct Descriptor {
+    /// Returns the facts that depend on the product's settings.
+    profile: fn(&ProductSettings, &InSync) -> Profile,
+    /// Returns the configured store.
+    store: fn(&ProductSettings, &Deployment<'_>) -> ProductStore,
+    /// Returns a setting that the product refuses, if there is one.
+    refusal: fn(&ProductSettings, &Sites) -> Option<Refusal>,
+    /// The default settings of the in-sync replica set, if the product has one. One server is then
+    /// the controller.
+    pub in_sync: Option<InSync>,
+    /// True if the default partition cuts off the initial leader.
+    pub cuts_off_leader: bool,
+    /// The clients' request timeout in a default run, if it differs from [`Profile::timeout`].
+    pub client_timeout: Option<Time>,
+    /// True if the figure offers a clock skew under all of the product's settings.
+    offers_skew: bool,
+    /// True if the figure offers manual elections.
+    offers_manual_elections: bool,
+    /// The words and the detail of the product's sketch.
+    pub sketch: ProductSketch,
+    /// The most similar generic store. Released stories highlight the product's name by its id.
+    pub alias: Setup,
 }
 
 /// A product's dependence on synchronized clocks.
@@ -81,7 +128,7 @@ pub struct Profile {
 }
 
 impl Profile {
-    /// The values that a family does not override: Virginia, Dublin and Singapore, and PC/EC.
+    /// The values that a product does not override: Virginia, Dublin and Singapore, and PC/EC.
     const BASE: Self = Self {
         spread: Spread::Planet,
         regions: &[],
@@ -108,66 +155,36 @@ pub struct Deployment<'a> {
     pub uncertainty: Time,
 }
 
-/// A way to replicate that several products may share.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Family {
-    /// The replicas elect a leader.
-    Elected,
-    /// One fixed region accepts all writes.
-    WriteRegion,
-    /// Every replica accepts writes.
-    Leaderless,
-    /// A controller appoints the leader from an in-sync replica set.
-    Kafka,
+impl Deployment<'_> {
+    /// Returns the number of servers.
+    fn servers(&self) -> u8 {
+        self.sites.servers.len() as u8
+    }
 }
 
 impl ProductSettings {
-    /// Returns the family of the selected product, if a product is selected.
-    pub fn family(&self) -> Option<Family> {
-        Some(match self.db {
-            Product::None => return None,
-            Product::Cosmos => Family::WriteRegion,
-            Product::Kafka => Family::Kafka,
-            Product::Cassandra | Product::Riak => Family::Leaderless,
-            Product::DynamoDb if self.dynamodb.table == DynamoTable::GlobalEventual => {
-                Family::Leaderless
-            }
-            _ => Family::Elected,
-        })
-    }
-
     /// Returns the profile of the selected product, if a product is selected.
     pub fn profile(&self, in_sync: &InSync) -> Option<Profile> {
-        Some(match self.family()? {
-            Family::Elected => elected::profile(self),
-            Family::WriteRegion => cosmos::profile(&self.cosmos),
-            Family::Leaderless => leaderless::profile(self),
-            Family::Kafka => kafka::profile(in_sync),
-        })
+        Some((self.db.descriptor()?.profile)(self, in_sync))
     }
 
     /// Returns the store of the selected product, if a product is selected.
     pub fn store(&self, deployment: &Deployment<'_>) -> Option<ProductStore> {
-        Some(match self.family()? {
-            Family::Elected => elected::store(self, deployment),
-            Family::WriteRegion => cosmos::store(&self.cosmos, deployment),
-            Family::Leaderless => leaderless::store(self, deployment),
-            Family::Kafka => kafka::store(deployment),
-        })
+        Some((self.db.descriptor()?.store)(self, deployment))
     }
 
     /// Returns the reason why the product refuses these settings, if it does. The warning's key
     /// names the setting that must return to its default.
     pub fn refusal(&self, sites: &Sites) -> Option<Warning> {
-        let (key, reason) = match self.family()? {
-            Family::Elected => elected::refusal(self, sites),
-            Family::WriteRegion => cosmos::refusal(&self.cosmos, sites),
-            Family::Leaderless => leaderless::refusal(self, sites),
-            Family::Kafka => None,
-        }?;
+        let (key, reason) = (self.db.descriptor()?.refusal)(self, sites)?;
         Some(Warning { key: key.to_owned(), message: reason.to_owned() })
     }
 }
 
 /// The key of a refused setting, and the reason as a sentence.
 type Refusal = (&'static str, &'static str);
+
+/// Accepts every combination of a product's settings.
+fn no_refusal(_: &ProductSettings, _: &Sites) -> Option<Refusal> {
+    None
+}

@@ -1,0 +1,67 @@
+//! Riak KV, which has no leader and uses sloppy quorums.
+
+use super::{Deployment, Descriptor, ProductSettings, Profile, Refusal, leaderless};
+use i18n::tr;
+use machine::Time;
+use params::params;
+use protocols::store::dynamo::Dynamo;
+use store_kit::cluster::{LeaderTitle, ProductSketch};
+use store_kit::geography::Sites;
+use store_kit::setups::{InSync, ProductStore, Setup};
+
+pub(super) static DESCRIPTOR: Descriptor = Descriptor {
+    profile,
+    store,
+    refusal,
+    in_sync: None,
+    cuts_off_leader: true,
+    // With the product's own timeout, one request would block its client for most of the run.
+    client_timeout: Some(Time::s(2)),
+    offers_skew: true,
+    offers_manual_elections: false,
+    sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
+    alias: Setup::Dynamo,
+};
+
+params! {
+    /// The settings of Riak.
+    pub struct Riak {
+        /// The number of virtual nodes that must answer a read in Riak, including fallbacks.
+        "riak-r" r: Count("replicas") = 2, in 1..=3, label "read quorum (r)";
+        /// The number of virtual nodes that must answer a write in Riak, including fallbacks. A write also waits for a majority of them, which is the default of dw.
+        "riak-w" w: Count("replicas") = 2, in 1..=3, label "write quorum (w)";
+        /// The number of primary replicas that must answer a read in Riak.
+        "riak-pr" pr: Count("replicas") = 0, in 0..=3, label "primary read quorum (pr)";
+        /// The number of primary replicas that must answer a write in Riak.
+        "riak-pw" pw: Count("replicas") = 0, in 0..=3, label "primary write quorum (pw)";
+        /// Riak keeps concurrent writes as siblings. Otherwise, the latest timestamp wins.
+        "riak-mult" allow_mult: Switch = true, label "siblings (allow_mult)";
+    }
+}
+
+fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
+    let store = model(3, &settings.riak);
+    // Riak repairs only after it has answered, so no quorum makes its reads linearizable.
+    Profile {
+        timeout: Time::s(60),
+        failover: store.suspect_after,
+        recovery: Time::s(25),
+        ..leaderless::profile(&store)
+    }
+}
+
+fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
+    ProductStore::Second(model(deployment.servers(), &settings.riak))
+}
+
+fn model(servers: u8, settings: &Riak) -> Dynamo {
+    let Riak { r, w, pr, pw, allow_mult } = *settings;
+    Dynamo::riak(servers, [r as u8, w as u8], [pr as u8, pw as u8], allow_mult)
+}
+
+fn refusal(settings: &ProductSettings, sites: &Sites) -> Option<Refusal> {
+    let Riak { r, w, pr, pw, .. } = settings.riak;
+    let quorums = [("riak-r", r), ("riak-w", w), ("riak-pr", pr), ("riak-pw", pw)];
+    let (key, _) = quorums.into_iter().find(|(_, size)| *size > sites.servers.len() as u64)?;
+    Some((key, tr!("Riak refuses a quorum that exceeds the number of replicas.")))
+}

@@ -1,0 +1,50 @@
+//! One split of Google Spanner.
+
+use super::{ClockBound, Deployment, Descriptor, ProductSettings, Profile, elected, no_refusal};
+use crate::timestamped::ReadAt;
+use machine::Time;
+use protocols::store::elected::{Acknowledgement, Elected, Failover, ReadData};
+use store_kit::cluster::{LeaderTitle, ProductSketch};
+use store_kit::setups::{InSync, ProductStore, Setup};
+
+pub(super) static DESCRIPTOR: Descriptor = Descriptor {
+    profile,
+    store,
+    refusal: no_refusal,
+    in_sync: None,
+    cuts_off_leader: true,
+    client_timeout: None,
+    offers_skew: true,
+    offers_manual_elections: true,
+    sketch: ProductSketch { leader: LeaderTitle::Leader, shows_commits: false },
+    alias: Setup::Spanner,
+};
+
+fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
+    Profile {
+        is_fast: settings.timestamped.read_at == ReadAt::Past,
+        failover: Time::s(13),
+        clocks: ClockBound::Within(Time::ms(4)),
+        ..Profile::BASE
+    }
+}
+
+fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStore {
+    let read_at = settings.timestamped.read_at;
+    elected::store(model(deployment.servers(), read_at, deployment.uncertainty), deployment)
+}
+
+fn model(servers: u8, read_at: ReadAt, uncertainty: Time) -> Elected {
+    let lease = Time::s(10);
+    Elected {
+        read_data: match read_at {
+            ReadAt::Current => ReadData::Leased,
+            ReadAt::Past => ReadData::Past { staleness: Time::s(10), closed_after: Time::ZERO },
+        },
+        acknowledgement: Acknowledgement::CommitWait,
+        failover: Failover::Retry,
+        lease: Some(lease),
+        max_offset: uncertainty * 2,
+        ..Elected::new(servers, Time::s(1), lease..=Time::s(12))
+    }
+}
