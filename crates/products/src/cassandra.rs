@@ -1,8 +1,9 @@
 //! Apache Cassandra, which has no leader and orders writes by wall-clock timestamps.
 
 use super::{Deployment, Descriptor, ProductSettings, Profile, leaderless, no_refusal};
+use machine::Time;
 use params::{choice, params};
-use protocols::store::dynamo::Dynamo;
+use protocols::store::dynamo::{Dynamo, Heartbeats};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::setups::{InSync, ProductStore, Setup};
 
@@ -67,7 +68,15 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
     ProductStore::Second(model(deployment.servers(), &settings.cassandra))
 }
 
+/// Returns Cassandra with its default timers. A read at ONE asks no other server, and no read repairs
+/// after it has answered.
 fn model(servers: u8, settings: &Cassandra) -> Dynamo {
     let (r, w) = (settings.read.replies(servers), settings.write.replies(servers));
-    Dynamo::cassandra(servers, r, w)
+    Dynamo {
+        heartbeats: Heartbeats::Detecting(Time::s(1)),
+        request_timeout: Time::s(2),
+        // This is `read_request_timeout`.
+        read_timeout: Some(Time::s(5)),
+        ..leaderless::base(servers, r, w)
+    }
 }

@@ -9,7 +9,7 @@ use super::{
 use i18n::tr;
 use machine::Time;
 use params::{choice, params};
-use protocols::store::dynamo::Dynamo;
+use protocols::store::dynamo::{Dynamo, Heartbeats};
 use protocols::store::elected::{Elected, ReadData, Reader};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::{Sites, Spread};
@@ -32,6 +32,9 @@ pub(super) static DESCRIPTOR: Descriptor = Descriptor {
 /// The assumed bound on the difference between two clocks. DynamoDB publishes none, so this is
 /// CockroachDB's default.
 const MAX_OFFSET: Time = Time::ms(500);
+
+/// The assumed time for which a zone's replica lags behind a write in its own region.
+const ZONE_LAG: Time = Time::ms(5);
 
 choice! {
     /// The kind of a DynamoDB table.
@@ -62,7 +65,7 @@ fn profile(settings: &ProductSettings, _: &InSync) -> Profile {
         DynamoTable::Region => {
             Profile { spread: Spread::Region, clocks: ClockBound::Within(MAX_OFFSET), ..base }
         }
-        DynamoTable::GlobalEventual => leaderless::profile(&Dynamo::global_table(3, is_consistent)),
+        DynamoTable::GlobalEventual => leaderless::profile(&without_leader(3, is_consistent)),
         DynamoTable::GlobalStrong => base,
     }
 }
@@ -71,7 +74,7 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
     let (servers, settings) = (deployment.servers(), &settings.dynamodb);
     match settings.table {
         DynamoTable::GlobalEventual => {
-            ProductStore::Second(Dynamo::global_table(servers, settings.is_consistent))
+            ProductStore::Second(without_leader(servers, settings.is_consistent))
         }
         DynamoTable::Region | DynamoTable::GlobalStrong => {
             elected::store(with_leader(servers, settings), deployment)
@@ -94,6 +97,19 @@ fn with_leader(servers: u8, settings: &DynamoDb) -> Elected {
         max_offset: MAX_OFFSET,
         request_timeout: Time::s(10),
         ..Elected::new(servers, Time::ms(500), lease..=lease * 2)
+    }
+}
+
+/// Returns an eventually consistent global table. A region's leader answers a consistent read, and a
+/// lagging replica answers any other.
+fn without_leader(regions: u8, is_consistent: bool) -> Dynamo {
+    Dynamo {
+        heartbeats: Heartbeats::Replicating(Time::s(1)),
+        // The periodic replication replaces hints and retransmissions.
+        handoff: None,
+        request_timeout: leaderless::RETRANSMISSION,
+        zone_lag: (!is_consistent).then_some(ZONE_LAG),
+        ..leaderless::base(regions, 1, 1)
     }
 }
 

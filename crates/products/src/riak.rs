@@ -4,7 +4,8 @@ use super::{Deployment, Descriptor, ProductSettings, Profile, Refusal, leaderles
 use i18n::tr;
 use machine::Time;
 use params::params;
-use protocols::store::dynamo::Dynamo;
+use protocols::store::dynamo::ConflictResolution::{LastWriterWins, Siblings};
+use protocols::store::dynamo::{Completion, Dynamo, FallbackVnodes, Heartbeats};
 use store_kit::cluster::{LeaderTitle, ProductSketch};
 use store_kit::geography::Sites;
 use store_kit::setups::{InSync, ProductStore, Setup};
@@ -54,9 +55,26 @@ fn store(settings: &ProductSettings, deployment: &Deployment<'_>) -> ProductStor
     ProductStore::Second(model(deployment.servers(), &settings.riak))
 }
 
+/// Returns Riak with its default timers.
 fn model(servers: u8, settings: &Riak) -> Dynamo {
     let Riak { r, w, pr, pw, allow_mult } = *settings;
-    Dynamo::riak(servers, [r as u8, w as u8], [pr as u8, pw as u8], allow_mult)
+    // A write also waits for `dw` durable copies, which is a majority by default.
+    let w = (w as u8).max(servers / 2 + 1);
+    Dynamo {
+        conflict: if allow_mult { Siblings } else { LastWriterWins },
+        completion: Completion::Replies,
+        anti_entropy: Some(Time::s(15)),
+        heartbeats: Heartbeats::Detecting(Time::s(15)),
+        // This is Erlang's `net_ticktime`.
+        suspect_after: Time::s(60),
+        // The default is 60 s. The error must reach a client that waits just as long.
+        request_timeout: Time::ms(59_900),
+        reads_locally: false,
+        repairs_in_background: true,
+        has_client_context: true,
+        fallback_vnodes: Some(FallbackVnodes { pr: pr as u8, pw: pw as u8 }),
+        ..leaderless::base(servers, r as u8, w)
+    }
 }
 
 fn refusal(settings: &ProductSettings, sites: &Sites) -> Option<Refusal> {

@@ -35,7 +35,8 @@
 //! which protects only later writes. Later systems give such a server a new identity (Riak's actor
 //! epochs).
 //!
-//! A [`Variant`] replaces some of these rules with those of Cassandra, Riak or DynamoDB.
+//! The options from [`Dynamo::heartbeats`] onwards replace some of these rules with those of later
+//! systems. By default, the servers follow the paper.
 
 pub mod merkle;
 
@@ -44,7 +45,7 @@ mod version;
 mod anti_entropy;
 mod client_context;
 mod coordinator;
-mod products;
+mod extensions;
 mod replica;
 mod state;
 
@@ -52,7 +53,7 @@ mod display;
 mod small_list;
 
 pub use client_context::ClientContext;
-pub use products::Variant;
+pub use extensions::{FallbackVnodes, Heartbeats};
 pub use state::{Disk, Hint, State};
 pub use version::{ConflictResolution, Dot, Sibling, VersionVector, Versions};
 
@@ -65,8 +66,6 @@ use std::ops::RangeInclusive;
 /// The configuration, the same at every server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Dynamo {
-    /// The system whose rules the servers follow.
-    pub variant: Variant,
     /// The number of servers on the ring, at least 1.
     pub servers: u8,
     /// N, the number of owners of a key. A value above `servers` means all servers.
@@ -94,11 +93,33 @@ pub struct Dynamo {
     /// anti-entropy.
     pub anti_entropy: Option<Time>,
     /// The timeout after which a coordinator suspects a server that has not replied. It should be
-    /// well above a round trip. A product suspects a server that has been silent for this long.
+    /// well above a round trip. With [`Heartbeats::Detecting`], a server that has been silent for
+    /// this long is suspected.
     pub suspect_after: Time,
     /// The timeout after which a coordinator abandons a request. It should be shorter than the
     /// client's timeout.
     pub request_timeout: Time,
+    /// The periodic messages between servers.
+    pub heartbeats: Heartbeats,
+    /// The time after which a coordinator repeats an unanswered message, as TCP would. With `None`,
+    /// the coordinator suspects the receiver after `suspect_after` instead.
+    pub retransmission: Option<Time>,
+    /// The timeout after which a coordinator abandons a read, if it differs from `request_timeout`.
+    pub read_timeout: Option<Time>,
+    /// True if a coordinator reports a read's timeout as such, and not as a refusal.
+    pub reports_read_timeouts: bool,
+    /// True if a read with R = 1 asks no other server. Every server must then own every key.
+    pub reads_locally: bool,
+    /// True if a read awaits late replies, and then repairs their senders.
+    pub repairs_in_background: bool,
+    /// True if clients carry a causal context, and a write replaces only the siblings in it.
+    pub has_client_context: bool,
+    /// The quorums of primary vnodes, if a coordinator runs fallback vnodes for suspected owners.
+    /// Every server must then own every key.
+    pub fallback_vnodes: Option<FallbackVnodes>,
+    /// The time for which a server's reads miss the writes that it coordinates. The server then
+    /// represents a whole region, in which a zone's lagging replica answers reads.
+    pub zone_lag: Option<Time>,
 }
 
 /// The source of the timestamps that decide which write is the last.
@@ -130,7 +151,6 @@ pub enum Completion {
 impl Default for Dynamo {
     fn default() -> Self {
         Self {
-            variant: Variant::Paper,
             servers: 5,
             n: 3,
             r: 2,
@@ -145,6 +165,15 @@ impl Default for Dynamo {
             anti_entropy: Some(Time::s(1)),
             suspect_after: Time::ms(100),
             request_timeout: Time::ms(400),
+            heartbeats: Heartbeats::Off,
+            retransmission: None,
+            read_timeout: None,
+            reports_read_timeouts: false,
+            reads_locally: false,
+            repairs_in_background: true,
+            has_client_context: false,
+            fallback_vnodes: None,
+            zone_lag: None,
         }
     }
 }
@@ -289,7 +318,7 @@ pub enum PeerMessage {
         /// True if the sender wants the receiver's versions in return.
         answer: bool,
     },
-    /// A sign of life for a product's failure detector.
+    /// A sign of life for the failure detector.
     Heartbeat,
 }
 
@@ -303,7 +332,7 @@ pub enum Timer {
     Handoff,
     /// The next anti-entropy round is due.
     AntiEntropy,
-    /// A product's next heartbeat is due.
+    /// The next heartbeat is due.
     Heartbeat,
     /// This server has been silent for too long.
     Silence(NodeId),
@@ -333,8 +362,8 @@ pub enum Note {
     SiblingsRead {
         /// The read operation.
         op: OpId,
-        /// The first four values in the order of their dots, padded with 0. Riak reports the four
-        /// greatest values.
+        /// The first four values in the order of their dots, padded with 0. With
+        /// [`Dynamo::has_client_context`], these are the four greatest values.
         values: [Value; 4],
     },
     /// The local replica of a key gained a concurrent value.

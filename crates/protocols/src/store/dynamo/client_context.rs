@@ -1,11 +1,11 @@
-//! The causal context that a client of Riak receives with a value, and returns with its next write.
+//! The causal context that a client receives with a value, and returns with its next write.
 
 use super::version::{Dot, VersionVector, Versions};
 use crate::store::client::{Key, Session};
 use std::hash::{Hash, Hasher};
 
 /// The writes that a client has seen: for each key, the latest write of each coordinator. It stays
-/// empty except under [`Variant::Riak`](super::Variant::Riak).
+/// empty without [`Dynamo::has_client_context`](super::Dynamo::has_client_context).
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ClientContext(Vec<(Key, Dot)>);
 

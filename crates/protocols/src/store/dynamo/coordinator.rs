@@ -9,11 +9,10 @@
 //! latest request, so that a retry does not write twice.
 
 use super::StepContext;
-use super::products::{CASSANDRA_READ_TIMEOUT, RETRANSMISSION};
 use super::small_list::SmallList;
 use super::state::{Fallback, PendingRequest, RequestKind, Session};
 use super::version::{ConflictResolution, Dot, Sibling, VersionVector, Versions};
-use super::{ClientContext, Completion, Dynamo, Note, PeerMessage, Timer, Timestamps, Variant};
+use super::{ClientContext, Completion, Dynamo, Note, PeerMessage, Timer, Timestamps};
 use crate::store::client::{Key, Op, OpId, Outcome, Value};
 use crate::store::reason::{Obstacle, Reason, Source};
 use machine::{NodeId, NodeSet, Time};
@@ -89,13 +88,14 @@ impl StepContext<'_> {
     }
 
     /// Suspects the replicas that have not replied in time. If the request has time left, it is
-    /// sent to fallback replicas. Otherwise it ends. A product repeats its messages instead.
+    /// sent to fallback replicas. Otherwise it ends. With retransmission, the coordinator repeats
+    /// its messages instead.
     pub(super) fn handle_request_timeout(&mut self, timer_id: u16) {
         let found = self.state.pending.iter().position(|pending| pending.timer_id == timer_id);
         let Some(index) = found else { return };
         let mut pending = self.state.pending.remove(index);
         for server in pending.contacted.minus(pending.responders).iter() {
-            if !self.server.is_product() {
+            if self.server.retransmission.is_none() {
                 self.suspect(server);
             } else if pending.time_left > Time::ZERO && !self.state.suspected.contains(server) {
                 self.send_request(&mut pending, server, None);
@@ -156,7 +156,7 @@ impl StepContext<'_> {
         self.out.explain(Reason::Failed(op, Obstacle::Suspects(suspected)));
         self.complete(op, if started { Outcome::Unknown } else { Outcome::Refused }, None);
         self.note(Note::Refused { op });
-        if self.server.is_product() {
+        if self.server.has_heartbeats() {
             return;
         }
         for owner in self.server.owners(key).filter(|&node| suspected.contains(node)) {
@@ -200,7 +200,7 @@ impl StepContext<'_> {
         let counter = (last_counter + 1).max(earliest);
         debug_assert!(is_plain || versions.counter(me) < counter, "a dot is assigned once");
         let dot = Dot { node: me, counter };
-        if self.server.is_riak() && conflict == ConflictResolution::Siblings {
+        if self.server.has_client_context && conflict == ConflictResolution::Siblings {
             versions.write_after(context, Sibling { dot, value });
         } else {
             versions.write(dot, value, conflict);
@@ -238,8 +238,8 @@ impl StepContext<'_> {
             answered: false,
             time_left: self.server.request_timeout,
         };
-        if self.server.variant == Variant::Cassandra && !pending.kind.is_write() {
-            pending.time_left = CASSANDRA_READ_TIMEOUT;
+        if let Some(timeout) = self.server.read_timeout.filter(|_| !pending.kind.is_write()) {
+            pending.time_left = timeout;
         }
         self.ask_fallback_vnodes(&mut pending);
         self.ask_lagging_zone(&mut pending);
@@ -329,7 +329,7 @@ impl StepContext<'_> {
 
     /// Returns the time for which a coordinator waits before it acts on a missing reply.
     fn reply_timeout(&self) -> Time {
-        if self.server.is_product() { RETRANSMISSION } else { self.server.suspect_after }
+        self.server.retransmission.unwrap_or(self.server.suspect_after)
     }
 
     fn set_request_timer(&mut self, pending: &mut PendingRequest) {
@@ -381,7 +381,7 @@ impl StepContext<'_> {
             }
         }
         let awaited = pending.contacted.minus(pending.responders).minus(self.state.suspected);
-        let uses_late_replies = pending.kind.is_write() || self.server.repairs_in_background();
+        let uses_late_replies = pending.kind.is_write() || self.server.repairs_in_background;
         if pending.answered && (awaited.is_empty() || !uses_late_replies) {
             return self.finish_request(&pending);
         }
@@ -405,9 +405,9 @@ impl StepContext<'_> {
         }
         if siblings > 1 {
             let mut values = [0; 4];
-            // Writes without a context can leave many siblings in Riak, and the latest must be
+            // Clients that have no context yet can leave many siblings, and the latest must be
             // among those reported.
-            let candidates = if self.server.is_riak() { usize::MAX } else { values.len() };
+            let candidates = if self.server.has_client_context { usize::MAX } else { values.len() };
             for sibling in found.siblings().iter().take(candidates) {
                 if let Some(least) = values.iter_mut().min() {
                     *least = sibling.value.max(*least);
@@ -426,8 +426,7 @@ impl StepContext<'_> {
         debug_assert!(self.pending_index(pending.op).is_err(), "a finished request is not pending");
         if !pending.answered {
             self.out.explain(Reason::Failed(pending.op, self.server.missing_replies(pending)));
-            // A product reports a read's timeout as such, and not as a refusal.
-            let is_timeout = pending.kind.is_write() || self.server.is_product();
+            let is_timeout = pending.kind.is_write() || self.server.reports_read_timeouts;
             self.complete(
                 pending.op,
                 if is_timeout { Outcome::Unknown } else { Outcome::Refused },
@@ -436,14 +435,14 @@ impl StepContext<'_> {
         }
         match &pending.kind {
             RequestKind::Read { merged, up_to_date } => {
-                if self.server.read_repair && self.server.repairs_in_background() {
+                if self.server.read_repair && self.server.repairs_in_background {
                     self.record_read(key, merged);
                     self.repair(key, merged, pending.responders.minus(*up_to_date));
                     self.update_fallback_vnodes(pending, merged);
                 }
             }
-            // Riak has no hints apart from its fallback vnodes.
-            RequestKind::Write(versions) if !self.server.is_riak() => {
+            // A store with fallback vnodes has no other hints.
+            RequestKind::Write(versions) if self.server.fallback_vnodes.is_none() => {
                 let missed = |owner: &NodeId| {
                     let fallback =
                         pending.fallbacks.iter().find(|fallback| fallback.owner == *owner);
@@ -486,14 +485,14 @@ impl StepContext<'_> {
     }
 
     /// Records the outcome and responds, unless the client has started another operation.
-    /// A client of Riak also receives the context of the `result`.
+    /// A client that carries a context also receives the context of the `result`.
     fn complete(&mut self, op: OpId, outcome: Outcome, result: Option<(Key, &Versions)>) {
         if let Some(session) = self.session(op) {
             debug_assert!(session.outcome.is_none(), "{op} is answered once");
             session.write = None;
             session.outcome = Some(outcome);
             let context = result
-                .filter(|_| self.server.is_riak())
+                .filter(|_| self.server.has_client_context)
                 .map(|(key, it)| ClientContext::of(key, it));
             self.out.respond(op, outcome, context.unwrap_or_default());
         }

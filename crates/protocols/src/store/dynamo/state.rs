@@ -16,7 +16,7 @@ pub struct State {
     pub(super) suspected: NodeSet,
     /// The requests in progress, sorted by operation.
     pub(super) pending: Vec<PendingRequest>,
-    /// The older values that the slowest replica in a global table's region still holds.
+    /// The older values that the slowest replica in this server's region still holds.
     pub(super) lagging: Store,
 }
 

@@ -211,7 +211,7 @@ impl ObservableStore for Dynamo {
             self.completion == Completion::Downgrading && !state.suspected().is_empty();
         let needed = |is_write| self.servers_needed(is_write, state.suspected().len());
         ghost.creates_ordered = self.discards_concurrent_writes()
-            && (self.timestamps == Timestamps::WallClock || self.is_product())
+            && (self.timestamps == Timestamps::WallClock || self.has_heartbeats())
             && !self.sloppy
             && needed(false) + needed(true) > self.n
             && !may_downgrade;
@@ -233,7 +233,7 @@ impl ObservableStore for Dynamo {
         }
         // A write with a low timestamp replaces nothing, and may never be stored at all.
         let hints =
-            state.hints().iter().filter(|_| self.is_product()).map(|it| (it.key, &it.versions));
+            state.hints().iter().filter(|_| self.has_heartbeats()).map(|it| (it.key, &it.versions));
         for (key, versions) in
             state.writes_in_progress().chain(hints).filter(|_| self.has_plain_clock())
         {

@@ -6,14 +6,21 @@ use crate::cluster::sketch::stores::{SketchedStore, replica};
 use crate::cluster::store::{NEVER_WRITTEN, ObservableStore, SHOWN_KEY};
 use i18n::tr;
 use machine::{NodeId, Time};
-use protocols::store::dynamo::{self, ConflictResolution, Dynamo, Timestamps, Variant, Versions};
+use protocols::store::dynamo::{
+    self, ConflictResolution, Dynamo, Heartbeats, Timestamps, Versions,
+};
 use scene::Token;
+
+/// Returns true if the store's sketch is concise. Only the models of products send heartbeats.
+fn is_concise(store: &Dynamo) -> bool {
+    store.has_heartbeats()
+}
 
 /// Returns the timestamp of a value, if the store keeps the last writer's. A product shows it only
 /// at the `node` that has assigned it.
 fn timestamp(store: &Dynamo, node: NodeId, versions: &Versions) -> Option<Tag> {
     let dot =
-        versions.siblings().first().filter(|it| !store.is_product() || it.dot.node == node)?.dot;
+        versions.siblings().first().filter(|it| !is_concise(store) || it.dot.node == node)?.dot;
     (store.conflict == ConflictResolution::LastWriterWins).then(|| match store.timestamps {
         Timestamps::Lamport => Tag::Lamport(dot.counter, dot.node),
         _ => Tag::Timestamp(Time::us(dot.counter.into())),
@@ -23,7 +30,7 @@ fn timestamp(store: &Dynamo, node: NodeId, versions: &Versions) -> Option<Tag> {
 /// Returns the step of a comparison of Merkle trees, if nothing else repairs the store's replicas.
 fn comparison(store: &Dynamo, message: &dynamo::PeerMessage) -> Option<Kind> {
     let words = match message {
-        _ if store.is_product() || store.read_repair || store.sloppy => return None,
+        _ if is_concise(store) || store.read_repair || store.sloppy => return None,
         dynamo::PeerMessage::Compare(hashes) => match hashes.first()?.0.level {
             0 => tr!(const "root hash"),
             1 => tr!(const "branch hashes"),
@@ -47,7 +54,7 @@ impl SketchedStore for Dynamo {
         }
         // A coordinator that is a quorum by itself has answered before any reply arrives.
         // In a product's quorum of two, only the reply that causes the answer appears.
-        let hidden_quorum = 1 + u8::from(self.is_product());
+        let hidden_quorum = 1 + u8::from(is_concise(self));
         let for_quorum = |kind: Kind, coordinator, is_write| {
             let waits = self.servers_needed(is_write, 0) > hidden_quorum
                 || !self.owns(coordinator, SHOWN_KEY);
@@ -66,8 +73,8 @@ impl SketchedStore for Dynamo {
             Repair { versions, .. } => repair(versions),
             Handoff { versions, .. } => Kind::Handoff(versions.read().0).routine(),
             HandoffAck { .. } => Kind::Ack.routine(),
-            Exchange { entries, .. } if !entries.is_empty() => match self.variant {
-                Variant::GlobalTable { .. } => Kind::Copy(entries[0].1.read().0).routine(),
+            Exchange { entries, .. } if !entries.is_empty() => match self.heartbeats {
+                Heartbeats::Replicating(_) => Kind::Copy(entries[0].1.read().0).routine(),
                 _ => repair(&entries[0].1),
             },
             _ => Kind::Gossip.routine(),
@@ -83,7 +90,7 @@ impl SketchedStore for Dynamo {
         if state.siblings(SHOWN_KEY).len() > 1 {
             shown.values = Self::sibling_values(state);
         }
-        if matches!(self.variant, Variant::Riak { .. }) && state.suspected().len() > 1 {
+        if self.fallback_vnodes.is_some() && state.suspected().len() > 1 {
             shown.role = Some((tr!(const "runs fallback vnodes"), Token::Ink));
         }
         NodeState { tag: versions(SHOWN_KEY).and_then(|it| timestamp(self, node, it)), ..shown }
@@ -94,11 +101,15 @@ impl SketchedStore for Dynamo {
     }
 
     fn program(&self, _observer: NodeId) -> Self {
-        if self.is_product() { self.clone() } else { Self { suspect_after: Time::ZERO, ..*self } }
+        if self.retransmission.is_some() {
+            self.clone()
+        } else {
+            Self { suspect_after: Time::ZERO, ..*self }
+        }
     }
 
     fn tuned_timeout(&self, timer: Self::Timer) -> Option<Time> {
-        (matches!(timer, dynamo::Timer::Request(_)) && !self.is_product())
+        (matches!(timer, dynamo::Timer::Request(_)) && self.retransmission.is_none())
             .then_some(self.suspect_after)
     }
 }
