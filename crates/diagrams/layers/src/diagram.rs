@@ -29,7 +29,8 @@ use layers_shared::params::Subject;
 use layers_shared::target::LayersTarget;
 use layers_shared::{STEP, run_menu};
 use layers_workbench::{
-    AttackTrials, CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome, normalize,
+    AttackTrials, CLOSENESS, CONVERGENCE, COVERED, TOTALITY, Workbench, WorkbenchOutcome,
+    has_byzantine, node_count, normalize,
 };
 use machine::Time;
 use params::Warning;
@@ -93,7 +94,7 @@ impl Diagram for Layers {
             Subject::Map => 0,
             Subject::Txn => return isolation::names(&params.values),
             Subject::Merkle => return merkle::NAMES,
-            _ => params.values.node_count() as u8,
+            _ => node_count(&params.values) as u8,
         };
         NodeNames { servers: nodes, nodes }
     }
@@ -277,7 +278,7 @@ impl Account for Query<'_> {
         let mut tasks = self.diagram.navigation.tasks(at.params);
         tasks.push((
             "among",
-            agree && at.params.values.show.has_byzantine() && at.params.values.byzantine > 0,
+            agree && has_byzantine(&at.params.values) && at.params.values.byzantine > 0,
         ));
         tasks.push(("split", has_verdict("agreement", VerdictStatus::Violated)));
         tasks

@@ -15,7 +15,7 @@ use diagram_kit::sketch::EVENTS_MAX;
 use figure::run::Run as _;
 use figure::sketch::{Sheet, Sketch};
 use i18n::tr;
-use layers_workbench::{Workbench, build_run};
+use layers_workbench::{Workbench, build_run, node_count};
 use machine::Time;
 
 /// The largest number of nodes that are legible beside the map.
@@ -70,7 +70,7 @@ impl Preview {
 fn record_example(params: &Settings, protocol: &MapNode) -> Option<(&'static str, Sketch)> {
     let params =
         protocol.run.starts_with("layers?").then(|| params.values.for_example(protocol.run));
-    let params = params.filter(|it| it.node_count() <= NODES_MAX)?;
+    let params = params.filter(|it| node_count(it) <= NODES_MAX)?;
     let mut run = build_run(&params, Vec::new(), EVENTS_MAX);
     while run.work(EVENTS_MAX as u32) {}
     let situation = if run.setup().machine.byzantine().is_empty() {

@@ -6,7 +6,6 @@
 
 mod assumption;
 mod choices;
-mod derived;
 
 pub use assumption::Assumption;
 pub use choices::*;

@@ -1,9 +1,9 @@
 //! Decides the result of a workbench run, and selects its words.
 
-use super::commit::{Period, obstacle_cause};
-use super::stall::Stall;
-use super::vote::Deadlock;
-use super::{Workbench, list};
+use crate::stall::Stall;
+use crate::subjects::commit::{Period, obstacle_cause};
+use crate::subjects::vote::Deadlock;
+use crate::{Workbench, list};
 use diagram_kit::agreement::{DECIDED, Record};
 use figure::run::Run as _;
 use figure::{
@@ -12,15 +12,10 @@ use figure::{
 };
 use i18n::tr;
 use layers_shared::STEP;
-use layers_shared::params::{ByzantineBehaviour, HotStuffMode, Subject};
-use machine::{NodeId, NodeSet, Time};
-use protocols::byzantine::quorum;
-
-/// The consecutive leaders that chained HotStuff needs: three propose, and one counts the last votes.
-const CHAIN_LEADERS: usize = 4;
+use machine::{NodeSet, Time};
 
 /// The result of a run so far.
-enum Finding {
+pub enum Finding {
     /// Selfish miners have mined this percentage of the chain.
     SelfishShare(String),
     /// A property other than termination is violated.
@@ -51,50 +46,24 @@ pub struct WorkbenchOutcome<'a> {
     mean: Option<f64>,
 }
 
-/// Returns the processes that keep chained HotStuff from deciding although a quorum votes, once
-/// every process has had its turn to lead.
-fn chain_breakers(bench: Workbench<'_>) -> Option<NodeSet> {
-    let (Workbench { params, now, .. }, record) = (bench, bench.narrator().record());
-    let (count, all) = (record.proposals.len(), NodeSet::first(record.proposals.len()));
-    let active = match params.how {
-        ByzantineBehaviour::Silent => record.running(now),
-        _ => all.minus(record.down_at(now)),
-    };
-    let starts_chain = |first| {
-        (first..first + CHAIN_LEADERS).all(|view| active.contains(NodeId((view % count) as u8)))
-    };
-    let is_broken = (params.show, params.views) == (Subject::HotStuff, HotStuffMode::Chained)
-        && active.len() >= quorum(count)
-        && !(0..count).any(starts_chain)
-        && record.rounds(now)? as usize > count
-        && record.decisions(now).next().is_none();
-    is_broken.then(|| all.minus(active))
-}
-
 impl<'a> WorkbenchOutcome<'a> {
     /// Decides the finding of a run.
     pub fn new(bench: Workbench<'a>, mean: Option<f64>) -> Self {
-        let (record, now, show) = (bench.narrator().record(), bench.now, bench.params.show);
+        let (record, now) = (bench.narrator().record(), bench.now);
         let mut verdicts = bench.verdicts();
         let violated = verdicts
             .iter()
             .position(|it| it.status == VerdictStatus::Violated && it.id != DECIDED.0);
-        let metrics = if show == Subject::Chain { bench.metrics() } else { Vec::new() };
-        let share = metrics.iter().find(|metric| metric.id == "theirs" && metric.amount.is_some());
-        let blocked = if show == Subject::Commit { bench.blocked() } else { Vec::new() };
         let finished = record.last_decision_time(now);
-        let finding = match (share, finished) {
-            (Some(share), _) => Finding::SelfishShare(share.text()),
+        let general = match finished {
             _ if violated.is_some() => Finding::Violated,
             _ if record.running(now).is_empty() => Finding::AllCrashed,
-            _ if !blocked.is_empty() => Finding::Blocked(blocked),
-            (_, Some(at)) => Finding::Finished(at),
-            _ => chain_breakers(bench)
-                .map(Finding::ChainBroken)
-                .or_else(|| bench.deadlock().map(Finding::NoQuorum))
-                .or_else(|| bench.stall().map(Finding::Stalled))
-                .unwrap_or_else(|| Finding::Unfinished(record.undecided(now))),
+            Some(at) => Finding::Finished(at),
+            None => bench
+                .stall()
+                .map_or_else(|| Finding::Unfinished(record.undecided(now)), Finding::Stalled),
         };
+        let finding = (bench.subject().finding)(bench, general);
         let open = verdicts.iter().position(|it| it.id == DECIDED.0 && finished.is_none());
         Self { finding, verdict: verdicts.swap_remove(violated.or(open).unwrap_or(0)), bench, mean }
     }
@@ -102,11 +71,11 @@ impl<'a> WorkbenchOutcome<'a> {
 
 impl Outcome for WorkbenchOutcome<'_> {
     fn kind(&self) -> OutcomeKind {
-        let (Workbench { params, now, .. }, kind) = (self.bench, OutcomeKind::of(&self.finding));
+        let (now, kind) = (self.bench.now, OutcomeKind::of(&self.finding));
         match self.finding {
             Finding::Violated => kind.with(self.verdict.id),
             // A commit and an abort are different results.
-            Finding::Finished(_) if params.show == Subject::Commit => kind.with(
+            Finding::Finished(_) if self.bench.subject().decision_cause.is_some() => kind.with(
                 self.bench.narrator().record().decisions(now).next().map(|(.., value)| value),
             ),
             _ => kind,
@@ -133,10 +102,7 @@ impl Outcome for WorkbenchOutcome<'_> {
                 );
                 Headline::new(Tone::Measured, tr!("Share of the blocks"), sentence)
             }
-            Finding::Violated | Finding::Finished(_) if bench.params.has_generals() => {
-                bench.generals_headline(verdict)
-            }
-            Finding::Violated => bench.violation_headline(verdict),
+            Finding::Violated => (bench.subject().violation_headline)(bench, verdict),
             Finding::AllCrashed => Record::headline_without_survivors(),
             Finding::Blocked(periods) => {
                 bench.blocked_headline(periods, verdict).unwrap_or_default()
@@ -152,15 +118,8 @@ impl Outcome for WorkbenchOutcome<'_> {
             Finding::ChainBroken(_) | Finding::Unfinished(_) => {
                 Headline::of(verdict, tr!("Not finished"), bench.progress())
             }
-            Finding::Finished(at) if bench.params.show == Subject::Commit => {
-                bench.commit_headline(verdict, *at).unwrap_or_default()
-            }
-            Finding::Finished(_) if bench.params.show == Subject::Cachin => {
-                let title = tr!("Agreement in round {round}", round = bench.decision_round());
-                Headline::of(verdict, title, bench.rounds_needed(self.mean))
-            }
             Finding::Finished(at) => {
-                Headline::of(verdict, bench.completion_title(), bench.completion(*at))
+                (bench.subject().completion_headline)(bench, verdict, *at, self.mean)
             }
         }
     }
@@ -201,8 +160,7 @@ impl Outcome for WorkbenchOutcome<'_> {
                     text,
                 )
             }
-            Finding::Violated => bench
-                .unsafe_settings(&self.verdict)
+            Finding::Violated => (bench.subject().unsafe_settings)(bench, &self.verdict)
                 .into_iter()
                 .chain(bench.conflicting_quorums())
                 .map(Some)
@@ -225,9 +183,8 @@ impl Outcome for WorkbenchOutcome<'_> {
             // A run that is still under way needs no fault to be unfinished.
             Finding::Unfinished(_) => checked("not-finished"),
             Finding::Finished(_) => {
-                let first =
-                    record.decisions(now).next().filter(|_| bench.params.show == Subject::Commit);
-                checked("finished").because(first.map(|decision| bench.decision_cause(decision)))
+                let first = bench.subject().decision_cause.zip(record.decisions(now).next());
+                checked("finished").because(first.map(|(cause, decision)| cause(bench, decision)))
             }
         })
     }

@@ -1,38 +1,22 @@
 //! The titles and sentences for the result of a workbench run.
 
-use super::Workbench;
-use i18n::tr;
-use layers_shared::params::Subject;
+use crate::Workbench;
+use figure::{Headline, Verdict};
+use i18n::{tr, translate};
 use layers_shared::steps;
-
-use figure::{Headline, Verdict, sentences};
 use machine::Time;
 use scene::number;
 
 impl Workbench<'_> {
     /// Returns the title of a run in which every running honest process has finished.
     pub(super) fn completion_title(self) -> &'static str {
-        match self.params.show {
-            Subject::Gossip => tr!("All informed"),
-            Subject::Data => tr!("Replicas converged"),
-            Subject::Bank => tr!("Not overdrawn"),
-            Subject::Broadcast => tr!("All delivered"),
-            Subject::Close => tr!("Values within 1"),
-            Subject::Chain => tr!("Decided, but not final"),
-            _ => tr!("Agreement reached"),
-        }
+        translate(self.subject().completion_title)
     }
 
-    /// Returns the result for a violated property.
+    /// Returns the result for a violation of agreement or validity.
     pub(super) fn violation_headline(self, verdict: &Verdict) -> Headline {
         let elapsed = steps(self.now);
         let (title, sentence) = match verdict.id {
-            _ if self.params.show == Subject::Commit => {
-                (tr!("Not atomic"), verdict.explanation.clone())
-            }
-            "agreement" if self.params.has_log() => {
-                (tr!("No agreement"), verdict.explanation.clone())
-            }
             "agreement" => (
                 if self.is_decision_undone() {
                     tr!("A decision is undone")
@@ -43,20 +27,6 @@ impl Workbench<'_> {
                     | "Honest processes decided {count} different values within {elapsed}."
                         % self.decided_values()),
             ),
-            "convergence" => (
-                tr!("No convergence"),
-                tr!("After {elapsed}, replicas with the same updates hold different data."),
-            ),
-            "close" => (
-                tr!("Values not close"),
-                tr!("The final values differ by more than 1, or lie outside the honest inputs.")
-                    .to_owned(),
-            ),
-            "totality" => (
-                tr!("No totality"),
-                tr!("After {elapsed}, some honest processes can never deliver."),
-            ),
-            "covered" => (tr!("Overdrawn"), verdict.explanation.clone()),
             _ => (tr!("Not valid"), verdict.explanation.clone()),
         };
         Headline::of(verdict, title, sentence)
@@ -97,49 +67,21 @@ impl Workbench<'_> {
         }
     }
 
-    /// States the rounds that this run needed, and the mean of other runs.
-    pub(super) fn rounds_needed(self, mean: Option<f64>) -> String {
-        let (round, count) = (self.decision_round(), self.params.processes);
-        let here = tr!("The last decision came in round {round}.");
-        let Some(mean) = mean.map(|it| number::decimal(it, 1)) else { return here };
-        sentences(
-            &here,
-            &tr!("In 100 other runs, {count} processes need {mean} rounds on average."),
-        )
-    }
-
     /// States the time and the messages that all processes needed to finish.
     pub(super) fn completion(self, end: Time) -> String {
         let (record, time) = (self.narrator().record(), steps(end));
         let (count, _) = record.cost(end);
         let number = number::integer(count as i64);
         let messages = tr!("{number} message" | "{number} messages" % count);
-        match (self.params.show, record.byzantine.is_empty()) {
-            (Subject::Gossip, _) => {
-                tr!("All running processes had the rumour after {time} and {messages}.")
-            }
-            (Subject::Data, _) => {
-                tr!("All running processes had all updates after {time} and {messages}.")
-            }
-            (Subject::Bank, _) => {
-                tr!("All running processes had served their customers after {time} and {messages}.")
-            }
-            (Subject::Broadcast, true) => {
-                tr!("All running processes had delivered after {time} and {messages}.")
-            }
-            (Subject::Broadcast, false) => {
-                tr!("All running honest processes had delivered after {time} and {messages}.")
-            }
-            (Subject::Close, true) => {
-                tr!("All running processes had finished after {time} and {messages}.")
-            }
-            (Subject::Close, false) => {
-                tr!("All running honest processes had finished after {time} and {messages}.")
-            }
-            (_, true) => tr!("All running processes had decided after {time} and {messages}."),
-            (_, false) => {
-                tr!("All running honest processes had decided after {time} and {messages}.")
-            }
-        }
+        (self.subject().completion)(&time, &messages, record.byzantine.is_empty())
+    }
+}
+
+/// States the time and the messages that all processes needed to decide.
+pub fn all_decided(time: &str, messages: &str, are_all_honest: bool) -> String {
+    if are_all_honest {
+        tr!("All running processes had decided after {time} and {messages}.")
+    } else {
+        tr!("All running honest processes had decided after {time} and {messages}.")
     }
 }

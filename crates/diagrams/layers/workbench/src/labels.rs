@@ -1,8 +1,8 @@
 //! The texts for the workbench's messages: their labels in the picture, their descriptions and
 //! their purposes.
 
-use super::generals::{oral_label, oral_purpose, signed_label, signed_purpose};
 use super::protocol::Msg;
+use super::subjects::generals::{oral_label, oral_purpose, signed_label, signed_purpose};
 use figure::names::node::marked;
 use i18n::tr;
 use protocols::byzantine::common_coin::{self, Payload};

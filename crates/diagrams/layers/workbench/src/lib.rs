@@ -2,66 +2,58 @@
 //!
 //! Time is counted in steps. A step is the longest time that a timely message takes.
 //!
-//! - `protocol` combines the protocols into one state machine, `labels` names their messages,
-//!   and `states` describes their processes.
-//! - `atomic_commit` adds the request to prepare and the no vote to two-phase commit.
-//! - `generals` configures broadcasts with oral and signed messages.
-//! - `quorum_vote` is the smallest protocol that shows the bounds on the number of processes.
-//! - `run_chain` builds and draws the runs that prove that one round is not enough.
+//! - `subjects` has one module for each protocol or family of protocols, which fills in a
+//!   `descriptor`. The other modules read that descriptor instead of the parameter `show`.
+//! - `protocol` combines the protocols into one state machine. `labels` names its messages, `states`
+//!   describes its processes, and `sketch` gives both their values in a sketch.
 //! - `normalize` corrects incompatible parameters. `setup` builds the simulation, and `schedule`
-//!   adds the network, the adversaries and the crashes.
-//! - [`Workbench`] draws, checks and measures the run. `pbft_log` adds the checks for PBFT with
-//!   several requests, and `attacks` measures many attacks on the longest chain or on ABBA.
+//!   adds the network, the adversary and the crashes.
+//! - [`Workbench`] draws a run. `monitors` checks it, `metrics` measures it, `narration` narrates it,
+//!   and `finding`, `headline` and `stall` report its result.
+//! - `attacks` measures many other runs in the background.
 
-mod atomic_commit;
 mod attacks;
-mod coin;
-mod commit;
+mod descriptor;
 mod finding;
-mod generals;
 mod headline;
 mod labels;
 mod metrics;
 mod monitors;
 mod narration;
 mod normalize;
-mod orders;
-mod pbft_log;
 mod protocol;
-mod quorum_vote;
-mod run_chain;
 mod schedule;
 mod setup;
 mod sketch;
 mod stall;
 mod states;
-mod vote;
+mod subjects;
 
-use crate::atomic_commit::COORDINATOR;
-use crate::protocol::{Disk, Msg, Protocol, State};
-use crate::run_chain::ChainRun;
-use diagram_kit::agreement::{
-    ConsensusRun, DecisionTerm, Lanes, Narrator, ObservableConsensus as _, RoundTerm,
-};
+use crate::descriptor::Descriptor;
+use crate::protocol::{Msg, Protocol, State};
+use crate::subjects::subject;
+use diagram_kit::agreement::{ConsensusRun, Lanes, Narrator, ObservableConsensus as _, RoundTerm};
 use diagram_kit::lanes::MessageStyle;
 use diagram_kit::parts::text::series;
 use figure::TextAlternative;
 use figure::names::node::marked;
-use i18n::tr;
-use layers_shared::params::{Params, Subject};
+use i18n::{tr, translate};
+use layers_shared::params::Params;
 use layers_shared::{STEP, steps};
 use machine::{NodeId, NodeSet, Time};
-use protocols::byzantine::{MessageClaim, cachin};
-use protocols::crdt::escrow;
+use protocols::byzantine::MessageClaim;
 use scene::{Rect, Scene, Shape, Style, Token};
-use sim::ProcessState;
 
 pub use attacks::AttackTrials;
-pub use commit::Phase;
 pub use finding::WorkbenchOutcome;
-pub use monitors::{CLOSENESS, CONVERGENCE, COVERED, TOTALITY};
 pub use normalize::normalize;
 pub use setup::build_run;
+pub use subjects::approximate::CLOSENESS;
+pub use subjects::bank::COVERED;
+pub use subjects::broadcast::TOTALITY;
+pub use subjects::commit::Phase;
+pub use subjects::crdt::CONVERGENCE;
+pub use subjects::{has_byzantine, node_count};
 
 /// The length that the picture assumes for a run whose end is not known yet.
 const ASSUMED_RUN_STEPS: u64 = 14;
@@ -109,6 +101,16 @@ pub struct Workbench<'a> {
     pub now: Time,
 }
 
+/// Returns the style for the claim of a message, given the style of a vote.
+fn claim_style(msg: &Msg, vote: MessageStyle) -> MessageStyle {
+    match msg.claim() {
+        MessageClaim::Proposal(_) => PROPOSAL,
+        MessageClaim::Vote(_) => vote,
+        MessageClaim::Proof(_) => PROOF,
+        MessageClaim::None => OTHER,
+    }
+}
+
 /// Lists a few processes by name, and counts many.
 fn list(nodes: NodeSet) -> String {
     if nodes.len() > LISTED_MAX {
@@ -123,82 +125,43 @@ fn ids(nodes: NodeSet) -> String {
 }
 
 impl<'a> Workbench<'a> {
+    /// Returns the descriptor of the run's subject.
+    fn subject(self) -> &'static Descriptor {
+        subject(self.params)
+    }
+
     /// Returns the narrator of the run, with the terms of its protocol.
     pub fn narrator(self) -> Narrator<'a, Protocol> {
-        let round_term = match self.params.show {
-            Subject::Oral
-            | Subject::Signed
-            | Subject::Cachin
-            | Subject::Coin
-            | Subject::Rabin
-            | Subject::Local
-            | Subject::Flood
-            | Subject::Close => RoundTerm::Round,
-            Subject::Data => RoundTerm::Update,
-            Subject::Bank => RoundTerm::Withdrawal,
-            _ => RoundTerm::View,
-        };
-        let decision_term = match self.params.show {
-            Subject::Pbft if self.params.has_log() => DecisionTerm::EndsLog,
-            Subject::Broadcast => DecisionTerm::Delivers,
-            Subject::Gossip => DecisionTerm::ReceivesRumour,
-            Subject::Close => DecisionTerm::ReachesFinalValue,
-            Subject::Data => DecisionTerm::HasAllUpdates,
-            Subject::Bank => DecisionTerm::HasAnsweredAll,
-            _ => DecisionTerm::Decides,
-        };
-        let shows_values = !matches!(
-            self.params.show,
-            Subject::Gossip | Subject::Close | Subject::Data | Subject::Bank | Subject::Commit
-        );
+        let Descriptor { round_term, decision_term, shows_values, .. } = *self.subject();
         Narrator { run: self.run, round_term, decision_term, shows_values, format_time: steps }
     }
 
     /// Draws the sequence diagram, the chain of runs, or the lifecycle of the coin.
     pub fn draw(self, area: Rect, scene: &mut Scene) {
-        if ChainRun::of(self.params).is_some() {
-            return run_chain::draw(self.params, self.run.setup(), area, scene);
-        }
-        if let Some(needed) = self.shares_needed().filter(|_| self.params.lifecycle) {
-            return self.draw_coins(needed, area, scene);
-        }
+        (self.subject().draw)(self, area, scene);
+    }
+
+    /// Draws the sequence diagram, with a lane for each process.
+    fn draw_lanes(self, area: Rect, scene: &mut Scene) {
+        let subject = self.subject();
         // With many processes, opaque lines would merge into one grey area.
-        let vote = if self.params.node_count() > 13 {
+        let vote = if node_count(self.params) > 13 {
             MessageStyle { line: VOTE.line.alpha(60), ..VOTE }
         } else {
             VOTE
         };
-        let message_style = |msg: &Msg, _: Time| match msg.claim() {
-            // The outcome of flooding depends on which processes the smallest value reaches.
-            _ if matches!(msg, Msg::Flood(it) if it.payload().minimum == 0) => MessageStyle {
-                line: Style::stroke(Token::Blue, 2.0).alpha(vote.line.alpha),
-                ..vote
-            },
-            // These protocols send all-to-all messages, so they use the lighter style.
-            _ if matches!(msg, Msg::Close(_) | Msg::Flood(_)) => vote,
-            claim if self.params.has_generals() => orders::style(claim),
-            _ if matches!(msg, Msg::Cachin(it) if it.payload != cachin::Payload::Share) => vote,
-            MessageClaim::Proposal(_) => PROPOSAL,
-            MessageClaim::Vote(_) => vote,
-            MessageClaim::Proof(_) => PROOF,
-            MessageClaim::None => OTHER,
-        };
+        let message_style = |msg: &Msg, _: Time| (subject.message_style)(msg, vote);
         let gst = (self.params.gst > 0).then(|| STEP * self.params.gst);
         let duration = figure::run::Run::known_end(self.run).unwrap_or(STEP * ASSUMED_RUN_STEPS);
         // The lanes keep a tenth of their window ahead of the playhead.
         let window = (duration * 10 / 9).min(STEP * WINDOW_STEPS_MAX);
-        let (title, phases) = match self.params.show {
-            Subject::Commit => (
-                tr!("Two-phase commit with coordinator {name}", name = marked(COORDINATOR)),
-                self.commit_bands(),
-            ),
-            show => (show.title().to_owned(), self.rule_bands(area.w, window)),
-        };
+        let (title, phases) = ((subject.lanes_title)(self), (subject.bands)(self, area.w, window));
         let narrator = self.narrator();
         // Views are numbered from 0, and rounds from 1. The other protocols have neither.
-        let first_round = match self.params.show {
-            Subject::Pbft | Subject::HotStuff => Some(0),
-            _ => (narrator.round_term == RoundTerm::Round).then_some(1),
+        let first_round = if subject.has_views {
+            Some(0)
+        } else {
+            (narrator.round_term == RoundTerm::Round).then_some(1)
         };
         Lanes {
             narrator,
@@ -211,7 +174,7 @@ impl<'a> Workbench<'a> {
             value_caption: &|node| self.lane_caption(node),
         }
         .draw(area, scene, phases, &|msg, arrow| {
-            (!self.is_idle_relay(msg, arrow.ends)).then(|| Protocol::message_label(msg))
+            (!(subject.hides_label)(self, msg, arrow.ends)).then(|| Protocol::message_label(msg))
         });
     }
 
@@ -228,34 +191,14 @@ impl<'a> Workbench<'a> {
         })
     }
 
-    /// Returns the state of each branch of the bank, including the crashed branches.
-    fn branches(self) -> impl Iterator<Item = &'a escrow::State> {
-        let world = self.run.playhead();
-        NodeSet::first(world.size()).iter().filter_map(|node| match world.process_state(node) {
-            ProcessState::Up(State::Bank(state)) | ProcessState::Down(Disk::Bank(Some(state))) => {
-                Some(state)
-            }
-            _ => None,
-        })
-    }
-
-    /// Returns a process's replica of the CRDT.
-    fn replica_data(&self, node: NodeId) -> Option<&protocols::crdt::Message> {
-        match self.run.playhead().state(node) {
-            Some(State::Data(state)) => Some(&state.replica),
-            Some(State::Operations(state)) => Some(&state.replica.replica),
-            _ => None,
-        }
-    }
-
     /// Returns the picture as a table with a row for each process.
     pub fn text_alternative(self) -> TextAlternative {
         let narrator = self.narrator();
-        let is_commit = self.params.show == Subject::Commit;
+        let describe_vote = self.subject().describe_vote;
         let row = |node: NodeId| {
             let proposal = narrator.record().proposals[node.index()];
             let without_proposal =
-                if is_commit { self.describe_vote(node) } else { tr!("nothing") };
+                describe_vote.map_or(tr!("nothing"), |describe| describe(self, node));
             let proposal = proposal.map_or(without_proposal.to_owned(), |value| value.to_string());
             let state = self
                 .run
@@ -267,12 +210,12 @@ impl<'a> Workbench<'a> {
         TextAlternative {
             caption: tr!(
                 "{title}, after {time}",
-                title = self.params.show.title(),
+                title = translate(self.subject().title),
                 time = steps(self.now)
             ),
             header: [
                 tr!("process"),
-                if is_commit { tr!("vote") } else { tr!("proposal") },
+                if describe_vote.is_some() { tr!("vote") } else { tr!("proposal") },
                 tr!("status"),
                 tr!("state"),
             ]

@@ -3,14 +3,15 @@
 //! An answer names a setting only if the protocol guarantees the violated property without that
 //! setting. For an unfinished run, it names the unfinished processes and their present state.
 
-use super::{Workbench, ids, list};
 use crate::labels::{message_label, message_purpose};
+use crate::subjects::{node_count, subject};
+use crate::{Workbench, ids, list};
 use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
-use figure::{Cause, Cue, CueKind, Fact, FactKind, Verdict, sentences};
+use figure::{Cause, Cue, CueKind, Fact, FactKind, sentences};
 use i18n::{tr, translate};
 use layers_shared::STEP;
-use layers_shared::params::{ByzantineBehaviour, PaymentRule, QuorumSize, Subject};
+use layers_shared::params::{ByzantineBehaviour, QuorumSize};
 use machine::{NodeId, NodeSet, Ratio, Time};
 
 /// Returns the cause that blames the setting with this key.
@@ -21,12 +22,14 @@ pub(super) fn unsafe_setting(key: &str, sentence: &str) -> Cause {
 impl Workbench<'_> {
     /// Returns the cues of the run up to `self.now`.
     pub fn narrate(self) -> Vec<Cue> {
-        if self.params.show == Subject::Commit {
-            return self.commit_cues();
-        }
+        (self.subject().narrate)(self)
+    }
+
+    /// Returns the cues for the first message of each kind, and for the events of the run.
+    pub(super) fn message_cues(self) -> Vec<Cue> {
         let narrator = self.narrator();
         let opening = tr!("{count} process takes part."
-            | "{count} processes take part." % self.params.node_count());
+            | "{count} processes take part." % node_count(self.params));
         let mut cues =
             vec![Cue::new(CueKind::Start, Time::ZERO, opening).because(self.byzantine_cause())];
         for (first, msg) in narrator.first_messages(self.now) {
@@ -56,33 +59,19 @@ impl Workbench<'_> {
         cues
     }
 
-    /// Returns the settings without which the protocol guarantees the violated property.
-    pub(super) fn unsafe_settings(self, violated: &Verdict) -> Vec<Cause> {
-        let params = self.params;
-        let mut causes = Vec::new();
-        match (params.show, params.show.processes_per_byzantine()) {
-            (Subject::Oral | Subject::Signed, _) => return self.exceeded_bounds(),
-            (Subject::Data, _) if !params.joins => {
-                causes.push(unsafe_setting("join", tr!("Their merge is not conflict-free.")));
-            }
-            (Subject::Bank, _) if params.pays == PaymentRule::Merge => {
-                let sentence = tr!("Each branch checked only its own replica of the balance.");
-                causes.push(unsafe_setting("pay", sentence));
-            }
-            // Totality also needs reliable links.
-            (_, Some(ratio)) if violated.id != super::TOTALITY.0 => {
-                if params.quorum == QuorumSize::Small && ratio == 3 {
-                    let sentence = tr!("A quorum has one vote fewer than safety requires.");
-                    causes.push(unsafe_setting("quorum", sentence));
-                }
-                if self.counts_false_votes() {
-                    let sentence = tr!("Votes count without a justification.");
-                    causes.push(unsafe_setting("justify", sentence));
-                }
-                causes.extend(self.exceeded_tolerance().filter(|_| self.has_false_messages()));
-            }
-            _ => {}
+    /// Returns the settings that break the thresholds on which the protocol's safety rests.
+    pub(super) fn unsafe_thresholds(self) -> Vec<Cause> {
+        let (params, mut causes) = (self.params, Vec::new());
+        let Some(ratio) = self.subject().processes_per_byzantine else { return causes };
+        if params.quorum == QuorumSize::Small && ratio == 3 {
+            let sentence = tr!("A quorum has one vote fewer than safety requires.");
+            causes.push(unsafe_setting("quorum", sentence));
         }
+        if self.counts_false_votes() {
+            let sentence = tr!("Votes count without a justification.");
+            causes.push(unsafe_setting("justify", sentence));
+        }
+        causes.extend(self.exceeded_tolerance().filter(|_| self.has_false_messages()));
         causes
     }
 
@@ -99,13 +88,13 @@ impl Workbench<'_> {
 
     /// Returns true if Byzantine nodes cast false votes, and the others count them unchecked.
     pub(super) fn counts_false_votes(self) -> bool {
-        self.params.show == Subject::Cachin && !self.params.justified && self.has_false_messages()
+        (self.subject().skips_justification)(self.params) && self.has_false_messages()
     }
 
     /// Returns a cause if the run has more Byzantine nodes than its protocol tolerates.
     pub(super) fn exceeded_tolerance(self) -> Option<Cause> {
         let params = self.params;
-        let tolerated = (params.processes - 1) / params.show.processes_per_byzantine()?;
+        let tolerated = (params.processes - 1) / subject(params).processes_per_byzantine?;
         let sentence = tr!("{count} process is Byzantine, but the protocol tolerates {tolerated}."
             | "{count} processes are Byzantine, but the protocol tolerates {tolerated}."
                 % params.byzantine);

@@ -1,8 +1,8 @@
 //! Combines the workbench's protocols into one state machine.
 
-use super::atomic_commit::{self, ABORT, AtomicCommit, NO, YES};
-use super::generals::sole_order;
-use super::quorum_vote::QuorumVote;
+use super::subjects::commit::atomic_commit::{self, ABORT, AtomicCommit, NO, YES};
+use super::subjects::generals::sole_order;
+use super::subjects::vote::quorum_vote::QuorumVote;
 use diagram_kit::agreement::ObservableConsensus;
 use diagram_kit::one_of;
 use machine::{NodeId, NodeSet};

@@ -1,26 +1,21 @@
 //! The values and the remarks of the workbench's protocols in a sketch.
 
-use super::commit::{Period, periods};
-use super::{LISTED_MAX, Phase, Workbench, list};
-use crate::atomic_commit::Message as CommitMessage;
 use crate::labels::message_label;
 use crate::protocol::{Msg, Protocol, State};
-use crate::setup::ROUND;
-use crate::{quorum_vote, states};
+use crate::subjects::commit::atomic_commit::Message as CommitMessage;
+use crate::{Workbench, states};
 use diagram_kit::agreement::notation::circle;
 use diagram_kit::agreement::{NodeAt, SketchStyle, SketchedConsensus, erase_others};
-use figure::sketch::{Ending, Fill, Look, Sketch, Status, Value};
+use figure::sketch::{Fill, Look, Sketch, Value};
 use i18n::tr;
 use layers_shared::STEP;
-use layers_shared::params::Subject;
 use machine::{NodeId, NodeSet, Time};
 use protocols::byzantine::longest_chain::Attack;
 use protocols::byzantine::traitors::Attacked;
 use protocols::byzantine::{ByzantineStrategy, ByzantineSystem, MessageClaim, hotstuff, pbft};
+use protocols::consensus::gossip;
 use protocols::consensus::rounds::{Faults, Rounds};
-use protocols::consensus::{Consensus as _, gossip};
-use protocols::crdt::escrow::{self, Bank};
-use scene::{Token, number};
+use scene::Token;
 
 /// Erases the faults of a system for an honest node, and returns the system's protocol.
 fn erase_faults<M>(system: &mut ByzantineSystem<M>, is_honest: bool) -> &mut M {
@@ -125,97 +120,33 @@ fn contents(msg: &Msg) -> String {
 }
 
 /// Returns the circle of the decision to abort.
-fn aborted(text: &str) -> Value {
+pub fn aborted(text: &str) -> Value {
     Value { tint: Some(Token::Gray), ..Value::new(text, Fill::Solid) }
 }
 
 impl Workbench<'_> {
     /// Returns the sketch of the run.
     pub fn sketch(self) -> Sketch {
-        let show = self.params.show;
-        let periods = if show == Subject::Commit { periods(self.run) } else { Vec::new() };
-        let follows_zero = show == Subject::Flood && self.params.follows_zero;
+        (self.subject().sketch)(self)
+    }
+
+    /// Sketches a run that may decide this many values. `adjust` changes the look of each process.
+    pub(super) fn refined_sketch(
+        self,
+        decisions_max: usize,
+        adjust: &dyn Fn(&NodeAt<'_, State>, &mut Look),
+    ) -> Sketch {
         let refine = |at: &NodeAt<'_, State>, look: &mut Look| {
             let is_undecided = look.remark.is_none();
-            if let (Protocol::Bank(bank), State::Bank(state)) =
-                (&self.run.setup().machine, at.state)
-            {
-                *look = branch_look(bank, state);
-            } else if let Some(text) = data(at.state) {
+            if let Some(text) = data(at.state) {
                 look.value.text = text;
             } else if let Some(value) = vote(at.state).filter(|_| is_undecided) {
                 look.value = circle(value, Fill::Hollow);
-            } else if let State::Vote(state) = at.state {
-                show_tally(state, look);
             }
-            if follows_zero {
-                look.state.clear();
-            } else if let Some([rule, _]) = self.decision_rule(at.node, at.state) {
-                rule.clone_into(&mut look.state);
-            }
-            if let Some(period) =
-                periods.iter().find(|it| it.node == at.node && it.contains(at.now))
-            {
-                *look = commit_look(period);
-            }
+            adjust(at, look);
         };
-        let decisions_max = if show == Subject::Flood { self.params.values as usize } else { 1 };
         let style = SketchStyle { timely: STEP, decisions_max, refine: &refine };
-        let mut sketch = self.narrator().sketch(self.now, &style);
-        if follows_zero {
-            keep_delivered_zeros(&mut sketch);
-        }
-        if let Protocol::Vote(vote) = &self.run.setup().machine {
-            vote.byzantine.iter().for_each(|node| show_double_vote(&mut sketch, node.index()));
-        }
-        sketch
-    }
-}
-
-/// Reduces a sketch of flooding to the path of the value 0.
-fn keep_delivered_zeros(sketch: &mut Sketch) {
-    let zero = circle(0, Fill::Hollow);
-    sketch.messages.retain(|it| it.value == zero && it.ending == Ending::Delivered);
-    for message in &mut sketch.messages {
-        message.contents =
-            tr!("0 in round {round}", round = message.sent.as_us() / ROUND.as_us() + 1);
-    }
-}
-
-/// Names the voters behind a decision, or the split that prevents one.
-fn show_tally(state: &quorum_vote::State, look: &mut Look) {
-    let Some(voters) = state.voters().filter(|_| state.has_waited) else { return };
-    if let Some(value) = quorum_vote::QuorumVote::decision(state) {
-        let quorum = voters[usize::from(value)];
-        if quorum.len() > 1 {
-            look.state = tr!("quorum: {names}", names = list(quorum));
-        }
-    } else {
-        let [zeros, ones] = voters.map(NodeSet::len);
-        look.remark = Some((tr!("undecided").to_owned(), Token::Ink));
-        look.state = tr!("votes split {zeros} to {ones}");
-    }
-}
-
-/// Labels a Byzantine voter with the receivers of each value, if it has sent both.
-fn show_double_vote(sketch: &mut Sketch, node: usize) {
-    let votes = || sketch.messages.iter().filter(|it| it.from == node);
-    let [zeros, ones] = [0, 1].map(|value| {
-        let equal = votes().filter(|it| it.value == circle(value, Fill::Hollow));
-        equal.map(|it| NodeId(it.to as u8)).collect::<NodeSet>()
-    });
-    let Some(first) = votes().next().filter(|_| !zeros.is_empty() && !ones.is_empty()) else {
-        return;
-    };
-    let has_room = sketch.actors.len() <= LISTED_MAX;
-    for (since, look) in &mut sketch.actors[node].looks {
-        if *since >= first.sent && look.status == Status::Byzantine {
-            look.remark = Some((tr!("votes both ways").to_owned(), Token::Red));
-            if has_room {
-                look.state =
-                    tr!("0 to {zeros}, 1 to {ones}", zeros = list(zeros), ones = list(ones));
-            }
-        }
+        self.narrator().sketch(self.now, &style)
     }
 }
 
@@ -241,30 +172,4 @@ fn vote(state: &State) -> Option<u8> {
         State::Chain(state) => (state.chain.length > 0).then_some(state.chain.value),
         _ => None,
     }
-}
-
-/// Shows the amount that a branch believes it can pay, and the withdrawals that it has answered.
-fn branch_look(bank: &Bank, state: &escrow::State) -> Look {
-    let (amount, total, refused) = (bank.known_funds(state), state.paid, state.refused);
-    let remark = match (amount, total, refused) {
-        (..0, ..) => Some((tr!("overdrawn").to_owned(), Token::Red)),
-        (_, 0, 0) => None,
-        (_, 1, 0) => Some((tr!("paid {total}"), Token::Ink)),
-        (_, _, 0) => Some((tr!("paid {total} in all"), Token::Ink)),
-        _ => Some((tr!("paid {total}, refused {refused}"), Token::Ink)),
-    };
-    Look { value: Value::new(number::integer(amount), Fill::Hollow), remark, ..Look::default() }
-}
-
-fn commit_look(period: &Period) -> Look {
-    let value = match period.phase {
-        Phase::Collecting => Value::default(),
-        Phase::Prepared | Phase::Blocked => Value::new(tr!("yes"), Fill::Hollow),
-        Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
-        Phase::Aborted => aborted(tr!("abort")),
-    };
-    let remark = matches!(period.phase, Phase::Blocked).then(|| (tr!("blocked"), Token::Red));
-    let role = (period.node.index() == 0).then(|| (tr!("coordinator"), Token::Ink));
-    let remark = remark.or(role).map(|(text, token)| (text.to_owned(), token));
-    Look { value, remark, ..Look::default() }
 }

@@ -1,11 +1,11 @@
 //! Detects a *stall*: a run in which processes still wait, but nothing can happen any more.
 
-use super::narration::unsafe_setting;
-use super::{Workbench, ids, list};
+use crate::narration::unsafe_setting;
+use crate::{Workbench, ids, list};
 use figure::run::Run as _;
 use figure::{Cause, Fact, FactKind};
 use i18n::tr;
-use layers_shared::params::{QuorumSize, Subject};
+use layers_shared::params::QuorumSize;
 use machine::{NodeSet, Time};
 
 /// A run that can never finish.
@@ -48,8 +48,7 @@ impl Workbench<'_> {
 
     /// Returns the stall in which a protocol without timers has ended by `self.now`, if it has.
     pub(super) fn stall(self) -> Option<Stall> {
-        use Subject::{Broadcast, Cachin, Close, Coin, Local, Rabin};
-        if !matches!(self.params.show, Broadcast | Cachin | Close | Coin | Local | Rabin) {
+        if !self.subject().can_stall {
             return None;
         }
         let (since, waiting) = (self.quiet_since()?, self.narrator().record().undecided(self.now));
@@ -63,7 +62,7 @@ impl Workbench<'_> {
         // A broadcast need not finish if its sender is Byzantine.
         if self.has_other_faults()
             || params.quorum == QuorumSize::Small
-            || params.show == Subject::Broadcast
+            || self.subject().needs_honest_sender
         {
             return None;
         }

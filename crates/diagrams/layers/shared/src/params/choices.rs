@@ -1,6 +1,5 @@
 //! The values of the parameters that offer a choice. The string after a variant is its id in links.
 
-use i18n::tr;
 use machine::NodeId;
 use params::choice;
 
@@ -49,63 +48,6 @@ choice! {
         Txn "txn" => "transactions",
         /// A proof that a leaf belongs to a Merkle tree.
         Merkle "merkle" => "Merkle proof",
-    }
-}
-
-impl Subject {
-    /// Returns true if the parameter `f` sets the protocol's Byzantine processes.
-    pub fn has_byzantine(self) -> bool {
-        !matches!(
-            self,
-            Self::Map
-                | Self::Gossip
-                | Self::Data
-                | Self::Flood
-                | Self::Bank
-                | Self::Commit
-                | Self::Vote
-                | Self::Txn
-                | Self::Merkle
-        )
-    }
-
-    /// Returns the k of the protocol's bound n > k f on its f Byzantine processes, if it has one.
-    pub fn processes_per_byzantine(self) -> Option<u64> {
-        match self {
-            Self::Pbft
-            | Self::HotStuff
-            | Self::Broadcast
-            | Self::Coin
-            | Self::Local
-            | Self::Cachin => Some(3),
-            Self::Close => Some(5),
-            Self::Rabin => Some(10),
-            _ => None,
-        }
-    }
-
-    /// Returns the name of a protocol on the workbench.
-    pub fn title(self) -> &'static str {
-        match self {
-            Self::Map | Self::Txn | Self::Merkle => "",
-            Self::Pbft => tr!("PBFT"),
-            Self::HotStuff => tr!("HotStuff"),
-            Self::Broadcast => tr!("Reliable broadcast"),
-            Self::Local => tr!("Agreement with local coins"),
-            Self::Flood => tr!("FloodMin"),
-            Self::Chain => tr!("Longest chain"),
-            Self::Close => tr!("Approximate agreement"),
-            Self::Rabin => tr!("Rabin's protocol"),
-            Self::Bank => tr!("Bank balance"),
-            Self::Commit => tr!("Two-phase commit"),
-            Self::Vote => tr!("Quorum vote"),
-            Self::Oral => tr!("Generals with oral (unsigned) messages"),
-            Self::Signed => tr!("Generals with signed messages (Dolev-Strong)"),
-            Self::Cachin => tr!("Cachin-Kursawe-Shoup"),
-            Self::Gossip => tr!("Gossip"),
-            Self::Data => tr!("Replicated data"),
-            Self::Coin => tr!("Agreement with a common coin"),
-        }
     }
 }
 

@@ -5,8 +5,8 @@
 //! and no longer crashes. The picture simulates one process's turn, and compares the inboxes of
 //! neighbouring runs.
 
-use super::protocol::{Msg, Protocol};
-use super::setup::{ROUND, simulation};
+use crate::protocol::{Msg, Protocol};
+use crate::setup::{ROUND, simulation};
 use diagram_kit::agreement::notation::{bit, circle};
 use diagram_kit::parts::label::try_fit;
 use diagram_kit::parts::text::series;
@@ -15,7 +15,7 @@ use figure::sentences;
 use figure::sketch::Fill;
 use i18n::tr;
 use layers_shared::STEP;
-use layers_shared::params::{CHAIN_RUNS, Params, Subject};
+use layers_shared::params::{CHAIN_RUNS, Params};
 use machine::{NodeId, NodeSet, Time};
 use protocols::consensus::{Bit, Consensus};
 use scene::{Rect, Scene, Shape, Style, TextStyle, Token};
@@ -41,7 +41,7 @@ pub struct ChainRun(u64);
 impl ChainRun {
     /// Returns the run that the parameters choose, if they ask for the chain.
     pub fn of(params: &Params) -> Option<Self> {
-        params.chain_run.checked_sub(1).filter(|_| params.show == Subject::Flood).map(Self)
+        params.chain_run.checked_sub(1).map(Self)
     }
 
     /// Returns a process's proposal.
@@ -100,7 +100,7 @@ fn crash<const VICTIM: u8, const REACHES_ONE: bool>(
     _: &Setup<Protocol>,
 ) -> Vec<Intervention> {
     let victim = NodeId(VICTIM);
-    super::schedule::crash_while_sending(world, victim, REACHES_ONE.then(|| predecessor(victim)))
+    super::crash_while_sending(world, victim, REACHES_ONE.then(|| predecessor(victim)))
 }
 
 /// The inputs and the decision of one process in one run.

@@ -3,7 +3,7 @@
 //! The states follow the knowledge of the honest processes. A Byzantine node that reads the shares
 //! in flight can learn a coin earlier.
 
-use super::Workbench;
+use crate::Workbench;
 use crate::protocol::{Disk, Protocol, State};
 use diagram_kit::agreement::EventKind;
 use diagram_kit::parts::replica::Look;
@@ -67,7 +67,7 @@ impl Workbench<'_> {
     }
 
     /// Reports the latest coin, if the picture shows the lifecycle.
-    pub(super) fn coin_headline(self) -> Option<Headline> {
+    pub(crate) fn coin_headline(self) -> Option<Headline> {
         let count = self.shares_needed().filter(|_| self.params.lifecycle)?;
         let coins = self.revealed_coins();
         let (round, Some(value)) = (coins.len(), coins.last()) else {

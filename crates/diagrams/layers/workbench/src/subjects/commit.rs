@@ -4,25 +4,103 @@
 //! on its way. Participants never ask each other, so another's knowledge does not help it. A
 //! [`Period`] is the time that one process spends in one phase, such as being blocked.
 
+pub mod atomic_commit;
 mod causes;
 mod cues;
 mod phases;
 
-use super::{Workbench, list};
-use crate::atomic_commit::{ABORT, COMMIT, COORDINATOR, NO, YES};
-use diagram_kit::agreement::{DECIDED, EventKind, VALID};
+use crate::descriptor::Descriptor;
+use crate::finding::Finding;
+use crate::protocol::Protocol;
+use crate::sketch::aborted;
+use crate::{Workbench, list};
+use atomic_commit::{ABORT, AtomicCommit, COMMIT, COORDINATOR, NO, YES};
+use diagram_kit::agreement::{DECIDED, EventKind, Record, VALID};
 use diagram_kit::sequence::Band;
 use figure::names::node::marked;
+use figure::sketch::{Fill, Look, Sketch, Value};
 use figure::{Headline, Metric, RunTarget, Tone, Verdict, VerdictStatus};
 use i18n::{tr, translate};
-use layers_shared::steps;
+use layers_shared::params::Params;
+use layers_shared::{STEP, steps};
 use machine::{NodeId, NodeSet, Time};
 use phases::Obstacle;
+use protocols::consensus::two_phase_commit::TwoPhaseCommit;
 use protocols::consensus::{Bit, Note};
-use scene::{Hit, Rect};
+use scene::{Hit, Rect, Token};
 
 pub use causes::obstacle_cause;
 pub use phases::{Period, Phase, periods};
+
+/// The number of steps after which a prepared participant repeats its vote.
+const RETRY_STEPS: u64 = 3;
+
+/// Two-phase commit, whose coordinator is the first process.
+pub static TWO_PHASE_COMMIT: Descriptor = Descriptor {
+    proposal: |_, _| None,
+    ending: |run| run.ending_after(STEP * 2, |writer| commit_end(&writer.record)),
+    adversary_objection: |_| Some(tr!("The adversary does not support two-phase commit.")),
+    lanes_title: |_| tr!("Two-phase commit with coordinator {name}", name = marked(COORDINATOR)),
+    bands: |bench, _, _| bench.commit_bands(),
+    sketch,
+    describe_vote: Some(|bench, node| bench.describe_vote(node)),
+    verdicts: |bench| bench.commit_verdicts(),
+    metrics: |bench, _| bench.commit_metrics(),
+    shows_values: false,
+    narrate: |bench| bench.commit_cues(),
+    finding: |bench, general| {
+        let blocked = bench.blocked();
+        let takes_precedence = matches!(general, Finding::Violated | Finding::AllCrashed);
+        if takes_precedence || blocked.is_empty() { general } else { Finding::Blocked(blocked) }
+    },
+    decision_cause: Some(causes::decision_cause),
+    violation_headline: |_, verdict| {
+        Headline::of(verdict, tr!("Not atomic"), verdict.explanation.clone())
+    },
+    completion_headline: |bench, verdict, at, _| {
+        bench.commit_headline(verdict, at).unwrap_or_default()
+    },
+    ..Descriptor::new(tr!(const "Two-phase commit"), |params, _| Protocol::Commit(commit(params)))
+};
+
+fn commit(params: &Params) -> AtomicCommit {
+    // The coordinator, process 0, has no vote. The last `vetoes` participants vote no.
+    let votes =
+        (1..params.processes).map(|node| Bit::from(node + params.vetoes < params.processes));
+    let (timeout, retry) = (STEP * params.timeout, STEP * RETRY_STEPS);
+    AtomicCommit(TwoPhaseCommit { votes: votes.collect(), vote_timeout: timeout, retry })
+}
+
+/// Returns the time after which two-phase commit shows nothing new. A blocked run lasts until the
+/// participants have repeated their votes in vain.
+fn commit_end(record: &Record) -> Option<Time> {
+    record.end_time().or_else(|| {
+        let last = record.events.last()?.at;
+        record.down_at(last).contains(COORDINATOR).then(|| last + STEP * RETRY_STEPS)
+    })
+}
+
+fn sketch(bench: Workbench<'_>) -> Sketch {
+    let periods = periods(bench.run);
+    bench.refined_sketch(1, &|at, look| {
+        if let Some(period) = periods.iter().find(|it| it.node == at.node && it.contains(at.now)) {
+            *look = commit_look(period);
+        }
+    })
+}
+
+fn commit_look(period: &Period) -> Look {
+    let value = match period.phase {
+        Phase::Collecting => Value::default(),
+        Phase::Prepared | Phase::Blocked => Value::new(tr!("yes"), Fill::Hollow),
+        Phase::Committed => Value::new(tr!("commit"), Fill::Solid),
+        Phase::Aborted => aborted(tr!("abort")),
+    };
+    let remark = matches!(period.phase, Phase::Blocked).then(|| (tr!("blocked"), Token::Red));
+    let role = (period.node.index() == 0).then(|| (tr!("coordinator"), Token::Ink));
+    let remark = remark.or(role).map(|(text, token)| (text.to_owned(), token));
+    Look { value, remark, ..Look::default() }
+}
 
 /// Returns the explanation of a verdict that waits for the first decision.
 fn no_decision() -> &'static str {
@@ -47,7 +125,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the periods of the participants that are blocked now.
-    pub(super) fn blocked(self) -> Vec<Period> {
+    fn blocked(self) -> Vec<Period> {
         let mut periods = periods(self.run);
         periods.retain(|period| period.phase == Phase::Blocked && period.contains(self.now));
         periods
@@ -67,7 +145,7 @@ impl Workbench<'_> {
     }
 
     /// Checks the three properties of atomic commit.
-    pub(super) fn commit_verdicts(self) -> Vec<Verdict> {
+    fn commit_verdicts(self) -> Vec<Verdict> {
         vec![self.commit_agreement(), self.commit_validity(), self.commit_termination()]
     }
 
@@ -156,7 +234,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the outcome of a transaction that every running process had finished at `end`.
-    pub(super) fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
+    fn commit_headline(self, agreement: &Verdict, end: Time) -> Option<Headline> {
         let (first, _, value) = self.narrator().record().decisions(end).next()?;
         let time = steps(end);
         let title = if value == COMMIT { tr!("Committed") } else { tr!("Aborted") };
@@ -178,7 +256,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the result if participants are blocked, given the verdict on termination.
-    pub(super) fn blocked_headline(
+    pub(crate) fn blocked_headline(
         self,
         blocked: &[Period],
         termination: &Verdict,
@@ -225,7 +303,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the number of blocked participants, and the cost of a run without faults.
-    pub(super) fn commit_metrics(self) -> Vec<Metric> {
+    fn commit_metrics(self) -> Vec<Metric> {
         let participants = self.params.processes - 1;
         vec![
             Metric::count("blocked", tr!("blocked participants"), self.blocked().len() as u64)
@@ -237,7 +315,7 @@ impl Workbench<'_> {
     }
 
     /// Returns a band for each phase of each process so far.
-    pub(super) fn commit_bands(self) -> Vec<Band> {
+    fn commit_bands(self) -> Vec<Band> {
         let now = self.run.playhead().now();
         let band = |Period { node, phase, start, end, .. }| {
             let (name, texts) = (node.to_string(), phase.labels());
@@ -255,7 +333,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the vote that a process has cast, for the picture's text alternative.
-    pub(super) fn describe_vote(self, node: NodeId) -> &'static str {
+    fn describe_vote(self, node: NodeId) -> &'static str {
         let has_voted = |vote| self.voters(vote, self.now).contains(node);
         if node == COORDINATOR {
             tr!("none (coordinator)")

@@ -1,9 +1,9 @@
 //! The narration of two-phase commit.
 
-use super::causes::obstacle_cause;
+use super::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
+use super::causes::{decision_cause, obstacle_cause};
 use super::nodes_of;
 use super::phases::{Phase, periods};
-use crate::atomic_commit::{COMMIT, COORDINATOR, NO, YES};
 use crate::{Workbench, list};
 use diagram_kit::agreement::EventKind;
 use figure::names::node::marked;
@@ -17,7 +17,7 @@ const FAULTS_MAX: usize = 6;
 
 impl Workbench<'_> {
     /// Returns the cues of a run of two-phase commit up to `self.now`.
-    pub fn commit_cues(self) -> Vec<Cue> {
+    pub(super) fn commit_cues(self) -> Vec<Cue> {
         let opening = tr!(
             "The coordinator {name} sends “prepare” to ask {count} participant whether it can \
              commit."
@@ -118,7 +118,7 @@ impl Workbench<'_> {
                 tr!("The coordinator sends “abort”.")
             };
             let cue =
-                Cue::new(CueKind::Decision, at, text).because(Some(self.decision_cause(decision)));
+                Cue::new(CueKind::Decision, at, text).because(Some(decision_cause(self, decision)));
             cues.push(cue.until(at + STEP).named(tr!("decision")));
         }
         if let Some((last, (.., value))) =

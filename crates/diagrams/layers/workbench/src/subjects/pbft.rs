@@ -1,19 +1,84 @@
-//! PBFT with several requests on the workbench: the check that logs agree, the checkpoint metrics,
-//! and an example.
+//! PBFT, with one decision or with a log of several requests. The log has its own check of agreement,
+//! and metrics for its checkpoints.
 
-use super::Workbench;
-use super::protocol::State;
-use diagram_kit::agreement::EventKind;
+use crate::Workbench;
+use crate::descriptor::Descriptor;
+use crate::protocol::{Protocol, State};
+use crate::setup::{quorum_size, with_byzantine};
+use diagram_kit::agreement::{DecisionTerm, EventKind};
 use figure::names::node::marked;
-use figure::{Metric, Verdict, VerdictStatus};
+use figure::{Headline, Metric, Verdict, VerdictStatus};
 use i18n::tr;
-use layers_shared::params::REQUESTS_MAX;
+use layers_shared::STEP;
+use layers_shared::params::{Params, REQUESTS_MAX, TimerStart};
 use machine::NodeSet;
-use protocols::consensus::Note;
+use protocols::byzantine::pbft::log::{Log, PERIOD};
+use protocols::byzantine::pbft::{Pbft, ViewTimer};
+use protocols::consensus::{Bit, Note};
+
+const PBFT: Descriptor = Descriptor {
+    behaviour_objection: |_| None,
+    has_views: true,
+    metrics: |bench, signatures| {
+        let n = bench.params.processes;
+        // Pre-prepare, prepare by all but the leader, commit by all.
+        let messages = (n - 1) + (n - 1) * (n - 1) + n * (n - 1);
+        costs(bench, (messages, tr!("in 3 steps")), signatures)
+    },
+    ..Descriptor::byzantine_voting(tr!(const "PBFT"), protocol)
+};
+
+/// PBFT with one request.
+pub static ONE_DECISION: Descriptor = PBFT;
+
+/// PBFT with a sequence of requests.
+pub static LOG: Descriptor = Descriptor {
+    protocol: |params, inputs| {
+        let log = Log { pbft: pbft(params, inputs), requests: params.requests as u32 };
+        Protocol::Log(with_byzantine(params, log))
+    },
+    verdicts: |bench| bench.consensus_verdicts(bench.log_agreement()),
+    metrics: |bench, signatures| {
+        let mut metrics =
+            costs(bench, (log_messages(bench.params), tr!("for all requests")), signatures);
+        metrics.extend(bench.checkpoints());
+        metrics
+    },
+    decision_term: DecisionTerm::EndsLog,
+    violation_headline: |bench, verdict| match verdict.id {
+        "agreement" => Headline::of(verdict, tr!("No agreement"), verdict.explanation.clone()),
+        _ => bench.violation_headline(verdict),
+    },
+    ..PBFT
+};
+
+/// Builds PBFT for one decision.
+pub fn protocol(params: &Params, inputs: Vec<Bit>) -> Protocol {
+    Protocol::Pbft(with_byzantine(params, pbft(params, inputs)))
+}
+
+fn pbft(params: &Params, inputs: Vec<Bit>) -> Pbft {
+    let timer = match params.timer {
+        TimerStart::Request => ViewTimer::AfterRequest,
+        TimerStart::Quorum => ViewTimer::AfterQuorum,
+    };
+    Pbft { quorum: quorum_size(params), timer, ..Pbft::new(inputs, STEP * params.timeout) }
+}
+
+fn costs(bench: Workbench<'_>, normal_case: (u64, &'static str), signatures: u64) -> Vec<Metric> {
+    bench.costs(Some(normal_case), bench.with_lower_bounds(signatures, tr!("paper: O(n²)")))
+}
+
+/// Returns the message count of the normal case: three phases for each request, and one
+/// all-to-all exchange for each checkpoint.
+fn log_messages(params: &Params) -> u64 {
+    let pairs = params.processes * (params.processes - 1);
+    pairs * (2 * params.requests + params.requests.div_ceil(PERIOD.into()))
+}
 
 impl Workbench<'_> {
     /// Checks that honest replicas have executed the same request at each sequence number.
-    pub fn log_agreement(self) -> Verdict {
+    fn log_agreement(self) -> Verdict {
         let record = self.narrator().record();
         // The latest sequence number of each replica.
         let mut executed = [0; machine::NODES_MAX];
@@ -64,7 +129,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the latest stable checkpoint and the longest log among honest replicas that are up.
-    pub fn checkpoints(self) -> [Metric; 2] {
+    fn checkpoints(self) -> [Metric; 2] {
         let honest = NodeSet::first(self.params.processes as usize)
             .minus(self.narrator().record().byzantine);
         let (mut stable, mut log_length) = (0, 0);

@@ -1,6 +1,6 @@
 //! The phases that the processes of two-phase commit pass through, derived from the run's record.
 
-use crate::atomic_commit::{COMMIT, COORDINATOR, Message, YES};
+use super::atomic_commit::{COMMIT, COORDINATOR, Message, YES};
 use crate::protocol::{Msg, Protocol};
 use diagram_kit::agreement::{ConsensusRun, EventKind, Record, RecordedEvent};
 use i18n::tr;

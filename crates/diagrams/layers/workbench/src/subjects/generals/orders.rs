@@ -1,18 +1,16 @@
 //! Explains the decisions of the Byzantine generals by the orders that they hold.
 
-use super::narration::unsafe_setting;
-use super::{PROPOSAL, Workbench};
-use crate::generals::ORDER;
+use super::{ORDER, general_rounds, traitors};
+use crate::narration::unsafe_setting;
 use crate::protocol::{Msg, Protocol, State};
+use crate::{PROPOSAL, Workbench};
 use diagram_kit::lanes::MessageStyle;
-use layers_shared::params::Subject;
-use protocols::byzantine::MessageClaim;
-
 use diagram_kit::sequence::Band;
 use figure::names::node::marked;
 use figure::{Cause, Headline, RunTarget, Verdict};
 use i18n::tr;
 use machine::{NodeId, Time};
+use protocols::byzantine::MessageClaim;
 use protocols::byzantine::oral_messages::COMMANDER;
 use protocols::consensus::Consensus as _;
 use scene::{Hit, Rect, Style, TEXT, Token, metrics};
@@ -31,9 +29,8 @@ impl Workbench<'_> {
     /// Returns true if a message only relays the order 1 to a Byzantine general. Its label would
     /// displace that of the attack.
     pub(super) fn is_idle_relay(self, msg: &Msg, (from, to): (NodeId, NodeId)) -> bool {
-        self.params.has_generals()
-            && from != COMMANDER
-            && self.params.traitors().contains(to)
+        from != COMMANDER
+            && traitors(self.params).contains(to)
             && msg.claim() == MessageClaim::Proposal(ORDER)
     }
 
@@ -86,7 +83,7 @@ impl Workbench<'_> {
 
     /// Returns the result of a run in which the generals have decided wrongly, or have all decided.
     pub(super) fn generals_headline(self, verdict: &Verdict) -> Headline {
-        let (record, count) = (self.narrator().record(), self.params.general_rounds());
+        let (record, count) = (self.narrator().record(), general_rounds(self.params));
         let decider = |value| record.decisions(self.now).find(|(.., it)| *it == value);
         let (title, sentence) = match [0, ORDER].map(|it| Some(marked(decider(it)?.1))) {
             [Some(name), _] if !record.byzantine.contains(COMMANDER) => (
@@ -120,7 +117,7 @@ impl Workbench<'_> {
     }
 
     /// Returns the bounds that the settings exceed, unless another fault could explain a violation.
-    pub(super) fn exceeded_bounds(self) -> Vec<Cause> {
+    pub(super) fn exceeded_bounds(self, has_signatures: bool) -> Vec<Cause> {
         let (params, f, mut causes) = (self.params, self.params.byzantine, Vec::new());
         if self.has_other_faults() {
             return causes;
@@ -129,12 +126,8 @@ impl Workbench<'_> {
         let lacks_round = params.omits_round && !params.honest_commander && f > 0;
         // Reports begin in round 2. Under a Byzantine commander, late ones may be the only problem.
         let has_false_reports =
-            params.general_rounds() > 1 && (params.honest_commander || params.gst == 0);
-        if params.show == Subject::Oral
-            && params.generals <= 3 * f
-            && has_false_reports
-            && !lacks_round
-        {
+            general_rounds(params) > 1 && (params.honest_commander || params.gst == 0);
+        if !has_signatures && params.generals <= 3 * f && has_false_reports && !lacks_round {
             let sentence = tr!(
                 "Without signatures, a false report looks like a false order. Outvoting it takes \
                  3f + 1 = {needed} generals.",
