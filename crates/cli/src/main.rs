@@ -26,6 +26,7 @@ mod scenario;
 mod story;
 
 mod docs;
+mod mdbook;
 mod messages;
 mod serve;
 mod site;
@@ -87,6 +88,7 @@ enum Command {
     Database(database::Args),
     Render(render::Args),
     Story(story::Args),
+    Mdbook(mdbook::Args),
     Site(site::Args),
     Serve(serve::Args),
     Docs(docs::Args),
@@ -113,6 +115,7 @@ impl Command {
             Self::Database(args) => database::run(args, out),
             Self::Render(args) => render::run(args, out),
             Self::Story(args) => story::run(args, out),
+            Self::Mdbook(args) => mdbook::run(args),
             Self::Site(args) => site::run(args, out),
             Self::Serve(args) => serve::run(args, out),
             Self::Docs(args) => docs::run(args, out),

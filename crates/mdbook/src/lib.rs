@@ -12,7 +12,7 @@
 //! ````
 //!
 //! becomes a live figure in HTML output. In every other format, it becomes a static image with a
-//! caption and a link. The library never writes a file: it embeds images as data URLs, or passes
+//! caption and a link. The expansion never writes a file: it embeds images as data URLs, or passes
 //! them to a [`HostPage`].
 
 mod block;
@@ -28,6 +28,8 @@ mod markdown;
 mod markup;
 mod output;
 mod pictures;
+#[cfg(feature = "command")]
+pub mod preprocessor;
 mod ranges;
 mod reference;
 mod run;

@@ -4,7 +4,7 @@ use crate::project::{Project, assert_in_order, commands, snippet, snippets};
 use crate::reader::Reader;
 use mdbook_driver::MDBook;
 use mdbook_driver::config::Config;
-use suite::browser::key;
+use suite::browser::{Browser, Screen, Theme, key};
 
 /// Returns a book with the manual's three blocks as three chapters, two of them in a folder.
 fn project(name: &str) -> Project {
@@ -18,14 +18,32 @@ fn project(name: &str) -> Project {
     project
 }
 
+/// Builds a book with the command that its book.toml names, or else with mdBook's default.
 fn build(project: &Project, base: Option<&str>) {
     let mut config = Config::from_disk(project.dir.join("book.toml")).expect("book.toml");
-    let command = format!("'{}'", commands().join("mdbook-bivalent").display());
+    let named = config.get::<String>("preprocessor.bivalent.command").expect("a text");
+    let command =
+        format!("'{}'/{}", commands().display(), named.as_deref().unwrap_or("mdbook-bivalent"));
     config.set("preprocessor.bivalent.command", command).expect("a setting");
     if let Some(base) = base {
         config.set("preprocessor.bivalent.base", base).expect("a setting");
     }
     MDBook::load_with_config(&project.dir, config).and_then(|it| it.build()).expect("a book");
+}
+
+#[test]
+#[ignore = "needs the hosts: cargo xtask test --hosts"]
+fn the_first_book_has_a_live_scenario() {
+    let project = Project { dir: suite::book::folder("mdbook-first") };
+    let site = xtask::site::dist();
+    project.run(&format!("SITE='{}'\n{}", site.display(), snippet("A first book", "bash")));
+    build(&project, None);
+    let served = project.serve("book");
+    let reader = Reader { browser: Browser::start(Screen::DESKTOP, Theme::Light) };
+    reader.browser.open(&format!("{}replication.html", served.url));
+    reader.wait_for("a live figure", "shown('canvas')[0].width > 300");
+    let link = reader.eval("figure.link()");
+    assert!(link.as_str().is_some_and(|it| it.contains("c2:Bob")), "{link}");
 }
 
 #[test]
@@ -56,6 +74,7 @@ fn a_story_is_live_and_printed() {
 #[ignore = "needs the hosts: cargo xtask test --hosts"]
 fn a_relative_base_works_at_every_depth() {
     let project = project("mdbook-relative");
+    project.replace("book.toml", "command = \"bivalent mdbook\"\n", "");
     project.copy(&xtask::site::dist(), "src/bivalent");
     build(&project, Some("bivalent"));
     // The print page would open a dialog.

@@ -20,6 +20,7 @@ mod judge_examples;
 mod list;
 mod manual;
 mod manual_examples;
+mod mdbook;
 mod messages;
 mod permalinks;
 mod quorum;

@@ -1,0 +1,238 @@
+//! The preprocessor's protocol, which `bivalent mdbook` and `mdbook-bivalent` both speak.
+//!
+//! This module reads and writes the book. The rest of the library expands its chapters.
+
+use crate::{BlockError, OutputTarget, Site, SourceMap, expand_in};
+use anyhow::{Context, Result, bail};
+use clap::Subcommand;
+use mdbook_preprocessor::{PreprocessorContext, parse_input};
+use std::cell::{Cell, RefCell};
+use std::io::{self, Write};
+use std::path::{Component, Path};
+
+/// The arguments with which mdBook calls a preprocessor.
+#[derive(clap::Args)]
+pub struct Args {
+    #[command(subcommand)]
+    command: Option<Command>,
+}
+
+#[derive(Subcommand)]
+enum Command {
+    /// Exit with status 0 if the renderer is supported; every renderer is supported
+    Supports {
+        /// The renderer's name in book.toml, such as html or epub
+        renderer: String,
+    },
+}
+
+/// Answers one call of mdBook. The book comes from standard input, and goes to standard output.
+///
+/// # Errors
+/// Fails if the input is not a book, or if a setting or a block is invalid.
+pub fn run(args: &Args) -> Result<()> {
+    match args.command {
+        // Every renderer is supported: HTML gets live figures, and the others get static images.
+        Some(Command::Supports { .. }) => Ok(()),
+        None => expand_book(),
+    }
+}
+
+/// Writes a line to standard error. Control characters, which may come from the book, are replaced.
+pub fn log(message: &str) {
+    let plain = message.replace(|char: char| char.is_control() && char != '\n', "\u{fffd}");
+    // A failure to write to standard error cannot be reported anywhere.
+    _ = writeln!(io::stderr(), "mdbook-bivalent: {plain}");
+}
+
+/// The table `[preprocessor.bivalent]` of book.toml.
+struct Settings {
+    /// The URL of the Bivalent site, which serves the live figures. It ends with a slash.
+    base: Option<String>,
+    /// True if a relative link that leaves the book leads to the site.
+    site_links: bool,
+    number_figures: bool,
+    /// The tag of the figures' language.
+    language: Option<String>,
+    /// True if a warning about a block fails the build, unless it is about a highlight.
+    strict: bool,
+    /// True if a highlight that is not drawn fails the build.
+    strict_highlights: bool,
+    /// True if every warning about a block or a linked word fails the build.
+    strict_all: bool,
+    /// mdBook's own setting, from `[output.html]`.
+    definition_lists: bool,
+}
+
+impl Settings {
+    fn read(context: &PreprocessorContext) -> Result<Self> {
+        let base = context.config.get::<String>("preprocessor.bivalent.base")?;
+        if let Some(base) = base.as_ref().filter(|base| !is_web_url_or_path(base)) {
+            bail!(
+                "book.toml: invalid base {base:?}; expected a URL such as \
+             https://example.org/bivalent, or a relative path"
+            );
+        }
+        let base = base.map(|base| format!("{}/", base.trim_end_matches('/')));
+        let is_on = |key| {
+            let value = context.config.get::<bool>(&format!("preprocessor.bivalent.{key}"));
+            value
+                .map(Option::unwrap_or_default)
+                .with_context(|| format!("book.toml: invalid {key}"))
+        };
+        let site_links = is_on("site-links")?;
+        let number_figures = is_on("number-figures")?;
+        let strict_all = is_on("strict-all")?;
+        let strict = is_on("strict")? || strict_all;
+        let strict_highlights = is_on("strict-highlights")? || strict_all;
+        let definition_lists = context.config.html_config().unwrap_or_default().definition_lists;
+        if site_links && base.is_none() {
+            bail!("book.toml: site-links needs base under [preprocessor.bivalent]");
+        }
+        let language = context.config.get::<String>("preprocessor.bivalent.language");
+        let language = language.context("book.toml: invalid language")?;
+        let language = match language.as_deref().map(translations::tag::parse).transpose() {
+            Ok(language) => language,
+            Err(message) => bail!("book.toml: invalid language: {message}"),
+        };
+        Ok(Self {
+            base,
+            site_links,
+            number_figures,
+            language,
+            strict,
+            strict_highlights,
+            strict_all,
+            definition_lists,
+        })
+    }
+}
+
+fn expand_book() -> Result<()> {
+    let input = parse_input(io::stdin());
+    let (context, mut book) =
+        input.context("invalid input: expected a book from mdBook 0.5 on standard input")?;
+    let settings = Settings::read(&context)?;
+    let Settings { base, language, .. } = &settings;
+    if let Some(built_in) = language.as_deref().and_then(languages::find) {
+        // Tours and reference tables are translated once, when they are first read.
+        i18n::set_process_catalogue(built_in.whole().catalogue());
+    }
+    let source_dir = context.root.join(&context.config.book.src);
+    // `expand` updates both cells. Figure numbers continue from one chapter to the next.
+    let figure_count = Cell::new(0);
+    let warnings = RefCell::new(Vec::new());
+    let (mut failures, mut chapter_number) = (Vec::new(), 0);
+    book.for_each_chapter_mut(|chapter| {
+        let file_name = chapter.source_path.as_deref().unwrap_or_else(|| chapter.name.as_ref());
+        let path_in_book = context.config.book.src.join(file_name);
+        let path_on_disk = context.root.join(&path_in_book);
+        let folders = chapter.path.as_deref().map(parent_folders).unwrap_or_default();
+        let site_url = base.as_deref().map(|base| base_from_root(base, &source_dir, &folders));
+        chapter_number += 1;
+        let target = OutputTarget {
+            html: context.renderer == "html",
+            site: site_url.as_deref().map(|from_root| Site { from_root, depth: folders.len() }),
+            folder: path_on_disk.parent(),
+            chapter_number,
+            definition_lists: settings.definition_lists,
+            site_links: settings.site_links,
+            figure_count: settings.number_figures.then_some(&figure_count),
+            page: None,
+            // Without a list to collect them in, `expand` returns warnings as errors.
+            warnings: (!settings.strict).then_some(&warnings),
+            highlight_warnings: (!settings.strict_highlights).then_some(&warnings),
+            notes: (!settings.strict_all).then_some(&warnings),
+        };
+        let expanded = expand_in(language.as_deref(), &chapter.content, target);
+        let with_location = |BlockError { line, message, .. }: &BlockError| {
+            let sources = SourceMap::read(&context.root, &path_in_book, &chapter.content);
+            format!("{}: {message}", sources.location(*line))
+        };
+        for warning in warnings.take() {
+            log(&format!("warning: {}", with_location(&warning)));
+        }
+        match expanded {
+            Ok(content) => {
+                if has_unexpanded_include(&chapter.content) {
+                    log(&format!(
+                        "{}: {{{{#include}}}} is expanded after this preprocessor, so bivalent \
+                         blocks in included files remain code blocks; add after = [\"links\"] \
+                         under [preprocessor.bivalent]",
+                        chapter.name
+                    ));
+                }
+                chapter.content = content;
+            }
+            Err(errors) => failures.extend(errors.iter().map(with_location)),
+        }
+    });
+    if !failures.is_empty() {
+        bail!("{}", failures.join("\n"));
+    }
+    serde_json::to_writer(io::stdout(), &book).context("cannot write the book to standard output")
+}
+
+/// Returns true if the text has an mdBook `{{#include}}` that no backslash escapes.
+fn has_unexpanded_include(markdown: &str) -> bool {
+    markdown.replace("\\{{#include", "").contains("{{#include")
+}
+
+/// Returns the names of the folders between the book's root and a chapter.
+fn parent_folders(chapter: &Path) -> Vec<String> {
+    let parts = chapter.parent().into_iter().flat_map(Path::components);
+    let names = parts.filter(|part| matches!(part, Component::Normal(_)));
+    names.map(|name| name.as_os_str().to_string_lossy().into_owned()).collect()
+}
+
+/// Returns the site's URL as seen from the book's root, for a chapter in `chapter_folders`.
+///
+/// That is normally `base` itself. But version 0.1.0 resolved a relative `base` against each
+/// chapter's folder. To keep such books working, the old location is used if `source_dir`
+/// has a copy of the site only there. If neither location has one, the page's script tries both.
+fn base_from_root(base: &str, source_dir: &Path, chapter_folders: &[String]) -> String {
+    let legacy_base = join_relative(chapter_folders, base);
+    let has_site = |path: &str| source_dir.join(path).join("bivalent.js").is_file();
+    let is_relative = Site { from_root: base, depth: 0 }.is_relative();
+    if is_relative && !has_site(base) && has_site(&legacy_base) {
+        return legacy_base;
+    }
+    base.to_owned()
+}
+
+/// Appends `path` to `folders`. Each leading `../` cancels one folder, so `["a", "b"]` and
+/// `../site/` give `a/site/`.
+fn join_relative(mut folders: &[String], mut path: &str) -> String {
+    while let Some(rest) = path.strip_prefix("../")
+        && let [parents @ .., _] = folders
+    {
+        folders = parents;
+        path = rest;
+    }
+    folders.iter().flat_map(|name| [name, "/"]).collect::<String>() + path
+}
+
+/// Returns true for a web address or a path, and false for any other scheme.
+fn is_web_url_or_path(base: &str) -> bool {
+    let first_segment = base.split(['/', '?', '#']).next().unwrap_or_default();
+    ["http:", "https:"].contains(&first_segment) || !first_segment.contains(':')
+}
+
+#[cfg(test)]
+mod tests {
+    use super::is_web_url_or_path;
+
+    #[test]
+    fn a_base_is_a_web_address_or_a_relative_path() {
+        assert!(
+            ["https://example.org/atlas", "http://127.0.0.1:8080", "../atlas", ""]
+                .iter()
+                .all(|base| is_web_url_or_path(base))
+        );
+        assert!(
+            !["javascript:alert(1)//", "data:text/html,x"]
+                .iter()
+                .any(|base| is_web_url_or_path(base))
+        );
+    }
+}
