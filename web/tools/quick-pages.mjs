@@ -1,12 +1,13 @@
-// Runs the program of crates/site/quick-pages: `node quick-pages.mjs PROGRAM FOLDER`. Its host.rs describes the imports.
+// Runs the program of crates/site/quick-pages: `node quick-pages.mjs PROGRAM FOLDER [--posters]`. Its host.rs describes the imports.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { argv, exit } from "node:process";
 
-const [file, folder] = argv.slice(2);
+const [file, folder, option] = argv.slice(2);
 const program = new WebAssembly.Module(readFileSync(file));
 const decoder = new TextDecoder();
+let translationCount = 0;
 
 /**
  * Ends the process with an error.
@@ -18,7 +19,7 @@ function fail(message) {
 }
 
 /**
- * Writes the pages of one language, in a new instance of the program.
+ * Writes the pages or the posters of one language, in a new instance of the program.
  * @param {number} language 0 for English, and 1 for the first translation
  */
 function writePages(language) {
@@ -30,6 +31,8 @@ function writePages(language) {
   /** @type {Record<string, (...numbers: number[]) => unknown>} */
   const host = {
     language_number: () => language,
+    set_translation_count: (count) => (translationCount = count),
+    wants_posters: () => option === "--posters",
     write_file(pathStart, pathLength, start, length) {
       const target = path(pathStart, pathLength);
       mkdirSync(dirname(target), { recursive: true });
@@ -55,11 +58,4 @@ function writePages(language) {
   main();
 }
 
-/** @param {string} path a file within the site */
-function readJson(path) {
-  return JSON.parse(decoder.decode(readFileSync(join(folder, path))));
-}
-
-writePages(0);
-const translations = readJson(`assets/${readJson("build.json").build}/languages.json`);
-for (let language = 1; language <= translations.length; language++) writePages(language);
+for (let language = 0; language <= translationCount; language++) writePages(language);

@@ -104,6 +104,23 @@ pub fn build_quick_pages(folder: &dyn Folder, language: Option<&'static Language
     catalogue::write(folder, assets)
 }
 
+/// Writes the poster of each diagram in one language, for the pages of [`build_quick_pages`]. Only
+/// the main runs are computed. Each language needs a process of its own.
+///
+/// # Errors
+/// Fails if a file cannot be written.
+pub fn build_quick_posters(folder: &dyn Folder, language: Option<&'static Language>) -> Result<()> {
+    if let Some(language) = language {
+        i18n::set_process_catalogue(language.whole().catalogue());
+    }
+    let site = Site::new(None, Assets::placeholder(), language)?;
+    let builder = Builder { folder, images: Selection::Nothing, warn: &|_| {}, site };
+    ENTRIES.iter().try_for_each(|entry| {
+        let mut figure = main_run(entry, lessons::of(entry.id).first_example());
+        builder.write_page(&format!("{}/poster.svg", entry.id), images::poster(&mut figure, None))
+    })
+}
+
 struct Builder<'a> {
     folder: &'a dyn Folder,
     images: Selection<'a>,

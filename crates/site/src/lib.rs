@@ -26,5 +26,7 @@ mod templates;
 pub mod versions;
 
 pub use folder::Folder;
-pub use generate::{Options, build, build_quick_pages, build_translation, update_lists};
+pub use generate::{
+    Options, build, build_quick_pages, build_quick_posters, build_translation, update_lists,
+};
 pub use images::Selection;

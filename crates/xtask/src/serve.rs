@@ -108,6 +108,9 @@ impl Drafts<'_> {
                 Some(_) if job == Job::Pages => {
                     println!("Reload again for new titles and texts.\n");
                 }
+                Some(_) if job == Job::Posters => {
+                    println!("Reload for the front page's pictures.\n")
+                }
                 Some(_) => {}
             }
         }

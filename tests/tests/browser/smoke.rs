@@ -107,6 +107,21 @@ fn each_diagram_plays_and_answers_a_slider() {
 }
 
 #[test]
+#[ignore = "builds a draft: cargo xtask test --full"]
+fn the_second_stage_gives_every_card_a_picture_in_each_language() {
+    let draft = Path::new(env!("CARGO_TARGET_TMPDIR")).join("second-draft");
+    write_draft(Stage::Posters, None, &draft).expect("a draft");
+    for entry in diagrams::ENTRIES {
+        for language in ["", "zh-Hans/"] {
+            let file = draft.join(format!("{language}{}/poster.svg", entry.id));
+            let poster = fs::read_to_string(&file).expect("a poster");
+            // The placeholder has only the title.
+            assert!(poster.matches("<text").count() > 3, "{}", file.display());
+        }
+    }
+}
+
+#[test]
 #[ignore = "needs the built site and a browser: cargo xtask test --full"]
 fn the_first_draft_plays_and_its_pages_outlast_the_next_draft() {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("first-draft");

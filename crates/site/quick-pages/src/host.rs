@@ -9,6 +9,10 @@ use site::Folder;
 unsafe extern "C" {
     /// Returns 0 for English, and 1 for the first translation.
     safe fn language_number() -> usize;
+    /// Reports the number of translations, for each of which the host runs the program again.
+    safe fn set_translation_count(count: usize);
+    /// Returns true to get the posters instead of the pages.
+    pub safe fn wants_posters() -> bool;
     safe fn write_file(path: *const u8, path_len: usize, bytes: *const u8, len: usize);
     /// Selects the file for [`file_byte`], and returns its length.
     safe fn open_file(path: *const u8, path_len: usize) -> usize;
@@ -19,6 +23,7 @@ unsafe extern "C" {
 
 /// Returns the language of this run, unless it is English.
 pub fn language() -> Option<&'static Language> {
+    set_translation_count(LANGUAGES.len());
     Some(&LANGUAGES[language_number().checked_sub(1)?])
 }
 

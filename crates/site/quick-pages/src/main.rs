@@ -1,4 +1,5 @@
-//! Writes the site's pages without their images, for the first stages of `cargo xtask serve`.
+//! Writes the site's pages without their images, or only the diagrams' posters, for the first stages
+//! of `cargo xtask serve`.
 //!
 //! This is a WebAssembly program, so that it shares the compiled diagrams with the draft's module.
 //! Its *host*, `web/tools/quick-pages.mjs`, runs it in Node.js once for each language. It has plain
@@ -10,7 +11,9 @@ mod host;
 #[cfg(any(target_arch = "wasm32", clippy))]
 fn main() {
     std::panic::set_hook(Box::new(|panic| host::exit(&panic.to_string())));
-    if let Err(error) = site::build_quick_pages(&host::HostFolder, host::language()) {
+    let build =
+        if host::wants_posters() { site::build_quick_posters } else { site::build_quick_pages };
+    if let Err(error) = build(&host::HostFolder, host::language()) {
         host::exit(&format!("{error:#}"));
     }
 }

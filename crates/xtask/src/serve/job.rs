@@ -12,6 +12,7 @@ pub(crate) enum Job {
     /// Renews the diagrams' module, and keeps the pages.
     Module,
     Pages,
+    Posters,
     Checkers,
     Images,
     Optimised,
@@ -21,8 +22,8 @@ pub(crate) enum Job {
 
 impl Job {
     /// The jobs that build a draft from nothing, one for each [`Stage`].
-    pub(super) const STAGES: [Self; 4] =
-        [Self::Pages, Self::Checkers, Self::Images, Self::Optimised];
+    pub(super) const STAGES: [Self; 5] =
+        [Self::Pages, Self::Posters, Self::Checkers, Self::Images, Self::Optimised];
 
     /// Returns the jobs whose results depend on a file, given its path within the checkout.
     pub(super) fn after_edit(file: &Path) -> Vec<Self> {
@@ -44,11 +45,12 @@ impl Job {
             Self::Scripts => ("Update", "bundling the scripts and styles"),
             Self::Module => ("Update", "compiling the diagrams"),
             Self::Pages => {
-                ("Stage 1 of 4", "building the pages and the live diagrams, unoptimised")
+                ("Stage 1 of 5", "building the pages and the live diagrams, unoptimised")
             }
-            Self::Checkers => ("Stage 2 of 4", "building the modules of the pages try/ and check/"),
-            Self::Images => ("Stage 3 of 4", "drawing the images and precomputing the results"),
-            Self::Optimised => ("Stage 4 of 4", "optimising the modules"),
+            Self::Posters => ("Stage 2 of 5", "drawing the pictures of the front page"),
+            Self::Checkers => ("Stage 3 of 5", "building the modules of the pages try/ and check/"),
+            Self::Images => ("Stage 4 of 5", "drawing the images and precomputing the results"),
+            Self::Optimised => ("Stage 5 of 5", "optimising the modules"),
             Self::ServiceWorker => ("Update", "listing the files for offline use"),
         }
     }
@@ -66,6 +68,7 @@ impl Job {
             Self::Scripts => site::renew_scripts(&served, &output),
             Self::Module => site::renew_diagrams(&served, &output),
             Self::Pages => site::write_draft(Stage::Diagrams, only, &output),
+            Self::Posters => site::write_draft(Stage::Posters, only, &output),
             Self::Checkers => site::write_draft(Stage::Checkers, only, &output),
             Self::Images => site::build(BuildMode::Draft(only)),
             Self::Optimised => site::write_draft(Stage::Optimised, only, &output),
@@ -98,7 +101,7 @@ mod tests {
         for (file, first, renews_pages) in cases {
             let jobs = Job::after_edit(file.as_ref());
             assert_eq!(jobs.iter().min(), first.as_ref(), "{file}");
-            assert_eq!(Job::STAGES.map(|stage| jobs.contains(&stage)), [renews_pages; 4], "{file}");
+            assert_eq!(Job::STAGES.map(|stage| jobs.contains(&stage)), [renews_pages; 5], "{file}");
         }
     }
 }

@@ -10,7 +10,7 @@ use super::{Job, assets_path, bundle, compile_command, side_by_side, site_comman
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement, command};
 use crate::{files, licences};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -25,6 +25,8 @@ const QUICK_PAGES: &str = "quick-pages";
 pub enum Stage {
     /// The pages without images, and the unoptimised modules of the diagrams.
     Diagrams,
+    /// Adds the diagrams' posters, which the program of the first stage draws.
+    Posters,
     /// Adds the modules of the pages `try/` and `check/`.
     Checkers,
     /// Adds the static images and the precomputed results. The draft is now complete.
@@ -39,7 +41,11 @@ impl Stage {
     }
 
     fn programs(self) -> &'static [Programs] {
-        if self == Self::Diagrams { &[FIGURES] } else { &[FIGURES, CHECKERS] }
+        if matches!(self, Self::Diagrams | Self::Posters) {
+            &[FIGURES]
+        } else {
+            &[FIGURES, CHECKERS]
+        }
     }
 
     fn has_images(self) -> bool {
@@ -56,12 +62,17 @@ pub fn write(stage: Stage, only: Option<&str>, site: &Path) -> Result<()> {
     let profile = stage.profile();
     let make_site = || assemble(site, |out| copy_modules(profile, out));
     if stage.has_images() {
-        side_by_side(&[&compile_command as Job<'_>, &|| compile(profile, stage.programs(), &[])])?;
+        let compile_modules = || compile(profile, stage.programs(), &[]).map(drop);
+        side_by_side(&[&compile_command as Job<'_>, &compile_modules])?;
         make_site()?;
         write_pages(site, only)
     } else {
-        compile(profile, stage.programs(), &["--bin", QUICK_PAGES])?;
+        let programs = compile(profile, stage.programs(), &["--bin", QUICK_PAGES])?;
         make_site()?;
+        if stage != Stage::Diagrams {
+            let program = programs.iter().find(|it| is_quick_pages(it)).context(QUICK_PAGES)?;
+            files::copy_into(&run_quick_pages(program, "posters", &["--posters"])?, site)?;
+        }
         add_pages(&part(QUICK_PAGES).0, site, Results::Current)
     }
 }
@@ -106,8 +117,9 @@ fn assemble(site: &Path, write_modules: impl FnOnce(&Path) -> Result<()>) -> Res
 }
 
 /// Compiles programs, installs the missing tools, and renews the parts that come from the programs.
-/// The cargo arguments `extra` select a further program to compile with the first set.
-fn compile(profile: &str, sets: &[Programs], mut extra: &[&str]) -> Result<()> {
+/// The cargo arguments `extra` select a further program to compile with the first set. Returns
+/// the programs' paths.
+fn compile(profile: &str, sets: &[Programs], mut extra: &[&str]) -> Result<Vec<PathBuf>> {
     tools::install(&[Requirement::WasmTarget])?;
     let mut programs = Vec::new();
     std::thread::scope(|scope| {
@@ -119,19 +131,24 @@ fn compile(profile: &str, sets: &[Programs], mut extra: &[&str]) -> Result<()> {
         installation.join().expect("no panic")
     })?;
     tools::in_parallel(&programs, |program| {
-        if program.file_stem().is_some_and(|name| name == QUICK_PAGES) {
-            write_quick_pages(program)
+        if is_quick_pages(program) {
+            run_quick_pages(program, QUICK_PAGES, &[]).map(drop)
         } else {
             bind(profile, program)
         }
-    })
+    })?;
+    Ok(programs)
 }
 
-/// Runs the compiled program that writes the part with the first pages.
-fn write_quick_pages(program: &Path) -> Result<()> {
+fn is_quick_pages(program: &Path) -> bool {
+    program.file_stem().is_some_and(|name| name == QUICK_PAGES)
+}
+
+/// Runs the compiled program that writes the first pages, and returns the folder of the named part.
+fn run_quick_pages(program: &Path, part: &str, options: &[&str]) -> Result<PathBuf> {
     let files = vec![crate::root().join("web/tools/quick-pages.mjs"), program.into()];
-    let write = |out: &Path| tools::run(command("node").args(&files).arg(out));
-    renewed_part(QUICK_PAGES, files.clone(), write).map(drop)
+    let write = |out: &Path| tools::run(command("node").args(&files).arg(out).args(options));
+    renewed_part(part, files.clone(), write)
 }
 
 /// Returns the folder of a part that several drafts share, and the file of its stamp. The stamp
