@@ -6,16 +6,16 @@ use mdbook_bivalent::preprocessor;
 
 /// Turn the bivalent blocks of an mdBook into figures
 #[derive(clap::Args)]
-#[command(after_help = NOTES)]
+// Only mdBook calls the subcommand `supports`.
+#[command(after_help = NOTES, disable_help_subcommand = true)]
+#[command(mut_subcommand("supports", |it| it.hide(true)))]
 pub struct Args {
     #[command(flatten)]
     call: preprocessor::Args,
 }
 
 const NOTES: &str = "\
-mdBook runs this command, and passes the book on standard input. Name the command in book.toml.
-
-Example:
+Example for book.toml:
   [preprocessor.bivalent]
   command = \"bivalent mdbook\"";
 

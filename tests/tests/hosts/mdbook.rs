@@ -36,7 +36,11 @@ fn build(project: &Project, base: Option<&str>) {
 fn the_first_book_has_a_live_scenario() {
     let project = Project { dir: suite::book::folder("mdbook-first") };
     let site = xtask::site::dist();
-    project.run(&format!("SITE='{}'\n{}", site.display(), snippet("A first book", "bash")));
+    project.run(&format!(
+        "SITE='{}'\n{}",
+        site.display(),
+        snippets("A first book", "sh no-run")[1]
+    ));
     build(&project, None);
     let served = project.serve("book");
     let reader = Reader { browser: Browser::start(Screen::DESKTOP, Theme::Light) };
