@@ -109,7 +109,7 @@ impl Drafts<'_> {
                     println!("Reload again for new titles and texts.\n");
                 }
                 Some(_) if job == Job::Posters => {
-                    println!("Reload for the front page's pictures.\n")
+                    println!("Reload for the front page's pictures.\n");
                 }
                 Some(_) => {}
             }
