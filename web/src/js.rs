@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 
 /// Converts a value as JSON would: `None` becomes `null`, a map becomes an object, and every number
 /// becomes a double.
-pub(crate) fn to_js<T: Serialize + ?Sized>(value: &T) -> JsValue {
+pub fn to_js<T: Serialize + ?Sized>(value: &T) -> JsValue {
     let converted = value.serialize(&Serializer::json_compatible());
     converted.unwrap_or_else(|error| wasm_bindgen::throw_val(error.into()))
 }

@@ -4,19 +4,15 @@
 mod animation;
 mod bitmap;
 mod compare;
-mod compiler;
 mod explore;
 mod export;
-mod products;
 mod shrink;
 mod sweep;
 
 pub use animation::Animation;
 pub use compare::Compare;
-pub use compiler::{Compiler, is_statement, scenario_vocabulary};
 pub use explore::Exploring;
 pub use export::Whole;
-pub use products::Databases;
 pub use shrink::Shrink;
 pub use sweep::Sweep;
 

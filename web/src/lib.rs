@@ -8,6 +8,8 @@
 #[cfg(feature = "bench")]
 mod bench;
 mod catalogue;
+#[cfg(feature = "scenarios")]
+mod compiler;
 mod js;
 #[cfg(feature = "lab")]
 mod lab;
@@ -17,11 +19,11 @@ mod player;
 #[cfg(feature = "bench")]
 pub use bench::{BareRun, RewindableRun};
 pub use catalogue::{load_catalogue, select_catalogue};
+#[cfg(feature = "scenarios")]
+pub use compiler::{Compiler, is_statement, scenario_diagram, scenario_vocabulary};
+pub use js::to_js;
 #[cfg(feature = "lab")]
-pub use lab::{
-    Animation, Compare, Compiler, Databases, Exploring, Shrink, Sweep, Whole, is_statement,
-    scenario_vocabulary,
-};
+pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};
 pub use paint::paint;
 pub use player::{Player, run, run_hash};
 

@@ -555,6 +555,12 @@ impl Player {
     }
 }
 
+/// Returns the diagrams of this module.
+#[cfg(feature = "scenarios")]
+pub(crate) fn entries() -> Vec<&'static Entry> {
+    ENTRIES.with_borrow(Vec::clone)
+}
+
 fn entry(link: &Link) -> Result<&'static Entry, JsError> {
     let find_entry = |entries: &Vec<&'static Entry>| {
         entries.iter().find(|entry| entry.id == link.diagram).copied()

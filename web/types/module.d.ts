@@ -686,6 +686,11 @@ export function load_catalogue(records: string): number;
 export function run_hash(link: string): string;
 
 /**
+ * Returns the id of the diagram that a scenario needs, which another module may have.
+ */
+export function scenario_diagram(text: string): string | undefined;
+
+/**
  * Returns the words that an editor completes in a scenario, which may be unfinished.
  */
 export function scenario_vocabulary(text: string): wire.Vocabulary;

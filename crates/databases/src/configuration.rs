@@ -136,7 +136,7 @@ impl<'a> Configuration<'a> {
         if let Some((_, performance)) = self.cache.borrow().iter().find(|it| it.0 == text) {
             return Ok(Rc::clone(performance));
         }
-        let performance = scenario::perform(&text);
+        let performance = scenario::perform(&text, crate::MODELS);
         let performance =
             Rc::new(performance.map_err(|error| self.failure(id, &error.to_string()))?);
         self.cache.borrow_mut().push((text, Rc::clone(&performance)));

@@ -26,6 +26,9 @@ pub use report::*;
 pub use vendors::*;
 pub use wording::question_text;
 
+/// The diagram that runs the models of all products.
+const MODELS: scenario::Entries<'static> = &[&diagrams::pacelc::ENTRY];
+
 /// Answers all questions about a product. The settings are pairs of the vendor's names and values.
 ///
 /// # Errors

@@ -110,7 +110,7 @@ impl Configuration<'_> {
     }
 
     fn lines(&self, scenario: &Scenario) -> Result<Vec<Line>, Error> {
-        let parsed = scenario::parse(&self.text(scenario));
+        let parsed = scenario::parse(&self.text(scenario), crate::MODELS);
         Ok(parsed.map_err(|error| self.failure(&scenario.id, &error.to_string()))?.statements)
     }
 

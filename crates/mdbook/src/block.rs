@@ -291,12 +291,12 @@ fn is_option(line: &str) -> bool {
 fn is_mistyped_option(line: &str) -> bool {
     let resembles_option =
         line.split_once([' ', ':']).is_none_or(|(word, _)| known_keys().contains(&word));
-    resembles_option && scenario::parse(&format!("cap\n{line}")).is_err()
+    resembles_option && scenario::parse(&format!("cap\n{line}"), ENTRIES).is_err()
 }
 
 /// Returns true for a line that a scenario skips, such as one with only invisible characters.
 fn is_blank(line: &str) -> bool {
-    scenario::parse(&format!("cap\n{line}")).is_ok_and(|it| it.statements.is_empty())
+    scenario::parse(&format!("cap\n{line}"), ENTRIES).is_ok_and(|it| it.statements.is_empty())
 }
 
 /// Checks the value of an option, and returns it in the form of [`BlockOption::value`].

@@ -8,13 +8,14 @@
 //! the first line means what was typed. In the *literal* one, every code point counts. The literal
 //! reading applies only if it fares better, so that the texts of release 0.6.0 keep passing.
 //!
-//! This crate does no I/O and never decides from a diagram's wording. Readers open the compiled
-//! link, so no module of a live figure contains the crate.
+//! This crate does no I/O and never decides from a diagram's wording. It runs only the diagrams that
+//! its caller passes, so that a WebAssembly module can have the compiler and a single diagram.
 
 mod cast;
 mod characters;
 mod claims;
 mod compiled;
+mod directory;
 mod error;
 mod forms;
 mod parse;
@@ -31,11 +32,11 @@ pub use compiled::{Compiled, CompiledLine, ExpectationResult};
 pub use error::ScenarioError;
 pub use figure::stepper::{MessageClass, Reply};
 pub use forms::{FORMS, Form};
-pub use parse::{BYTES_MAX, STATEMENTS_MAX, is_statement, parse};
+pub use parse::{BYTES_MAX, STATEMENTS_MAX, diagram, is_statement, parse};
 pub use performance::{Operation, Performance};
 pub use roles::{Role, Roles};
 pub use statement::{Action, Claim, Event, Line, Messages, Request, Scenario, Statement};
-pub use stores::DIAGRAMS;
+pub use stores::{DIAGRAMS, Entries};
 pub use vocabulary::{FormHelp, Vocabulary, vocabulary};
 pub use warning::ScenarioWarning;
 
@@ -46,22 +47,22 @@ use warning::Reading;
 ///
 /// # Errors
 /// Fails at the first line that is invalid, or that cannot happen in the run.
-pub fn compile(text: &str) -> Result<Compiled, ScenarioError> {
-    perform(text).map(|performance| performance.compiled)
+pub fn compile(text: &str, entries: Entries<'_>) -> Result<Compiled, ScenarioError> {
+    perform(text, entries).map(|performance| performance.compiled)
 }
 
 /// Compiles a scenario, and also returns the history of its run.
 ///
 /// # Errors
 /// Fails like [`compile`].
-pub fn perform(text: &str) -> Result<Performance, ScenarioError> {
+pub fn perform(text: &str, entries: Entries<'_>) -> Result<Performance, ScenarioError> {
     let mut ambiguities = Vec::new();
-    let parsed = parse::apparent(text, &mut ambiguities);
+    let parsed = parse::apparent(text, entries, &mut ambiguities);
     let mut reading = Reading::Apparent;
     let mut outcome = match &parsed {
-        Ok((scenario, None)) => perform_parsed(scenario),
+        Ok((scenario, None)) => perform_parsed(scenario, entries),
         // The link comes first, because it decides which statements make sense.
-        Ok((scenario, Some(error))) => Settings::check(scenario).and(Err(error.clone())),
+        Ok((scenario, Some(error))) => Settings::check(scenario, entries).and(Err(error.clone())),
         Err(error) => Err(error.clone()),
     };
     let grade = |outcome: &Result<Performance, _>| {
@@ -71,7 +72,7 @@ pub fn perform(text: &str) -> Result<Performance, ScenarioError> {
         && let Some(literal) = parse::literal(text)
         && !parsed.is_ok_and(|(apparent, _)| apparent == literal)
     {
-        let other = perform_parsed(&literal);
+        let other = perform_parsed(&literal, entries);
         if grade(&other) > grade(&outcome) {
             (outcome, reading) = (other, Reading::Literal);
         }
@@ -84,8 +85,8 @@ pub fn perform(text: &str) -> Result<Performance, ScenarioError> {
     outcome
 }
 
-fn perform_parsed(scenario: &Scenario) -> Result<Performance, ScenarioError> {
-    resolve::resolve(scenario).map_err(|error| {
+fn perform_parsed(scenario: &Scenario, entries: Entries<'_>) -> Result<Performance, ScenarioError> {
+    resolve::resolve(scenario, entries).map_err(|error| {
         let line = scenario.statements.iter().find(|line| line.number == error.line);
         error.with_comment(line.map_or("", |line| &line.comment))
     })

@@ -11,6 +11,7 @@ use self::punctuation::Processes;
 use crate::characters::without_strays;
 use crate::error::ScenarioError;
 use crate::statement::{Line, Scenario};
+use crate::stores::{DIAGRAMS, Entries};
 use crate::warning::{Ambiguities, Ambiguity};
 use i18n::tr;
 use params::Link;
@@ -25,26 +26,35 @@ pub const BYTES_MAX: usize = 64 * 1024;
 ///
 /// # Errors
 /// Fails if the text exceeds a limit, does not start with a link, or has an invalid line.
-pub fn parse(text: &str) -> Result<Scenario, ScenarioError> {
-    let (scenario, error) = apparent(text, &mut Vec::new())?;
+pub fn parse(text: &str, entries: Entries<'_>) -> Result<Scenario, ScenarioError> {
+    let (scenario, error) = apparent(text, entries, &mut Vec::new())?;
     error.map_or(Ok(scenario), Err)
+}
+
+/// Returns the diagram that a text needs, if its first line names one that takes scenarios.
+#[must_use]
+pub fn diagram(text: &str) -> Option<&'static str> {
+    let (link, _) = unfinished(text, &[]);
+    DIAGRAMS.into_iter().find(|id| id.eq_ignore_ascii_case(&link.diagram))
 }
 
 /// Returns true if a line is a whole statement, whatever its names mean.
 #[must_use]
 pub fn is_statement(line: &str) -> bool {
-    parse(&format!("cap\n{line}")).is_ok_and(|it| it.statements.len() == 1)
+    parse(&format!("cap\n{line}"), &[]).is_ok_and(|it| it.statements.len() == 1)
 }
 
 /// Returns the apparent reading of the valid lines, and the error of the first invalid statement.
 pub fn apparent(
     text: &str,
+    entries: Entries<'_>,
     ambiguities: &mut Ambiguities,
 ) -> Result<(Scenario, Option<ScenarioError>), ScenarioError> {
     check_limits(text)?;
     let lines = visible_lines(text, ambiguities);
     let (link_line, address) = lines.first().map_or((1, ""), |(number, it)| (*number, it));
-    let mut scenario = start(link_line, &first_line::address((link_line, address), ambiguities))?;
+    let mut scenario =
+        start(link_line, &first_line::address((link_line, address), entries, ambiguities))?;
     let rest = lines.get(1..).unwrap_or_default();
     let (statements, invalid) = statements(&scenario.link, rest, ambiguities);
     scenario.statements = statements;
@@ -61,12 +71,12 @@ pub fn literal(text: &str) -> Option<Scenario> {
 }
 
 /// Returns the link and the valid statements of a text that may be unfinished or too long.
-pub fn unfinished(text: &str) -> (Link, Vec<Line>) {
+pub fn unfinished(text: &str, entries: Entries<'_>) -> (Link, Vec<Line>) {
     let ignored = &mut Vec::new();
     let mut lines = visible_lines(&text[..text.floor_char_boundary(BYTES_MAX)], ignored);
     lines.truncate(1 + STATEMENTS_MAX);
     let Some(((number, address), rest)) = lines.split_first() else { return Default::default() };
-    let (link, _) = Link::parse(&first_line::address((*number, address), ignored));
+    let (link, _) = Link::parse(&first_line::address((*number, address), entries, ignored));
     let (statements, _) = statements(&link, rest, ignored);
     (link, statements)
 }

@@ -19,6 +19,7 @@ use crate::performance::Performance;
 use crate::roles::Roles;
 use crate::settings::{RoleHomes, Settings};
 use crate::statement::{Action, Line, Messages, Scenario, Statement};
+use crate::stores::Entries;
 use figure::RunTarget;
 use figure::stepper::{Message, Reply};
 use i18n::tr;
@@ -40,10 +41,10 @@ type Outcome<T = ()> = Result<T, ScenarioError>;
 ///
 /// A client's home is a setting of the run, but only the run can tell which server has a role. The
 /// homes are therefore guessed, and the run starts again after each wrong guess.
-pub fn resolve(scenario: &Scenario) -> Outcome<Performance> {
+pub fn resolve(scenario: &Scenario, entries: Entries<'_>) -> Outcome<Performance> {
     let (mut homes, mut restarts) = (RoleHomes::new(), 0);
     loop {
-        let (settings, cast, stepper) = Settings::prepare(scenario, &mut homes)?;
+        let (settings, cast, stepper) = Settings::prepare(scenario, entries, &mut homes)?;
         let statements = &scenario.statements[..];
         let blank = |line: &Line| CompiledLine { line: line.number, ..CompiledLine::default() };
         let mut resolver = Resolver {

@@ -2,11 +2,11 @@
 
 use crate::cast::{self, Cast};
 use crate::characters::excerpt;
+use crate::directory;
 use crate::error::{ScenarioError, intended};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Scenario, Statement};
-use crate::stores::DIAGRAMS;
-use diagrams::ENTRIES;
+use crate::stores::{self, DIAGRAMS, Entries};
 use figure::sketch::{NODES_MAX, SEQUENCE_VIEW};
 use figure::stepper::{Layout, Stepper};
 use figure::{Entry, Figure};
@@ -49,10 +49,11 @@ impl Settings {
     /// `role_homes` for each line that is missing there.
     pub fn prepare(
         scenario: &Scenario,
+        entries: Entries<'_>,
         role_homes: &mut RoleHomes,
     ) -> Result<(Self, Cast, Box<dyn Stepper>), ScenarioError> {
         let (link, line) = (scenario.link.clone(), scenario.link_line);
-        let mut settings = Self { entry: entry(scenario)?, link, line };
+        let mut settings = Self { entry: entry(scenario, entries)?, link, line };
         settings.link.view.get_or_insert_with(|| SEQUENCE_VIEW.id.to_owned());
         for (key, value) in DEFAULTS {
             settings.add(key, value);
@@ -79,9 +80,9 @@ impl Settings {
     }
 
     /// Checks a scenario's link, whatever its statements are.
-    pub fn check(scenario: &Scenario) -> Result<(), ScenarioError> {
+    pub fn check(scenario: &Scenario, entries: Entries<'_>) -> Result<(), ScenarioError> {
         let alone = Scenario { statements: Vec::new(), ..scenario.clone() };
-        Self::prepare(&alone, &mut RoleHomes::new()).map(drop)
+        Self::prepare(&alone, entries, &mut RoleHomes::new()).map(drop)
     }
 
     fn spec(&self, key: &str) -> Option<&'static Spec> {
@@ -170,17 +171,16 @@ impl Settings {
 }
 
 /// Returns the scenario's diagram, unless the link names another diagram or an unknown setting.
-fn entry(scenario: &Scenario) -> Result<&'static Entry, ScenarioError> {
+fn entry(scenario: &Scenario, entries: Entries<'_>) -> Result<&'static Entry, ScenarioError> {
     let Scenario { link, link_line, .. } = scenario;
-    let found = ENTRIES.iter().find(|it| it.id == link.diagram);
     let (name, diagrams) = (excerpt(&link.diagram), DIAGRAMS.join(", "));
-    let Some(entry) = found else {
+    if !directory::is_diagram(&link.diagram) {
         let message = tr!("\"{name}\" is not one of the diagrams that take scenarios: {diagrams}.");
         let meant = intended(&link.diagram, DIAGRAMS);
         let corrected = meant.map(|it| Link { diagram: it.to_owned(), ..link.clone() });
         return Err(link_error(scenario, message, corrected));
-    };
-    if !DIAGRAMS.contains(&entry.id) {
+    }
+    if !DIAGRAMS.contains(&link.diagram.as_str()) {
         let message = tr!(
             "The diagram {name} does not take scenarios. Start from one of its preset links, which \
              the manual's page diagram-{name} lists under \"Examples\". These diagrams take \
@@ -188,6 +188,8 @@ fn entry(scenario: &Scenario) -> Result<&'static Entry, ScenarioError> {
         );
         return Err(ScenarioError::new(*link_line, message));
     }
+    let missing = || ScenarioError::new(*link_line, tr!("The diagram {name} is not loaded."));
+    let entry = stores::entry(link, entries).ok_or_else(missing)?;
     match link.pairs.iter().position(|(key, _)| !has_key(entry, key)) {
         Some(index) => Err(unknown_setting(scenario, entry, index)),
         None => Ok(entry),
@@ -206,7 +208,7 @@ fn has_key(entry: &Entry, key: &str) -> bool {
 fn unknown_setting(scenario: &Scenario, entry: &Entry, index: usize) -> ScenarioError {
     let (typed, value) = &scenario.link.pairs[index];
     let (key, diagram) = (excerpt(typed), entry.id);
-    let owners: Vec<_> = ENTRIES.iter().filter(|it| has_key(it, typed)).map(|it| it.id).collect();
+    let owners = directory::owners(typed);
     let diagrams = DIAGRAMS.into_iter().filter(|id| owners.contains(id)).collect::<Vec<_>>();
     let message = if !diagrams.is_empty() {
         tr!(

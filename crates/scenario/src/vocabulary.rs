@@ -4,7 +4,7 @@ use crate::forms::{self, FORMS};
 use crate::parse;
 use crate::roles::Role;
 use crate::statement::{Line, Request};
-use crate::stores::{self, DIAGRAMS};
+use crate::stores::{self, DIAGRAMS, Entries};
 use machine::NodeId;
 use params::Link;
 use serde::Serialize;
@@ -47,9 +47,9 @@ pub struct FormHelp {
 
 /// Returns the vocabulary of a text that may be unfinished. Invalid lines are skipped.
 #[must_use]
-pub fn vocabulary(text: &str) -> Vocabulary {
-    let (link, lines) = parse::unfinished(text);
-    let servers = server_count(&link).unwrap_or(0);
+pub fn vocabulary(text: &str, entries: Entries<'_>) -> Vocabulary {
+    let (link, lines) = parse::unfinished(text, entries);
+    let servers = server_count(&link, entries).unwrap_or(0);
     let names = |name_in: fn(&Request) -> Option<&str>| {
         let mut names = Vec::new();
         for name in lines.iter().filter_map(Line::request).filter_map(name_in).map(parse::spelled) {
@@ -74,6 +74,6 @@ pub fn vocabulary(text: &str) -> Vocabulary {
     }
 }
 
-fn server_count(link: &Link) -> Option<u8> {
-    Some(stores::entry(link)?.open(link).stepper()?.layout().names.servers)
+fn server_count(link: &Link, entries: Entries<'_>) -> Option<u8> {
+    Some(stores::entry(link, entries)?.open(link).stepper()?.layout().names.servers)
 }

@@ -4,10 +4,9 @@
 //! whose keys occur among the module's bytes, and those of the scripts.
 
 use crate::assets::Assets;
-use crate::modules::{self, ALL, CHALLENGE, LAB, READER};
+use crate::modules::{self, CHALLENGE, LAB, READER};
 use aho_corasick::AhoCorasick;
 use anyhow::Result;
-use diagrams::ENTRIES;
 use languages::Language;
 use std::collections::BTreeSet;
 use translations::Translation;
@@ -25,7 +24,7 @@ pub fn files(
         // There is no module to search, so each file gets all translations.
         let json = serde_json::to_string(whole)?;
         let names =
-            ENTRIES.iter().map(|entry| entry.id).chain([ALL, CHALLENGE, INTERFACE, LAB, READER]);
+            modules::of_diagrams().chain([CHALLENGE, INTERFACE, LAB, READER].map(str::to_owned));
         return Ok(names.map(|name| (format!("{name}.json"), json.clone())).collect());
     }
     let interface = language.domain(INTERFACE);
@@ -40,7 +39,8 @@ pub fn files(
     };
     let (lab, is_draft) = (of_module(LAB)?, modules::is_draft(assets));
     let mut files = vec![(INTERFACE, serde_json::to_string(&interface)?)];
-    for name in ENTRIES.iter().map(|entry| entry.id).chain([ALL]) {
+    let of_diagrams: Vec<_> = modules::of_diagrams().collect();
+    for name in &of_diagrams {
         files.push((name, if is_draft { lab.clone() } else { of_module(name)? }));
     }
     files.extend([(CHALLENGE, of_module(CHALLENGE)?), (READER, of_module(READER)?), (LAB, lab)]);

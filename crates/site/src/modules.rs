@@ -24,6 +24,17 @@ pub const CHALLENGE: &str = "challenge";
 /// The module that reads the text of paste boxes.
 pub const READER: &str = "reader";
 
+/// Returns the name of a diagram's second module, which has the compiler of scenarios.
+pub fn with_compiler(diagram: &str) -> String {
+    format!("{diagram}-scenario")
+}
+
+/// Returns the names of the modules that pages load for their diagrams.
+pub fn of_diagrams() -> impl Iterator<Item = String> {
+    let plain = diagrams::ENTRIES.iter().map(|entry| entry.id).chain([ALL]);
+    plain.map(str::to_owned).chain(scenario::DIAGRAMS.map(with_compiler))
+}
+
 /// Returns true for a draft: a development build in which no diagram has its own module.
 pub fn is_draft(assets: &Assets) -> bool {
     let dir = assets.dir.join(FOLDER);

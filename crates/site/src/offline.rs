@@ -109,7 +109,10 @@ fn editor_scripts(imports: &BTreeMap<String, Vec<String>>) -> impl Iterator<Item
 
 /// Returns true for a file of a module that few readers need.
 fn is_large_module(name: &str) -> bool {
-    [modules::LAB, modules::CHALLENGE].iter().any(|module| name.starts_with(module))
+    let with_compiler = scenario::DIAGRAMS.map(modules::with_compiler);
+    let mut large =
+        with_compiler.iter().map(String::as_str).chain([modules::LAB, modules::CHALLENGE]);
+    large.any(|module| name.starts_with(module))
 }
 
 /// Returns the time at which a file that belongs to no translation is stored.
@@ -184,6 +187,7 @@ mod tests {
             ("assets/new/modules/all_bg.wasm", Some(Stored::AfterInstallation)),
             ("read/stills/1.svg", Some(Stored::AfterInstallation)),
             ("assets/new/modules/lab_bg.wasm", Some(Stored::OnDemand)),
+            ("assets/new/modules/cap-scenario_bg.wasm", Some(Stored::OnDemand)),
             ("cap/stills/inversion.svg", Some(Stored::OnDemand)),
             ("assets/new/modules/challenge_bg.wasm", Some(Stored::OnDemand)),
             ("zh-Hans/cap/index.html", Some(Stored::WithLanguage("zh-Hans"))),

@@ -16,8 +16,9 @@ mod page_reuse;
 pub use draft::{
     Stage, renew_diagrams, renew_scripts, restore_service_worker, write as write_draft,
 };
-pub use modules::{STANDALONE, WEB_PROFILE, deny_warnings};
+pub use modules::{SCENARIO_SUFFIX, STANDALONE, WEB_PROFILE, deny_warnings};
 
+use self::modules::{PLAIN_PROGRAMS, SCENARIO_PROGRAMS};
 use crate::process_group::ProcessGroup;
 use crate::stamp::BuildStamp;
 use crate::tools::{self, Requirement};
@@ -122,9 +123,14 @@ pub fn compile_in_background(mode: BuildMode<'_>) -> Result<Vec<ProcessGroup>> {
         ProcessGroup::spawn(cargo.stderr(Stdio::null()))
     };
     let builds = match mode.lab_profile() {
-        Some(profile) => [(profile, LAB_PROGRAM), (WEB_PROFILE, &["--bins"][..])],
+        Some(profile) => vec![
+            (profile, LAB_PROGRAM),
+            (WEB_PROFILE, PLAIN_PROGRAMS),
+            (WEB_PROFILE, SCENARIO_PROGRAMS),
+        ],
         None => [modules::FIGURES, modules::CHECKERS]
-            .map(|programs| (modules::QUICK_PROFILE, programs.arguments)),
+            .map(|programs| (modules::QUICK_PROFILE, programs.arguments))
+            .into(),
     };
     builds.into_iter().map(start).collect()
 }
@@ -185,7 +191,8 @@ fn compile(lab_profile: &str) -> Result<()> {
     side_by_side(&[
         &compile_command,
         &|| modules::compile(lab_profile, LAB_PROGRAM).map(drop),
-        &|| modules::compile(WEB_PROFILE, &["--bins"]).map(drop),
+        &|| modules::compile(WEB_PROFILE, PLAIN_PROGRAMS).map(drop),
+        &|| modules::compile(WEB_PROFILE, SCENARIO_PROGRAMS).map(drop),
         &|| tools::install(&[Requirement::Site]),
     ])
 }
@@ -202,7 +209,9 @@ fn trunk(lab_profile: &str, output: &Path) -> Result<()> {
 /// # Errors
 /// Fails if a build step fails.
 pub fn complete(site: &Path) -> Result<()> {
-    modules::write_optimised(&["--bins"], &site.join(modules::FOLDER))?;
+    for programs in [PLAIN_PROGRAMS, SCENARIO_PROGRAMS] {
+        modules::write_optimised(programs, &site.join(modules::FOLDER))?;
+    }
     bundle::assemble(site)?;
     write_pages(site, None)
 }

@@ -159,7 +159,9 @@ fn link_of(block: &str) -> String {
     if statements.is_empty() {
         return link.to_owned();
     }
-    scenario::compile(&format!("{link}\n{}", statements.join("\n"))).expect(block).link
+    scenario::compile(&format!("{link}\n{}", statements.join("\n")), diagrams::ENTRIES)
+        .expect(block)
+        .link
 }
 
 /// Translators get the option `names`, but neither links nor statements.

@@ -3,7 +3,8 @@
 import { button, pageLanguage, show, text, themeButton } from "../figure/shell.js";
 import { fetchPageData } from "../site/page-data.js";
 import { keepingFocus, part } from "../try/parts.js";
-import { computeRun, loadModule, RunPlayer } from "../write/run-player.js";
+import { loadModule, moduleName } from "../write/compiler-module.js";
+import { computeRun, RunPlayer } from "../write/run-player.js";
 import { fragmentOf } from "../write/scenario-link.js";
 import { changeButton, hideProblem, showAnswer, showProblem } from "./answer-pane.js";
 import { ChoicePane, questionButtons } from "./choice-pane.js";
@@ -17,6 +18,9 @@ import { tr } from "../i18n.js";
 /** @import { Choice, Product } from "./choice.js" */
 
 const TITLE = document.title;
+
+/** The id of the diagram that runs the models. */
+const DIAGRAM = part("desk").dataset.diagram;
 
 class DatabasesPage {
   #player = new RunPlayer(() => {});
@@ -39,7 +43,7 @@ class DatabasesPage {
     const products = JSON.parse(catalogue).products;
     const opening = products.find(({ id }) => id === part("products").dataset.opening) ?? products[0];
     this.#options = { products, opening, questions: questionButtons().map(({ value }) => value) };
-    this.#reports = new Reports(catalogue);
+    this.#reports = new Reports(catalogue, moduleName(DIAGRAM));
     this.#pane = new ChoicePane(products, (change) => this.#choose(change));
     const { choice, problems } = choiceIn(location, this.#options);
     this.#choice = choice;
@@ -91,7 +95,7 @@ class DatabasesPage {
     setBusy(true);
     rebuild(hideProblem);
     try {
-      const [result] = await Promise.all([this.#reports.known(choice) ?? this.#reports.compute(choice, isCurrent), loadModule()]);
+      const [result] = await Promise.all([this.#reports.known(choice) ?? this.#reports.compute(choice, isCurrent), loadModule(DIAGRAM)]);
       if (!result || !isCurrent()) return;
       if ("answers" in result) await this.#showReport(result, isCurrent);
       else this.#showError(result);

@@ -8,6 +8,7 @@ import { queryOf } from "./choice.js";
 
 export class Reports {
   #catalogue;
+  #module;
   /** @type {Job<"Databases"> | undefined} */
   #job;
   /** @type {Map<string, DatabaseReport | DatabaseError>} */
@@ -15,9 +16,13 @@ export class Reports {
   /** @type {Promise<unknown>} resolves when the worker is free */
   #idle = Promise.resolve();
 
-  /** @param {string} catalogue the text of `databases.json` */
-  constructor(catalogue) {
+  /**
+   * @param {string} catalogue the text of `databases.json`
+   * @param {string} module the name of the module that runs the models
+   */
+  constructor(catalogue, module) {
     this.#catalogue = catalogue;
+    this.#module = module;
   }
 
   /**
@@ -42,7 +47,7 @@ export class Reports {
 
   /** @param {Choice} choice */
   async #ask({ product, settings }) {
-    if (!this.#job || this.#job.ended) this.#job = new Job("Databases", this.#catalogue);
+    if (!this.#job || this.#job.ended) this.#job = new Job(["Databases", this.#module], this.#catalogue);
     const result = await this.#job.ask("answer", product.id, JSON.stringify(settings));
     this.#known.set(queryOf({ product, settings }), result);
     return result;

@@ -1,7 +1,7 @@
 // Work that is too long for a frame, in a worker of its own.
 //
-// A sandbox or a content security policy may forbid workers. A job of the module `lab` then runs on the
-// page's thread. Other jobs fail, because their callers have a fallback of their own or must be able to stop them.
+// A sandbox or a content security policy may forbid workers. A job of the module `lab` or of the compiler then
+// runs on the page's thread. Other jobs fail, because their callers have a fallback of their own or must be able to stop them.
 
 import { jobModule } from "./job-module.js";
 import { trusted } from "../figure/shell.js";
@@ -57,6 +57,9 @@ function onPageThread(reply) {
 /** Who waits for an answer that nobody waits for. */
 const NOBODY = { resolve() {}, reject() {} };
 
+/** The classes that a diagram's module with the compiler offers to workers. */
+const COMPILING = ["Compiler", "Databases"];
+
 const noWorker = () => tr("this page cannot start a Web Worker; open the run on its own page instead");
 
 /** @import { Answer, Args, Lab, LanguageChoice, Methods } from "../../types/page.d.ts" */
@@ -82,7 +85,7 @@ export class Job {
   constructor(kind, ...args) {
     this.kind = Array.isArray(kind) ? kind[0] : kind;
     this.from = Array.isArray(kind) ? kind[1] : "lab";
-    this.#canFallBack = !Array.isArray(kind) && !isStandalone;
+    this.#canFallBack = (!Array.isArray(kind) || COMPILING.includes(this.kind)) && !isStandalone;
     /** @type {Map<number, { request: JobRequest, resolve: (answer: any) => void, reject: (error: Error) => void }>} */
     this.waiting = new Map();
     try {

@@ -2,11 +2,12 @@
 
 import { keyOf, withKey } from "../element/attributes.js";
 import { Playback } from "../figure/playback.js";
-import { clamp, module, seconds, slide, text } from "../figure/shell.js";
+import { clamp, seconds, slide, text } from "../figure/shell.js";
 import { onTheme } from "../figure/theme.js";
 import { part } from "../try/parts.js";
+import { loadModule } from "./compiler-module.js";
 import { Picture } from "./picture.js";
-import { currentLanguage, tr } from "../i18n.js";
+import { tr } from "../i18n.js";
 
 /** @import { CompiledLine, Cue, Player, Schema } from "../../types/page.d.ts" */
 /** @typedef {{ player: Player, entry: Schema, cues: Cue[], shownTime: number | null }} Run `shownTime` is the time of `show`. */
@@ -14,19 +15,13 @@ import { currentLanguage, tr } from "../i18n.js";
 /** The number of events to compute between two chances for the page to respond. */
 const SLICE = 5000;
 
-/** Returns the module of the compiler's worker, which the browser therefore downloads only once. */
-export async function loadModule() {
-  const exports = await module("lab");
-  return currentLanguage?.translate(exports) ?? exports;
-}
-
 /**
  * Computes a link's run. Its time is kept apart, because the picture would end there.
  * @param {string} link
  * @returns {Promise<Run>}
  */
 export async function computeRun(link) {
-  const player = new (await loadModule()).Player(withKey(link, "t", null));
+  const player = new (await loadModule(/^[a-z-]*/.exec(link)[0])).Player(withKey(link, "t", null));
   for (let until = performance.now() + 30; player.work_on_run(SLICE);) {
     if (performance.now() < until) continue;
     await new Promise((resolve) => {

@@ -5,11 +5,11 @@ import { HighlightStyle, StreamLanguage, syntaxHighlighting } from "@codemirror/
 import { EditorState, Prec, StateEffect, StateField } from "@codemirror/state";
 import { Decoration, EditorView, keymap } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
+import { moduleFor } from "./compiler-module.js";
 import { completions } from "./completion.js";
-import { loadModule } from "./run-player.js";
 import { tr } from "../i18n.js";
 
-/** @import { CompiledLine } from "../../types/page.d.ts" */
+/** @import { CompiledLine, Module } from "../../types/page.d.ts" */
 
 const COLOURS = HighlightStyle.define([
   { tag: tags.keyword, fontWeight: "700" },
@@ -60,15 +60,18 @@ const tokenizer = (keywords) => ({
   },
 });
 
-/** @type {Awaited<ReturnType<typeof loadModule>>} the compiler's module, which is loaded before any completion appears */
+/** @type {Module} the compiler's module, which is loaded before any completion appears */
 let compiler;
 
-/** @param {{ state: any, pos: number, explicit: boolean }} context */
-async function complete({ state, pos, explicit }) {
+/**
+ * @param {{ state: any, pos: number, explicit: boolean }} context
+ * @param {string[]} diagrams
+ */
+async function complete({ state, pos, explicit }, diagrams) {
   const line = state.doc.lineAt(pos);
   if (!explicit && /\S/.test(state.sliceDoc(pos, pos + 1))) return null;
   const above = state.sliceDoc(0, line.from);
-  compiler = await loadModule();
+  compiler = (await moduleFor(above, diagrams)).exports;
   // The line itself is left out, because its unfinished word would count as a name.
   const vocabulary = compiler.scenario_vocabulary(above + state.sliceDoc(line.to));
   const isLink = !/^[^\S\n]*[^#\s]/m.test(above);
@@ -116,17 +119,20 @@ function typeOverSelection({ inputType, data, cancelable }, view) {
 }
 
 /**
- * @param {string[]} keywords
+ * @param {{ diagrams: string[], keywords: string[] }} words
  * @param {{ onCursor: (line: number) => void, onHover: (line: number) => void }} listeners 0 stands for no line
  */
-export function scenarioLanguage(keywords, { onCursor, onHover }) {
+export function scenarioLanguage({ diagrams, keywords }, { onCursor, onHover }) {
   const hover = ({ target, pointerType }, view) => {
     const el = pointerType === "mouse" && target.closest(".cm-line");
     onHover(el ? view.state.doc.lineAt(view.posAtDOM(el)).number : 0);
   };
   return [
     [StreamLanguage.define(tokenizer(keywords)), syntaxHighlighting(COLOURS), THEME, RESULTS],
-    [autocompletion({ override: [complete], icons: false, selectOnOpen: false }), Prec.high(keymap.of(COMPLETION_KEYS))],
+    [
+      autocompletion({ override: [(context) => complete(context, diagrams)], icons: false, selectOnOpen: false }),
+      Prec.high(keymap.of(COMPLETION_KEYS)),
+    ],
     EditorState.phrases.of({ Completions: tr("Completions") }),
     EditorView.contentAttributes.of({ "aria-label": tr("Scenario") }),
     EditorView.domEventHandlers({ beforeinput: typeOverSelection, pointermove: hover, pointerleave: () => onHover(0) }),

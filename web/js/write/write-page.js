@@ -5,9 +5,10 @@ import { pageLanguage, show, text, themeButton } from "../figure/shell.js";
 import { part } from "../try/parts.js";
 import { ScriptPane } from "../try/script-pane.js";
 import { Job } from "../workers/job.js";
+import { moduleFor } from "./compiler-module.js";
 import { showError, showResults, showSavedRunNote } from "./feedback.js";
 import { lineAt, lineOf } from "./lines.js";
-import { computeRun, loadModule, RunPlayer } from "./run-player.js";
+import { computeRun, RunPlayer } from "./run-player.js";
 import { markResults, scenarioLanguage } from "./scenario-language.js";
 import { scenarioIn } from "./scenario-link.js";
 import { openShareDialog } from "./share-dialog.js";
@@ -24,8 +25,9 @@ const ERROR_DELAY = 600;
 
 await pageLanguage();
 
-const { examples, keywords } = JSON.parse(part("desk").dataset.content);
-let compiler = new Job("Compiler");
+const { diagrams, examples, keywords } = JSON.parse(part("desk").dataset.content);
+/** @type {Job<"Compiler"> | undefined} */
+let compiler;
 /** @type {Result} the result for the editor's text. It is empty while that text is compiled. */
 let result = { lines: [] };
 /** @type {string | undefined} the run of the link that was opened, until the text is edited */
@@ -42,7 +44,7 @@ let [hovered, chosen] = [0, 0];
 
 const player = new RunPlayer((time) => choose(time == null ? 0 : lineAt(result.lines, time)?.line));
 const pane = new ScriptPane({
-  language: scenarioLanguage(keywords, { onCursor: choose, onHover: hover }),
+  language: scenarioLanguage({ diagrams, keywords }, { onCursor: choose, onHover: hover }),
   labels: {
     list: (title) => (title ? tr("Example: {title}", { title }) : tr("Choose an example…")),
     linked: () => tr("This scenario is from a link."),
@@ -100,15 +102,18 @@ function update(run) {
 /** @param {Error} error @returns {Result} */
 function failure(error) {
   // A worker that has panicked is of no further use.
-  compiler.end();
+  compiler?.end();
   const message = tr("The scenario could not be drawn: {reason}", { reason: error.message });
   return { lines: [], error: { line: 0, message, suggestion: null, warnings: [] } };
 }
 
 /** @param {() => boolean} isCurrent @returns {Promise<Result>} */
 async function compileAndDraw(isCurrent) {
-  if (compiler.ended) compiler = new Job("Compiler");
-  const [compiled] = await Promise.all([compiler.ask("compile", editor.text), loadModule()]);
+  const source = editor.text;
+  const { name } = await moduleFor(source, diagrams);
+  if (compiler?.from !== name) compiler?.end();
+  if (!compiler || compiler.ended) compiler = new Job(["Compiler", name]);
+  const compiled = await compiler.ask("compile", source);
   /** @type {Result} */
   let next = "link" in compiled ? compiled : { lines: [], error: compiled };
   // Another release may have timed the statements differently. The compiled lines then do not describe the saved run.

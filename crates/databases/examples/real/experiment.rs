@@ -72,7 +72,7 @@ impl Results {
         attempt: usize,
     ) -> Result<bool> {
         let (Subject { name, model, .. }, id) = (subject, &scenario.id);
-        let simulation = scenario::perform(&model.text(scenario))?;
+        let simulation = scenario::perform(&model.text(scenario), diagrams::ENTRIES)?;
         let is_conclusive = history::succeeds_like(operations, &simulation.history);
         let mut is_final = true;
         for &question in scenario.questions.iter().filter(|it| **it != Question::Latency) {
@@ -100,7 +100,10 @@ impl Results {
 /// Returns the request that performs a scenario, and the number of its first line after recovery.
 fn request(scenario: &Scenario, subjects: &[&Subject]) -> Result<(Value, Option<usize>)> {
     let texts: Vec<_> = subjects.iter().map(|it| it.model.text(scenario)).collect();
-    let parsed = texts.iter().map(|text| scenario::parse(text)).collect::<Result<Vec<_>, _>>()?;
+    let parsed = texts
+        .iter()
+        .map(|text| scenario::parse(text, diagrams::ENTRIES))
+        .collect::<Result<Vec<_>, _>>()?;
     let lines = &parsed[0].statements;
     ensure!(
         parsed.iter().all(|it| it.statements == *lines),

@@ -61,7 +61,7 @@ fn every_scenario_is_used_and_has_only_the_assumed_faults() {
             {
                 let text = configuration.text(scenario);
                 assert!(scenario.skew || !text.contains("skew="), "{text}");
-                for line in scenario::parse(&text).unwrap().statements {
+                for line in scenario::parse(&text, diagrams::ENTRIES).unwrap().statements {
                     let is_assumed = match line.statement {
                         Statement::Act(Action::ClockRate { .. }) => scenario.skew,
                         Statement::Act(

@@ -120,7 +120,12 @@ fn an_emptied_read_region_catches_up_and_an_emptied_write_region_stops() {
 
 #[test]
 fn strong_is_refused_for_distant_regions() {
-    let run = |level| scenario::perform(&format!("pacelc?{level}&in=iad.dub.sin\nBob reads at C"));
+    let run = |level| {
+        scenario::perform(
+            &format!("pacelc?{level}&in=iad.dub.sin\nBob reads at C"),
+            diagrams::ENTRIES,
+        )
+    };
     assert!(format!("{:?}", run(STRONG).unwrap_err()).contains("8,000 km"));
     assert!(run(SESSION).is_ok());
 }

@@ -72,7 +72,7 @@ pub fn run(configuration: &Configuration<'_>, seed: u64) -> RandomRun {
 /// Returns one of the product's durations, as a scenario reads it.
 fn wait(configuration: &Configuration<'_>, name: &str) -> Time {
     let text = format!("pacelc\nwait {}", configuration.deployment.waits[name]);
-    match scenario::parse(&text).expect("a duration").statements[0].statement {
+    match scenario::parse(&text, diagrams::ENTRIES).expect("a duration").statements[0].statement {
         scenario::Statement::Wait(duration) => duration,
         _ => unreachable!("the statement is a wait"),
     }

@@ -12,7 +12,10 @@ fn no_cites_a_promise_and_shows_the_same_attempt_failing() {
     assert_eq!(weak.runs[0].id, safe.runs[0].id);
     assert!(weak.runs[0].sentence.contains("gone after recovery"), "{weak:?}");
     assert!(safe.runs[0].sentence.contains("never confirmed"), "{safe:?}");
-    assert_eq!(scenario::compile(&weak.runs[0].scenario).unwrap().link, weak.link);
+    assert_eq!(
+        scenario::compile(&weak.runs[0].scenario, diagrams::ENTRIES).unwrap().link,
+        weak.link
+    );
     assert!(safe.basis.unwrap().source.unwrap().url.contains("mongodb"));
     assert_eq!((changes(weak).as_str(), safe.remedy), ("w=majority", None));
 }

@@ -72,7 +72,8 @@ fn a_short_run_has_all_its_labels_at_every_width() {
 #[test]
 fn no_label_of_an_example_scenario_overlaps_another_or_is_missing() {
     for example in lessons::scenarios::all() {
-        let mut figure = run(&scenario::compile(example.text).expect(example.id).link);
+        let mut figure =
+            run(&scenario::compile(example.text, diagrams::ENTRIES).expect(example.id).link);
         for width in [320.0, 360.0, 700.0] {
             for twelfths in 0..=12 {
                 let (scene, id) = (frame(&mut figure, width, twelfths), example.id);

@@ -36,7 +36,9 @@ impl HostPage for Page {
 
 #[test]
 fn a_scenario_gives_the_figure_of_its_link_in_every_output() {
-    let link = scenario::compile(&[LINK, STATEMENTS].join("\n")).expect("a scenario").link;
+    let link = scenario::compile(&[LINK, STATEMENTS].join("\n"), diagrams::ENTRIES)
+        .expect("a scenario")
+        .link;
     for book in [HTML, PAPER, OutputTarget { page: Some(&Page), ..HTML }] {
         for language in [None, Some("zh-Hans")] {
             let figure = |lines| expand_in(language, &chapter(lines), book).expect("a figure");

@@ -1,7 +1,7 @@
 //! Turns the first line, as an author types it, into an address that a link's parser reads correctly.
 
 use crate::characters::narrow;
-use crate::stores;
+use crate::stores::{self, Entries};
 use crate::warning::{Ambiguities, Ambiguity};
 use figure::names::Names;
 use machine::Time;
@@ -25,7 +25,11 @@ enum Part {
 }
 
 /// Returns the address that the line means, without its comment.
-pub fn address((number, line): (usize, &str), ambiguities: &mut Ambiguities) -> String {
+pub fn address(
+    (number, line): (usize, &str),
+    entries: Entries<'_>,
+    ambiguities: &mut Ambiguities,
+) -> String {
     let mut note = |ambiguity| {
         let found = (number, ambiguity);
         if !ambiguities.contains(&found) {
@@ -33,7 +37,7 @@ pub fn address((number, line): (usize, &str), ambiguities: &mut Ambiguities) -> 
         }
     };
     let (mut address, mut part, mut key_start) = (String::new(), Part::Path, 0);
-    let panels = LazyCell::new(|| panels(line));
+    let panels = LazyCell::new(|| panels(line, entries));
     for (at, typed) in line.char_indices() {
         let (before, after) = (&line[..at], &line[at + typed.len_utf8()..]);
         if narrow(typed) == '#' && starts_comment(part, before, after) {
@@ -127,9 +131,9 @@ fn has_fragment_key(text: &str) -> bool {
 }
 
 /// Returns the ids of the views and the verdicts of the line's diagram.
-fn panels(line: &str) -> Vec<&'static str> {
+fn panels(line: &str, entries: Entries<'_>) -> Vec<&'static str> {
     let (link, _) = Link::parse(line);
-    let Some(entry) = stores::entry(&link) else { return Vec::new() };
+    let Some(entry) = stores::entry(&link, entries) else { return Vec::new() };
     let views = entry.views.iter().map(|it| it.id).chain(entry.retired.iter().map(|it| it.0));
     views.chain(entry.open(&link).verdicts_at(Time::ZERO).iter().map(|it| it.id)).collect()
 }

@@ -204,3 +204,21 @@ fn the_limits_on_the_text_are_exact() {
     met(&largest);
     assert!(error(&format!("{largest}#")).message.contains("64 KB"));
 }
+
+#[test]
+fn a_program_with_one_diagram_gives_the_same_errors_about_the_others() {
+    let alone = |text| scenario::compile(text, &[&diagrams::cap::ENTRY]);
+    for text in ["hol", "capp?n=3", "cap?db=etcd", "cap?streams=2", "cap?n=3\nAl writes 1 at A"] {
+        assert_eq!(alone(text), scenario::compile(text, diagrams::ENTRIES), "{text}");
+    }
+    assert!(alone("cap?db=etcd").unwrap_err().message.ends_with("these have it: pacelc."));
+    assert!(alone("hol").unwrap_err().message.starts_with("The diagram hol does not take"));
+    assert_eq!(alone("quorums").unwrap_err().message, "The diagram quorums is not loaded.");
+}
+
+#[test]
+fn the_diagram_of_a_text_is_known_without_its_code() {
+    assert_eq!(scenario::diagram("# cap\n\n- Quorums？n=3\nAl rea"), Some("quorums"));
+    assert_eq!(scenario::diagram("https://example.org/cap/evidence/?n=2"), Some("evidence"));
+    assert_eq!(["", "hol", "quor"].map(scenario::diagram), [None; 3]);
+}

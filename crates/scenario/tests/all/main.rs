@@ -27,7 +27,7 @@ fn replay(address: &str) -> Figure {
 /// Compiles and replays a valid scenario. A semicolon and a space stand for a line break.
 #[track_caller]
 fn compiled(text: &str) -> Compiled {
-    let compiled = scenario::compile(&text.replace("; ", "\n"));
+    let compiled = scenario::compile(&text.replace("; ", "\n"), diagrams::ENTRIES);
     let compiled = compiled.unwrap_or_else(|error| panic!("{error}\n{text}"));
     replay(&compiled.link);
     compiled
@@ -48,12 +48,12 @@ fn link(text: &str) -> Link {
 
 #[track_caller]
 fn error(text: &str) -> ScenarioError {
-    scenario::compile(&text.replace("; ", "\n")).expect_err(text)
+    scenario::compile(&text.replace("; ", "\n"), diagrams::ENTRIES).expect_err(text)
 }
 
 /// Performs a scenario that must meet its expectations.
 #[track_caller]
 fn performed(text: &str) -> scenario::Performance {
     met(text);
-    scenario::perform(&text.replace("; ", "\n")).expect(text)
+    scenario::perform(&text.replace("; ", "\n"), diagrams::ENTRIES).expect(text)
 }

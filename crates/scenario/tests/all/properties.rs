@@ -10,7 +10,7 @@ fn damaged_line() -> impl Strategy<Value = String> {
     let word = prop_oneof![
         "\\PC{0,6}",
         "[\"“„'«»|:：#＃.,，= \u{200b}0-9A-C]{0,4}",
-        select(scenario::vocabulary("").words)
+        select(scenario::vocabulary("", diagrams::ENTRIES).words)
     ];
     (select(&FORMS[..]), any::<prop::sample::Index>(), word).prop_map(|(form, index, word)| {
         let mut words: Vec<_> = form.example.split(' ').collect();
@@ -34,8 +34,8 @@ fn statement() -> impl Strategy<Value = String> {
 proptest! {
     #[test]
     fn a_suggestion_for_any_line_is_a_statement(line in prop_oneof![damaged_line(), "[^\n]{0,30}"]) {
-        let _ = compile(&line);
-        if let Err(error) = parse(&format!("cap\n{line}")) {
+        let _ = compile(&line, diagrams::ENTRIES);
+        if let Err(error) = parse(&format!("cap\n{line}"), diagrams::ENTRIES) {
             prop_assert_eq!(error.line, 2);
             prop_assert!(error.suggestion.as_deref().is_none_or(is_statement), "{}", error);
         }
@@ -43,7 +43,7 @@ proptest! {
 
     #[test]
     fn decoration_changes_no_statement(line in statement(), bullet in " {0,2}([-*+•] |[1-9][.)] )?", end in "\\.? ?(\r\n){0,2}") {
-        let statement = |text: String| parse(&text).map(|it| it.statements[0].statement.clone());
+        let statement = |text: String| parse(&text, diagrams::ENTRIES).map(|it| it.statements[0].statement.clone());
         let decorated = statement(format!("\u{feff}cap\r\n{bullet}{line}{end}"))?;
         prop_assert_eq!(decorated, statement(format!("cap\n{line}"))?);
     }
@@ -59,7 +59,7 @@ proptest! {
         mut lines in prop::collection::vec(statement(), 4..16),
     ) {
         loop {
-            match compile(&format!("{link}\n{}", lines.join("\n"))) {
+            match compile(&format!("{link}\n{}", lines.join("\n")), diagrams::ENTRIES) {
                 Ok(compiled) => break drop(replay(&compiled.link)),
                 Err(error) => {
                     prop_assert!(!error.message.contains("do not end"), "{}", error);

@@ -37,13 +37,20 @@ fn the_names_of_the_first_line_are_kept_and_can_be_used() {
 #[test]
 fn the_example_of_each_form_is_a_statement() {
     for form in FORMS {
-        assert!(scenario::parse(&format!("cap\n{}", form.example)).is_ok(), "{}", form.example);
+        assert!(
+            scenario::parse(&format!("cap\n{}", form.example), diagrams::ENTRIES).is_ok(),
+            "{}",
+            form.example
+        );
     }
 }
 
 #[test]
 fn an_unfinished_text_has_a_vocabulary() {
-    let words = scenario::vocabulary("evidence?n=2\n\"Dr No\" writes 5 to x\nBob rea\nAl reads");
+    let words = scenario::vocabulary(
+        "evidence?n=2\n\"Dr No\" writes 5 to x\nBob rea\nAl reads",
+        diagrams::ENTRIES,
+    );
     let lists = [words.servers, words.clients, words.keys, words.values];
     assert_eq!(lists.map(|it| it.join(" ")), ["A B C D", "\"Dr No\" Al", "x", "5"]);
 }

@@ -201,7 +201,9 @@ fn with_live_scenarios(markdown: &str) -> Result<String> {
     let mut page = parts.next().unwrap_or_default().to_owned();
     for part in parts {
         let text = part.split("\n```").next().unwrap_or_default();
-        let link = scenario::compile(text).map_err(|error| anyhow!("{error}\n{text}"))?.link;
+        let link = scenario::compile(text, diagrams::ENTRIES)
+            .map_err(|error| anyhow!("{error}\n{text}"))?
+            .link;
         let start = "\n<div class=\"live-example\"><bivalent-figure bare src=\"";
         page.extend([start, &svg::escape(&link), "\"></bivalent-figure></div>\n", FENCE, part]);
     }

@@ -54,7 +54,8 @@ fn link(product: &Product) -> Value {
 /// Renders the page. Readers without scripts get the answers for each product's defaults, unless
 /// `images` excludes the runs of the products' diagram.
 pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
-    let has_runs = images.includes(diagrams::pacelc::ENTRY.id);
+    let diagram = diagrams::pacelc::ENTRY.id;
+    let has_runs = images.includes(diagram);
     let products: Result<Value> =
         catalogue().products.iter().map(|it| product(it, has_runs)).collect();
     let questions = Question::ANOMALIES.into_iter().chain([Question::CutOff, Question::Latency]);
@@ -64,7 +65,8 @@ pub fn render(site: &Site<'_>, images: Selection<'_>) -> Result<String> {
         questions => list(questions, question),
         opening => FEATURED[0],
         data_file => site.in_language(DATA_FILE),
-        messages => modules::LAB,
+        diagram,
+        messages => modules::with_compiler(diagram),
     };
     site.render(&PAGE, content)
 }

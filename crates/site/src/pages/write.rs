@@ -1,7 +1,7 @@
 //! The page on which an author writes a scenario and sees its picture.
 
 use super::{Page, Site};
-use crate::modules;
+use crate::messages::INTERFACE;
 use crate::templates::list;
 use anyhow::Result;
 use i18n::{tr, translate_content};
@@ -22,8 +22,10 @@ pub fn render(site: &Site<'_>) -> Result<String> {
         .map(|it| json!({ "id": it.id, "title": translate_content(it.title), "script": it.text }))
         .collect();
     let keywords = scenario::FORMS.map(|form| form.keyword);
-    let content = json!({ "examples": examples, "keywords": keywords }).to_string();
+    let diagrams = scenario::DIAGRAMS;
+    let content =
+        json!({ "examples": examples, "keywords": keywords, "diagrams": diagrams }).to_string();
     let forms = list(scenario::FORMS, |it| context! { example => it.example, help => it.help() });
     let roles = scenario::Role::ALL.map(scenario::Role::phrase).join(", ");
-    site.render(&PAGE, context! { content, forms, roles, messages => modules::LAB })
+    site.render(&PAGE, context! { content, forms, roles, messages => INTERFACE })
 }

@@ -17,6 +17,16 @@ pub(super) const LAB: &str = "lab";
 /// tables. They have their own classes, so a draft compiles them too.
 pub const STANDALONE: [&str; 3] = ["challenge", "check", "reader"];
 
+/// The end of the name of a diagram's second module, which has the compiler of scenarios.
+pub const SCENARIO_SUFFIX: &str = "-scenario";
+
+/// The cargo arguments that select the diagrams' own modules, `all` and the [`STANDALONE`] ones.
+pub(super) const PLAIN_PROGRAMS: &[&str] = &["--bins"];
+
+/// The cargo arguments that select the modules with the compiler. They need a call of their own,
+/// because their feature makes each diagram larger.
+pub(super) const SCENARIO_PROGRAMS: &[&str] = &["--bin=*-scenario", "--features=scenarios"];
+
 /// The programs of a draft that one call of Cargo compiles.
 pub(super) struct Programs {
     pub(super) names: &'static [&'static str],
@@ -115,7 +125,7 @@ pub(super) fn compile(profile: &str, programs: &[&str]) -> Result<Vec<PathBuf>> 
 /// Fails if there is a warning or an error.
 pub fn deny_warnings() -> Result<()> {
     let mut cargo = tools::command("cargo");
-    with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, &["--bins"]));
+    with_flags(&mut cargo).args(cargo_arguments(WEB_PROFILE, PLAIN_PROGRAMS));
     let output = cargo.args(["--message-format", "json"]).output().context("cannot start cargo")?;
     let lines = String::from_utf8(output.stdout)?;
     let messages = lines.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());

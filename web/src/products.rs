@@ -1,6 +1,7 @@
-//! Bindings for the page `databases/`.
+//! Bindings for the page `databases/`. The programs that answer its questions include this file,
+//! because every module would export a class of the library.
 
-use crate::js::to_js;
+use bivalent_web::to_js;
 use databases::{Catalogue, Settings};
 use wasm_bindgen::prelude::*;
 

@@ -1,6 +1,7 @@
 //! Bindings for the editor of scenarios.
 
 use crate::js::to_js;
+use crate::player::entries;
 use wasm_bindgen::prelude::*;
 
 /// The compiler of scenarios. It is a class, because a worker calls the methods of one object.
@@ -21,8 +22,16 @@ impl Compiler {
     #[must_use]
     #[wasm_bindgen(unchecked_return_type = "wire.Compiled | wire.ScenarioError")]
     pub fn compile(&self, text: &str) -> JsValue {
-        scenario::compile(text).map_or_else(|error| to_js(&error), |compiled| to_js(&compiled))
+        scenario::compile(text, &entries())
+            .map_or_else(|error| to_js(&error), |compiled| to_js(&compiled))
     }
+}
+
+/// Returns the id of the diagram that a scenario needs, which another module may have.
+#[must_use]
+#[wasm_bindgen]
+pub fn scenario_diagram(text: &str) -> Option<String> {
+    scenario::diagram(text).map(str::to_owned)
 }
 
 /// Returns true if a line of a scenario is a whole statement.
@@ -36,5 +45,5 @@ pub fn is_statement(line: &str) -> bool {
 #[must_use]
 #[wasm_bindgen(unchecked_return_type = "wire.Vocabulary")]
 pub fn scenario_vocabulary(text: &str) -> JsValue {
-    to_js(&scenario::vocabulary(text))
+    to_js(&scenario::vocabulary(text, &entries()))
 }

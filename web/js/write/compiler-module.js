@@ -1,0 +1,28 @@
+// Loads the module that has one diagram and the compiler. A page and its worker share it, so the browser downloads it once.
+
+import { jobModule } from "../workers/job-module.js";
+import { currentLanguage } from "../i18n.js";
+
+/** @param {string} diagram the id of a diagram that takes scenarios */
+export const moduleName = (diagram) => `${diagram}-scenario`;
+
+/** @param {string} diagram the id of a diagram that takes scenarios */
+export const loadModule = (diagram) => jobModule(moduleName(diagram), currentLanguage?.choice);
+
+/** @type {string | undefined} the diagram of the module that was loaded last for a text */
+let latest;
+
+/**
+ * Loads the module for a scenario. If the text names no valid diagram, any module can report that.
+ * @param {string} text
+ * @param {string[]} diagrams the ids of the diagrams that take scenarios
+ */
+export async function moduleFor(text, diagrams) {
+  // Only a compiler can read a text, so the first module is a guess.
+  const firstLine = /^[^\S\n]*[^#\s].*/m.exec(text)?.[0].split("?")[0].toLowerCase() ?? "";
+  const known = latest ?? diagrams.find((id) => firstLine.includes(id)) ?? diagrams[0];
+  const diagram = (await loadModule(known)).scenario_diagram(text) ?? known;
+  const exports = await loadModule(diagram);
+  latest = diagram;
+  return { name: moduleName(diagram), exports };
+}

@@ -1,0 +1,9 @@
+//! The WebAssembly module of one diagram with the compiler of scenarios, and with the answers about
+//! database products, whose models this diagram runs.
+
+#[path = "../products.rs"]
+pub mod products;
+
+fn main() {
+    bivalent_web::run(vec![&diagrams::pacelc::ENTRY]);
+}
