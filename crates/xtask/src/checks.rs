@@ -136,7 +136,7 @@ impl Step {
                 vec![Requirement::Draft, Requirement::Browser(Engine::Chromium)]
             }
             Self::Site | Self::Types => vec![Requirement::WasmTarget, Requirement::Site],
-            Self::Pages => vec![Requirement::Browser(Engine::Chromium)],
+            Self::Size | Self::Pages => vec![Requirement::Browser(Engine::Chromium)],
             Self::Spelling => vec![Requirement::Spelling],
             Self::Chromium => browser(Engine::Chromium),
             Self::Firefox if all_browsers => browser(Engine::Firefox),

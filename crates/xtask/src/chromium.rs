@@ -1,4 +1,5 @@
-//! Chromium's options in the tests, and a trial start that finds a broken installation early.
+//! Starts Chromium: its options in the tests, and a minimal WebDriver session. A trial session
+//! finds a broken installation early.
 
 use crate::engine::Engine;
 use crate::platform::Platform;
@@ -9,13 +10,13 @@ use anyhow::{Context, Result, anyhow, bail, ensure};
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Write};
 use std::net::{SocketAddr, TcpListener, TcpStream};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 use std::{env, fs, thread};
 
-/// The timeout of each phase of the trial. It exceeds the driver's own timeout of 60 s, so that
-/// the driver can report the cause.
+/// The timeout of a connection or a command. It exceeds the driver's own timeout of 60 s for a new
+/// session, so that the driver can report the cause.
 const TIMEOUT: Duration = Duration::from_secs(90);
 
 /// Returns the WebDriver capabilities of a session with this profile folder and window size.
@@ -61,28 +62,86 @@ pub fn capabilities(profile: &Path, width: u32, height: u32) -> Value {
 /// # Errors
 /// Fails if the tests could not use the browser. The error explains how to install one.
 pub fn try_start() -> Result<()> {
-    let driver = Engine::Chromium.driver().context("chromedriver is not on the PATH")?;
-    let profile = env::temp_dir().join(format!("bivalent-profile-{}", std::process::id()));
-    files::recreate(&profile)?;
-    let capabilities = capabilities(&profile, 800, 600);
-    let result = start_session(&mut Command::new(&driver), &capabilities, &profile);
-    _ = fs::remove_dir_all(&profile);
-    result.map_err(|error| {
-        anyhow!(
-            "the browser {} does not work with the driver {driver:?}: {error:#}\n{}",
-            capabilities["goog:chromeOptions"]["binary"],
-            Engine::Chromium.installation_advice(Platform::current())
-        )
-    })
+    Session::start().map(drop)
 }
 
-fn start_session(driver: &mut Command, capabilities: &Value, profile: &Path) -> Result<()> {
+/// A running browser. Dropping the session stops the browser and its driver.
+pub struct Session {
+    address: SocketAddr,
+    id: String,
+    // Fields are dropped in this order, so the browser stops before its profile is removed.
+    _driver: ProcessGroup,
+    _profile: Profile,
+}
+
+/// The browser's profile folder, which is removed when this value is dropped.
+struct Profile(PathBuf);
+
+impl Drop for Profile {
+    fn drop(&mut self) {
+        _ = fs::remove_dir_all(&self.0);
+    }
+}
+
+impl Session {
+    /// Starts the browser with an empty profile. A process can have one session at a time.
+    ///
+    /// # Errors
+    /// Fails if the tests could not use the browser. The error explains how to install one.
+    pub fn start() -> Result<Self> {
+        let driver = Engine::Chromium.driver().context("chromedriver is not on the PATH")?;
+        let name = format!("bivalent-profile-{}", std::process::id());
+        let profile = Profile(env::temp_dir().join(name));
+        files::recreate(&profile.0)?;
+        let capabilities = capabilities(&profile.0, 800, 600);
+        let result = start_session(&mut Command::new(&driver), &capabilities, &profile.0);
+        let (group, address, id) = result.map_err(|error| {
+            anyhow!(
+                "the browser {} does not work with the driver {driver:?}: {error:#}\n{}",
+                capabilities["goog:chromeOptions"]["binary"],
+                Engine::Chromium.installation_advice(Platform::current())
+            )
+        })?;
+        Ok(Self { address, id, _driver: group, _profile: profile })
+    }
+
+    /// Sends a WebDriver command, such as `url` or `execute/sync`, and returns its result.
+    ///
+    /// # Errors
+    /// Fails if the driver does not respond, or reports an error.
+    pub fn command(&self, name: &str, parameters: &Value) -> Result<Value> {
+        let path = format!("/session/{}/{name}", self.id);
+        let response = post(TcpStream::connect(self.address)?, &path, parameters);
+        let value = response.context("the driver gave no valid response")?["value"].take();
+        ensure!(value["error"].is_null(), "{}", value["message"].as_str().unwrap_or(name));
+        Ok(value)
+    }
+
+    /// Calls a method of the DevTools protocol.
+    ///
+    /// # Errors
+    /// Fails if the driver does not respond, or reports an error.
+    pub fn devtools(&self, method: &str, parameters: &Value) -> Result<Value> {
+        self.command("goog/cdp/execute", &json!({ "cmd": method, "params": parameters }))
+    }
+}
+
+/// Returns the driver's processes, its address and the id of the new session.
+fn start_session(
+    driver: &mut Command,
+    capabilities: &Value,
+    profile: &Path,
+) -> Result<(ProcessGroup, SocketAddr, String)> {
     let address = TcpListener::bind("127.0.0.1:0")?.local_addr()?;
     driver.arg(format!("--port={}", address.port())).stdin(Stdio::null()).stdout(Stdio::null());
     // Dropping the group also stops the browser.
     let mut group = ProcessGroup::spawn(driver)?;
-    let response = request_session(connect(address, &mut group)?, capabilities);
-    check_session(&response.context("the driver gave no valid response")?, profile)
+    let parameters = json!({ "capabilities": { "alwaysMatch": capabilities } });
+    let response = post(connect(address, &mut group)?, "/session", &parameters);
+    let response = response.context("the driver gave no valid response")?;
+    check_session(&response, profile)?;
+    let id = response["value"]["sessionId"].as_str().unwrap_or_default();
+    Ok((group, address, id.to_owned()))
 }
 
 fn connect(address: SocketAddr, driver: &mut ProcessGroup) -> Result<TcpStream> {
@@ -99,12 +158,12 @@ fn connect(address: SocketAddr, driver: &mut ProcessGroup) -> Result<TcpStream> 
     }
 }
 
-/// Sends WebDriver's command "New Session", and returns the body of the response.
-fn request_session(mut stream: TcpStream, capabilities: &Value) -> Result<Value> {
-    let body = json!({ "capabilities": { "alwaysMatch": capabilities } }).to_string();
+/// Sends a WebDriver command, and returns the body of the response.
+fn post(mut stream: TcpStream, path: &str, parameters: &Value) -> Result<Value> {
+    let body = parameters.to_string();
     let (host, length) = (stream.peer_addr()?, body.len());
     let request =
-        format!("POST /session HTTP/1.1\r\nHost: {host}\r\nContent-Length: {length}\r\n\r\n{body}");
+        format!("POST {path} HTTP/1.1\r\nHost: {host}\r\nContent-Length: {length}\r\n\r\n{body}");
     stream.set_read_timeout(Some(TIMEOUT))?;
     stream.write_all(request.as_bytes())?;
     let mut response = BufReader::new(stream);
@@ -143,7 +202,7 @@ mod tests {
         let session = json!({ "value": { "sessionId": "1" } });
         assert!(error(check_session(&session, profile)).contains("as happens with a snap"));
         assert!(
-            error(start_session(&mut Command::new("false"), &json!({}), profile))
+            error(start_session(&mut Command::new("false"), &json!({}), profile).map(drop))
                 .starts_with("the driver ")
         );
     }

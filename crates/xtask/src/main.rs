@@ -64,8 +64,12 @@ enum Task {
     },
     /// Run the benchmarks natively and in Chromium, and write target/bench.json
     Bench,
-    /// Build the site and check each page's download size against its budget
-    Size,
+    /// Build the site and check each page's download size; UPDATE=1 rewrites tests/page-sizes.tsv
+    Size {
+        /// Check the production site in this folder, and build nothing
+        #[arg(long, value_name = "DIR")]
+        site: Option<PathBuf>,
+    },
     /// Build the site and check web/types/module.d.ts against it; UPDATE=1 rewrites the file
     Types,
     /// Save screenshots of every page, or of the named pages, in target/shots/
@@ -121,7 +125,7 @@ fn main() -> ExitCode {
         Task::Browser { test, diagram } => browser::on_draft(&test, diagram.as_deref()),
         Task::Bench => bench::run(),
         Task::Types => site::build(BuildMode::Tested).and_then(|()| scripts::check_declarations()),
-        Task::Size => site::build(BuildMode::Tested).and_then(|()| size::check(&site::dist())),
+        Task::Size { site } => check_size(site),
         Task::Shots { pages } => shots(&pages),
         Task::Dist { into, commands } => {
             build_site().and_then(|()| release::dist(into.as_deref(), commands.as_deref()))
@@ -146,7 +150,9 @@ fn main() -> ExitCode {
 fn diagram(id: &str) -> Result<String, &'static str> {
     let is_program = xtask::root().join(format!("web/src/bin/{id}.rs")).is_file();
     let mut other_programs = ["all", "bench", "lab"].iter().chain(&site::STANDALONE);
-    let is_diagram = is_program && !other_programs.any(|name| *name == id);
+    let is_diagram = is_program
+        && !id.ends_with(site::SCENARIO_SUFFIX)
+        && !other_programs.any(|name| *name == id);
     is_diagram
         .then(|| id.to_owned())
         .ok_or("there is no such diagram; `bivalent list` prints the ids")
@@ -154,6 +160,14 @@ fn diagram(id: &str) -> Result<String, &'static str> {
 
 fn build_site() -> Result<()> {
     site::build(BuildMode::Production)
+}
+
+fn check_size(folder: Option<PathBuf>) -> Result<()> {
+    browser::check_chromium()?;
+    if folder.is_none() {
+        site::build(BuildMode::Tested)?;
+    }
+    size::check(&folder.unwrap_or_else(site::dist))
 }
 
 fn complete_site() -> Result<()> {
