@@ -52,12 +52,14 @@ export function addTimeSlider(figure) {
   const follow = () => {
     if (isUndecided()) return;
     // Several positions may round to the same time, and the keyboard must get past them.
-    if (timeAt(figure, range.value / STEPS) !== figure.moment) range.value = STEPS * shareOf(figure);
+    const position = String(Math.round(STEPS * shareOf(figure)));
+    // Even an equal value would make the browser lay out the page again.
+    if (position !== range.value && timeAt(figure, range.value / STEPS) !== figure.moment) range.value = position;
     if (shown !== range.value) range.style.setProperty("--part", range.value / STEPS);
     shown = range.value;
     if (!figure.playing || !range.ariaValueText) range.ariaValueText = figure.says(figure.moment);
   };
-  for (const type of ["move", "report"]) figure.addEventListener(type, follow);
+  for (const type of ["moved", "report"]) figure.addEventListener(type, follow);
   range.addEventListener("pointercancel", follow);
   transport.stepper.firstChild.after(make("label", { className: "progress" }, make("span", {}, tr("Time")), range));
   dragPicture(figure);

@@ -35,8 +35,9 @@ let figures = 0;
 /** @typedef {{ link: string, overrides: string }} SecondRun a pair's second run, and the settings that it keeps after a change */
 
 /**
- * Other scripts call its methods, and never assign its fields. It dispatches two internal events: `move` when
- * the playhead has moved, and `report` when the results and the event log are up to date.
+ * Other scripts call its methods, and never assign its fields. It dispatches three internal events: `move` when
+ * the playhead has moved, `moved` once the pictures show that move, and `report` when the results and the event log are
+ * up to date. A listener that changes elements in every frame belongs on `moved`.
  */
 export class Figure extends EventTarget {
   /** @type {Schema} */
@@ -299,7 +300,7 @@ export class Figure extends EventTarget {
     selectLanguage(this.language);
   }
 
-  /** @param {"move" | "report" | "story" | "storylink" | "steprun" | "cycle"} type an internal event, whose listeners may drive other figures */
+  /** @param {"move" | "moved" | "report" | "story" | "storylink" | "steprun" | "cycle"} type an internal event, whose listeners may drive other figures */
   notify(type) {
     this.dispatchEvent(new Event(type));
     this.useLanguage();

@@ -1,6 +1,7 @@
 // A figure's frames: each computes ahead, moves the playhead and paints what changed. With nothing to do, it sleeps.
 
 import { clamp, show } from "./dom.js";
+import { cancelFrame, scheduleFrame } from "./frames.js";
 import { Glide } from "./glide.js";
 import { later } from "./modules.js";
 import { dark } from "./theme.js";
@@ -21,7 +22,14 @@ let shared = { time: 0, spent: 0, told: 0 };
 
 export class Loop {
   #figure;
-  #request = 0;
+  /** @type {import("./frames.js").Frame} */
+  #scheduledFrame = (time) => {
+    // A slider has its own frame, which shows the new run. This one would paint the old run, or paint the new one again.
+    if (this.#figure.controls.pending || time === this.#last) return this.wake();
+    return this.#paintFrame(time);
+  };
+  /** True if the playhead has moved since the elements were updated. */
+  #hasMoved = false;
   /** The time of the last frame; 0 after a sleep. */
   #last = 0;
   /** The time of the last report, or 0 if the next frame must report. */
@@ -127,22 +135,32 @@ export class Loop {
 
   /** A figure that is out of view has no frames, but its link must name the requested moment. */
   #seekUnseen() {
-    if (!this.#visible && this.#figure.playback.isSeeking) this.#advance(0);
+    if (this.#visible || !this.#figure.playback.isSeeking) return;
+    this.#advance(0);
+    this.#figure.notify("moved");
   }
 
   wake() {
-    if (this.#request || !this.#figure.player || !this.#visible || document.hidden) return;
-    this.#request = requestAnimationFrame((time) => this.frame(time));
+    if (this.#figure.player && this.#visible && !document.hidden) scheduleFrame(this.#scheduledFrame);
   }
 
   /** Cancels the next frame. */
   cancel() {
-    cancelAnimationFrame(this.#request);
-    this.#request = 0;
+    cancelFrame(this.#scheduledFrame);
   }
 
   /** @param {number} time the time of the current animation frame, in which this call replaces any scheduled one */
   frame(time) {
+    const update = this.#paintFrame(time);
+    if (update) update();
+  }
+
+  /**
+   * Computes, moves the playhead and paints. Returns the rest of the frame, if there is one.
+   * @param {number} time
+   * @returns {(() => void) | void}
+   */
+  #paintFrame(time) {
     const figure = this.#figure;
     const { playback } = figure;
     this.cancel();
@@ -167,9 +185,25 @@ export class Loop {
     // A new result can change the picture without changing the report.
     if (due && this.#computing && this.isProvisional) this.#dirty = true;
     if (this.#dirty && this.canPaint) this.paint();
+    if (due) shared.told = time;
+    return () => this.#updateElements(time, due);
+  }
+
+  /**
+   * Updates the elements around the picture, and requests the next frame if one is needed.
+   * @param {number} time
+   * @param {boolean} due true if the results are to be updated even during playback
+   */
+  #updateElements(time, due) {
+    const figure = this.#figure;
+    const { playback } = figure;
     if (!figure.player) return;
+    if (this.#hasMoved) figure.notify("moved");
+    this.#hasMoved = false;
     show(figure.stage.progress, this.#isRunPending || this.isProvisional);
-    figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
+    // A bare figure hides the time and the slider of this bar, so it need not follow every frame of a playback.
+    if (due || !(figure.cycle?.isBare && playback.isPlaying && figure.transport.playing))
+      figure.transport.show(figure.call("now"), figure.call("end"), playback.isPlaying);
     if (due || !(playback.isPlaying || this.#computing)) this.#report((shared.told = time));
     if (playback.isPlaying || this.#computing || playback.isSeeking || this.#dirty || this.glide.isMoving) return this.wake();
     this.#last = 0;
@@ -226,6 +260,7 @@ export class Loop {
     if (!figure.cycle?.isBare) voice.hear();
     if (cause !== "seek") guide.steps?.followPlayhead(time);
     if (!playback.isPlaying || !figure.stage.isTimeless) this.#dirty = true;
+    this.#hasMoved = true;
     figure.notify("move");
   }
 
