@@ -438,6 +438,8 @@ export class Figure extends EventTarget {
     this.#takeOver();
     this.playback.beginStep();
     this.loop.reportSoon();
+    // The lines of a playback must not count as those of the step.
+    this.voice.hear();
     this.call("step", forward);
     this.voice.reportStep();
     this.changed();

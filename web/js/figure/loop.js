@@ -257,7 +257,8 @@ export class Loop {
     if (cause !== "run") figure.call("seek", time);
     if (time < (before ?? 0)) voice.back(time);
     playback.markShown(time);
-    if (!figure.cycle?.isBare) voice.hear();
+    // The event log is shown only with the results, which read the lines of a playback together.
+    if (!figure.cycle?.isBare && !(cause === "play" && playback.isPlaying)) voice.hear();
     if (cause !== "seek") guide.steps?.followPlayhead(time);
     if (!playback.isPlaying || !figure.stage.isTimeless) this.#dirty = true;
     this.#hasMoved = true;
