@@ -1,7 +1,7 @@
 // The controls of a schema: native inputs, labelled, with typed values and a way back.
 
 import { adjustParameter } from "./changes.js";
-import { button, h, show, slide, text } from "./dom.js";
+import { assign, attribute, button, h, show, slide, text } from "./dom.js";
 import { PictureControls } from "./picture-controls.js";
 import { scaleOf, shareOf } from "./slider-scale.js";
 import { lengthOf, tr } from "../i18n.js";
@@ -142,7 +142,9 @@ export class Controls {
     // The field fits a long unit. It never shrinks, which would resize the slider during a drag.
     // Digits fill their whole width, so a count also needs room for the padding and the border.
     const fit = () => {
-      longest = Math.max(longest, lengthOf(field.value, 2));
+      const length = lengthOf(field.value, 2);
+      if (length <= longest) return;
+      longest = length;
       field.style.minWidth = `calc(${longest}ch + ${spec.kind === "count" ? 8 : 0}px)`;
     };
     if (spec.kind === "count") field.addEventListener("input", () => field.value.length <= String(spec.max).length && fit());
@@ -155,8 +157,8 @@ export class Controls {
         home = { position: isAtEnd ? "" : range.value, text: value.text };
       }
       shown = value.text;
-      range.setAttribute("aria-valuetext", value.display);
-      field.value = spec.kind === "count" ? value.text : value.display;
+      attribute(range, "aria-valuetext", value.display);
+      assign(field, "value", spec.kind === "count" ? value.text : value.display);
       fit();
     };
     return [range, field];
@@ -177,7 +179,7 @@ export class Controls {
     const options = row.spec.options.map(({ id, label }) => h("option", { value: id }, label));
     const el = h("select", { id: row.id }, ...options);
     el.addEventListener("change", () => this.set(row, el.value));
-    row.put = ({ text: value }) => (el.value = value);
+    row.put = ({ text: value }) => assign(el, "value", value);
     return [el];
   }
 
@@ -200,7 +202,7 @@ export class Controls {
       "M2 2h12v12H2zm3 3h2v2H5zm4 4h2v2H9z",
     );
     dice.classList.add("dice");
-    row.put = ({ text: value }) => (field.value = value);
+    row.put = ({ text: value }) => assign(field, "value", value);
     return [field, dice];
   }
 

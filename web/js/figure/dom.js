@@ -93,6 +93,28 @@ export function text(el, value) {
   if (el.textContent !== value) el.textContent = value;
 }
 
+/**
+ * Sets a property only if it differs, because even an equal value can make the browser update styles or layout.
+ * @template {Element} E
+ * @template {keyof E} K
+ * @param {E} el
+ * @param {K} key
+ * @param {E[K]} value
+ */
+export function assign(el, key, value) {
+  if (el[key] !== value) el[key] = value;
+}
+
+/**
+ * Sets an attribute only if it differs. See `assign`.
+ * @param {Element} el
+ * @param {string} key
+ * @param {string} value
+ */
+export function attribute(el, key, value) {
+  if (el.getAttribute(key) !== value) el.setAttribute(key, value);
+}
+
 /** @type {WeakMap<Element, string>} the markup that `content` last gave to each element */
 const contents = new WeakMap();
 
@@ -151,8 +173,8 @@ export const zoomButtons = (by, all) =>
 /** Puts a range's thumb, and draws its track in ink up to there. */
 export function slide(range, value) {
   if (Number(range.value) !== value) range.value = value;
-  const part = (range.value - range.min) / (range.max - range.min);
-  range.style.setProperty("--part", part.toFixed(4));
+  const part = ((range.value - range.min) / (range.max - range.min)).toFixed(4);
+  if (range.style.getPropertyValue("--part") !== part) range.style.setProperty("--part", part);
 }
 
 /** A setting kept between visits, where the browser allows it. */

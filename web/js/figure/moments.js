@@ -1,6 +1,6 @@
 // The named moments below the time slider, and the shading of the run's partitions.
 
-import { clamp, h, s, show, text } from "./dom.js";
+import { attribute, clamp, h, s, show, text } from "./dom.js";
 import { lengthOf, tr } from "../i18n.js";
 
 /** Half the width of the slider's thumb, by which the ends of the track are inset. */
@@ -77,8 +77,8 @@ export class Moments {
   /** @param {number | undefined} time the time of the outcome before the reader changed the network, if it has moved */
   showEarlierOutcome(time) {
     this.#earlierOutcome = time;
-    this.#earlierMark.setAttribute("visibility", time == null ? "hidden" : "visible");
-    this.#earlierMark.setAttribute("cx", String(this.#x(time ?? 0)));
+    attribute(this.#earlierMark, "visibility", time == null ? "hidden" : "visible");
+    attribute(this.#earlierMark, "cx", String(this.#x(time ?? 0)));
   }
 
   /** @param {number} end the time at the right end of the track */
@@ -102,7 +102,8 @@ export class Moments {
   #draw() {
     const ticks = this.#cues.map(({ at }) => this.#x(at));
     const names = placeNames(ticks, this.#cues, this.#width);
-    this.#paths.ticks.setAttribute(
+    attribute(
+      this.#paths.ticks,
       "d",
       ticks.map((x, index) => `M${x} ${TRACK}V${names[index] == null ? TRACK + 7 : BASELINE + 1}`).join(""),
     );
@@ -118,7 +119,7 @@ export class Moments {
   }
 
   #drawComputed() {
-    this.#paths.done.setAttribute("d", `M${INSET} ${TRACK}H${this.#x(this.#computed)}`);
+    attribute(this.#paths.done, "d", `M${INSET} ${TRACK}H${this.#x(this.#computed)}`);
   }
 
   #drawPartitions() {
@@ -127,7 +128,7 @@ export class Moments {
       const [from, to] = [this.#x(at), this.#x(changes[index + 1]?.at ?? Math.min(this.#horizon, this.#end))];
       return kind === "cut" ? `M${from} ${TRACK - 6}H${to}v12H${from}z` : "";
     });
-    this.#paths.cuts.setAttribute("d", shades.join(""));
+    attribute(this.#paths.cuts, "d", shades.join(""));
   }
 
   /** @param {number} x @param {(time: number) => string} format */

@@ -194,8 +194,10 @@ export class Notes {
     const link = this.figure.call("link", false) ?? "";
     const runs = { a: link.replace(/([?&])ev=[^&]*&?/, "$1"), b: link };
     this.beside.href = new URL(`compare/?${new URLSearchParams(runs)}`, this.figure.base).href;
-    this.deeds.replaceChildren(
-      ...deeds.map(({ at, label }, index) => {
+    const numbered = deeds.map(({ at, label }, index) => ({ at, label, index }));
+    list(this.deeds, numbered, {
+      key: JSON.stringify,
+      make: ({ at, label, index }) => {
         const jump = button(this.figure.says(at), () => this.figure.seek(at));
         jump.title = tr("Go to this moment");
         const undo = button(
@@ -205,8 +207,9 @@ export class Notes {
           "button.line",
         );
         return h("li", {}, jump, h("span", {}, label), undo);
-      }),
-    );
+      },
+      update: () => {},
+    });
   }
 
   /** Fills the table, where it is open. */

@@ -1,7 +1,7 @@
 // The results at the playhead: the main result, and all checks and metrics.
 
 import { adjustParameter } from "./changes.js";
-import { button, h, list, reveal, section, show, text } from "./dom.js";
+import { assign, attribute, button, h, list, reveal, section, show, text } from "./dom.js";
 import { HeadlineBox } from "./headline.js";
 import { tr } from "../i18n.js";
 
@@ -120,7 +120,7 @@ export class Panel {
   fill(el, verdict) {
     el.since = verdict.since;
     el.verdict = verdict;
-    el.dataset.see = `verdict:${verdict.id}`;
+    attribute(el, "data-see", `verdict:${verdict.id}`);
     text(el.what, this.measures[verdict.id] ?? "");
     if (el.dataset.standing !== verdict.standing) {
       el.dataset.standing = verdict.standing;
@@ -129,12 +129,12 @@ export class Panel {
     // What was not asked for is no fault.
     const given = !verdict.asked && verdict.standing !== "holds";
     text(el.sign, given ? "–" : verdict.waiting ? "…" : SIGNS[verdict.standing]);
-    el.sign.title = given ? tr("This configuration does not promise the property") : "";
+    attribute(el.sign, "title", given ? tr("This configuration does not promise the property") : "");
     el.classList.toggle("given", given);
     el.classList.toggle("waiting", verdict.waiting);
     text(el.words, verdict.label);
     text(el.standing, ` (${verdict.waiting ? tr("not tested yet") : statusWords()[verdict.standing]})`);
-    el.standing.className = verdict.waiting ? "untested" : "hide";
+    assign(el.standing, "className", verdict.waiting ? "untested" : "hide");
     text(el.why, verdict.why);
     show(el.see, verdict.since != null);
     if (verdict.since != null) text(el.see, tr("Go to {time}", { time: this.figure.says(verdict.since) }));
