@@ -91,8 +91,34 @@ pub fn translate(key: &'static str) -> &'static str {
 /// Returns the English text of a key, in the plural form for `count`.
 #[must_use]
 pub fn english(key: &str, count: u64) -> &str {
-    let text = key.split_once('\u{4}').map_or(key, |(_, text)| text);
-    text.split_once('\0').map_or(text, |(one, many)| if count == 1 { one } else { many })
+    let text = split_at_byte(key, 4).map_or(key, |(_, text)| text);
+    split_at_byte(text, 0).map_or(text, |(one, many)| if count == 1 { one } else { many })
+}
+
+/// Like [`str::split_once`], for an ASCII separator. A picture formats dozens of short messages in
+/// each frame, and the general search spends most of its time on its preparation.
+fn split_at_byte(text: &str, separator: u8) -> Option<(&str, &str)> {
+    let index = text.bytes().position(|byte| byte == separator)?;
+    Some((&text[..index], &text[index + 1..]))
+}
+
+/// Returns the text before the first placeholder, the placeholder's name, and the text after it.
+fn split_at_placeholder(text: &str) -> Option<(&str, &str, &str)> {
+    let (before, rest) = split_at_byte(text, b'{')?;
+    let (name, after) = split_at_byte(rest, b'}').unwrap_or((rest, ""));
+    Some((before, name, after))
+}
+
+/// Returns the index of the first placeholder of `key` that has this name.
+fn placeholder_index(mut key: &str, name: &str) -> Option<usize> {
+    let mut index = 0;
+    loop {
+        let (_, other, after) = split_at_placeholder(key)?;
+        if other == name {
+            return Some(index);
+        }
+        (key, index) = (after, index + 1);
+    }
 }
 
 fn template(key: &'static str, count: u64) -> &'static str {
@@ -116,11 +142,9 @@ pub fn count(number: impl TryInto<u64>) -> u64 {
 pub fn format(key: &'static str, count: u64, arguments: &[&dyn Display]) -> String {
     let mut rest = template(key, count);
     let mut text = String::with_capacity(rest.len() + 16);
-    while let Some((before, after)) = rest.split_once('{') {
+    while let Some((before, name, after)) = split_at_placeholder(rest) {
         text.push_str(before);
-        let (name, after) = after.split_once('}').unwrap_or((after, ""));
-        let has_name = |it: &str| it.strip_prefix(name).is_some_and(|end| end.starts_with('}'));
-        if let Some(argument) = key.split('{').skip(1).position(has_name) {
+        if let Some(argument) = placeholder_index(key, name) {
             // Writing to a string cannot fail.
             let _ = write!(text, "{}", arguments[argument]);
         }
