@@ -26,8 +26,24 @@ pub fn with_wider_text<T>(factor: f32, check: impl FnOnce() -> T) -> T {
 /// Returns the width of `text` in pixels, ignoring kerning.
 #[must_use]
 pub fn text_width(text: &str, font: Font) -> f32 {
-    let thousandths: u32 = text.chars().map(|c| u32::from(advance(c, font.bold))).sum();
-    thousandths as f32 * font.size / 1000.0 * WIDENING.get()
+    pixels(total_advance(text, font.bold), font)
+}
+
+/// Converts an advance to pixels.
+fn pixels(advance: u32, font: Font) -> f32 {
+    advance as f32 * font.size / 1000.0 * WIDENING.get()
+}
+
+/// Returns the sum of the advances of all characters.
+fn total_advance(text: &str, bold: bool) -> u32 {
+    // Most texts are printable ASCII, which needs no decoding.
+    let ascii = if bold { &BOLD } else { &REGULAR };
+    let (mut total, mut length) = (0, 0);
+    for byte in text.as_bytes() {
+        let Some(&advance) = ascii.get(usize::from(byte.wrapping_sub(b' '))) else { break };
+        (total, length) = (total + u32::from(advance), length + 1);
+    }
+    total + text[length..].chars().map(|c| u32::from(advance(c, bold))).sum::<u32>()
 }
 
 /// Returns `text`, truncated with an ellipsis if it is wider than `max` pixels. The result is empty
@@ -41,7 +57,7 @@ pub fn ellipsize(text: &str, font: Font, max: f32) -> String {
     let mut width = 0.0;
     let mut kept_bytes = 0;
     for (index, c) in text.char_indices() {
-        width += f32::from(advance(c, font.bold)) * font.size / 1000.0 * WIDENING.get();
+        width += pixels(advance(c, font.bold).into(), font);
         if width > room {
             break;
         }
@@ -214,24 +230,20 @@ pub fn mark_line_breaks(text: &str) -> String {
 #[must_use]
 pub fn wrap(text: &str, font: Font, max: f32) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
-    let mut follows_mark = false;
+    let (mut follows_mark, mut line_advance) = (false, 0);
     for mut word in text.split(is_breaking_space) {
         let mut gap = if follows_mark { "" } else { " " };
         follows_mark = word.ends_with(LINE_BREAK);
         while !word.is_empty() {
             let (part, rest) = word.split_once(LINE_BREAK).unwrap_or((word, ""));
-            let is_appended = lines.last_mut().is_some_and(|last| {
-                let length = last.len();
+            let part_advance = total_advance(part, font.bold);
+            line_advance += total_advance(gap, font.bold) + part_advance;
+            if let Some(last) = lines.last_mut().filter(|_| pixels(line_advance, font) <= max) {
                 last.push_str(gap);
                 last.push_str(part);
-                let fits = text_width(last, font) <= max;
-                if !fits {
-                    last.truncate(length);
-                }
-                fits
-            });
-            if !is_appended {
+            } else {
                 lines.push(part.to_owned());
+                line_advance = part_advance;
             }
             (word, gap) = (rest, "");
         }
@@ -295,6 +307,12 @@ mod tests {
     }
 
     proptest! {
+        #[test]
+        fn a_text_is_as_wide_as_its_characters(text in "[\0-\u{ff}→雪]{0,12}", bold: bool) {
+            let sum: u32 = text.chars().map(|c| u32::from(advance(c, bold))).sum();
+            prop_assert_eq!(total_advance(&text, bold), sum);
+        }
+
         #[test]
         fn ellipsized_text_fits(text in "[ -~→×]{0,40}", max in 0.0_f32..300.0, bold: bool) {
             let font = Font { size: 12.0, bold };
