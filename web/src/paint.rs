@@ -6,12 +6,35 @@
 
 use core::f64::consts::TAU;
 
-use js_sys::Array;
+use js_sys::{Array, JsString};
 use scene::metrics::text_width;
 use scene::number::push_pixels;
 use scene::tokens::{self, Theme};
 use scene::{Anchor, Dash, Font, Item, Point, Pose, Rect, Scene, Segment, Shape, Style, Token};
+use wasm_bindgen::prelude::*;
 use web_sys::CanvasRenderingContext2d;
+
+#[wasm_bindgen]
+extern "C" {
+    /// A canvas context whose colours are JavaScript strings. `web_sys` would convert a Rust string
+    /// for every change of colour.
+    type ColorSetters;
+
+    #[wasm_bindgen(method, setter = fillStyle)]
+    fn set_fill_style(this: &ColorSetters, color: &JsString);
+
+    #[wasm_bindgen(method, setter = strokeStyle)]
+    fn set_stroke_style(this: &ColorSetters, color: &JsString);
+}
+
+thread_local! {
+    /// The CSS colour of each token, indexed by the theme and the token.
+    static PALETTES: [Vec<JsString>; 2] = [palette(Theme::Light), palette(Theme::Dark)];
+}
+
+fn palette(theme: Theme) -> Vec<JsString> {
+    tokens::ALL.iter().map(|token| tokens::color(*token, theme).hex().into()).collect()
+}
 
 /// Paints `scene` at the top left corner of the canvas in the colours of `theme`, replacing the
 /// previous picture.
@@ -77,8 +100,7 @@ const DIMMING_DIVISOR: u8 = 5;
 struct Painter<'a> {
     ctx: &'a CanvasRenderingContext2d,
     dpr: f64,
-    /// The CSS colour of each token, indexed by the token.
-    palette: [String; tokens::COUNT],
+    theme: Theme,
     /// The fonts used so far, each with its CSS text.
     fonts: Vec<(Font, String)>,
     state: State,
@@ -105,11 +127,10 @@ impl<'a> Painter<'a> {
     fn new(ctx: &'a CanvasRenderingContext2d, theme: Theme, dpr: f64) -> Self {
         // One unit of the canvas is one CSS pixel from here on.
         let _ = ctx.set_transform(dpr, 0.0, 0.0, dpr, 0.0, 0.0);
-        let palette = tokens::ALL.map(|token| tokens::color(token, theme).hex());
         Self {
             ctx,
             dpr,
-            palette,
+            theme,
             fonts: Vec::new(),
             state: State::default(),
             saved: Vec::new(),
@@ -321,7 +342,7 @@ impl<'a> Painter<'a> {
         }
         if let Some(token) = style.stroke {
             if update_cache(&mut self.state.stroke, token) {
-                self.ctx.set_stroke_style_str(&self.palette[token as usize]);
+                self.set_color(ColorSetters::set_stroke_style, token);
             }
             if update_cache(&mut self.state.width_bits, style.width.to_bits()) {
                 self.ctx.set_line_width(f64::from(style.width));
@@ -363,8 +384,13 @@ impl<'a> Painter<'a> {
 
     fn set_fill(&mut self, token: Token) {
         if update_cache(&mut self.state.fill, token) {
-            self.ctx.set_fill_style_str(&self.palette[token as usize]);
+            self.set_color(ColorSetters::set_fill_style, token);
         }
+    }
+
+    fn set_color(&self, setter: fn(&ColorSetters, &JsString), token: Token) {
+        let theme = usize::from(self.theme == Theme::Dark);
+        PALETTES.with(|it| setter(self.ctx.unchecked_ref(), &it[theme][token as usize]));
     }
 
     fn set_alpha(&mut self, alpha: u8) {
