@@ -27,6 +27,13 @@ impl Compiler {
     }
 }
 
+/// Returns a compiled link that also carries its scenario's text, unless it would be too long.
+#[must_use]
+#[wasm_bindgen]
+pub fn with_scenario_text(link: &str, text: &str) -> Option<String> {
+    scenario::with_text(link, text)
+}
+
 /// Returns the id of the diagram that a scenario needs, which another module may have.
 #[must_use]
 #[wasm_bindgen]

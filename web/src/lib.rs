@@ -20,7 +20,9 @@ mod player;
 pub use bench::{BareRun, RewindableRun};
 pub use catalogue::{load_catalogue, select_catalogue};
 #[cfg(feature = "scenarios")]
-pub use compiler::{Compiler, is_statement, scenario_diagram, scenario_vocabulary};
+pub use compiler::{
+    Compiler, is_statement, scenario_diagram, scenario_vocabulary, with_scenario_text,
+};
 pub use js::to_js;
 #[cfg(feature = "lab")]
 pub use lab::{Animation, Compare, Exploring, Shrink, Sweep, Whole};

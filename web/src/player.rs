@@ -105,7 +105,7 @@ impl Player {
     #[wasm_bindgen(constructor)]
     pub fn new(link: &str) -> Result<Player, JsError> {
         let (link, warnings) = Link::parse(link);
-        let figure = entry(&link)?.open(&link);
+        let figure = open(&link)?;
         Ok(Self {
             figure,
             warnings,
@@ -169,6 +169,11 @@ impl Player {
     #[wasm_bindgen(unchecked_return_type = "wire.Adjustment")]
     pub fn adjust(&mut self, id: &str, text: &str) -> JsValue {
         to_js(&self.figure.adjust(id, text))
+    }
+
+    /// Adds the status of the link's scenario to the report. See [`Figure::check_scenario`].
+    pub fn check_scenario(&mut self) {
+        self.figure.check_scenario();
     }
 
     /// Lays out the chart below the sliders in the given size, as far as its runs are computed.
@@ -559,6 +564,15 @@ impl Player {
 #[cfg(feature = "scenarios")]
 pub(crate) fn entries() -> Vec<&'static Entry> {
     ENTRIES.with_borrow(Vec::clone)
+}
+
+/// Opens a link. In a module with the compiler, the figure follows the link's scenario.
+fn open(link: &Link) -> Result<Figure, JsError> {
+    #[cfg_attr(not(feature = "scenarios"), expect(unused_mut))]
+    let mut figure = entry(link)?.open(link);
+    #[cfg(feature = "scenarios")]
+    figure.follow_scenario(link, scenario::performer);
+    Ok(figure)
 }
 
 fn entry(link: &Link) -> Result<&'static Entry, JsError> {

@@ -547,6 +547,15 @@ warning?: Issue,
 moment?: number, };
 
 /**
+ * The comparison of a scenario's run under a reader's settings with its author's outcome.
+ */
+export type ScenarioStatus = {
+/**
+ * Sentences about what happened instead, or nothing if the author's outcome holds.
+ */
+deviation: string | null, };
+
+/**
  * The chart of one slider.
  */
 export type ChartView = {
@@ -830,6 +839,10 @@ note?: string,
  * The time at which the outcome was before the reader changed the network, if it has moved.
  */
 earlier_outcome?: number,
+/**
+ * The status of the link's scenario, once the figure has performed it again.
+ */
+scenario?: ScenarioStatus,
 /**
  * The values that have a colour in the picture.
  */

@@ -13,6 +13,9 @@ use std::io::Write;
 pub struct Args {
     /// The scenario's file, or - for standard input
     file: String,
+    /// Print the link without the text, so that its times stay fixed
+    #[arg(long)]
+    plain: bool,
 }
 
 const NOTES: &str = "\
@@ -45,7 +48,11 @@ pub fn run(args: &Args, out: &mut dyn Write) -> Result<ExitStatus> {
         }
     }
     warn(&compiled.warnings);
-    writeln!(out, "{}", compiled.link)?;
+    let with_text = if args.plain { None } else { scenario::with_text(&compiled.link, &text) };
+    if with_text.is_none() && !args.plain {
+        print_stderr(&format!("warning: {name}: the text is too long for the link to carry it\n"));
+    }
+    writeln!(out, "{}", with_text.as_ref().unwrap_or(&compiled.link))?;
     let mut status = ExitStatus::Holds;
     for line in compiled.unmet() {
         let actual = line.expectation.as_ref().map_or("", |result| &result.message);

@@ -32,6 +32,7 @@ mod milestone;
 pub mod names;
 pub mod narration;
 mod outcome_kind;
+pub mod performer;
 mod queries;
 pub mod report;
 pub mod run;
@@ -73,8 +74,8 @@ pub use crate::narration::{Cue, Narration, Reason, sentences};
 pub use crate::outcome_kind::OutcomeKind;
 pub use crate::queries::{Account, Objects, Outcome};
 pub use crate::report::{
-    ColoredValue, LogLine, Mark, MarkKind, Metric, Report, TextAlternative, ValueRole, Verdict,
-    VerdictStatus,
+    ColoredValue, LogLine, Mark, MarkKind, Metric, Report, ScenarioStatus, TextAlternative,
+    ValueRole, Verdict, VerdictStatus,
 };
 pub use crate::target::{CausalTarget, FocusTarget, RunTarget, Server, ServerPair};
 pub use crate::view::View;

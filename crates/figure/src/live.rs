@@ -17,6 +17,7 @@ mod pair;
 mod pending_seek;
 mod picture;
 mod results;
+mod scenario;
 mod script;
 mod settings;
 mod sliders;
@@ -29,6 +30,7 @@ use self::adjust::{Origin, Playhead};
 use self::any_params::{Params, TypedParams};
 use self::instance::Instance;
 use self::pair::Pair;
+use self::scenario::Scenario;
 use self::script::{Plan, Script};
 use self::sliders::Sliders;
 use crate::Fingerprint;
@@ -100,6 +102,8 @@ pub struct Figure {
     names: Names,
     /// The id of the metric that the link has chosen as the title of the result.
     chosen_metric: Option<String>,
+    /// The scenario that each change of settings performs again, in place of stretching a script.
+    scenario: Option<Scenario>,
     /// The script with its original times, from the first change of settings to an intervention.
     script: Option<Script>,
     /// The comparison of the shown script with its intended outcome, once there is one.
@@ -157,6 +161,7 @@ impl Figure {
             link_fingerprint: link.fingerprint,
             names,
             chosen_metric: link.metric.clone(),
+            scenario: None,
             script: None,
             plan: None,
             playhead: None,
@@ -216,6 +221,7 @@ impl Figure {
         // An intervention may move the playhead. Its immediate effects must still be logged.
         self.logged_until = self.logged_until.min(now);
         self.rebuild_for_inputs();
+        self.scenario = None;
         self.forget_script();
         self.reset_run_status();
         self.instance.on_intervention();
@@ -287,6 +293,7 @@ impl Figure {
             ev: self.instance.ev(),
             names: self.names.to_link_value(),
             metric: self.chosen_metric.clone(),
+            scenario: self.scenario.as_ref().map(|it| it.text.clone()),
             moment: with_moment.then(|| self.now().as_us()),
             ..Link::default()
         }
@@ -473,6 +480,7 @@ impl Figure {
         self.remove_from_partner(index);
         self.instance.remove_input(index);
         self.rebuild_for_inputs();
+        self.scenario = None;
         self.forget_script();
         self.reset_run_status();
         self.instance.sync_to_playhead();

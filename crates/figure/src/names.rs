@@ -133,6 +133,7 @@ impl Names {
         self.apply(&mut report.headline.sentence);
         report.caption.iter_mut().for_each(|caption| self.apply(caption));
         report.explanation.iter_mut().for_each(|it| self.apply(&mut it.cause));
+        report.scenario.iter_mut().flat_map(|it| &mut it.deviation).for_each(|it| self.apply(it));
         for verdict in &mut report.verdicts {
             self.apply(&mut verdict.label);
             self.apply(&mut verdict.explanation);

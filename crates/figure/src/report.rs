@@ -87,6 +87,14 @@ pub struct ColoredValue {
     pub role: ValueRole,
 }
 
+/// The comparison of a scenario's run under a reader's settings with its author's outcome.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ScenarioStatus {
+    /// Sentences about what happened instead, or nothing if the author's outcome holds.
+    pub deviation: Option<String>,
+}
+
 /// The results of a run at the playhead.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -109,6 +117,10 @@ pub struct Report {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional, type = "number"))]
     pub earlier_outcome: Option<Time>,
+    /// The status of the link's scenario, once the figure has performed it again.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub scenario: Option<ScenarioStatus>,
     /// The values that have a colour in the picture.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(as = "Option<Vec<ColoredValue>>", optional))]

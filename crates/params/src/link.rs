@@ -9,8 +9,10 @@ mod appended;
 mod compression;
 mod fingerprint;
 mod repair;
+mod scenario_text;
 
 pub use fingerprint::ShortHash;
+pub use scenario_text::ScenarioText;
 
 use std::fmt;
 
@@ -43,13 +45,26 @@ pub struct Link {
     pub metric: Option<String>,
     /// The author's own names for nodes, clients and keys, as in `A:Oslo,c1:Alice`.
     pub names: String,
+    /// The text of the scenario that has given `ev`. A caller that replaces `ev` must remove it.
+    pub scenario: Option<ScenarioText>,
     /// The fingerprint of the run when the link was shared. An edited link has none.
     pub fingerprint: Option<ShortHash>,
 }
 
 /// The keys of the link itself, which no parameter may use as its id.
-pub(crate) const RESERVED: [&str; 10] =
-    ["v", "ev", "t", "play", "view", "curve", "metric", "names", "fp", compression::KEY];
+pub(crate) const RESERVED: [&str; 11] = [
+    "v",
+    "ev",
+    "t",
+    "play",
+    "view",
+    "curve",
+    "metric",
+    "names",
+    "fp",
+    scenario_text::KEY,
+    compression::KEY,
+];
 
 /// The keys that only a page reads. They do not affect the run.
 const PAGE_KEYS: [&str; 2] = ["why", "zoom"];
@@ -99,12 +114,14 @@ impl Link {
     }
 
     /// Returns the query in which the pairs of `overrides` replace those with the same keys. They
-    /// stay as written, so that parsing the result reports their mistakes.
+    /// stay as written, so that parsing the result reports their mistakes. Other interventions are
+    /// no longer those of the link's scenario, so they also remove its text.
     /// `web/js/element/overrides.js` follows the same rule.
     #[must_use]
     pub fn query_with(&self, overrides: &str) -> String {
         let replaced: Vec<String> = Self::keys_in(overrides).collect();
-        let query = Self { fingerprint: None, ..self.clone() }.query();
+        let scenario = self.scenario.clone().filter(|_| replaced.iter().all(|key| key != "ev"));
+        let query = Self { fingerprint: None, scenario, ..self.clone() }.query();
         let kept = query.split('&').filter(|pair| !replaced.contains(&key_in(pair)));
         let parts = kept.chain([overrides.trim_start_matches('&')]);
         parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join("&")
@@ -189,6 +206,10 @@ impl Link {
             out.push_str("&curve=");
             encode(curve, IN_VALUE, &mut out);
         }
+        // A link that is cut short loses the text before it loses a part of its run.
+        if let Some(text) = &self.scenario {
+            out.extend(["&", scenario_text::KEY, "=", text.packed()]);
+        }
         if let Some(run) = self.fingerprint {
             out.push_str("&fp=");
             out.push_str(&fingerprint::write(self, run));
@@ -218,6 +239,11 @@ impl Link {
             "names" => {
                 self.names = value;
                 None
+            }
+            scenario_text::KEY => {
+                let text = ScenarioText::parse(&value);
+                self.scenario = text.clone().ok();
+                text.err()
             }
             "t" => self.parse_moment(&value),
             "view" => {

@@ -3,6 +3,7 @@
 use crate::cast::Cast;
 use crate::characters::excerpt;
 use crate::compiled::{CompiledLine, ExpectationResult};
+use crate::deviation::{self, Actual};
 use crate::error::{ScenarioError, intended};
 use crate::settings::Settings;
 use crate::statement::{Claim, Line, Statement};
@@ -60,7 +61,11 @@ fn check_verdict(
     } else {
         tr!("Expected the status \"{expected}\" for {id}, got \"{status}\". {explanation}")
     };
-    Ok(ExpectationResult { is_met: status == expected, message })
+    Ok(ExpectationResult {
+        is_met: status == expected,
+        message,
+        actual: deviation::of_verdict(verdict),
+    })
 }
 
 fn check_event(
@@ -91,5 +96,7 @@ fn check_event(
         ),
         (None, None) => tr!("No event of the kind \"{kind}\" has happened."),
     };
-    Ok(ExpectationResult { is_met: found.is_some(), message })
+    let actual =
+        Actual::Sentence(tr!("An event that the scenario expects no longer happens.").to_owned());
+    Ok(ExpectationResult { is_met: found.is_some(), message, actual })
 }

@@ -1,5 +1,6 @@
 //! The result of compiling a scenario.
 
+use crate::deviation::Actual;
 use crate::warning::ScenarioWarning;
 use serde::Serialize;
 
@@ -57,4 +58,7 @@ pub struct ExpectationResult {
     pub is_met: bool,
     /// A sentence about the actual result.
     pub message: String,
+    /// The actual result, for a reader who has changed a setting.
+    #[serde(skip)]
+    pub(crate) actual: Actual,
 }

@@ -21,11 +21,24 @@ pub struct ScenarioError {
     pub suggestion: Option<String>,
     /// The characters of the text that could be misread, and may explain the error.
     pub warnings: Vec<ScenarioWarning>,
+    /// The problem as a sentence for a reader, who does not see the text. Its ids are marked.
+    #[serde(skip)]
+    pub(crate) obstacle: Option<String>,
 }
 
 impl ScenarioError {
     pub(crate) fn new(line: usize, message: impl Into<String>) -> Self {
-        Self { line, message: message.into(), suggestion: None, warnings: Vec::new() }
+        Self {
+            line,
+            message: message.into(),
+            suggestion: None,
+            warnings: Vec::new(),
+            obstacle: None,
+        }
+    }
+
+    pub(crate) fn for_readers(self, obstacle: impl Into<String>) -> Self {
+        Self { obstacle: Some(obstacle.into()), ..self }
     }
 
     pub(crate) fn suggesting(self, line: impl Into<String>) -> Self {

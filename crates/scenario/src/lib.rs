@@ -2,7 +2,8 @@
 //! do, to an ordinary link.
 //!
 //! [`parse()`] turns the text into [statements](Statement). [`compile`] then performs them in one
-//! simulated run, which supplies the times and the message numbers.
+//! simulated run, which supplies the times and the message numbers. A link can
+//! [carry its text](with_text), which a figure has [performed again](performer) after each change.
 //!
 //! A text can have two *readings*. In the *apparent* one, names that look the same are one name, and
 //! the first line means what was typed. In the *literal* one, every code point counts. The literal
@@ -15,11 +16,13 @@ mod cast;
 mod characters;
 mod claims;
 mod compiled;
+mod deviation;
 mod directory;
 mod error;
 mod forms;
 mod parse;
 mod performance;
+mod repetition;
 mod resolve;
 mod roles;
 mod settings;
@@ -34,12 +37,14 @@ pub use figure::stepper::{MessageClass, Reply};
 pub use forms::{FORMS, Form};
 pub use parse::{BYTES_MAX, STATEMENTS_MAX, diagram, is_statement, parse};
 pub use performance::{Operation, Performance};
+pub use repetition::performer;
 pub use roles::{Role, Roles};
 pub use statement::{Action, Claim, Event, Line, Messages, Request, Scenario, Statement};
 pub use stores::{DIAGRAMS, Entries};
 pub use vocabulary::{FormHelp, Vocabulary, vocabulary};
 pub use warning::ScenarioWarning;
 
+use resolve::Extent;
 use settings::Settings;
 use warning::Reading;
 
@@ -56,6 +61,25 @@ pub fn compile(text: &str, entries: Entries<'_>) -> Result<Compiled, ScenarioErr
 /// # Errors
 /// Fails like [`compile`].
 pub fn perform(text: &str, entries: Entries<'_>) -> Result<Performance, ScenarioError> {
+    read_and_perform(text, entries).map(|(_, performance)| performance)
+}
+
+/// Returns a compiled link that also carries its text, without blank lines and comment lines. Returns
+/// `None` if that link would be too long.
+#[must_use]
+pub fn with_text(link: &str, text: &str) -> Option<String> {
+    let scenario = Some(params::ScenarioText::new(parse::without_comment_lines(text)));
+    let query = params::Link { scenario, ..params::Link::default() }.query();
+    // The link is not parsed, because that would drop the keys that only a page reads.
+    let (_, pair) = query.split_once('&')?;
+    Some(format!("{}&{pair}", link.trim_end_matches('&'))).filter(|it| it.len() <= params::LENGTH)
+}
+
+/// Performs a text in the reading that fares best, and returns that reading too.
+fn read_and_perform(
+    text: &str,
+    entries: Entries<'_>,
+) -> Result<(Scenario, Performance), ScenarioError> {
     let mut ambiguities = Vec::new();
     let parsed = parse::apparent(text, entries, &mut ambiguities);
     let mut reading = Reading::Apparent;
@@ -65,8 +89,8 @@ pub fn perform(text: &str, entries: Entries<'_>) -> Result<Performance, Scenario
         Ok((scenario, Some(error))) => Settings::check(scenario, entries).and(Err(error.clone())),
         Err(error) => Err(error.clone()),
     };
-    let grade = |outcome: &Result<Performance, _>| {
-        outcome.as_ref().ok().map(|it| it.compiled.unmet().next().is_none())
+    let grade = |outcome: &Result<(_, Performance), _>| {
+        outcome.as_ref().ok().map(|(_, it)| it.compiled.unmet().next().is_none())
     };
     if grade(&outcome) != Some(true)
         && let Some(literal) = parse::literal(text)
@@ -79,15 +103,19 @@ pub fn perform(text: &str, entries: Entries<'_>) -> Result<Performance, Scenario
     }
     let warnings = warning::warnings(ambiguities, reading);
     match &mut outcome {
-        Ok(performance) => performance.compiled.warnings = warnings,
+        Ok((_, performance)) => performance.compiled.warnings = warnings,
         Err(error) => error.warnings = warnings,
     }
     outcome
 }
 
-fn perform_parsed(scenario: &Scenario, entries: Entries<'_>) -> Result<Performance, ScenarioError> {
-    resolve::resolve(scenario, entries).map_err(|error| {
+fn perform_parsed(
+    scenario: &Scenario,
+    entries: Entries<'_>,
+) -> Result<(Scenario, Performance), ScenarioError> {
+    let performance = resolve::resolve(scenario, entries, Extent::AsWritten).map_err(|error| {
         let line = scenario.statements.iter().find(|line| line.number == error.line);
         error.with_comment(line.map_or("", |line| &line.comment))
-    })
+    })?;
+    Ok((scenario.clone(), performance))
 }

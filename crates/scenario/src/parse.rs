@@ -132,6 +132,12 @@ fn content_lines(text: &str) -> impl Iterator<Item = (usize, &str)> {
     (1..).zip(text.lines().map(content)).filter(|(_, line)| !line.is_empty())
 }
 
+/// Returns the lines of a text that are neither blank nor a comment.
+pub fn without_comment_lines(text: &str) -> String {
+    let lines = text.lines().filter(|line| !content(line).is_empty());
+    lines.map(|line| line.trim_start_matches('\u{feff}')).collect::<Vec<_>>().join("\n")
+}
+
 /// Returns the [`content_lines`] without stray invisible characters and full-width comments.
 fn visible_lines(text: &str, ambiguities: &mut Ambiguities) -> Vec<(usize, String)> {
     let mut lines = Vec::new();

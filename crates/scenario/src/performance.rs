@@ -4,12 +4,15 @@ use crate::compiled::Compiled;
 use crate::roles::Roles;
 use figure::stepper::Reply;
 use machine::{NodeId, Time};
+use sim::NodeNames;
 
 /// A compiled scenario, with the results of its run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Performance {
     /// The link and the lines.
     pub compiled: Compiled,
+    /// The ids of the servers and the clients.
+    pub ids: NodeNames,
     /// The requests, in the order of their invocations.
     pub history: Vec<Operation>,
     /// The roles after each statement.

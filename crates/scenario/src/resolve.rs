@@ -14,6 +14,7 @@ use crate::cast::Cast;
 use crate::characters::excerpt;
 use crate::claims;
 use crate::compiled::{Compiled, CompiledLine, ExpectationResult};
+use crate::deviation::Actual;
 use crate::error::ScenarioError;
 use crate::performance::Performance;
 use crate::roles::Roles;
@@ -35,20 +36,42 @@ const ELECTION_MAX: Time = Time::s(10);
 /// The largest number of times that a run starts again with a corrected home.
 const RESTARTS_MAX: usize = 2 * figure::sketch::CLIENTS_MAX;
 
+/// The part of a scenario that is performed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Extent {
+    /// All statements, within the length that the link sets.
+    AsWritten,
+    /// All statements, in a run that is as long as they need.
+    Fitted,
+    /// This many statements. The later ones, which a `lose` may wait for, cannot be performed.
+    First(usize),
+}
+
 type Outcome<T = ()> = Result<T, ScenarioError>;
 
 /// Performs a parsed scenario.
 ///
 /// A client's home is a setting of the run, but only the run can tell which server has a role. The
 /// homes are therefore guessed, and the run starts again after each wrong guess.
-pub fn resolve(scenario: &Scenario, entries: Entries<'_>) -> Outcome<Performance> {
+pub fn resolve(scenario: &Scenario, entries: Entries<'_>, extent: Extent) -> Outcome<Performance> {
     let (mut homes, mut restarts) = (RoleHomes::new(), 0);
     loop {
-        let (settings, cast, stepper) = Settings::prepare(scenario, entries, &mut homes)?;
-        let statements = &scenario.statements[..];
+        let statements = match extent {
+            Extent::First(count) => &scenario.statements[..count],
+            Extent::AsWritten | Extent::Fitted => &scenario.statements[..],
+        };
+        // The later statements keep their clients in the picture, unless their servers are missing.
+        let (settings, cast, stepper) = match Settings::prepare(scenario, entries, &mut homes) {
+            Err(_) if matches!(extent, Extent::First(_)) => {
+                let part = Scenario { statements: statements.to_vec(), ..scenario.clone() };
+                Settings::prepare(&part, entries, &mut homes)
+            }
+            prepared => prepared,
+        }?;
         let blank = |line: &Line| CompiledLine { line: line.number, ..CompiledLine::default() };
         let mut resolver = Resolver {
             statements,
+            extent,
             settings,
             cast,
             run: Run::new(stepper, statements.len()),
@@ -83,6 +106,7 @@ fn unmet_read(expected: Option<&str>, got: Option<Option<&str>>, result: &str) -
 
 struct Resolver<'a> {
     statements: &'a [Line],
+    extent: Extent,
     settings: Settings,
     cast: Cast,
     run: Run,
@@ -118,7 +142,7 @@ impl Resolver<'_> {
             run.layout.replicas.iter().filter_map(|it| run.stepper.values(it)).collect();
         let mut history = run.operations;
         history.iter_mut().for_each(|it| it.client_name = cast.name(it.client));
-        Ok(Performance { compiled, history, roles, final_values })
+        Ok(Performance { compiled, ids: cast.ids, history, roles, final_values })
     }
 
     /// Waits until the store is ready: it has a leader if it elects one by itself, and its stored value.
@@ -138,11 +162,11 @@ impl Resolver<'_> {
         if layout.has_initial_write {
             let reply = |run: &Run| run.operations.first().and_then(|write| write.reply);
             self.wait_for(|run| run.is_settled() && reply(run).is_some());
-            if reply(&self.run) != Some(Reply::Written) {
+            if reply(&self.run) != Some(Reply::Written) && self.extent != Extent::First(0) {
                 return Err(self.settings.error(tr!(
                     "The store was not ready for the value of stored=on. Remove that setting, and \
                      write the first value with a statement."
-                )));
+                )).for_readers(tr!("The store cannot confirm its first value.")));
             }
         }
         if let Some(leader) = self.run.stepper.leader() {
@@ -183,7 +207,7 @@ impl Resolver<'_> {
                         "The messages of this action do not end within {limit} s. Add a line with \
                          wait or until after it.",
                         limit = WAIT_MAX
-                    )));
+                    )).for_readers(tr!("The servers never stop sending messages.")));
                 }
                 if let Action::TimeOut(name) = action {
                     let candidate = self.cast.server(line, name)?;
@@ -205,12 +229,11 @@ impl Resolver<'_> {
             }
             Statement::Wait(duration) => self.run.advance_to(self.run.now() + *duration),
             Statement::Until(event) => {
-                let matched = self.until(line, event)?.ok_or_else(|| {
-                    line.error(tr!(
-                        "This event does not happen within {limit} s.",
-                        limit = WAIT_MAX
-                    ))
-                })?;
+                let Some(matched) = self.until(line, event)? else {
+                    let message =
+                        tr!("This event does not happen within {limit} s.", limit = WAIT_MAX);
+                    return Err(line.error(message).for_readers(self.missing_event(line, event)?));
+                };
                 self.lines[self.index].matched = Some(matched);
             }
             Statement::Show => {
@@ -233,6 +256,11 @@ impl Resolver<'_> {
         self.run.advance_until(self.run.now() + WAIT_MAX, is_done)
     }
 
+    /// Returns the id of a server or a client, for a sentence in which the figure replaces ids.
+    fn marked(&self, node: NodeId) -> String {
+        figure::names::node::marked(self.cast.ids.name(node))
+    }
+
     /// Returns the contents, the sender and the receiver of a message in the author's words.
     fn describe(&self, message: &Message) -> [String; 3] {
         let contents = self.cast.names.applied(self.run.stepper.describe(message.id));
@@ -243,7 +271,11 @@ impl Resolver<'_> {
         let client = self.cast.name(node);
         let Some((index, operation)) = self.run.latest_operation(node) else {
             let message = unmet_read(expected, None, &tr!("{client} has not made a request yet."));
-            return ExpectationResult { is_met: false, message };
+            return ExpectationResult {
+                is_met: false,
+                actual: Actual::Sentence(message.clone()),
+                message,
+            };
         };
         let read = if let Some(Reply::Read(value)) = operation.reply { Some(value) } else { None };
         let is_met = read.is_some() && read == expected.map_or(Some(0), |it| self.cast.value(it));
@@ -265,7 +297,7 @@ impl Resolver<'_> {
         let got = id.as_ref().map(|id| (read != Some(0)).then(|| self.cast.names.shown(id)));
         let message = if is_met { result } else { unmet_read(expected, got, &result) };
         self.mark(RunTarget::Operation(index));
-        ExpectationResult { is_met, message }
+        ExpectationResult { is_met, message, actual: Actual::Request(index) }
     }
 
     /// Runs to the end of the link's run, and completes the link and the lines.
@@ -273,14 +305,11 @@ impl Resolver<'_> {
         self.run.await_all_actions();
         self.wait_for(Run::is_settled);
         self.check_limits(last_line)?;
-        self.wait_for(Run::has_lost_all);
-        for (line, effects) in self.statements.iter().zip(&self.run.effects) {
-            if matches!(line.statement, Statement::Lose(_)) && effects.lost.is_none() {
-                return Err(line.error(tr!(
-                    "No such message is sent after this line. Put the line before the action that \
-                     sends the message."
-                )));
-            }
+        if !matches!(self.extent, Extent::First(_)) {
+            self.await_losses()?;
+        }
+        if self.extent != Extent::AsWritten {
+            self.settings.allow_length(self.run.now());
         }
         let length = self.settings.fit_length(self.run.now(), self.run.layout.latency)?;
         // A hold that is never released applies to the rest of the run too.
@@ -300,6 +329,23 @@ impl Resolver<'_> {
         Ok(())
     }
 
+    /// Waits until each `lose` has lost its message.
+    fn await_losses(&mut self) -> Outcome {
+        self.wait_for(Run::has_lost_all);
+        for (line, effects) in self.statements.iter().zip(&self.run.effects) {
+            if matches!(line.statement, Statement::Lose(_)) && effects.lost.is_none() {
+                let error = line.error(tr!(
+                    "No such message is sent after this line. Put the line before the action that \
+                     sends the message."
+                ));
+                return Err(
+                    error.for_readers(tr!("The message that should be lost is never sent."))
+                );
+            }
+        }
+        Ok(())
+    }
+
     fn check_limits(&self, line: usize) -> Outcome {
         let message = match self.run.exceeded_limit() {
             None => return Ok(()),
@@ -315,7 +361,8 @@ impl Resolver<'_> {
                 tr!("A scenario can last at most {limit} s.", limit = DURATION_MAX)
             }
         };
-        Err(ScenarioError::new(line, message))
+        Err(ScenarioError::new(line, message)
+            .for_readers(tr!("Its next step would take too long.")))
     }
 
     /// Adds a target to the present line.

@@ -16,7 +16,7 @@ use params::{Link, Spec};
 use std::collections::BTreeMap;
 
 /// The settings with which little happens besides the statements. Stored scenarios rely on them.
-const DEFAULTS: [(&str, &str); 8] = [
+pub const DEFAULTS: [(&str, &str); 8] = [
     ("pace", "manual"),
     ("part", "none"),
     ("jitter", "0"),
@@ -138,6 +138,12 @@ impl Settings {
             )));
         }
         Ok(stepper)
+    }
+
+    /// Removes a length that is too short for a scenario that lasts until `end`.
+    pub fn allow_length(&mut self, end: Time) {
+        let spec = self.spec("len").expect("each of the DIAGRAMS has a length");
+        self.link.pairs.retain(|(key, text)| key != "len" || spec.parse(text, 0).0 >= end.as_us());
     }
 
     /// Makes the run last for `margin` after the scenario's `end`, and returns the run's length.

@@ -99,6 +99,7 @@ fn page_types() -> String {
         declared::<figure::Explanation>(),
         declared::<figure::Cure>(),
         declared::<figure::Adjustment>(),
+        declared::<figure::ScenarioStatus>(),
         declared::<figure::curves::ChartView>(),
         declared::<figure::curves::Label>(),
         declared::<figure::curves::Progress>(),

@@ -1,6 +1,6 @@
 //! The player's methods for sketches, sequences, pairs of runs and repeating playback.
 
-use super::{Player, entry, from_micros, to_micros};
+use super::{Player, from_micros, open, to_micros};
 use crate::js::to_js;
 use params::Link;
 use wasm_bindgen::prelude::*;
@@ -25,7 +25,7 @@ impl Player {
         titles: &str,
     ) -> Result<(), JsError> {
         let (link, warnings) = Link::parse(&figure::second_link(&self.link(false), against));
-        let partner = entry(&link)?.open(&link);
+        let partner = open(&link)?;
         self.warnings.extend(warnings.iter().chain(partner.warnings()).cloned());
         self.warnings.extend(figure::sketch::split_titles(titles).1);
         self.figure.pair_with(partner, observers, titles);

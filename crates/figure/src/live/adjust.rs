@@ -47,10 +47,14 @@ impl Figure {
         pairs: &[(String, String)],
         source: ChangeSource,
     ) -> Adjustment {
-        // The runs of a pair share a clock, so neither may stretch its script.
-        if self.pair.is_some() {
+        // The runs of a pair share a clock, so neither may stretch its script. A scenario is
+        // performed again instead.
+        if self.pair.is_some() || self.scenario.is_some() {
             self.forget_script();
-            return Adjustment { warning: self.change(pairs, None).err(), moment: None };
+            let warning = self.change(pairs, None).err();
+            self.is_adjusted |= self.pair.is_none();
+            let moment = self.scenario.is_some().then(|| self.requested_time());
+            return Adjustment { warning, moment };
         }
         (self.is_adjusted, self.is_sampled) = (true, false);
         let before = self.requested_time();
@@ -146,6 +150,7 @@ impl Figure {
         };
         let (params, ev) = self.reader_scenario();
         let (params, _) = Self::params_after(params, &pairs);
+        self.scenario = None;
         self.forget_script();
         self.show_sampled_run((&params, &ev), seed);
         (self.is_adjusted, self.is_sampled) = (true, true);

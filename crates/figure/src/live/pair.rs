@@ -7,6 +7,7 @@ use crate::Clock;
 use crate::diagram::Preserved;
 use crate::knowledge::{Incomparable, Observation};
 use crate::sketch::split_titles;
+use i18n::tr;
 use machine::Time;
 use params::{InvalidValue, Link, Warning};
 
@@ -20,6 +21,15 @@ pub struct Pair {
     overrides: Vec<(String, String)>,
     /// Each run's settings and interventions before a series of changes to the settings.
     origins: Option<[(Params, String); 2]>,
+}
+
+impl Pair {
+    /// Returns the author's titles of the runs, or else the default ones.
+    pub fn shown_titles(&self) -> [&str; 2] {
+        let defaults = [tr!("First run"), tr!("Second run")];
+        [0, 1]
+            .map(|run| if self.titles[run].is_empty() { defaults[run] } else { &self.titles[run] })
+    }
 }
 
 /// Returns the link of a pair's second run. If `against` starts with `&` or with a key, it lists
@@ -158,7 +168,9 @@ impl Figure {
 
     /// Brings back the interventions that an earlier position of a control has ruled out.
     fn restore_interventions(&mut self, (params, ev): &(Params, String)) {
-        if self.instance.ev() != *ev && self.params.preserved_since(&**params) != Preserved::Nothing
+        if self.scenario.is_none()
+            && self.instance.ev() != *ev
+            && self.params.preserved_since(&**params) != Preserved::Nothing
         {
             let now = self.requested_time();
             self.rerun(self.params.clone(), Some(ev.clone()));

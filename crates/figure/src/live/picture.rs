@@ -101,9 +101,7 @@ impl Figure {
         let observe = |node: &String| self.observe(&pair.figure, node, None);
         let observations: Result<_, Incomparable> = pair.observers.iter().map(observe).collect();
         sheet.observations = observations.map_err(|it| it.to_string())?;
-        let runs = [(self, tr!("First run")), (&pair.figure, tr!("Second run"))];
-        for ((run, default), title) in runs.into_iter().zip(&pair.titles) {
-            let title = if title.is_empty() { default } else { title };
+        for (run, title) in [self, &pair.figure].into_iter().zip(pair.shown_titles()) {
             sheet.runs.push((title.to_owned(), self.sketch_of(run)?));
         }
         Ok(sheet)

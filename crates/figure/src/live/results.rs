@@ -89,6 +89,7 @@ impl Figure {
                 .as_ref()
                 .filter(|_| self.script.is_some())
                 .and_then(Plan::earlier_outcome),
+            scenario: self.scenario_status(),
             values: account.colored_values(),
             verdicts: account.verdicts(),
             metrics,

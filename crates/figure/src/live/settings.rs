@@ -96,9 +96,15 @@ impl Figure {
         pairs: &[(String, String)],
         ev: Option<String>,
     ) -> Result<(), Warning> {
+        let scenario = self.scenario.take().filter(|_| ev.is_none());
+        let damage = match scenario.map(|it| self.change_scenario(it, pairs)) {
+            Some(Ok(warning)) => return warning.map_or(Ok(()), Err),
+            Some(Err(damage)) => Some(damage),
+            None => None,
+        };
         let (params, warning) = Self::params_after(&self.params, pairs);
         let is_changed = *params != *self.params || ev.is_some();
         let removal_warning = if is_changed { self.rerun(params, ev) } else { None };
-        warning.or(removal_warning).map_or(Ok(()), Err)
+        damage.or(warning).or(removal_warning).map_or(Ok(()), Err)
     }
 }

@@ -9,6 +9,7 @@ use crate::Warning;
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use i18n::tr;
+use miniz_oxide::deflate::{CompressionLevel, compress_to_vec_zlib};
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 /// The key, in the query or the fragment.
@@ -30,7 +31,8 @@ pub(super) fn expanded(query: &str, fragment: &str, warnings: &mut Vec<Warning>)
     let Some(data) = query.split('&').chain(fragment.split('&')).rev().find_map(value) else {
         return query.to_owned();
     };
-    let unpacked = unpack(data).unwrap_or_else(|| {
+    let unpacked = unpack(data).map(|(_, text)| text);
+    let unpacked = unpacked.unwrap_or_else(|| {
         let problem = if data.is_empty() {
             tr!("The compressed settings after the # in this link are missing, so this is not the \
                  run that was shared. Check that the whole link was copied.")
@@ -45,13 +47,19 @@ pub(super) fn expanded(query: &str, fragment: &str, warnings: &mut Vec<Warning>)
     plain.chain([unpacked.as_str()]).collect::<Vec<_>>().join("&")
 }
 
-/// Decompresses the data at the start of a value, which a chat program may have extended.
-fn unpack(value: &str) -> Option<String> {
+/// Compresses a text.
+pub(super) fn pack(text: &str) -> String {
+    let level = CompressionLevel::BestCompression as u8;
+    URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(text.as_bytes(), level))
+}
+
+/// Returns the data at the start of a value, which a chat program may have extended, and its text.
+pub(super) fn unpack(value: &str) -> Option<(&str, String)> {
     let is_base64 = |char: char| char.is_ascii_alphanumeric() || "-_".contains(char);
     let data = value.split(|char| !is_base64(char)).next()?;
     // A final `-` or `_` is either data or punctuation, so up to three are removed in turn.
     let shortened = std::iter::successors(Some(data), |data| data.strip_suffix(['-', '_']));
-    shortened.take(4).find_map(inflate)
+    shortened.take(4).find_map(|data| Some((data, inflate(data)?)))
 }
 
 fn inflate(data: &str) -> Option<String> {

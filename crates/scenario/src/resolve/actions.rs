@@ -42,7 +42,17 @@ impl Resolver<'_> {
                 (Intervention::Timeout(node), self.timeout_obstacle(node, &name))
             }
         };
-        if self.run.act(intervention, self.index) { Ok(()) } else { Err(line.error(obstacle)) }
+        let reason = match intervention {
+            Intervention::Timeout(node) if self.run.stepper.leader() == Some(node) => {
+                tr!("{name} is already the leader.", name = self.marked(node))
+            }
+            Intervention::Timeout(node) => {
+                tr!("{name} cannot start an election.", name = self.marked(node))
+            }
+            _ => obstacle.clone(),
+        };
+        let has_effect = self.run.act(intervention, self.index);
+        if has_effect { Ok(()) } else { Err(line.error(obstacle).for_readers(reason)) }
     }
 
     /// Looks up a server with its name, so that an error shows which server a role means.
@@ -94,11 +104,16 @@ impl Resolver<'_> {
     fn request(&mut self, line: &Line, request: &Request) -> Outcome {
         let node = self.process(line, &request.client)?;
         if self.run.latest_operation(node).is_some_and(|(_, it)| it.reply.is_none()) {
-            return Err(line.error(tr!(
-                "{client} is still waiting for an earlier request. Use another client, or wait \
+            return Err(line
+                .error(tr!(
+                    "{client} is still waiting for an earlier request. Use another client, or wait \
                  for the answer.",
-                client = request.client
-            )));
+                    client = request.client
+                ))
+                .for_readers(tr!(
+                    "{client} is still waiting for an answer.",
+                    client = self.marked(node)
+                )));
         }
         let home = self.run.home(node);
         let server = request.server.as_ref().map_or(Ok(home), |it| self.cast.server(line, it))?;

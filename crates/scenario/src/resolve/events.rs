@@ -1,6 +1,6 @@
 //! Waits for the event of an `until`. Only the arrival of a message must still be in the future.
 
-use super::run::Run;
+use super::run::{Filter, Run};
 use super::{Outcome, Resolver};
 use crate::roles::Role;
 use crate::statement::{Event, Line, Messages};
@@ -23,6 +23,22 @@ impl Resolver<'_> {
         }
     }
 
+    /// Returns the sentence that tells a reader that an event has not happened.
+    pub(super) fn missing_event(&self, line: &Line, event: &Event) -> Outcome<String> {
+        let marked = |name: &str| self.cast.process(line, name).map(|node| self.marked(node));
+        Ok(match event {
+            Event::Leads(name) => tr!("{name} does not become the leader.", name = marked(name)?),
+            Event::AcquiresLock(name) => tr!("{name} does not get the lock.", name = marked(name)?),
+            Event::AnotherLeads => tr!("No other server becomes the leader.").to_owned(),
+            Event::Done(name) => tr!("{name} gets no answer.", name = marked(name)?),
+            Event::Receives(messages) => {
+                let Filter { from, to, .. } = self.filters(line, messages)?[0];
+                let (from, to) = (self.marked(from), self.marked(to));
+                tr!("{to} does not receive the expected message from {from}.")
+            }
+        })
+    }
+
     /// Gives a server the role of the leader.
     pub(super) fn elect(&mut self, node: NodeId) {
         self.cast.roles.elect(node);
@@ -34,7 +50,9 @@ impl Resolver<'_> {
         let has_happened = self.wait_for(|run| {
             run.stepper.leader() == Some(node) && (!is_lock || run.lock_holders.contains(node))
         });
-        self.elect(node);
+        if has_happened {
+            self.elect(node);
+        }
         let (name, at) = (self.cast.name(node), self.run.now());
         Ok(has_happened.then(|| match is_lock {
             true => tr!("{name} holds the lock at {at} s."),

@@ -7,6 +7,7 @@ mod performance;
 mod properties;
 mod reading;
 mod roles;
+mod sliders;
 mod statements;
 
 use figure::Figure;

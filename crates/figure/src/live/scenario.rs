@@ -1,0 +1,123 @@
+//! Performs a link's scenario again whenever the reader changes a setting.
+//!
+//! The reader's settings are kept apart from those of the shown run, which also has derived ones,
+//! such as a longer election timeout. Each change therefore derives those settings again.
+
+use super::any_params::Params;
+use super::experiment::resting_time;
+use super::pending_seek::EAGER_SLICES;
+use super::{Figure, SLICE};
+use crate::performer::{Compiler, Performed, Performer};
+use crate::{ScenarioStatus, sentences};
+use i18n::tr;
+use machine::Time;
+use params::{Link, ScenarioText, Warning};
+
+/// The scenario of a figure, until the reader intervenes in its run.
+pub struct Scenario {
+    pub text: ScenarioText,
+    performer: Box<dyn Performer>,
+    /// The settings of the opened link, and that link.
+    opened: (Params, Link),
+    /// The opened settings with the reader's changes.
+    wanted: Params,
+    /// The ids that the present control sets, and the settings before its first move.
+    origin: Option<(Vec<String>, Params)>,
+    /// The ids of the settings that the reader has set directly.
+    own: Vec<String>,
+    /// The comparison of the shown run with the author's outcome, once there is one.
+    status: Option<ScenarioStatus>,
+}
+
+impl Scenario {
+    /// Applies a change to the reader's settings, and returns the warning about it.
+    fn change(&mut self, pairs: &[(String, String)]) -> Option<Warning> {
+        let ids: Vec<_> = pairs.iter().map(|(id, _)| id.clone()).collect();
+        let origin = self.origin.take().filter(|(moved, _)| *moved == ids);
+        let (ids, before) = origin.unwrap_or_else(|| (ids, self.wanted.clone()));
+        let warning;
+        (self.wanted, warning) = Figure::params_after(&before, pairs);
+        // The second run of a pair receives its unchanged settings along with each change.
+        let is_own =
+            |id: &&String| ids.len() == 1 || self.wanted.text(id) != self.opened.0.text(id);
+        let new = ids.iter().filter(is_own).filter(|id| !self.own.contains(id));
+        self.own.extend(Vec::from_iter(new.cloned()));
+        self.origin = Some((ids, before));
+        warning
+    }
+
+    fn perform(&self) -> Option<Performed> {
+        let wanted = Link { pairs: self.wanted.to_pairs(), ..self.opened.1.clone() };
+        self.performer.perform(&wanted, &self.own)
+    }
+}
+
+impl Figure {
+    /// Makes the reader's changes perform the scenario that the figure's `link` carries, if any.
+    /// Call it directly after opening that link.
+    pub fn follow_scenario(&mut self, link: &Link, compiler: Compiler) {
+        let Some(text) = link.scenario.clone() else { return };
+        let opened = Link { moment: link.moment, scenario: Some(text.clone()), ..self.link(false) };
+        let Some(performer) = compiler(self.entry, &opened) else {
+            self.warnings.insert(self.link_warning_count, ScenarioText::damage_warning());
+            self.link_warning_count += 1;
+            return;
+        };
+        let (wanted, opened) = (self.params.clone(), (self.params.clone(), opened));
+        let (origin, own, status) = (None, Vec::new(), None);
+        self.scenario = Some(Scenario { text, performer, opened, wanted, origin, own, status });
+    }
+
+    /// Changes settings, and shows the scenario's run under them. Gives up the scenario, and fails,
+    /// if its text is invalid. Otherwise, it returns the warning about the change.
+    pub(super) fn change_scenario(
+        &mut self,
+        mut scenario: Scenario,
+        pairs: &[(String, String)],
+    ) -> Result<Option<Warning>, Warning> {
+        let warning = scenario.change(pairs);
+        let Performed { link, deviation } =
+            scenario.perform().ok_or_else(ScenarioText::damage_warning)?;
+        // The opened run returns exactly, even if another release or an attribute has timed it.
+        let is_as_opened = *scenario.wanted == *scenario.opened.0;
+        let shown = if is_as_opened { &scenario.opened.1 } else { &link };
+        scenario.status = (shown.ev == link.ev).then_some(ScenarioStatus { deviation });
+        let (mut params, _) = self.params.read_pairs(&shown.pairs);
+        params.normalize();
+        // A warning about a setting is void if the scenario has derived that setting again.
+        let warning = warning.filter(|it| params.text(&it.key) == scenario.wanted.text(&it.key));
+        self.rerun(params, Some(shown.ev.clone()));
+        self.link_time = shown.moment.map(Time::us);
+        self.scenario = Some(scenario);
+        let is_computed = (0..EAGER_SLICES).any(|_| !self.work(SLICE));
+        let rests_at_finding = is_computed && !self.shows_sketch;
+        let finding = rests_at_finding.then(|| resting_time(&*self.instance, self.end())).flatten();
+        self.request_seek(self.link_time.or(finding).unwrap_or(self.end()));
+        Ok(warning)
+    }
+
+    /// Compares the run of a link that a reader has changed earlier with its author's outcome, as
+    /// after Undo. The [report](Figure::report) then has the result, unless the link has other times
+    /// than its scenario.
+    pub fn check_scenario(&mut self) {
+        if let Some(scenario) = self.scenario.as_mut().filter(|it| it.status.is_none()) {
+            let performed = scenario.perform().filter(|it| it.link.ev == self.instance.ev());
+            scenario.status = performed.map(|it| ScenarioStatus { deviation: it.deviation });
+        }
+        self.pair.iter_mut().for_each(|pair| pair.figure.check_scenario());
+    }
+
+    /// Returns the status of the figure's scenario, or of both scenarios of a pair.
+    pub(super) fn scenario_status(&self) -> Option<ScenarioStatus> {
+        let of = |run: &Self| run.scenario.as_ref()?.status.clone();
+        let Some(pair) = &self.pair else { return of(self) };
+        let statuses = [of(self), of(&pair.figure)];
+        let titled = statuses.iter().zip(pair.shown_titles()).filter_map(|(status, name)| {
+            let meaning = status.as_ref()?.deviation.as_ref()?;
+            Some(tr!("{name}: {meaning}"))
+        });
+        let deviation = titled.reduce(|first, second| sentences(&first, &second));
+        (deviation.is_some() || statuses.iter().all(Option::is_some))
+            .then_some(ScenarioStatus { deviation })
+    }
+}

@@ -1,0 +1,25 @@
+//! The interface through which a figure has its link's scenario performed again.
+//!
+//! The crate `scenario` implements it. A program without that crate keeps a link's times.
+
+use crate::Entry;
+use params::Link;
+
+/// Returns the performer for an opened link, or `None` if its text is no scenario of the diagram.
+pub type Compiler = fn(&'static Entry, &Link) -> Option<Box<dyn Performer>>;
+
+/// Performs one scenario.
+pub trait Performer {
+    /// Performs the scenario with the settings of `wanted`. It derives settings such as the run's
+    /// length again, unless their ids are among the reader's `own`. Returns `None` if the text is
+    /// invalid even with its author's settings.
+    fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed>;
+}
+
+/// A scenario's run under a reader's settings.
+pub struct Performed {
+    /// The settings, the interventions and the time of `show`.
+    pub link: Link,
+    /// Sentences about what happened in place of the author's outcome. Their ids are marked.
+    pub deviation: Option<String>,
+}

@@ -1,0 +1,84 @@
+//! Tells a reader how a run differs from its author's outcome.
+//!
+//! The ids in these sentences are marked, so that the figure gives them the names of its picture.
+
+use crate::performance::{Operation, Performance};
+use figure::names::{node, value};
+use figure::stepper::Reply;
+use figure::{Verdict, VerdictStatus, sentences};
+use i18n::tr;
+use sim::NodeNames;
+
+/// The actual result of an `expect`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Actual {
+    /// The result of the request with this index, which may end after the expectation's line.
+    Request(usize),
+    Sentence(String),
+}
+
+/// Returns the sentences about a run that misses its expectations. A scenario without any expects
+/// each request to end as in the `original` run.
+pub fn describe(run: &Performance, original: &Performance) -> Option<String> {
+    let differs = |request: &&Operation| {
+        let mut before = original.history.iter().filter(|it| it.line == request.line);
+        before.any(|it| (it.reply, &it.siblings) != (request.reply, &request.siblings))
+    };
+    let mut changed = run.history.iter().filter(|it| it.line.is_some()).find(differs);
+    if original.compiled.lines.iter().all(|line| line.expectation.is_none()) {
+        return changed.map(|it| of_request(it, run.ids));
+    }
+    let line = run.compiled.unmet().next()?;
+    let actual = match &line.expectation.as_ref()?.actual {
+        Actual::Sentence(sentence) => sentence.clone(),
+        Actual::Request(index) => {
+            let request = &run.history[*index];
+            changed = changed.filter(|it| it.line < request.line);
+            let is_late = request.ended.is_some_and(|at| at.as_us() > line.end_us);
+            is_late
+                .then(|| of_late_read(request, run.ids))
+                .flatten()
+                .unwrap_or_else(|| of_request(request, run.ids))
+        }
+    };
+    // An earlier request that has ended differently is usually the reason.
+    Some(sentences(&changed.map(|it| of_request(it, run.ids)).unwrap_or_default(), &actual))
+}
+
+/// Returns the sentence about a read that has its value only after a later statement.
+fn of_late_read(request: &Operation, ids: NodeNames) -> Option<String> {
+    let client = node::marked(ids.name(request.client));
+    let Some(Reply::Read(read)) = request.reply else { return None };
+    Some(if read == 0 {
+        tr!("Now {client} has to wait, and then finds no value.")
+    } else {
+        let value = value::marked(&read.to_string());
+        tr!("Now {client} has to wait, and then reads {value}.")
+    })
+}
+
+/// Returns the sentence about a request that has ended differently.
+fn of_request(request: &Operation, ids: NodeNames) -> String {
+    let client = node::marked(ids.name(request.client));
+    let marked = |number: u32| value::marked(&number.to_string());
+    match (request.value.map(marked), request.reply) {
+        (Some(value), Some(Reply::Written)) => tr!("Now {client}'s write of {value} succeeds."),
+        (Some(value), Some(Reply::Refused)) => tr!("Now {client}'s write of {value} is refused."),
+        (Some(value), _) => tr!("Now {client}'s write of {value} is not confirmed."),
+        (None, Some(Reply::Read(0))) => tr!("Now {client} finds no value."),
+        (None, Some(Reply::Read(read))) => tr!("Now {client} reads {value}.", value = marked(read)),
+        (None, Some(Reply::Siblings)) => tr!("Now {client} reads several conflicting values."),
+        (None, Some(Reply::Refused)) => tr!("Now {client}'s read is refused."),
+        (None, _) => tr!("Now {client}'s read gets no answer."),
+    }
+}
+
+/// Returns the sentence about a verdict that has another status than expected.
+pub fn of_verdict(verdict: &Verdict) -> Actual {
+    let check = &verdict.label;
+    Actual::Sentence(match verdict.status {
+        VerdictStatus::Holds if !verdict.waiting => tr!("Now the check \"{check}\" passes."),
+        VerdictStatus::Violated if !verdict.waiting => tr!("Now the check \"{check}\" fails."),
+        _ => tr!("Now the check \"{check}\" has no result."),
+    })
+}

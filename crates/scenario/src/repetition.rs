@@ -1,0 +1,145 @@
+//! Performs a link's scenario again, with the settings that a reader has chosen.
+//!
+//! A reader cannot correct the text. A statement that cannot be performed therefore ends the run,
+//! where it would give an author an error.
+
+use crate::deviation;
+use crate::error::ScenarioError;
+use crate::parse;
+use crate::performance::Performance;
+use crate::resolve::{Extent, resolve};
+use crate::settings::{DEFAULTS, RoleHomes, Settings};
+use crate::statement::Scenario;
+use figure::performer::{Performed, Performer};
+use figure::{Entry, sentences};
+use i18n::tr;
+use params::Link;
+use std::cell::OnceCell;
+
+/// The link key of the election timeout.
+const ELECTION_TIMEOUT: &str = "et";
+
+/// The settings that depend on the run, unless the author or the reader has set them.
+const DERIVED: [&str; 3] = [ELECTION_TIMEOUT, "homes", "len"];
+
+/// The largest number of ever shorter parts of a scenario that are tried after the whole has failed.
+const RETRIES_MAX: usize = 3;
+
+/// Returns the performer of the text that an opened link carries, unless the text is no scenario of
+/// the link's diagram. It computes no run until the first change.
+#[must_use]
+pub fn performer(entry: &'static Entry, opened: &Link) -> Option<Box<dyn Performer>> {
+    let text = opened.scenario.as_ref()?.as_str();
+    let is_readable = parse(text, &[entry]).is_ok() || parse::literal(text).is_some();
+    let (text, opened) = (text.to_owned(), opened.clone());
+    (is_readable && parse::diagram(&text) == Some(entry.id))
+        .then(|| Box::new(Repetition { entry, text, opened, original: OnceCell::new() }) as _)
+}
+
+struct Repetition {
+    entry: &'static Entry,
+    text: String,
+    opened: Link,
+    original: OnceCell<Option<Original>>,
+}
+
+/// The scenario with its author's settings.
+struct Original {
+    scenario: Scenario,
+    performance: Performance,
+    /// The derived settings that are fixed by the text or by the opened link.
+    fixed: Vec<&'static str>,
+}
+
+impl Performer for Repetition {
+    fn perform(&self, wanted: &Link, own: &[String]) -> Option<Performed> {
+        let original = self.original.get_or_init(|| self.perform_original()).as_ref()?;
+        let is_fixed = |key: &str| original.fixed.contains(&key) || own.iter().any(|it| it == key);
+        let scenario = self.with_settings(&original.scenario, wanted, &is_fixed);
+        let (run, stop) = self.perform_possible(&scenario);
+        let outcome = run.as_ref().and_then(|it| deviation::describe(it, &original.performance));
+        let parts = [outcome, stop.map(|error| stop_sentences(&scenario, &error))];
+        let deviation = parts.into_iter().flatten().reduce(|a, b| sentences(&a, &b));
+        let empty = || Link { ev: String::new(), moment: None, ..wanted.clone() };
+        let link = run.map_or_else(empty, |it| Link::parse(&it.compiled.link).0);
+        Some(Performed { link, deviation })
+    }
+}
+
+impl Repetition {
+    fn perform_original(&self) -> Option<Original> {
+        let (scenario, performance) = crate::read_and_perform(&self.text, &[self.entry]).ok()?;
+        let is_written = |key: &&str| Link::keys_in(&scenario.link.query()).any(|it| it == *key);
+        let mut fixed: Vec<_> = DERIVED.into_iter().filter(is_written).collect();
+        // A timeout that the compiler has chosen neither for the text nor for this link is a person's.
+        let timeout = |link: &Link| self.entry.open(link).param_value(ELECTION_TIMEOUT);
+        let as_opened = self.with_settings(&scenario, &self.opened, &|key| fixed.contains(&key));
+        let derived = Settings::prepare(&as_opened, &[self.entry], &mut RoleHomes::new()).ok();
+        let mut links = derived
+            .map(|it| it.0.link)
+            .into_iter()
+            .chain([Link::parse(&performance.compiled.link).0]);
+        if links.all(|link| timeout(&link) != timeout(&self.opened)) {
+            fixed.push(ELECTION_TIMEOUT);
+        }
+        Some(Original { scenario, performance, fixed })
+    }
+
+    /// Returns a scenario with the settings of a link, except for the derived ones that are not fixed.
+    fn with_settings(
+        &self,
+        scenario: &Scenario,
+        wanted: &Link,
+        is_fixed: &dyn Fn(&str) -> bool,
+    ) -> Scenario {
+        let figure = self.entry.open(wanted);
+        // A link omits a diagram's default, for which the compiler would substitute its own.
+        let explicit = DEFAULTS.map(|(key, _)| key).into_iter().chain(DERIVED);
+        let mut pairs = wanted.pairs.clone();
+        for key in explicit {
+            pairs.retain(|(id, _)| id != key);
+            let value =
+                figure.param_value(key).filter(|_| !DERIVED.contains(&key) || is_fixed(key));
+            pairs.extend(value.map(|value| (key.to_owned(), value)));
+        }
+        // The figure chooses its own view, and this one has no limit on the number of servers.
+        let view = Some(self.entry.views[0].id.to_owned());
+        let link = Link { pairs, view, moment: None, ..scenario.link.clone() };
+        Scenario { link, ..scenario.clone() }
+    }
+
+    /// Returns the run of the statements that can be performed, and the error that ends them.
+    fn perform_possible(
+        &self,
+        scenario: &Scenario,
+    ) -> (Option<Performance>, Option<ScenarioError>) {
+        let (mut count, mut stop) = (scenario.statements.len(), None);
+        for retries in 0.. {
+            let extent = if stop.is_none() { Extent::Fitted } else { Extent::First(count) };
+            match resolve(scenario, &[self.entry], extent) {
+                Ok(run) => return (Some(run), stop),
+                Err(_) if count == 0 && stop.is_some() => break,
+                Err(error) => {
+                    let before = scenario.statements.partition_point(|it| it.number < error.line);
+                    count =
+                        if retries < RETRIES_MAX { before.min(count.saturating_sub(1)) } else { 0 };
+                    stop = Some(error);
+                }
+            }
+        }
+        (None, stop)
+    }
+}
+
+/// Tells a reader that the run has ended early, and why.
+fn stop_sentences(scenario: &Scenario, error: &ScenarioError) -> String {
+    let line = scenario.statements.iter().find(|line| line.number == error.line);
+    let reason = match (&error.obstacle, line) {
+        (Some(obstacle), _) => obstacle.clone(),
+        (None, Some(line)) => {
+            tr!("Its step \"{step}\" is not possible with these settings.", step = line.text)
+        }
+        (None, None) => return tr!("The scenario cannot start with these settings.").to_owned(),
+    };
+    sentences(tr!("The scenario stops early."), &reason)
+}
